@@ -8,13 +8,9 @@ export {
   hasOpenAttempt,
   isAtWork,
   isClaimOver,
-  isCordonOfMachineController,
-  isDrainedByMachineController,
   isOrderOfOthers,
   isReadyMarkCurrent,
   isRunOver,
-  isTakenUpElsewhere,
-  isUpdatedByGardenlet,
 } from './node/decode.js';
 export {
   conductorPrefix,
@@ -26,6 +22,12 @@ export {
   wayBackOwner,
 } from './node/drain-note.js';
 export { encodeEffects, type TaintEffect, timeoutMessage } from './node/encode.js';
+export {
+  isCordonOfMachineController,
+  isDrainedByMachineController,
+  isTakenUpElsewhere,
+  isUpdatedByGardenlet,
+} from './node/gardener-components.js';
 export { lint } from './node/lint.js';
 export {
   exclusionMarks,

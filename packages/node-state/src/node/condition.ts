@@ -1,3 +1,4 @@
+// The Node condition `InPlaceUpdate`, through which Gardener's releases report an update's phase.
 import {
   type Condition,
   type InPlaceReason,
@@ -21,8 +22,8 @@ const messages: Readonly<Record<InPlaceReason, string>> = {
 };
 
 /**
- * The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure.
- * To derive the condition from a node, use `conditionOf`.
+ * Builds the condition of the shipped vocabulary, without its times. `detail` says why an update
+ * failed. To derive the condition from a node, use `conditionOf`.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -43,20 +44,13 @@ const reasons: Readonly<Record<Exclude<Phase, 'Idle'>, InPlaceReason>> = {
   Failed: 'UpdateFailed',
 };
 
-/** The reason of the `InPlaceUpdate` condition that corresponds to a phase. */
+/** Returns the reason of the `InPlaceUpdate` condition that corresponds to a phase. */
 export const conditionReasonOf = (phase: Exclude<Phase, 'Idle'>): InPlaceReason => reasons[phase];
 
 /**
- * A result written before this update was ordered is stale. Once the node is selected, a failure is
- * reported anyway.
- */
-const isResultStale = (phase: Phase, reason: string | undefined): boolean =>
-  reason === 'CandidateForUpdate' || (reason === 'SelectedForUpdate' && phase === 'Succeeded');
-
-/**
- * The `InPlaceUpdate` condition that corresponds to a node's marks, or the existing one if the node
- * is not being updated. The controller itself writes the condition only to start an update or to
- * report its result.
+ * Returns the `InPlaceUpdate` condition that corresponds to a node's marks, or the existing one if
+ * the node is not being updated. The controller itself writes the condition only to start an update
+ * or to report its result.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -64,12 +58,22 @@ export function conditionOf(input: Input<Node>): Condition | undefined {
   const node = readableNode(input);
   const { phase, marks: nodeMarks } = decodeNode(node);
   const existing = inPlaceCondition(node);
+
   if (phase === 'Idle') return existing;
+  // `DrainSuccessful` is a later step of the same phase, so it is not set back.
   if (phase === 'Draining' && existing?.reason === 'DrainSuccessful') return existing;
-  if ((phase === 'Succeeded' || phase === 'Failed') && isResultStale(phase, existing?.reason)) {
-    return inPlaceConditionFor('SelectedForUpdate');
-  }
+  if (hasStaleResult(phase, existing?.reason)) return inPlaceConditionFor('SelectedForUpdate');
   return inPlaceConditionFor(conditionReasonOf(phase), nodeMarks.failureMessage);
+}
+
+/**
+ * Whether the node has a result from before this update was ordered. Once the condition says that
+ * the node is selected, a failure is reported anyway.
+ */
+function hasStaleResult(phase: Phase, reason: string | undefined): boolean {
+  if (phase === 'Failed') return reason === 'CandidateForUpdate';
+  if (phase !== 'Succeeded') return false;
+  return reason === 'CandidateForUpdate' || reason === 'SelectedForUpdate';
 }
 
 /**
@@ -85,6 +89,7 @@ export function mergeCondition(
   const existing = toPlain<Condition | undefined>(existingInput);
   const wanted = toPlain<Condition>(wantedInput);
   if (!wanted.type || !wanted.status) return existing;
+
   const isSame = existing?.status === wanted.status && existing.reason === wanted.reason;
   return isSame && existing.lastTransitionTime !== undefined
     ? { ...wanted, lastTransitionTime: existing.lastTransitionTime }

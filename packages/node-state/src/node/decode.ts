@@ -1,5 +1,9 @@
-import { marks, type Node } from '@gardener-inplace/api';
-import { claimId, type NodeMarks, readMarks } from './marks.js';
+// Derives the phase of a node from its marks. Marks of earlier updates may remain on a node, so
+// most of the work is to decide which claim, ready mark and attempt belong to the current update.
+import type { Node } from '@gardener-inplace/api';
+import type { Attempt } from './attempt.js';
+import { isTakenUpElsewhere } from './gardener-components.js';
+import { claimId, isLastUpdateFor, type NodeMarks, readMarks } from './marks.js';
 import type { Phase } from './phase.js';
 
 /** The phase of a node, and the marks that it was derived from. */
@@ -11,63 +15,57 @@ export interface NodeState {
 }
 
 /**
- * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the
- * inconsistent ones.
+ * Reads the phase of a node. Every combination of marks maps to exactly one phase; `lint` reports
+ * the inconsistent ones.
  */
-export const decodeNode = (node: Node): NodeState => toNodeState(readMarks(node));
-
-/** A node as machine-controller-manager sees it, which ignores our claims. */
-export function decodeUnclaimed(node: Node): NodeState {
+export function decodeNode(node: Node): NodeState {
   const nodeMarks = readMarks(node);
-  return toNodeState({
-    ...nodeMarks,
+  return { phase: derivePhase(nodeMarks), marks: nodeMarks };
+}
+
+/** Reads a node as machine-controller-manager does, which ignores our claims. */
+export function decodeUnclaimed(node: Node): NodeState {
+  const nodeMarks = {
+    ...readMarks(node),
     claim: undefined,
     readyFor: undefined,
     readySince: undefined,
-  });
+  };
+  return { phase: derivePhase(nodeMarks), marks: nodeMarks };
 }
 
-const toNodeState = (nodeMarks: NodeMarks): NodeState => ({
-  phase: derivePhase(nodeMarks),
-  marks: nodeMarks,
-});
-
 export function derivePhase(nodeMarks: NodeMarks): Phase {
-  const isClaimed = nodeMarks.claim !== undefined && !isClaimOver(nodeMarks);
-  const takenUp = isClaimed || (nodeMarks.candidate && nodeMarks.selected);
-  if (takenUp && nodeMarks.results.length > 0) {
-    return nodeMarks.results.includes('failed') ? 'Failed' : 'Succeeded';
+  const { claim, candidate, selected, results } = nodeMarks;
+  const isClaimed = claim !== undefined && !isClaimOver(nodeMarks);
+  const isSelected = candidate && selected;
+
+  // A result or a ready mark counts only on a node whose turn has come.
+  if (isClaimed || isSelected) {
+    if (results.includes('failed')) return 'Failed';
+    if (results.includes('successful')) return 'Succeeded';
+    if (isReadyMarkCurrent(nodeMarks)) return isAttemptRunning(nodeMarks) ? 'Updating' : 'Ready';
   }
-  if (takenUp && isReadyMarkCurrent(nodeMarks)) {
-    return isAttemptRunning(nodeMarks) ? 'Updating' : 'Ready';
-  }
+
   if (isClaimed) return 'Draining';
-  if (nodeMarks.candidate && isTakenUpElsewhere(nodeMarks)) return 'Draining';
-  if (nodeMarks.candidate && nodeMarks.selected) return 'Selected';
-  return nodeMarks.candidate ? 'Candidate' : 'Idle';
+  if (!candidate) return 'Idle';
+  if (isTakenUpElsewhere(nodeMarks)) return 'Draining';
+  return selected ? 'Selected' : 'Candidate';
 }
 
 /**
  * Whether machine-controller-manager finished the claimed update. It removes its labels and the
  * cordon and reports success, but leaves our claim behind.
  */
-export const isClaimOver = ({
-  claim,
-  candidate,
-  selected,
-  cordoned,
-  results,
-  reason,
-  reasonSince,
-}: NodeMarks): boolean =>
-  claim !== undefined &&
-  !candidate &&
-  !selected &&
-  !cordoned &&
-  results.length === 0 &&
-  reason === 'UpdateSuccessful' &&
-  reasonSince !== undefined &&
-  !isBefore(reasonSince, claim.since);
+export function isClaimOver(nodeMarks: NodeMarks): boolean {
+  const { claim, candidate, selected, cordoned, results, reason, reasonSince } = nodeMarks;
+  if (claim === undefined) return false;
+
+  const hasUpdateLabels = candidate || selected || results.length > 0;
+  if (hasUpdateLabels || cordoned) return false;
+
+  if (reason !== 'UpdateSuccessful' || reasonSince === undefined) return false;
+  return !isBefore(reasonSince, claim.since);
+}
 
 /**
  * Whether the ready mark belongs to the current update. A mark from an earlier claim is stale: the
@@ -76,130 +74,98 @@ export const isClaimOver = ({
  */
 export function isReadyMarkCurrent(nodeMarks: NodeMarks): boolean {
   if (!nodeMarks.ready) return false;
-  const { claim, readyFor, results, attempt, reasonSince = '' } = nodeMarks;
-  if (isOrderOfOthers(nodeMarks)) {
-    return (
-      results.length > 0 ||
-      claim === undefined ||
-      attempt?.ended === undefined ||
-      !isBefore(reasonSince, attempt.ended)
-    );
-  }
-  return (
-    (claim === undefined ? readyFor === undefined : readyFor === claimId(claim)) &&
-    (results.length > 0 || !isRunOver(nodeMarks))
-  );
+
+  const hasResult = nodeMarks.results.length > 0;
+  if (isOrderOfOthers(nodeMarks)) return hasResult || !hasAttemptEndedSinceCondition(nodeMarks);
+  return isReadyMarkForClaim(nodeMarks) && (hasResult || !isRunOver(nodeMarks));
+}
+
+/** Whether the ready mark names the node's claim. On a node without a claim, it must name none. */
+function isReadyMarkForClaim({ claim, readyFor }: NodeMarks): boolean {
+  return claim === undefined ? readyFor === undefined : readyFor === claimId(claim);
+}
+
+/** Whether the attempt of a claimed node ended after the condition got its reason. */
+function hasAttemptEndedSinceCondition({ claim, attempt, reasonSince = '' }: NodeMarks): boolean {
+  if (claim === undefined || attempt?.ended === undefined) return false;
+  return isBefore(reasonSince, attempt.ended);
 }
 
 /**
  * Whether machine-controller-manager or a provider's machine controller wrote the condition
  * `ReadyForUpdate`. We write ours together with the annotations `ready-for` and `ready-since`, so a
- * condition without them, or newer than them, is theirs. One that is older than the claim is stale.
+ * condition without them, or newer than them, is theirs.
  */
-export const isOrderOfOthers = ({
-  reason,
-  reasonSince,
-  claim,
-  readyFor,
-  readySince,
-}: NodeMarks): boolean =>
-  reason === 'ReadyForUpdate' &&
-  reasonSince !== undefined &&
-  (claim === undefined || !isBefore(reasonSince, claim.since)) &&
-  (readyFor === undefined || (readySince !== undefined && isBefore(readySince, reasonSince)));
+export function isOrderOfOthers(nodeMarks: NodeMarks): boolean {
+  const { reason, reasonSince, claim, readyFor, readySince } = nodeMarks;
+  if (reason !== 'ReadyForUpdate' || reasonSince === undefined) return false;
+
+  // A condition that is older than the claim is stale.
+  if (claim !== undefined && isBefore(reasonSince, claim.since)) return false;
+
+  if (readyFor === undefined) return true;
+  return readySince !== undefined && isBefore(readySince, reasonSince);
+}
 
 /** Whether an attempt has ended since the node was claimed. */
-export const isRunOver = ({ attempt, claim }: NodeMarks): boolean =>
-  attempt?.ended !== undefined &&
-  claim !== undefined &&
-  Date.parse(attempt.ended) > Date.parse(claim.since);
+export function isRunOver({ attempt, claim }: NodeMarks): boolean {
+  if (attempt?.ended === undefined || claim === undefined) return false;
+  return Date.parse(attempt.ended) > Date.parse(claim.since);
+}
 
 /**
  * Whether an agent has begun an update since the node was last in service. The attempt of a
- * finished update stays on the node.
+ * finished update stays on the node, and does not count.
  */
-export function hasOpenAttempt({ attempt, claim, lastUpdate = '' }: NodeMarks): boolean {
+export function hasOpenAttempt(nodeMarks: NodeMarks): boolean {
+  const { attempt, claim } = nodeMarks;
   if (attempt === undefined) return false;
-  const isOfLastUpdate = lastUpdate.startsWith(`${attempt.target}@`);
-  // A host may be claimed for the target that it has reached before.
+
+  const hasTargetOfLastUpdate = isLastUpdateFor(nodeMarks, attempt.target);
   if (attempt.target === claim?.target) {
-    return !(isOfLastUpdate && Date.parse(attempt.ended ?? '') <= Date.parse(claim?.since ?? ''));
+    // A host may be claimed for a target that it has reached before, so the times must decide.
+    const endedBeforeClaim = Date.parse(attempt.ended ?? '') <= Date.parse(claim?.since ?? '');
+    return !(hasTargetOfLastUpdate && endedBeforeClaim);
   }
-  const lastClaimedAt = Date.parse(lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1)) || 0;
-  return !isOfLastUpdate && Date.parse(attempt.started) >= lastClaimedAt;
+  return !hasTargetOfLastUpdate && Date.parse(attempt.started) >= startOfLastUpdate(nodeMarks);
 }
 
-/** An attempt that began under another orchestrator has no target. */
-const isAttemptRunning = ({ attempt, claim }: NodeMarks): boolean =>
-  attempt !== undefined &&
-  attempt.ended === undefined &&
-  (attempt.target === undefined || attempt.target === claim?.target);
+/** Reads the time of `last-update`, which has the form `TARGET@SINCE`. It is 0 if there is none. */
+function startOfLastUpdate({ lastUpdate = '' }: NodeMarks): number {
+  const since = lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1);
+  return Date.parse(since) || 0;
+}
+
+/**
+ * Returns the agent's attempt if it names another target than the claim. The attempt of the last
+ * finished update stays on the node, and does not count.
+ */
+export function attemptAtOtherTarget(nodeMarks: NodeMarks): Attempt | undefined {
+  const { attempt, claim } = nodeMarks;
+  if (attempt?.target === undefined || claim === undefined) return undefined;
+  if (attempt.target === claim.target) return undefined;
+
+  const endedBeforeClaim = attempt.ended !== undefined && !isRunOver(nodeMarks);
+  const isOfLastUpdate = endedBeforeClaim && isLastUpdateFor(nodeMarks, attempt.target);
+  return isOfLastUpdate ? undefined : attempt;
+}
 
 /**
  * Whether the agent may be changing the host. On a node that has failed by its deadline, the
  * agent's attempt is still running.
  */
-export const isAtWork = ({
-  phase,
-  marks: nodeMarks,
-}: Pick<NodeState, 'phase' | 'marks'>): boolean =>
-  phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(nodeMarks));
+export function isAtWork({ phase, marks: nodeMarks }: NodeState): boolean {
+  return phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(nodeMarks));
+}
 
-/** machine-controller-manager reports its progress only in the condition. */
-export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean =>
-  reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
+/** Whether an attempt for the current claim has begun and not ended. */
+function isAttemptRunning({ attempt, claim }: NodeMarks): boolean {
+  if (attempt === undefined || attempt.ended !== undefined) return false;
+  // An attempt that began under another orchestrator has no target.
+  return attempt.target === undefined || attempt.target === claim?.target;
+}
 
-/**
- * Whether a provider's machine controller, if one is running, drains the node. It starts on a node
- * that has both labels. From then on it follows the condition, even if the labels are removed.
- *
- * @source machine-controller-manager, machine_util.go (updateNodeConditionBasedOnLabel,
- *   inPlaceUpdate)
- */
-export const isDrainedByMachineController = (nodeMarks: NodeMarks): boolean =>
-  isTakenUpElsewhere(nodeMarks) ||
-  (nodeMarks.candidate &&
-    nodeMarks.selected &&
-    (nodeMarks.reason === undefined ||
-      nodeMarks.reason === 'CandidateForUpdate' ||
-      (nodeMarks.reason === 'UpdateSuccessful' && nodeMarks.results.length === 0)));
-
-/**
- * Whether gardenlet is updating this node itself, as it does in Shoots without managed machines.
- * Other controllers must leave the node alone meanwhile.
- *
- * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
- */
-export const isUpdatedByGardenlet = ({ metadata }: Node): boolean =>
-  metadata?.annotations?.[marks.gardenletNeedsDrain] !== undefined ||
-  metadata?.annotations?.[marks.gardenletDrainStart] !== undefined;
-
-/** Compares whole seconds, because conditions store no fractions. */
-const isBefore = (a: string, b: string): boolean =>
-  Math.floor(Date.parse(a) / 1000) < Math.floor(Date.parse(b) / 1000);
-
-/**
- * Whether the cordon comes from a provider's machine controller. It cordons the nodes that it
- * drains without recording an owner, so only the condition shows this. machine-controller-manager
- * removes the cordon after the update, no matter who set it.
- */
-export const isCordonOfMachineController = ({
-  cordoned,
-  cordonOwner,
-  claim,
-  candidate,
-  selected,
-  reason,
-  results,
-}: NodeMarks): boolean =>
-  cordoned &&
-  cordonOwner === undefined &&
-  claim === undefined &&
-  candidate &&
-  reason !== undefined &&
-  isHeld(reason, selected, results.length > 0);
-
-function isHeld(reason: string, isSelected: boolean, hasResult: boolean): boolean {
-  if (reason === 'UpdateSuccessful') return hasResult;
-  return reason === 'UpdateFailed' ? isSelected : reason !== 'CandidateForUpdate';
+/** Compares two times in whole seconds, because conditions store no fractions. */
+function isBefore(a: string, b: string): boolean {
+  return Math.floor(Date.parse(a) / 1000) < Math.floor(Date.parse(b) / 1000);
 }

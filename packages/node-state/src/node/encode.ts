@@ -1,10 +1,12 @@
+// Says which labels, annotations, taints and condition each effect of a transition writes.
 import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { inPlaceConditionFor } from './condition.js';
-import { isCordonOfMachineController } from './decode.js';
 import { conductorPrefix, drainNoteOf, type Obstacle } from './drain-note.js';
+import { isCordonOfMachineController } from './gardener-components.js';
 import { exclusionRemoval } from './load-balancers.js';
-import { type Claim, claimId, hasRetryRequest, type NodeMarks } from './marks.js';
-import { type Draft, type NodePatch, buildPatch } from './patch.js';
+import { type Claim, claimId, hasRetryRequest, isLastUpdateFor, type NodeMarks } from './marks.js';
+import { buildPatch, type Draft, type NodePatch } from './patch.js';
 import {
   hasSoftTaint,
   hasTaintOfRollout,
@@ -21,8 +23,9 @@ export const timeoutMessage = 'The update did not finish in time';
 
 /** The values that `encodeEffects` writes. */
 export interface EncodeContext {
+  /** Which set of names to use for ready marks and results. */
   readonly vocabulary: 'gep' | 'shipped';
-  /** RFC 3339. */
+  /** The current time, in RFC 3339. */
   readonly now: string;
   /** Name under which cordons are owned, for example `gardener-inplace`. */
   readonly owner: string;
@@ -37,7 +40,20 @@ export interface EncodeContext {
   readonly keepsSelection?: boolean;
 }
 
-/** Not in the table of transitions: these depend on more than the node's phase. */
+/** Adds the values that only the planner in `rollout` passes. */
+interface WriterContext extends EncodeContext {
+  /** The pool to name in the annotation `candidate-of`. */
+  readonly pool?: string | undefined;
+  /** What kept a pod on the node, for `remember refusal`. */
+  readonly obstacle?: Obstacle | undefined;
+  /** Whether the planner moves the node. Its `last-update` also names canceled updates. */
+  readonly isPlanned?: boolean;
+}
+
+/**
+ * The effects that are not in the table of transitions, because they depend on more than the node's
+ * phase. Despite the name, only the first three are about taints.
+ */
 export type TaintEffect =
   | 'add soft taint'
   | 'suspend soft taint'
@@ -48,23 +64,19 @@ export type TaintEffect =
   | 'disown exclusion'
   | 'forget attempt';
 
-interface WriterContext extends EncodeContext {
-  /** Names the pool on its candidates. */
-  readonly pool?: string | undefined;
-  readonly obstacle?: Obstacle | undefined;
-  /** The node is under a planner, whose `last-update` also names slots that were given back. */
-  readonly isPlanned?: boolean;
-}
+export type AnyEffect = Effect | TaintEffect;
 
 /**
- * Turns the effects of one transition into one patch. Undefined if the node already has them. A
- * patch that changes the condition goes to the status subresource, which cannot change the spec. If
- * both are due, the condition goes first and the next call adds the rest.
+ * Turns the effects of one transition into one patch, or returns undefined if the node already has
+ * them. A patch that changes the condition goes to the status subresource, which cannot change the
+ * spec. If both are due, the condition goes first and the next call adds the rest.
+ *
+ * @param nodeMarks the marks from before the transition, also in such a next call
  */
 export function encodeEffects(
   node: Node,
-  before: NodeMarks,
-  effects: readonly (Effect | TaintEffect)[],
+  nodeMarks: NodeMarks,
+  effects: readonly AnyEffect[],
   context: WriterContext,
 ): NodePatch | undefined {
   const draft: Draft = {
@@ -74,60 +86,86 @@ export function encodeEffects(
     taints: undefined,
     condition: undefined,
   };
-  for (const effect of effects) writers[effect](draft, before, context, node);
+  const input: WriterInput = { node, nodeMarks, context };
+  for (const effect of effects) writers[effect](draft, input);
   const patch = buildPatch(node, draft);
-  const isReleased = draft.unschedulable === false || draft.taints !== undefined;
-  // The other marks stay until the cordon can go with them. After a crash, the node is then still
-  // in the phase that has this event.
-  const closesGateFirst =
-    patch?.subresource === 'status' && isReleased && effects.includes('close gate');
-  return closesGateFirst ? encodeEffects(node, before, ['close gate'], context) : patch;
+
+  // A status patch cannot uncordon the node or change its taints. It then removes only the ready
+  // mark, and the other marks wait for the patch of the spec. After a crash in between, the node is
+  // still in the phase that has this event.
+  const releasesNode = draft.unschedulable === false || draft.taints !== undefined;
+  const postponesRelease = releasesNode && patch?.subresource === 'status';
+  if (postponesRelease && effects.includes('close gate')) {
+    return encodeEffects(node, nodeMarks, ['close gate'], context);
+  }
+  return patch;
 }
 
-const resultLabels = [marks.updateResult, marks.updateSuccessful, marks.updateFailed];
-/**
- * If the last of these stays, Gardener's agent treats the next update as failed and does not start
- * it.
- */
-const resultTexts = [marks.updateFailedReason, marks.updateFailureMessage, marks.updatingOsVersion];
+interface WriterInput {
+  readonly node: Node;
+  readonly nodeMarks: NodeMarks;
+  readonly context: WriterContext;
+}
 
-type Writer = (draft: Draft, nodeMarks: NodeMarks, context: WriterContext, node: Node) => void;
+/** Adds the changes of one effect to the draft. It may overwrite those of an earlier effect. */
+type Writer = (draft: Draft, input: WriterInput) => void;
 
-const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
+const writers: Readonly<Record<AnyEffect, Writer>> = {
+  // Candidates and their selection
+
   'add candidate': (draft) => {
     draft.labels[marks.candidate] = 'true';
   },
-  'protect from autoscaler': (draft, _, __, node) => {
-    const { annotations = {} } = node.metadata ?? {};
+
+  'join queue': (draft, { context }) => {
+    draft.annotations[marks.waitingSince] = context.now;
+  },
+
+  'add selected': (draft) => {
+    draft.labels[marks.selected] = 'true';
+  },
+
+  'remove selected': (draft) => {
+    draft.labels[marks.selected] = null;
+    draft.annotations[marks.selectedFor] = null;
+  },
+
+  // The cluster autoscaler
+
+  'protect from autoscaler': (draft, { node }) => {
+    const annotations = annotationsOf(node);
     if (annotations[marks.autoscalerScaleDownDisabledByUs] !== undefined) return;
-    // Save the previous value, to restore it after the update.
-    const previous = annotations[marks.autoscalerScaleDownDisabled];
+
     draft.annotations[marks.autoscalerScaleDownDisabled] = 'true';
     draft.annotations[marks.autoscalerScaleDownDisabledByUs] = 'true';
+
+    // The previous value is restored after the update.
+    const previous = annotations[marks.autoscalerScaleDownDisabled];
     if (previous !== undefined) draft.annotations[marks.autoscalerPrevious] = previous;
   },
-  'release autoscaler': (draft, _, __, node) => {
-    const { annotations = {} } = node.metadata ?? {};
+
+  'release autoscaler': (draft, { node }) => {
+    const annotations = annotationsOf(node);
     if (annotations[marks.autoscalerScaleDownDisabledByUs] === undefined) return;
+
     draft.annotations[marks.autoscalerScaleDownDisabled] =
       annotations[marks.autoscalerPrevious] ?? null;
     draft.annotations[marks.autoscalerScaleDownDisabledByUs] = null;
     draft.annotations[marks.autoscalerPrevious] = null;
   },
-  'add selected': (draft) => {
-    draft.labels[marks.selected] = 'true';
-  },
-  'remove selected': (draft) => {
-    draft.labels[marks.selected] = null;
-    draft.annotations[marks.selectedFor] = null;
-  },
-  claim: (draft, nodeMarks, { claim }, node) => {
+
+  // The claim
+
+  claim: (draft, { node, nodeMarks, context }) => {
+    const { claim } = context;
     if (claim === undefined) return;
+
     if (nodeMarks.claim === undefined) draft.annotations[marks.taintsBefore] = taintsBefore(node);
     if (claim.target !== nodeMarks.claim?.target) draft.annotations[marks.rejectedResults] = null;
     draft.annotations[marks.target] = claim.target;
     draft.annotations[marks.selectedSince] = claim.since;
   },
+
   'drop claim': (draft) => {
     draft.annotations[marks.target] = null;
     draft.annotations[marks.selectedSince] = null;
@@ -138,98 +176,100 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.annotations[marks.drain] = null;
     draft.annotations[marks.reboot] = null;
   },
-  'ask before reboot': (draft) => {
-    draft.annotations[marks.reboot] = 'ask';
-  },
-  'join queue': (draft, _, { now }) => {
-    draft.annotations[marks.waitingSince] = now;
-  },
-  'forget attempt': (draft) => {
-    draft.annotations[marks.attempt] = null;
-  },
-  'count rejection': (draft, nodeMarks) => {
-    draft.annotations[marks.rejectedResults] = String(nodeMarks.rejectedResults + 1);
-  },
-  cordon: (draft, nodeMarks, { owner }, node) => {
-    // An existing cordon belongs to someone else, and stays after the update. A conductor hands its
-    // own over with the node.
-    if (
-      nodeMarks.cordoned &&
-      !isCordonOfMachineController(nodeMarks) &&
-      !isCordonOfConductor(node, nodeMarks)
-    ) {
-      return;
-    }
+
+  // The cordon and the load balancers
+
+  cordon: (draft, { node, nodeMarks, context }) => {
+    if (mustKeepCordonOwner(node, nodeMarks)) return;
+
     draft.unschedulable = true;
-    draft.annotations[marks.cordonOwner] = owner;
+    draft.annotations[marks.cordonOwner] = context.owner;
   },
-  uncordon: (draft, nodeMarks, context, node) => {
-    const { owner } = context;
-    writers['rejoin load balancers'](draft, nodeMarks, context, node);
-    if (nodeMarks.cordonOwner !== owner && !isCordonOfMachineController(nodeMarks)) return;
+
+  uncordon: (draft, input) => {
+    writers['rejoin load balancers'](draft, input);
+
+    const { nodeMarks, context } = input;
+    const mayUncordon =
+      nodeMarks.cordonOwner === context.owner || isCordonOfMachineController(nodeMarks);
+    if (!mayUncordon) return;
+
     draft.unschedulable = false;
     draft.annotations[marks.cordonOwner] = null;
   },
-  'disown exclusion': (draft) => {
-    draft.annotations[marks.excludedByUs] = null;
-  },
-  'rejoin load balancers': (draft, _, __, node) => {
+
+  'rejoin load balancers': (draft, { node }) => {
     const { labels, annotations } = exclusionRemoval(node);
     Object.assign(draft.labels, labels);
     Object.assign(draft.annotations, annotations);
   },
-  'add ready': (draft, nodeMarks, { vocabulary, now, isPlanned }) => {
-    const { claim, lastUpdate = '' } = nodeMarks;
-    if (claim !== undefined) draft.annotations[marks.readyFor] = claimId(claim);
-    // An earlier slot for this target must not pass for the end of the attempt that is ordered now.
-    if (isPlanned && claim !== undefined && lastUpdate.startsWith(`${claim.target}@`)) {
-      draft.annotations[marks.lastUpdate] = null;
+
+  'disown exclusion': (draft) => {
+    draft.annotations[marks.excludedByUs] = null;
+  },
+
+  // The ready mark
+
+  'add ready': (draft, { nodeMarks, context }) => {
+    const { claim } = nodeMarks;
+    if (claim !== undefined) {
+      draft.annotations[marks.readyFor] = claimId(claim);
+      // The note of an earlier slot for this target would make the new attempt look finished.
+      if (context.isPlanned && isLastUpdateFor(nodeMarks, claim.target)) {
+        draft.annotations[marks.lastUpdate] = null;
+      }
     }
-    draft.annotations[marks.readySince] = now;
+    draft.annotations[marks.readySince] = context.now;
     draft.annotations[marks.reboot] = null;
-    if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
-    else draft.condition = conditionAt('ReadyForUpdate', now);
+
+    if (context.vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
+    else draft.condition = conditionAt('ReadyForUpdate', context.now);
   },
-  'close gate': (draft, nodeMarks, { now }, node) => {
-    draft.labels[marks.readyForUpdate] = null;
-    draft.labels[marks.readyToUpdate] = null;
-    draft.annotations[marks.readyFor] = null;
-    draft.annotations[marks.readySince] = null;
+
+  'ask before reboot': (draft) => {
+    draft.annotations[marks.reboot] = 'ask';
+  },
+
+  'close gate': (draft, { node, nodeMarks, context }) => {
+    removeReadyMetadata(draft);
+
     // A request to retry refers to the failure, so it stays until the node starts over.
-    if (hasRetryRequest(node) && nodeMarks.results.includes('failed')) return;
+    const isRetryRequested = hasRetryRequest(node);
+    if (isRetryRequested && nodeMarks.results.includes('failed')) return;
+
     // Agents obey the condition, so it has to go in either vocabulary.
-    if (nodeMarks.reason === 'ReadyForUpdate' || hasRetryRequest(node)) {
-      draft.condition = conditionForResult(draft, nodeMarks, now);
+    if (nodeMarks.reason === 'ReadyForUpdate' || isRetryRequested) {
+      draft.condition = conditionForResult(draft, nodeMarks, context.now);
     }
   },
-  'start over': (draft, nodeMarks, { now, keepsSelection = false }, node) => {
-    for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;
-    for (const annotation of [marks.readyFor, marks.readySince]) {
-      draft.annotations[annotation] = null;
-    }
-    // With both labels and this condition, a machine controller would drain the node. In an
-    // automatic pool we do that.
-    if (!keepsSelection) draft.labels[marks.selected] = null;
-    if (
-      nodeMarks.reason !== undefined &&
-      (!isWaiting.has(nodeMarks.reason) || hasRetryRequest(node))
-    ) {
-      draft.condition = conditionAt('CandidateForUpdate', now);
+
+  'start over': (draft, { node, nodeMarks, context }) => {
+    removeReadyMetadata(draft);
+
+    // A provider's machine controller would drain a candidate that keeps this label. In an
+    // automatic pool, the drain is our job.
+    if (!context.keepsSelection) draft.labels[marks.selected] = null;
+
+    const { reason } = nodeMarks;
+    if (reason === undefined) return;
+    if (!idleReasons.has(reason) || hasRetryRequest(node)) {
+      draft.condition = conditionAt('CandidateForUpdate', context.now);
     }
   },
-  'add success': (draft, _, { vocabulary, now }) => {
-    if (vocabulary === 'gep') {
+
+  // The attempt and its result
+
+  'add success': (draft, { context }) => {
+    if (context.vocabulary === 'gep') {
       draft.labels[marks.updateSuccessful] = 'true';
     } else {
       draft.labels[marks.updateResult] = 'successful';
-      draft.condition = conditionAt('UpdateSuccessful', now);
+      draft.condition = conditionAt('UpdateSuccessful', context.now);
     }
   },
-  'remove result': (draft) => {
-    for (const label of resultLabels) draft.labels[label] = null;
-    for (const annotation of resultTexts) draft.annotations[annotation] = null;
-  },
-  'add failure': (draft, _, { vocabulary, message = timeoutMessage }) => {
+
+  'add failure': (draft, { context }) => {
+    const { vocabulary, message = timeoutMessage } = context;
     if (vocabulary === 'gep') {
       draft.labels[marks.updateFailed] = 'true';
       draft.annotations[marks.updateFailureMessage] = message;
@@ -238,100 +278,149 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
       draft.annotations[marks.updateFailedReason] = message;
     }
   },
-  'clear marks': (draft, nodeMarks, context, node) => {
-    draft.labels[marks.candidate] = null;
-    draft.annotations[marks.drainRefused] = null;
-    draft.annotations[marks.waitingSince] = null;
-    for (const effect of ['remove selected', 'drop claim', 'remove result'] as const) {
-      writers[effect](draft, nodeMarks, context, node);
+
+  'remove result': (draft) => {
+    draft.labels[marks.updateResult] = null;
+    draft.labels[marks.updateSuccessful] = null;
+    draft.labels[marks.updateFailed] = null;
+    draft.annotations[marks.updateFailedReason] = null;
+    draft.annotations[marks.updateFailureMessage] = null;
+    // If this one stays, Gardener's agent treats the next update as failed and does not start it.
+    draft.annotations[marks.updatingOsVersion] = null;
+  },
+
+  'count rejection': (draft, { nodeMarks }) => {
+    draft.annotations[marks.rejectedResults] = String(nodeMarks.rejectedResults + 1);
+  },
+
+  'forget attempt': (draft) => {
+    draft.annotations[marks.attempt] = null;
+  },
+
+  // Taints
+
+  'add soft taint': (draft, { node, context }) => {
+    if (hasSoftTaint(node)) {
+      // An existing taint keeps its owner. If it has none, it is not ours, and outlasts the update.
+      draft.annotations[taintOwnerAnnotation] = taintOwnerOf(node) ?? '';
+    } else {
+      draft.taints = withSoftTaint(node);
+      draft.annotations[taintOwnerAnnotation] = context.owner;
     }
-    draft.labels[marks.readyForUpdate] = null;
-    draft.labels[marks.readyToUpdate] = null;
-    writers['remove soft taint'](draft, nodeMarks, context, node);
+    draft.annotations[poolAnnotation] = context.pool ?? null;
   },
-  'add soft taint': (draft, _, { owner, pool }, node) => {
-    if (!hasSoftTaint(node)) draft.taints = withSoftTaint(node);
-    // An existing taint belongs to someone else, and stays after the update.
-    draft.annotations[taintOwnerAnnotation] = hasSoftTaint(node)
-      ? (taintOwnerOf(node) ?? '')
-      : owner;
-    draft.annotations[poolAnnotation] = pool ?? null;
-  },
-  'suspend soft taint': (draft, nodeMarks, { pool }, node) => {
+
+  'suspend soft taint': (draft, { node, nodeMarks, context }) => {
     if (hasTaintOfRollout(node, nodeMarks)) draft.taints = withoutSoftTaint(node);
     draft.annotations[taintOwnerAnnotation] = '';
-    draft.annotations[poolAnnotation] = pool ?? null;
+    draft.annotations[poolAnnotation] = context.pool ?? null;
   },
-  'remove soft taint': (draft, nodeMarks, _, node) => {
+
+  'remove soft taint': (draft, { node, nodeMarks }) => {
     if (hasTaintOfRollout(node, nodeMarks)) draft.taints = withoutSoftTaint(node);
     draft.annotations[taintOwnerAnnotation] = null;
     draft.annotations[poolAnnotation] = null;
   },
-  // Goes into the same patch as the uncordon, so that no pod is scheduled in between. The taint is
-  // never added twice.
-  taint: (draft, _, __, node) => {
+
+  // This taint goes into the same patch as the uncordon, so that no pod is scheduled in between.
+  taint: (draft, { node }) => {
     const existing = draft.taints ?? node.spec?.taints ?? [];
     if (existing.some(({ key }) => key === marks.criticalComponentsTaint)) return;
+
     draft.taints = [...existing, { key: marks.criticalComponentsTaint, effect: 'NoSchedule' }];
   },
-  'remember update': (draft, nodeMarks) => {
-    if (nodeMarks.claim !== undefined) {
-      draft.annotations[marks.lastUpdate] = claimId(nodeMarks.claim);
-    }
+
+  // The end of an update
+
+  'clear marks': (draft, input) => {
+    draft.labels[marks.candidate] = null;
+    draft.annotations[marks.drainRefused] = null;
+    draft.annotations[marks.waitingSince] = null;
+    writers['remove selected'](draft, input);
+    writers['drop claim'](draft, input);
+    writers['remove result'](draft, input);
+    removeReadyMetadata(draft);
+    writers['remove soft taint'](draft, input);
   },
-  'remember refusal': (
-    draft,
-    _,
-    { now, obstacle, message = 'its pods could not leave in time' },
-  ) => {
+
+  'remember update': (draft, { nodeMarks }) => {
+    const { claim } = nodeMarks;
+    if (claim !== undefined) draft.annotations[marks.lastUpdate] = claimId(claim);
+  },
+
+  'remember refusal': (draft, { context }) => {
+    const { now, obstacle, message = 'its pods could not leave in time' } = context;
     draft.annotations[marks.drainRefused] = `${now} ${message}`;
     draft.annotations[marks.drain] = obstacle === undefined ? null : JSON.stringify({ obstacle });
   },
+
   'written by its actor': () => undefined,
 };
 
+/** With these reasons, machine controllers leave a node alone unless it has the selected label. */
+const idleReasons: ReadonlySet<string> = new Set(['CandidateForUpdate', 'UpdateSuccessful']);
+
+/** Removes the labels and annotations of the ready mark, but not its condition. */
+function removeReadyMetadata(draft: Draft): void {
+  draft.labels[marks.readyForUpdate] = null;
+  draft.labels[marks.readyToUpdate] = null;
+  draft.annotations[marks.readyFor] = null;
+  draft.annotations[marks.readySince] = null;
+}
+
 /**
- * A conductor that stops leaves its name on a node that machine-controller-manager uncordons. A
- * later cordon is not its own.
+ * Whether the node has a cordon whose owner must not change. A cordon from before the update has to
+ * outlast it. Only those of a machine controller and of a conductor are taken over with the node.
+ */
+function mustKeepCordonOwner(node: Node, nodeMarks: NodeMarks): boolean {
+  if (!nodeMarks.cordoned) return false;
+  return !isCordonOfMachineController(nodeMarks) && !isCordonOfConductor(node, nodeMarks);
+}
+
+/**
+ * Whether a conductor set the current cordon. Its name alone does not prove that: if the conductor
+ * stops, the name stays on the node after machine-controller-manager has uncordoned it.
  */
 function isCordonOfConductor(node: Node, nodeMarks: NodeMarks): boolean {
   if (!nodeMarks.cordonOwner?.startsWith(conductorPrefix)) return false;
+
   const { since, handedOver } = drainNoteOf(node);
-  const isCurrent =
+  const isDrainNoteCurrent =
     handedOver === undefined
       ? since !== undefined
       : handedOver.reasonSince === nodeMarks.reasonSince;
-  return isCurrent || isCordonOfMachineController({ ...nodeMarks, cordonOwner: undefined });
+  if (isDrainNoteCurrent) return true;
+
+  // A machine controller may have continued the update under the conductor's cordon.
+  return isCordonOfMachineController({ ...nodeMarks, cordonOwner: undefined });
 }
 
-/** With these reasons, machine controllers leave a node alone unless it has the selected label. */
-const isWaiting: ReadonlySet<string> = new Set(['CandidateForUpdate', 'UpdateSuccessful']);
-
-const conditionAt = (reason: InPlaceReason, now: string, detail?: string): Condition => ({
-  ...inPlaceConditionFor(reason, detail),
-  lastTransitionTime: now,
-});
-
 /**
- * The condition that replaces `ReadyForUpdate`. It reflects the result as this patch leaves it. It
- * is never `SelectedForUpdate`: a provider's machine controller drains every node with that reason,
- * whatever its labels (`inPlaceUpdate`, machine_util.go).
+ * Chooses the condition that replaces `ReadyForUpdate`. It reflects the result as this patch leaves
+ * it. It is never `SelectedForUpdate`: a provider's machine controller drains every node with that
+ * reason, whatever its labels (`inPlaceUpdate`, machine_util.go).
  */
 function conditionForResult(
   { labels, annotations }: Draft,
   { results, failureMessage }: NodeMarks,
   now: string,
 ): Condition {
-  const written = labels[marks.updateResult];
-  const message =
-    annotations[marks.updateFailedReason] ?? annotations[marks.updateFailureMessage] ?? undefined;
-  if (written === 'failed' || labels[marks.updateFailed] === 'true') {
-    return conditionAt('UpdateFailed', now, message);
+  const addsFailure =
+    labels[marks.updateResult] === 'failed' || labels[marks.updateFailed] === 'true';
+  if (addsFailure) {
+    const message =
+      annotations[marks.updateFailedReason] ?? annotations[marks.updateFailureMessage];
+    return conditionAt('UpdateFailed', now, message ?? undefined);
   }
-  if (written === null) return conditionAt('CandidateForUpdate', now);
+
+  const removesResult = labels[marks.updateResult] === null;
+  if (removesResult) return conditionAt('CandidateForUpdate', now);
+
   if (results.includes('failed')) return conditionAt('UpdateFailed', now, failureMessage);
-  return conditionAt(
-    results.includes('successful') ? 'UpdateSuccessful' : 'CandidateForUpdate',
-    now,
-  );
+  if (results.includes('successful')) return conditionAt('UpdateSuccessful', now);
+  return conditionAt('CandidateForUpdate', now);
+}
+
+function conditionAt(reason: InPlaceReason, now: string, detail?: string): Condition {
+  return { ...inPlaceConditionFor(reason, detail), lastTransitionTime: now };
 }

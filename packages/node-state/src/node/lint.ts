@@ -1,6 +1,7 @@
+// Finds marks on a node that are stale or contradict each other, and says what to do about them.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { isReadyMarkCurrent, derivePhase } from './decode.js';
+import { derivePhase, isReadyMarkCurrent } from './decode.js';
 import { conductorPrefix, wayBackOwner } from './drain-note.js';
 import { hasOwnExclusion } from './load-balancers.js';
 import { labelsOf, type NodeMarks, readMarks } from './marks.js';
@@ -98,12 +99,43 @@ interface Check {
    * all pools.
    */
   readonly where?: 'managed' | 'unmanaged';
+  /** Skips the check if the leader is unknown. By default, `where` is then ignored. */
+  readonly needsKnownLeader?: true;
   /** Replaces the help on the node of an InPlacePool. */
-  readonly plainHelp?: string;
-  readonly isPresent: (state: NodeMarks, node: Node) => boolean;
+  readonly helpForInPlacePool?: string;
+  readonly isPresent: (nodeMarks: NodeMarks, node: Node) => boolean;
 }
 
-const cleanUp =
+/**
+ * Finds stale or contradictory update labels and annotations on a node. Some findings depend on
+ * which controller is in charge; the default is gardener-inplace-controller.
+ */
+export function lint(node: Node, leader?: Leader): readonly Finding[] {
+  const nodeMarks = readMarks(node);
+  const hasInPlacePool = belongsToInPlacePool(node);
+  // The leader of the pools with Machines does not act on the node of an InPlacePool.
+  const leaderOfNode = hasInPlacePool ? undefined : leader;
+
+  return checks
+    .filter((check) => appliesUnder(check, leaderOfNode) && check.isPresent(nodeMarks, node))
+    .map(({ finding, helpForInPlacePool: help }) =>
+      hasInPlacePool && help !== undefined ? { ...finding, help } : finding,
+    );
+}
+
+/** Whether an agent reports to an InPlacePool on this node, and it is in no pool of a Shoot. */
+function belongsToInPlacePool(node: Node): boolean {
+  const hasReport = marks.hostReport in annotationsOf(node) || suffixedKeys(node).length > 0;
+  return hasReport && labelsOf(node)[marks.pool] === undefined;
+}
+
+function appliesUnder({ where, needsKnownLeader }: Check, leader: Leader | undefined): boolean {
+  if (where === undefined) return true;
+  if (leader === undefined) return !needsKnownLeader;
+  return where === (leader === 'machine-controller-manager' ? 'managed' : 'unmanaged');
+}
+
+const helpToCleanUp =
   'gardener-inplace-controller and runNodeRollout remove it; with transitionNode, send template-changed, then template-reverted';
 
 const checks: readonly Check[] = [
@@ -121,9 +153,11 @@ const checks: readonly Check[] = [
       detail: 'the node has an update result but is not being updated',
       help: 'remove the label, or machine-controller-manager will take it for the result of the next update',
     },
-    plainHelp: 'remove the label',
-    isPresent: ({ results, claim, candidate, selected }) =>
-      results.length > 0 && claim === undefined && !(candidate && selected),
+    helpForInPlacePool: 'remove the label',
+    isPresent: ({ results, claim, candidate, selected }) => {
+      const isBeingUpdated = claim !== undefined || (candidate && selected);
+      return results.length > 0 && !isBeingUpdated;
+    },
   },
   {
     finding: {
@@ -140,7 +174,8 @@ const checks: readonly Check[] = [
       help: 'no action needed: the controller removes it',
     },
     where: 'unmanaged',
-    isPresent: (state) => state.ready && state.claim !== undefined && !isReadyMarkCurrent(state),
+    isPresent: (nodeMarks) =>
+      nodeMarks.ready && nodeMarks.claim !== undefined && !isReadyMarkCurrent(nodeMarks),
   },
   {
     finding: {
@@ -169,9 +204,8 @@ const checks: readonly Check[] = [
     where: 'unmanaged',
     isPresent: ({ claim }, node) => {
       const annotations = annotationsOf(node);
-      return (
-        claim === undefined && (marks.target in annotations || marks.selectedSince in annotations)
-      );
+      const hasClaimAnnotation = marks.target in annotations || marks.selectedSince in annotations;
+      return claim === undefined && hasClaimAnnotation;
     },
   },
   {
@@ -198,6 +232,7 @@ const checks: readonly Check[] = [
       help: 'no action needed: machine-controller-manager and the agent ignore it',
     },
     where: 'managed',
+    needsKnownLeader: true,
     isPresent: ({ claim }) => claim !== undefined,
   },
   {
@@ -208,8 +243,9 @@ const checks: readonly Check[] = [
       help: 'if this lasts, check that gardener-inplace-controller is running',
     },
     where: 'unmanaged',
+    needsKnownLeader: true,
     isPresent: ({ claim, candidate, reason = '' }) =>
-      claim === undefined && candidate && takenUp.includes(reason),
+      claim === undefined && candidate && reasonsInProgress.includes(reason),
   },
   {
     finding: {
@@ -225,27 +261,31 @@ const checks: readonly Check[] = [
       code: 'READY_LEFT_BEHIND',
       detail:
         'the node is not being updated but is marked ready, so its agent may start the next update without a drain',
-      help: cleanUp,
+      help: helpToCleanUp,
     },
-    // gardenlet cordons a node and marks it ready without any label, and it records no last update.
-    isPresent: (state) =>
-      state.ready &&
-      !holdsSlot(derivePhase(state)) &&
-      (!state.cordoned || state.lastUpdate !== undefined),
+    isPresent: (nodeMarks) => {
+      if (!nodeMarks.ready || holdsSlot(derivePhase(nodeMarks))) return false;
+
+      // gardenlet cordons a node and marks it ready without any label, and records no last update.
+      const mayBeUpdateOfGardenlet = nodeMarks.cordoned && nodeMarks.lastUpdate === undefined;
+      return !mayBeUpdateOfGardenlet;
+    },
   },
   {
     finding: {
       code: 'CORDON_LEFT_BEHIND',
       detail: 'the node is not being updated but still has the cordon of an update',
-      help: cleanUp,
+      help: helpToCleanUp,
     },
-    // A conductor's name may stay on a node after its cordon has gone. The cordon of a way back is
-    // a user's.
-    isPresent: (state) =>
-      state.cordoned &&
-      state.cordonOwner !== wayBackOwner &&
-      state.cordonOwner?.startsWith(conductorPrefix) === false &&
-      derivePhase(state) === 'Idle',
+    isPresent: (nodeMarks) => {
+      const { cordoned, cordonOwner } = nodeMarks;
+      if (!cordoned || cordonOwner === undefined) return false;
+
+      // A user sets the cordons of a way back. A conductor's name may outlast its cordon, so the
+      // current cordon need not be the conductor's.
+      if (cordonOwner === wayBackOwner || cordonOwner.startsWith(conductorPrefix)) return false;
+      return derivePhase(nodeMarks) === 'Idle';
+    },
   },
   {
     finding: {
@@ -257,30 +297,9 @@ const checks: readonly Check[] = [
   },
 ];
 
-const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'ReadyForUpdate'];
-
-/**
- * Finds stale or contradictory update labels and annotations on a node. Some findings depend on
- * which controller is in charge; the default is gardener-inplace-controller.
- */
-export function lint(node: Node, leader?: Leader): readonly Finding[] {
-  const state = readMarks(node);
-  // The leader of the pools with Machines does not act on the node of an InPlacePool.
-  const isPlain =
-    (marks.hostReport in annotationsOf(node) || suffixedKeys(node).length > 0) &&
-    labelsOf(node)[marks.pool] === undefined;
-  const underLeader = leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
-  const here = leader === undefined || isPlain ? undefined : underLeader;
-  return checks
-    .filter(
-      ({ where, finding, isPresent }) => applies(where, here, finding) && isPresent(state, node),
-    )
-    .map(({ finding, plainHelp }) =>
-      isPlain && plainHelp !== undefined ? { ...finding, help: plainHelp } : finding,
-    );
-}
-
-const applies = (where: Check['where'], here: Check['where'], { code }: Finding): boolean =>
-  where === undefined ||
-  where === here ||
-  (here === undefined && code !== 'CLAIM_LEFT_BEHIND' && code !== 'TAKEN_UP_ELSEWHERE');
+/** The reasons of the condition while Gardener's components drain or update a node. */
+const reasonsInProgress: readonly string[] = [
+  'SelectedForUpdate',
+  'DrainSuccessful',
+  'ReadyForUpdate',
+];

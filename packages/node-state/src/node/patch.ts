@@ -1,3 +1,4 @@
+// Compares the changes that effects ask for with the node, and builds a patch of the difference.
 import { type Condition, marks, type Node, resources, type Taint } from '@gardener-inplace/api';
 import type { PatchWrite } from '../objects/write.js';
 import { mergeCondition } from './condition.js';
@@ -11,82 +12,124 @@ export interface NodePatch {
   readonly body: object;
 }
 
+/** New values of labels or annotations. Null removes the key. */
+type Changes = Record<string, string | null>;
+
 /** The changes that effects ask for, before they are compared with the node. */
 export interface Draft {
-  readonly labels: Record<string, string | null>;
-  readonly annotations: Record<string, string | null>;
+  readonly labels: Changes;
+  readonly annotations: Changes;
   unschedulable: boolean | undefined;
   taints: readonly Taint[] | undefined;
   condition: Condition | undefined;
 }
 
-/** The patch for the changes that the node does not have yet. Undefined if there are none. */
+interface MetadataPatch {
+  resourceVersion?: string;
+  labels?: Changes;
+  annotations?: Changes;
+}
+
+interface SpecPatch {
+  unschedulable?: boolean;
+  taints?: readonly Taint[] | null;
+}
+
+/**
+ * Builds the patch for the changes that the node does not have yet, or returns undefined if there
+ * are none. If the condition changes, the patch goes to the status subresource and leaves the spec
+ * to a later patch.
+ */
 export function buildPatch(node: Node, draft: Draft): NodePatch | undefined {
   const spec = buildSpecPatch(node, draft);
-  const hasSpec = spec !== undefined;
-  // A merge would change only the first of two conditions, and the request would stay for ever.
-  const removal =
-    draft.condition !== undefined && hasRetryRequest(node)
-      ? [{ type: marks.inPlaceCondition, $patch: 'delete' }]
-      : [];
-  const hasCondition =
-    draft.condition !== undefined &&
-    (draft.condition.reason !== inPlaceCondition(node)?.reason || removal.length > 0);
-  // The status subresource ignores `spec`, so the cordon and the taint are not written and must not
-  // get an owner.
-  if (hasCondition && hasSpec) delete draft.annotations[marks.cordonOwner];
-  if (hasCondition && draft.taints !== undefined && draft.annotations[taintOwnerAnnotation]) {
-    draft.annotations[taintOwnerAnnotation] = '';
+  const conditions = buildConditionsPatch(node, draft.condition);
+
+  if (conditions !== undefined) {
+    const annotations = spec === undefined ? draft.annotations : withoutOwnersOfSpec(draft);
+    const metadata = buildMetadataPatch(node, draft.labels, annotations);
+    return { subresource: 'status', body: { metadata, status: { conditions } } };
   }
-  const labels = changed(draft.labels, node.metadata?.labels ?? {});
-  const annotations = changed(draft.annotations, node.metadata?.annotations ?? {});
-  const metadata: { resourceVersion?: string; labels?: object; annotations?: object } = {};
-  if (node.metadata?.resourceVersion !== undefined) {
-    metadata.resourceVersion = node.metadata.resourceVersion;
-  }
-  if (labels !== undefined) metadata.labels = labels;
-  if (annotations !== undefined) metadata.annotations = annotations;
-  if (hasCondition) {
-    return {
-      subresource: 'status',
-      body: {
-        metadata,
-        status: {
-          conditions: [...removal, mergeCondition(inPlaceCondition(node), draft.condition!)],
-        },
-      },
-    };
-  }
-  if (labels === undefined && annotations === undefined && !hasSpec) return undefined;
-  return { subresource: undefined, body: hasSpec ? { metadata, spec } : { metadata } };
+
+  const metadata = buildMetadataPatch(node, draft.labels, draft.annotations);
+  if (spec !== undefined) return { subresource: undefined, body: { metadata, spec } };
+
+  const hasChanges = metadata.labels !== undefined || metadata.annotations !== undefined;
+  return hasChanges ? { subresource: undefined, body: { metadata } } : undefined;
 }
 
-function buildSpecPatch({ spec }: Node, { unschedulable, taints }: Draft): object | undefined {
-  const hasCordon = unschedulable !== undefined && unschedulable !== (spec?.unschedulable ?? false);
-  if (!hasCordon && taints === undefined) return undefined;
-  const cordon = hasCordon ? { unschedulable } : {};
-  if (taints === undefined) return cordon;
-  return { ...cordon, taints: taints.length === 0 ? null : taints };
-}
-
-function changed(
-  wanted: Readonly<Record<string, string | null>>,
-  have: Readonly<Record<string, string>>,
-): object | undefined {
-  let different: Record<string, string | null> | undefined;
-  for (const key in wanted) {
-    const value = wanted[key] ?? null;
-    if (value === (have[key] ?? null)) continue;
-    different ??= {};
-    different[key] = value;
-  }
-  return different;
-}
-
-export const nodePatch = ({ metadata }: Node, { subresource, body }: NodePatch): PatchWrite => {
-  const { nodes: resource } = resources;
+/** Adds the address and the patch type that a client needs to send the patch. */
+export function nodePatch({ metadata }: Node, { subresource, body }: NodePatch): PatchWrite {
+  const resource = resources.nodes;
   const object = { name: metadata?.name ?? '' };
   return subresource === undefined
     ? { store: 'target', resource, object, verb: 'patch', type: 'merge', body }
     : { store: 'target', resource, object, verb: 'patch', type: 'strategic', subresource, body };
-};
+}
+
+function buildSpecPatch(node: Node, { unschedulable, taints }: Draft): SpecPatch | undefined {
+  const isCordoned = node.spec?.unschedulable ?? false;
+  const changesCordon = unschedulable !== undefined && unschedulable !== isCordoned;
+  if (!changesCordon && taints === undefined) return undefined;
+
+  const spec: SpecPatch = {};
+  if (changesCordon) spec.unschedulable = unschedulable;
+  if (taints !== undefined) spec.taints = taints.length === 0 ? null : taints;
+  return spec;
+}
+
+/** Returns the entries for `status.conditions`, or undefined if the condition needs no change. */
+function buildConditionsPatch(
+  node: Node,
+  wanted: Condition | undefined,
+): readonly unknown[] | undefined {
+  if (wanted === undefined) return undefined;
+
+  const existing = inPlaceCondition(node);
+  if (hasRetryRequest(node)) {
+    // A retry request may be a second condition of the same type. A merge would change only the
+    // first, and the request would stay forever. So all are deleted first.
+    return [{ type: marks.inPlaceCondition, $patch: 'delete' }, mergeCondition(existing, wanted)];
+  }
+  return wanted.reason === existing?.reason ? undefined : [mergeCondition(existing, wanted)];
+}
+
+/**
+ * Returns the draft's annotations for a status patch. The status subresource ignores `spec`, so the
+ * cordon and the taint are not written, and must not get an owner yet.
+ */
+function withoutOwnersOfSpec(draft: Draft): Changes {
+  const { [marks.cordonOwner]: _, ...annotations } = draft.annotations;
+  const namesTaintOwner = Boolean(annotations[taintOwnerAnnotation]);
+  if (draft.taints !== undefined && namesTaintOwner) annotations[taintOwnerAnnotation] = '';
+  return annotations;
+}
+
+function buildMetadataPatch(node: Node, labels: Changes, annotations: Changes): MetadataPatch {
+  const metadata: MetadataPatch = {};
+  if (node.metadata?.resourceVersion !== undefined) {
+    metadata.resourceVersion = node.metadata.resourceVersion;
+  }
+
+  const changedLabels = findChanges(labels, node.metadata?.labels ?? {});
+  if (changedLabels !== undefined) metadata.labels = changedLabels;
+
+  const changedAnnotations = findChanges(annotations, node.metadata?.annotations ?? {});
+  if (changedAnnotations !== undefined) metadata.annotations = changedAnnotations;
+
+  return metadata;
+}
+
+/** Returns the wanted values that differ from the existing ones, or undefined if none does. */
+function findChanges(
+  wanted: Changes,
+  existing: Readonly<Record<string, string>>,
+): Changes | undefined {
+  let changes: Changes | undefined;
+  for (const key in wanted) {
+    const value = wanted[key] ?? null;
+    if (value === (existing[key] ?? null)) continue;
+    changes ??= {};
+    changes[key] = value;
+  }
+  return changes;
+}

@@ -27,59 +27,62 @@ const softTaint = {
   effect: 'PreferNoSchedule',
 } as const;
 
-/** The API server allows one taint for a key and an effect, whatever its value. */
-const hasItsName = ({ key, effect }: Taint): boolean =>
-  key === softTaint.key && effect === softTaint.effect;
+/**
+ * Whether the node has a taint with the key and effect of the soft taint. The value does not
+ * matter, because the API server allows only one taint for a key and an effect.
+ */
+export const hasSoftTaint = (node: Node): boolean => taintsOf(node).some(hasSoftKeyAndEffect);
 
-const isSoftTaint = (taint: Taint): boolean => hasItsName(taint) && taint.value === softTaint.value;
-
-const taintsOf = ({ spec }: Node): readonly Taint[] => spec?.taints ?? [];
-
-export const hasSoftTaint = (node: Node): boolean => taintsOf(node).some(hasItsName);
-
+/** Returns the annotation `tainted-by` as it is, even if it is empty or the taint is gone. */
 export const taintOwnerOf = (node: Node): string | undefined =>
   annotationsOf(node)[taintOwnerAnnotation];
 
-/**
- * Whether the node has a taint that goes with its rollout. machine-controller-manager records no
- * owner for those of its candidates.
- */
-export function hasTaintOfRollout(node: Node, { candidate, claim }: NodeMarks): boolean {
-  const owner = taintOwnerOf(node);
-  return (
-    taintsOf(node).some(isSoftTaint) &&
-    (owner === undefined ? candidate || claim !== undefined : owner !== '')
-  );
+/** Returns the owner of the soft taint, if the node has that taint and we set it. */
+export function taintedBy(node: Node): string | undefined {
+  if (!taintsOf(node).some(isSoftTaint)) return undefined;
+  return taintOwnerOf(node) || undefined;
 }
 
-/** The owner of the taint, if the node has it from us. */
-export const taintedBy = (node: Node): string | undefined =>
-  (taintsOf(node).some(isSoftTaint) && taintOwnerOf(node)) || undefined;
+/** Whether the node has a soft taint that belongs to its rollout, and is removed with it. */
+export function hasTaintOfRollout(node: Node, { candidate, claim }: NodeMarks): boolean {
+  if (!taintsOf(node).some(isSoftTaint)) return false;
+
+  const owner = taintOwnerOf(node);
+  if (owner !== undefined) return owner !== '';
+
+  // machine-controller-manager taints its candidates without recording an owner.
+  return candidate || claim !== undefined;
+}
 
 /**
- * A patch replaces the whole list of taints. Its precondition keeps it from undoing what others
- * have changed meanwhile.
+ * Returns all taints of the node, because a patch replaces the whole list. The patch's precondition
+ * keeps it from undoing what others have changed meanwhile.
  */
 export const withSoftTaint = (node: Node): readonly Taint[] => [...taintsOf(node), softTaint];
 
 export const withoutSoftTaint = (node: Node): readonly Taint[] =>
   taintsOf(node).filter((taint) => !isSoftTaint(taint));
 
-/** Kubernetes' own taints only mirror the node's conditions and its cordon. */
-const builtInPrefix = 'node.kubernetes.io/';
-
 /**
- * Whether a taint keeps pods off and is neither one of Kubernetes' own nor the one that closes a
- * node.
+ * Whether a taint keeps pods off the node. Kubernetes' own taints do not count, because they only
+ * mirror the node's conditions and its cordon. Neither does our taint `closed`.
  */
-export const isHard = ({ key, effect }: Taint): boolean =>
-  (effect === 'NoSchedule' || effect === 'NoExecute') &&
-  !key.startsWith(builtInPrefix) &&
-  key !== marks.closed;
+export function isHard({ key, effect }: Taint): boolean {
+  if (effect !== 'NoSchedule' && effect !== 'NoExecute') return false;
+  return !key.startsWith('node.kubernetes.io/') && key !== marks.closed;
+}
 
-/** The value of the annotation that records which taints a node had when its update began. */
+/** Formats the annotation that records which hard taints a node had when its update began. */
 export const taintsBefore = (node: Node): string =>
-  (node.spec?.taints ?? [])
+  taintsOf(node)
     .filter(isHard)
     .map(({ key }) => key)
     .join(',');
+
+const taintsOf = ({ spec }: Node): readonly Taint[] => spec?.taints ?? [];
+
+const hasSoftKeyAndEffect = ({ key, effect }: Taint): boolean =>
+  key === softTaint.key && effect === softTaint.effect;
+
+const isSoftTaint = (taint: Taint): boolean =>
+  hasSoftKeyAndEffect(taint) && taint.value === softTaint.value;

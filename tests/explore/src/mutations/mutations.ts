@@ -140,7 +140,7 @@ export const mutations: readonly Mutation[] = [
     'uncordon without asking whose cordon it is',
     '3 cordon',
     encode,
-    ['nodeMarks.cordonOwner !== owner &&', 'false &&'],
+    ['nodeMarks.cordonOwner === context.owner ||', 'true ||'],
     {
       mode: 'Manual',
       faults: 1,
@@ -238,7 +238,7 @@ export const mutations: readonly Mutation[] = [
     'take over a soft taint that was there before',
     '8 foreign marks',
     encode,
-    ["taintOwnerOf(node) ?? ''", 'owner'],
+    ["taintOwnerOf(node) ?? ''", 'context.owner'],
     { nodes: 2 },
   ),
   mutation(

@@ -1,0 +1,71 @@
+// Recognizes what Gardener's own components are doing to a node. They write no claim and record no
+// owner for a cordon, so this has to be inferred from their labels, annotations and condition.
+import { marks, type Node } from '@gardener-inplace/api';
+import type { NodeMarks } from './marks.js';
+
+/**
+ * Whether machine-controller-manager has begun the node's drain. It reports its progress only in
+ * the condition.
+ */
+export function isTakenUpElsewhere({ reason }: NodeMarks): boolean {
+  return reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
+}
+
+/**
+ * Whether a provider's machine controller, if one is running, drains the node. It starts on a node
+ * that is labeled both candidate and selected. From then on it follows the condition, even if the
+ * labels are removed.
+ *
+ * @source machine-controller-manager, machine_util.go (updateNodeConditionBasedOnLabel,
+ *   inPlaceUpdate)
+ */
+export function isDrainedByMachineController(nodeMarks: NodeMarks): boolean {
+  if (isTakenUpElsewhere(nodeMarks)) return true;
+
+  const { candidate, selected, reason, results } = nodeMarks;
+  if (!candidate || !selected) return false;
+
+  // Without a result label, this reason is left over from the previous update.
+  if (reason === 'UpdateSuccessful') return results.length === 0;
+  return reason === undefined || reason === 'CandidateForUpdate';
+}
+
+/**
+ * Whether the cordon comes from a provider's machine controller. It cordons the nodes that it
+ * drains without recording an owner, so only the condition shows this. machine-controller-manager
+ * removes the cordon after the update, no matter who set it.
+ */
+export function isCordonOfMachineController(nodeMarks: NodeMarks): boolean {
+  const { cordoned, cordonOwner, claim, candidate } = nodeMarks;
+  if (!cordoned || cordonOwner !== undefined) return false;
+  if (!candidate || claim !== undefined) return false;
+  return showsUpdateInProgress(nodeMarks);
+}
+
+/** Whether the condition is about an update that has begun and has not been cleaned up yet. */
+function showsUpdateInProgress({ reason, selected, results }: NodeMarks): boolean {
+  switch (reason) {
+    case undefined:
+    case 'CandidateForUpdate':
+      return false;
+    case 'UpdateSuccessful':
+      return results.length > 0;
+    case 'UpdateFailed':
+      return selected;
+    default:
+      return true;
+  }
+}
+
+/**
+ * Whether gardenlet is updating this node itself, as it does in Shoots without managed machines.
+ * Other controllers must leave the node alone meanwhile.
+ *
+ * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
+ */
+export function isUpdatedByGardenlet({ metadata }: Node): boolean {
+  return (
+    metadata?.annotations?.[marks.gardenletNeedsDrain] !== undefined ||
+    metadata?.annotations?.[marks.gardenletDrainStart] !== undefined
+  );
+}
