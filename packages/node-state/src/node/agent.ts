@@ -1,14 +1,16 @@
+// What a node agent reads from its Node, and the patches with which it reports its attempt.
 import { type Input, marks, type Node, requireOptions } from '@gardener-inplace/api';
 import { readableMetadata } from '../objects/read.js';
 import { type Attempt, formatAttempt } from './attempt.js';
 import { decodeNode, isReadyMarkCurrent } from './decode.js';
-import { countRetryRequests, hasRetryRequest, labelsOf, type Result } from './marks.js';
+import { countRetryRequests, labelsOf, type Result } from './marks.js';
+import type { Phase } from './phase.js';
 
 /** What an agent needs to know about its node. */
 export interface Readiness {
   /**
-   * The node was marked ready for the current claim. It may have been uncordoned since, so ask
-   * `mayStart` before an update.
+   * Whether the node was marked ready for the current claim. It may have been uncordoned since, so
+   * call `mayStart` before an update.
    */
   readonly ready: boolean;
   /** The vocabulary of the ready mark. Write the result in the same one. */
@@ -17,12 +19,14 @@ export interface Readiness {
   readonly target: string | undefined;
   /** Identifies the claim. A new value asks for a new update. */
   readonly claim: string | undefined;
+  /** The result of the current update, if it has one. */
   readonly result: Result | undefined;
+  /** The agent's current or last attempt. */
   readonly attempt: Attempt | undefined;
 }
 
 /**
- * The ready mark, and the claim that it is for. Reads either vocabulary.
+ * Reads the ready mark, in either vocabulary, and the claim that it is for.
  *
  * @source GEP-0031 "Gardener Node Agent"
  */
@@ -30,25 +34,30 @@ export function readiness(node: Node): Readiness {
   const { phase, marks: nodeMarks } = decodeNode(node);
   const labels = labelsOf(node);
   const isGep = marks.readyForUpdate in labels || marks.readyToUpdate in labels;
-  let result: Result | undefined;
-  if (phase === 'Succeeded') result = 'successful';
-  if (phase === 'Failed') result = 'failed';
+
   return {
     ready: isReadyMarkCurrent(nodeMarks),
     vocabulary: isGep ? 'gep' : 'shipped',
     target: nodeMarks.claim?.target,
-    claim: nodeMarks.ready ? (nodeMarks.readyFor ?? unclaimedOrder(node)) : undefined,
-    result,
+    claim: nodeMarks.ready ? (nodeMarks.readyFor ?? nameUnclaimedOrder(node)) : undefined,
+    result: resultsByPhase[phase],
     attempt: nodeMarks.attempt,
   };
 }
 
+const resultsByPhase: Readonly<Partial<Record<Phase, Result>>> = {
+  Succeeded: 'successful',
+  Failed: 'failed',
+};
+
 /**
- * Each retry request is a new order. The failure and earlier requests may stay on the node, so
- * nothing else tells them apart.
+ * Names an order that has no claim. Each retry request is a new order. The failure and earlier
+ * requests may stay on the node, so only their number distinguishes the orders.
  */
-const unclaimedOrder = (node: Node): string =>
-  hasRetryRequest(node) ? `unclaimed retry ${countRetryRequests(node)}` : 'unclaimed';
+function nameUnclaimedOrder(node: Node): string {
+  const retries = countRetryRequests(node);
+  return retries > 0 ? `unclaimed retry ${retries}` : 'unclaimed';
+}
 
 /**
  * Whether `Readiness.claim` comes from an orchestrator that writes no claims, such as
@@ -57,8 +66,8 @@ const unclaimedOrder = (node: Node): string =>
 export const isUnclaimed = (claim: string): boolean => /^unclaimed( retry \d+)?$/.test(claim);
 
 /**
- * Merge patch that records the beginning (or a new boot) of a run. Conflicts if the node changed
- * since it was read.
+ * Builds the merge patch that records the beginning (or a new boot) of a run. The patch conflicts
+ * if the node has changed since it was read.
  */
 export const attemptPatch = (node: Input<Node>, attempt: Attempt): object => ({
   metadata: { ...precondition(node), annotations: { [marks.attempt]: formatAttempt(attempt) } },
@@ -76,7 +85,7 @@ export type Outcome =
 export const messageLimit = 4096;
 
 /**
- * Merge patch that reports the end of a run: the result, its message and the end time.
+ * Builds the merge patch that reports the end of a run: the result, its message and the end time.
  *
  * @source GEP-0031 "Gardener Node Agent"
  */
@@ -86,24 +95,31 @@ export function resultPatch(
   outcome: Outcome,
 ): object {
   requireOptions('resultPatch', outcome, ['result', 'attempt']);
-  const failed = outcome.result === 'failed';
-  const message = failed ? outcome.message.slice(0, messageLimit) : null;
-  const gepLabels = {
-    [marks.updateSuccessful]: failed ? null : 'true',
-    [marks.updateFailed]: failed ? 'true' : null,
-  };
-  const labels = vocabulary === 'shipped' ? { [marks.updateResult]: outcome.result } : gepLabels;
-  const text = vocabulary === 'shipped' ? marks.updateFailedReason : marks.updateFailureMessage;
+
+  const message = outcome.result === 'failed' ? outcome.message.slice(0, messageLimit) : null;
+  const messageKey =
+    vocabulary === 'shipped' ? marks.updateFailedReason : marks.updateFailureMessage;
+
   return {
     metadata: {
       ...precondition(node),
-      labels,
-      annotations: { [text]: message, [marks.attempt]: formatAttempt(outcome.attempt) },
+      labels: resultLabels(vocabulary, outcome.result),
+      annotations: { [messageKey]: message, [marks.attempt]: formatAttempt(outcome.attempt) },
     },
   };
 }
 
-const precondition = (node: Input<Node>): object => {
+function resultLabels(vocabulary: 'gep' | 'shipped', result: Result): object {
+  if (vocabulary === 'shipped') return { [marks.updateResult]: result };
+
+  // GEP-0031 has a label for each result, so the other one has to be removed.
+  return result === 'failed'
+    ? { [marks.updateSuccessful]: null, [marks.updateFailed]: 'true' }
+    : { [marks.updateSuccessful]: 'true', [marks.updateFailed]: null };
+}
+
+/** Returns the metadata that makes a patch conflict if the node has changed since it was read. */
+function precondition(node: Input<Node>): object {
   const { resourceVersion } = readableMetadata(node);
   return resourceVersion === undefined ? {} : { resourceVersion };
-};
+}

@@ -1,3 +1,5 @@
+// Decides which InPlacePools a node takes its commands from, and names the work of such a pool by
+// a revision and a target.
 import { type InPlacePool, type Input, type Node, orderVersions } from '@gardener-inplace/api';
 import { fnv32a, nameOf, selectsNode, warnOfKind } from '@gardener-inplace/api/helpers';
 import { readMarks } from '../node/marks.js';
@@ -5,7 +7,7 @@ import { isRequestTarget, requestOn } from './requests.js';
 
 /** Which InPlacePools a node obeys. */
 export interface Assignment {
-  /** Undefined unless exactly one pool selects the node. */
+  /** The pool that selects the node. Undefined unless exactly one does. */
   readonly pool: InPlacePool | undefined;
   /**
    * Names the pool, its target and its commands. Reports, staging and claims count only for this
@@ -29,30 +31,34 @@ export interface Assignment {
    * the node.
    */
   readonly request?: { readonly value: string; readonly pool: string | undefined };
-  /** The node is claimed only because of a request. */
+  /** Whether the node is claimed only because of a request. */
   readonly isClaimedOnRequest?: boolean;
 }
 
 /**
- * The InPlacePools that a node takes its commands from. Agent and controller must agree on this, so
- * both ask here.
+ * Finds the InPlacePools that a node takes its commands from. The agent and the controller must
+ * agree on this, so both call this function.
  *
  * @param pools every InPlacePool of the cluster, checked against the schema
  * @example const { pool, revision } = assignmentOf(node, pools);
  */
-export function assignmentOf(given: Input<Node>, pools: readonly InPlacePool[]): Assignment {
-  warnOfKind(given, 'Node');
-  const { metadata } = given;
+export function assignmentOf(input: Input<Node>, pools: readonly InPlacePool[]): Assignment {
+  warnOfKind(input, 'Node');
+  const { metadata } = input;
   const node: Node = {
     metadata: { labels: metadata?.labels ?? {}, annotations: metadata?.annotations ?? {} },
   };
+
   const selectingPools = pools.filter((pool) => selectsNode(pool, node));
-  const pool = selectingPools.length === 1 ? selectingPools[0] : undefined;
-  const revision = pool && revisionOf(pool);
-  const claimed = readMarks(node).claim?.target;
-  const isClaimed = revision !== undefined && parseTarget(claimed)?.revision === revision;
   const selectedBy = selectingPools.map(nameOf).sort();
+  const pool = selectingPools.length === 1 ? selectingPools[0] : undefined;
+  const revision = pool === undefined ? undefined : revisionOf(pool);
+
+  const claimedTarget = readMarks(node).claim?.target;
+  const isClaimed = revision !== undefined && parseTarget(claimedTarget)?.revision === revision;
+  const isClaimedOnRequest = isClaimed && isRequestTarget(claimedTarget);
   const request = requestOn(node, selectedBy);
+
   return {
     pool,
     revision,
@@ -60,26 +66,38 @@ export function assignmentOf(given: Input<Node>, pools: readonly InPlacePool[]):
     selectedBy,
     obeyed: withoutConflicts(selectingPools),
     ...(request && { request }),
-    ...(isClaimed && isRequestTarget(claimed) && { isClaimedOnRequest: true }),
+    ...(isClaimedOnRequest && { isClaimedOnRequest }),
   };
 }
 
-/** @param pools those that select one node */
+/**
+ * Sorts the pools that select one node by name. If they name different Kubernetes versions, all
+ * pools that name a version are left out.
+ */
 export function withoutConflicts(pools: readonly InPlacePool[]): readonly InPlacePool[] {
   if (pools.length < 2) return pools;
-  const [first = '', ...others] = pools.flatMap(({ spec }) => spec.kubernetesVersion ?? []);
-  const agree = others
-    .map((version) => orderVersions(version, first))
-    .every((order) => order.ok && order.value === 0);
+
+  const hasConflict = !agreeOnKubernetesVersion(pools);
   return pools
-    .filter(({ spec }) => agree || spec.kubernetesVersion === undefined)
+    .filter(({ spec }) => !hasConflict || spec.kubernetesVersion === undefined)
     .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
 }
 
-/** What names an InPlacePool on its candidates, and begins its revisions and targets. */
+function agreeOnKubernetesVersion(pools: readonly InPlacePool[]): boolean {
+  const [first = '', ...others] = pools
+    .map(({ spec }) => spec.kubernetesVersion)
+    .filter((version) => typeof version === 'string');
+
+  return others.every((version) => {
+    const order = orderVersions(version, first);
+    return order.ok && order.value === 0;
+  });
+}
+
+/** Returns the id of an InPlacePool. Its candidates carry it, and its revisions begin with it. */
 export const poolId = (name: string): string => `pool:${name}`;
 
-/** Changes with whatever changes the work on the host. */
+/** Returns `pool:NAME:HASH`, where the hash covers every field that changes the work on a host. */
 export function revisionOf(pool: InPlacePool): string {
   const {
     target = '',
@@ -94,16 +112,24 @@ export function revisionOf(pool: InPlacePool): string {
 }
 
 /**
- * A node may need the same commands again next week. Each such rollout is a round, with canaries of
- * its own.
+ * Formats the target of one round. A node may need the same commands again next week, and each such
+ * rollout is a round with its own canaries.
  */
 export const formatTarget = (revision: string, round: number): string => `${revision}:${round}`;
 
-/** Undefined for the target of another kind of pool. */
-export function parseTarget(target: string | undefined) {
-  const [, revision, pool, round] =
-    /^(pool:([^:]+):\w+):(\d{1,9})(?:\+\d{1,9})?$/.exec(target ?? '') ?? [];
-  return revision === undefined || pool === undefined
-    ? undefined
-    : { revision, pool, round: Number(round) };
+interface PoolTarget {
+  readonly revision: string;
+  /** The name of the InPlacePool. */
+  readonly pool: string;
+  readonly round: number;
+}
+
+/** Matches `pool:NAME:HASH:ROUND`. In the target of a requested update, `+COUNT` follows. */
+const targetPattern = /^(pool:([^:]+):\w+):(\d{1,9})(?:\+\d{1,9})?$/;
+
+/** Parses the target of an InPlacePool. Returns undefined for that of another kind of pool. */
+export function parseTarget(target: string | undefined): PoolTarget | undefined {
+  const [, revision, pool, round] = targetPattern.exec(target ?? '') ?? [];
+  if (revision === undefined || pool === undefined) return undefined;
+  return { revision, pool, round: Number(round) };
 }

@@ -1,7 +1,7 @@
 // The rules that every agent follows: whether it may start, how it records its attempt, and whether
 // its result still counts.
 import { type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
-import { attemptPatch, isUnclaimed, resultPatch } from '../node/agent.js';
+import { attemptPatch, isUnclaimed, type Outcome, resultPatch } from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import { claimId } from '../node/marks.js';
 import { type ObjectInput, readableNode } from '../objects/read.js';
@@ -9,8 +9,11 @@ import { readiness, readMarks } from '../public/nodes.js';
 
 /** The orchestrator's permission to update a drained node, and the attempt that carries it out. */
 export interface Order {
+  /** Identifies the claim that the ready mark was for, as `Readiness.claim` does. */
   readonly claim: string;
+  /** The vocabulary of the ready mark, in which the result is written too. */
   readonly vocabulary: 'gep' | 'shipped';
+  /** The attempt to record on the Node. */
   readonly attempt: Attempt;
 }
 
@@ -28,15 +31,15 @@ export function mayStart(
   options: { readonly despiteResult?: boolean } = {},
 ): boolean {
   const { cordoned, results } = readMarks(node);
-  const isUnanswered = results.length === 0 || options.despiteResult === true;
-  return readiness(node).ready && cordoned && isUnanswered;
+  const isBlockedByResult = results.length > 0 && options.despiteResult !== true;
+  return readiness(node).ready && cordoned && !isBlockedByResult;
 }
 
 interface OrderOptions {
   /** The current time. */
   readonly now: string | Date;
   /**
-   * The machine's present boot, as in `/proc/sys/kernel/random/boot_id`. Another value later on
+   * The machine's current boot ID, as in `/proc/sys/kernel/random/boot_id`. A different value later
    * shows that it has rebooted.
    */
   readonly bootID: string;
@@ -50,8 +53,8 @@ interface OrderOptions {
 }
 
 /**
- * Takes the order of a node on which `mayStart` holds. The result is plain JSON: store it where it
- * survives a reboot, and pass it to `orderView`.
+ * Takes the order of a node for which `mayStart` is true. The result is plain JSON: store it where
+ * it survives a reboot, and pass it to `orderView`.
  *
  * @throws TypeError if an option is missing or invalid.
  * @example const order = orderOf(node, { now: new Date(), bootID });
@@ -65,17 +68,15 @@ export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   if (!/^\d{0,6}$/.test(digits)) {
     throw new TypeError('orderOf: "digits" must be at most six digits.');
   }
-  const { claim = '', vocabulary, target, attempt: last } = readiness(node);
+
+  const { claim = '', vocabulary, target, attempt: lastAttempt } = readiness(node);
+
   // This clock may be behind, and an attempt that predates its claim would not use up the ready
   // mark.
   const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;
-  const earliest = Math.max(Date.parse(requireTimestamp(options.now, 'orderOf: now')), claimedAt);
-  // Attempts are told apart by their start. Several processes also need it to see which attempt
-  // came last.
-  const lastStart = Date.parse(last?.started ?? '');
-  const mustFollow = digits === '' ? lastStart === earliest : lastStart >= earliest;
-  const time = mustFollow ? lastStart + 1 : earliest;
-  const started = new Date(time).toISOString().replace('Z', `${digits}Z`);
+  const now = Date.parse(requireTimestamp(options.now, 'orderOf: now'));
+  const started = chooseStartTime(Math.max(now, claimedAt), lastAttempt, digits);
+
   const attempt = {
     ...(target !== undefined && { target }),
     ...(checksum !== undefined && { checksum }),
@@ -83,6 +84,22 @@ export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
     started,
   };
   return { claim, vocabulary, attempt };
+}
+
+/**
+ * Chooses the start of an attempt, in RFC 3339 with the digits after the milliseconds. The start
+ * identifies an attempt, so it must differ from that of the last one. If there are digits, several
+ * processes may take the order. The start must then be later too, to show which attempt came last.
+ */
+function chooseStartTime(
+  earliest: number,
+  lastAttempt: Attempt | undefined,
+  digits: string,
+): string {
+  const lastStart = Date.parse(lastAttempt?.started ?? '');
+  const mustFollowLast = digits === '' ? lastStart === earliest : lastStart >= earliest;
+  const start = mustFollowLast ? lastStart + 1 : earliest;
+  return new Date(start).toISOString().replace('Z', `${digits}Z`);
 }
 
 /**
@@ -98,8 +115,8 @@ interface OrderView {
    */
   readonly isWithdrawn: boolean;
   /**
-   * What is left to report. After the node was given back or claimed anew, a result would count for
-   * an update that has not run.
+   * What is left to report: the result, only the end of the attempt, or nothing. After the node was
+   * given back or claimed anew, a result would count for an update that has not run.
    */
   readonly due: 'result' | 'end' | 'nothing';
   /** Records the attempt. Undefined if the order was withdrawn first. */
@@ -114,46 +131,66 @@ interface OrderView {
  *
  * @example orderView(node, order).endPatch(new Date(), 'the machine fell back to its old OS')
  */
-export function orderView(given: ObjectInput<Node>, order: Order): OrderView {
+export function orderView(input: ObjectInput<Node>, order: Order): OrderView {
   requireOptions('orderView: order', order, ['vocabulary', 'attempt']);
-  const node = readableNode(given);
-  const shown = readiness(node);
-  const isRecorded = shown.attempt?.started === order.attempt.started;
-  const isOpen = isStillAsked(node, order);
+  const node = readableNode(input);
+  const { claim, attempt } = readiness(node);
 
-  function whatIsDue(): OrderView['due'] {
-    if (isRecorded && shown.attempt?.ended !== undefined) return 'nothing';
-    if (isOpen) return 'result';
-    return isRecorded ? 'end' : 'nothing';
-  }
+  const isRecorded = attempt?.started === order.attempt.started;
+  const hasEnded = isRecorded && attempt?.ended !== undefined;
+  const isInForce = isOrderInForce(node, order);
+  const due = decideWhatIsDue({ isRecorded, hasEnded, isInForce });
+  const mayRecord = claim === order.claim && mayStart(node, { despiteResult: true });
 
-  const due = whatIsDue();
-  const mayRecord = shown.claim === order.claim && mayStart(node, { despiteResult: true });
   return {
     isRecorded,
-    isWithdrawn: !isOpen || !readMarks(node).cordoned,
+    isWithdrawn: !isInForce || !readMarks(node).cordoned,
     due,
     recordPatch: () => (mayRecord ? attemptPatch(node, order.attempt) : undefined),
     endPatch(now, failure) {
-      const end = Math.max(
-        Date.parse(requireTimestamp(now, 'endPatch: now')),
-        Date.parse(order.attempt.started) + 1,
-      );
-      const attempt = { ...order.attempt, ended: new Date(end).toISOString() };
-      if (due !== 'result') return due === 'end' ? attemptPatch(node, attempt) : undefined;
-      const result =
-        failure === undefined
-          ? ({ result: 'successful' } as const)
-          : ({ result: 'failed', message: failure } as const);
-      return resultPatch(node, order.vocabulary, { ...result, attempt });
+      const endedAttempt = withEndTime(order.attempt, requireTimestamp(now, 'endPatch: now'));
+      if (due === 'nothing') return undefined;
+      if (due === 'end') return attemptPatch(node, endedAttempt);
+      return resultPatch(node, order.vocabulary, toOutcome(endedAttempt, failure));
     },
   };
 }
 
-function isStillAsked(node: Node, order: Order): boolean {
+/** Whether the orchestrator still expects a result for the order. */
+function isOrderInForce(node: Node, order: Order): boolean {
   const { claim, ready, results, reason } = readMarks(node);
-  if (isUnclaimed(order.claim)) return ready || results.length > 0 || reason === 'UpdateFailed';
+
+  // Without a claim, only the ready mark or a result shows that the node is still in its update.
+  if (isUnclaimed(order.claim)) {
+    const hasResult = results.length > 0 || reason === 'UpdateFailed';
+    return ready || hasResult;
+  }
+
   if (claim !== undefined && claimId(claim) === order.claim) return true;
-  const shown = readiness(node);
-  return shown.ready && shown.claim === order.claim;
+
+  const current = readiness(node);
+  return current.ready && current.claim === order.claim;
+}
+
+interface OrderProgress {
+  readonly isRecorded: boolean;
+  readonly hasEnded: boolean;
+  readonly isInForce: boolean;
+}
+
+function decideWhatIsDue({ isRecorded, hasEnded, isInForce }: OrderProgress): OrderView['due'] {
+  if (hasEnded) return 'nothing';
+  if (isInForce) return 'result';
+  return isRecorded ? 'end' : 'nothing';
+}
+
+/** Ends an attempt after its start, which may be ahead of this clock. */
+function withEndTime(attempt: Attempt, now: string): Attempt {
+  const end = Math.max(Date.parse(now), Date.parse(attempt.started) + 1);
+  return { ...attempt, ended: new Date(end).toISOString() };
+}
+
+function toOutcome(attempt: Attempt, failure: string | undefined): Outcome {
+  if (failure === undefined) return { result: 'successful', attempt };
+  return { result: 'failed', message: failure, attempt };
 }

@@ -2,30 +2,57 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 
+/** The annotation `update-request` of a node. */
+interface UpdateRequest {
+  readonly value: string;
+  /** The pool that the request names, or else the only one that selects the node. */
+  readonly pool: string | undefined;
+}
+
+/** These values of the annotation request nothing. */
+const negativeValues: readonly string[] = ['', 'false', 'no', 'off', '0'];
+
+/** Finds `pool=NAME` among words that are separated by spaces, commas or semicolons. */
+const poolPattern = /(?:^|[\s,;])pool=([^\s,;:]*)/;
+
 /**
- * The node's request, if it has one. Its pool is undefined if it names none, and not exactly one
- * selects the node.
+ * Reads the node's request, if it has one.
  *
  * @param selectedBy the names of the pools that select the node
  */
-export function requestOn(node: Node, selectedBy: readonly string[]) {
+export function requestOn(node: Node, selectedBy: readonly string[]): UpdateRequest | undefined {
   const value = annotationsOf(node)[marks.updateRequest] ?? '';
-  if (['', 'false', 'no', 'off', '0'].includes(value.trim().toLowerCase())) return undefined;
-  const named = /(?:^|[\s,;])pool=([^\s,;:]*)/.exec(value)?.[1];
-  return { value, pool: named ?? (selectedBy.length === 1 ? selectedBy[0] : undefined) };
+  if (negativeValues.includes(value.trim().toLowerCase())) return undefined;
+
+  const namedPool = poolPattern.exec(value)?.[1];
+  const onlyPool = selectedBy.length === 1 ? selectedBy[0] : undefined;
+  return { value, pool: namedPool ?? onlyPool };
 }
 
 /**
- * A requested update belongs to no round. Its target keeps the round that the node had last, and
- * counts the requests since then.
+ * Formats the target of a requested update. Such an update belongs to no round, so its target keeps
+ * the round that the node had last, and counts the requests since then.
  *
  * @example formatRequestTarget('pool:metal:1x2y:7', 1) // 'pool:metal:1x2y:7+1'
  */
 export const formatRequestTarget = (base: string, count: number): string => `${base}+${count}`;
 
-/** Undefined for any other target. It also reads the target of `last-update`. */
-export function parseRequestTarget(target: string | undefined) {
-  const [, base, count] = /^(pool:[^:]+:\w+:\d+)\+(\d{1,9})(?:@|$)/.exec(target ?? '') ?? [];
+interface RequestTarget {
+  /** The target of the round that the node had last. */
+  readonly base: string;
+  /** The number of requests since that round. */
+  readonly count: number;
+}
+
+/** Matches `pool:NAME:HASH:ROUND+COUNT`. In the annotation `last-update`, `@SINCE` follows. */
+const requestTargetPattern = /^(pool:[^:]+:\w+:\d+)\+(\d{1,9})(?:@|$)/;
+
+/**
+ * Parses the target of a requested update, or the annotation `last-update` of such an update.
+ * Returns undefined for any other target.
+ */
+export function parseRequestTarget(target: string | undefined): RequestTarget | undefined {
+  const [, base, count] = requestTargetPattern.exec(target ?? '') ?? [];
   return base === undefined ? undefined : { base, count: Number(count) };
 }
 

@@ -1,5 +1,5 @@
-// The exported forms of functions that the planner also uses: they check the caller's objects,
-// which the planner does not repeat.
+// The exported forms of functions that the planner also uses. These check the caller's objects
+// first. The planner has checked its own already, and calls the functions in node/ directly.
 import {
   type InputOptions,
   type Node,
@@ -13,10 +13,9 @@ import * as decode from '../node/decode.js';
 import * as encode from '../node/encode.js';
 import * as linter from '../node/lint.js';
 import * as marks from '../node/marks.js';
-import * as staging from '../node/staging.js';
 import type { NodePatch } from '../node/patch.js';
+import * as staging from '../node/staging.js';
 import type { Effect } from '../node/transitions.js';
-import type { Leader } from '../node/lint.js';
 import { type ObjectInput, readableNode } from '../objects/read.js';
 
 /**
@@ -41,9 +40,9 @@ type NarrowedState = decode.NodeState &
   );
 
 /**
- * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the
- * inconsistent ones. A promise, text, a list or another kind has no marks. It is Idle, and gets a
- * `console.warn`.
+ * Reads the phase of a node. Every combination of marks maps to exactly one phase; `lint` reports
+ * the inconsistent ones. An argument that is not a Node, such as a promise, a string or a list, has
+ * no marks. It counts as Idle, and causes a `console.warn`.
  *
  * @example decodeNode(node).phase // 'Draining'
  */
@@ -56,11 +55,11 @@ export const decodeNode = (node: ObjectInput<Node>): NarrowedState =>
  * @param leader the controller in charge, since some marks are normal under one and stale under the
  *   other. Default: ours.
  */
-export const lint = (node: ObjectInput<Node>, leader?: Leader): readonly linter.Finding[] =>
+export const lint = (node: ObjectInput<Node>, leader?: linter.Leader): readonly linter.Finding[] =>
   linter.lint(readableNode(node), leader);
 
 /**
- * For a node agent: its node's ready mark, target, attempt and result. `mayStart` says whether the
+ * Reads a node's ready mark, target, attempt and result, for its agent. `mayStart` says whether the
  * update may start.
  *
  * @example if (mayStart(node)) await install(readiness(node).target);
@@ -69,8 +68,8 @@ export const readiness = (node: ObjectInput<Node>): agent.Readiness =>
   agent.readiness(readableNode(node));
 
 /**
- * Whether the node's agent has fetched what its update needs, and whether a rollout has asked it
- * to. A stale report is left out, and one that cannot be read counts as a failure.
+ * Reads whether the node's agent has fetched what its update needs, and whether a rollout has asked
+ * it to. A stale report is left out, and one that cannot be read counts as a failure.
  *
  * @example stagingOf(node).report?.state // 'staged'
  */
