@@ -13,21 +13,34 @@
  * @packageDocumentation
  */
 
-export type { NodeState } from './node/decode.js';
-export type { Finding, Leader } from './node/lint.js';
-export type { Claim, NodeMarks, Result } from './node/marks.js';
-export type { NodeTransition } from './node/next.js';
-export { holdsSlot, type Phase, phaseMeanings, phases } from './node/phase.js';
+// Move a node.
+export { decodeNode } from './public/nodes.js';
+export { transitionNode } from './public/transition-node.js';
+
+// See what can happen.
+export { phases, phaseMeanings, holdsSlot, type Phase } from './node/phase.js';
 export {
+  possibleTransitions,
+  transitionFor,
+  transitions,
   type Actor,
   type Effect,
   type NodeEvent,
-  possibleTransitions,
   type Transition,
-  transitionFor,
-  transitions,
 } from './node/transitions.js';
+
+// Find marks that contradict each other.
+export { lint } from './public/nodes.js';
+export type { Finding, Leader } from './node/lint.js';
+
+// The types of the arguments.
 export type { CheckedObject, ObjectInput } from './objects/read.js';
+export type { TransitionNodeOptions } from './public/transition-arguments.js';
+
+// The types of what `decodeNode` returns.
+export type { NodeState } from './node/decode.js';
+export type { Claim, NodeMarks, Result } from './node/marks.js';
+
+// The types of what `transitionNode` returns.
+export type { NodeTransition } from './node/next.js';
 export type { ObjectName, PatchWrite, Store } from './objects/write.js';
-export { decodeNode, lint } from './public/nodes.js';
-export { transitionNode, type TransitionNodeOptions } from './public/transition-node.js';

@@ -1,19 +1,27 @@
+// Takes a node through one event. The rules are in transitions.ts and event-rules.ts; this file
+// only applies them.
 import type { Node } from '@gardener-inplace/api';
-import { type PatchWrite, strategicPatch } from '../objects/write.js';
-import { attemptPatch, resultPatch } from './agent.js';
-import type { Attempt } from './attempt.js';
-import { decodeNode, isOrderOfOthers, isRunOver } from './decode.js';
-import { type EncodeContext, encodeEffects, type TaintEffect } from './encode.js';
+import type { PatchWrite } from '../objects/write.js';
+import { decodeNode } from './decode.js';
+import type { AnyEffect, EncodeContext } from './encode.js';
+import {
+  addedEffects,
+  agentReports,
+  alternativePhases,
+  claimOverrides,
+  claimRenewals,
+  droppedEffects,
+  forgetsAttempt,
+  guards,
+  helpForWrongPhase,
+  keepsSelection,
+  type Refusal,
+} from './event-rules.js';
 import type { Claim, NodeMarks } from './marks.js';
+import { applyPatch, encodePatchSequence } from './patch-sequence.js';
 import { type NodePatch, nodePatch } from './patch.js';
 import type { Phase } from './phase.js';
-import { hasTaintOfRollout } from './taints.js';
-import {
-  type Effect,
-  type NodeEvent,
-  possibleTransitions,
-  type Transition,
-} from './transitions.js';
+import { type NodeEvent, possibleTransitions, type Transition } from './transitions.js';
 
 /** The result of `transitionNode`. */
 export type NodeTransition =
@@ -46,234 +54,132 @@ export type NodeTransition =
       };
     };
 
-interface TransitionContext extends Pick<
+/** The options of `transitionNode`, checked and with their defaults. */
+export interface TransitionContext extends Pick<
   EncodeContext,
   'vocabulary' | 'owner' | 'now' | 'message'
 > {
   readonly target?: string | undefined;
 }
 
-/**
- * The rows of Gardener's own programs describe what they write. Of the other rows, phase and event
- * select at most one.
- */
-const isOurs = ({ by }: Transition): boolean =>
-  by === 'orchestrator' || by === 'agent' || by === 'user';
-
-/** The events that need a cordon. */
-const helpWithoutCordon: Readonly<Partial<Record<NodeEvent, string>>> = {
-  drained: 'send taken-over, which cordons it, and drain it again',
-  'attempt-started': 'send update-failed; after retry-requested it is drained again',
-};
-
+/** Finds the event's row, checks its guard, builds the patches and verifies the new phase. */
 export function transitionNode(
   node: Node,
   event: NodeEvent,
   context: TransitionContext,
 ): NodeTransition {
-  const { phase: from, marks: nodeMarks } = decodeNode(node);
-  const rows = possibleTransitions(from).filter(isOurs);
+  const { phase, marks: nodeMarks } = decodeNode(node);
+  const rows = possibleTransitions(phase).filter(canBeSent);
   const allowed = rows.map(({ on }) => on);
-  const refuse = (
-    code: 'EVENT_NOT_ALLOWED' | 'MARKS_IN_THE_WAY',
-    detail: string,
-    help: string,
-  ): NodeTransition => ({
-    ok: false,
-    error: { code, detail: `node ${node.metadata?.name} ${detail}`, help, allowed },
-  });
+
   const row = rows.find(({ on }) => on === event);
   if (row === undefined) {
-    return refuse(
-      'EVENT_NOT_ALLOWED',
-      `is ${from}, where ${event} cannot happen`,
-      `use one of ${allowed.join(', ')}`,
-    );
-  }
-  const withoutCordon = nodeMarks.cordoned ? undefined : helpWithoutCordon[event];
-  if (withoutCordon !== undefined) {
-    return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', withoutCordon);
+    return refuse(node, allowed, 'EVENT_NOT_ALLOWED', {
+      detail: `is ${phase}, where ${event} cannot happen`,
+      help: `use one of ${allowed.join(', ')}`,
+    });
   }
 
-  const other = event === 'move-seen' ? attemptAtOtherTarget(nodeMarks) : undefined;
-  if (other !== undefined) {
-    const detail = `has a success for ${other.target}, not for its target ${nodeMarks.claim?.target}`;
-    return refuse(
-      'MARKS_IN_THE_WAY',
-      detail,
-      'send result-rejected, and it is drained and updated again',
-    );
+  const refusal = guards[event]?.(nodeMarks);
+  if (refusal !== undefined) return refuse(node, allowed, 'MARKS_IN_THE_WAY', refusal);
+
+  const patches = buildPatches(node, nodeMarks, row, context);
+  const patchedNode = patches.reduce(applyPatch, node);
+
+  const nextPhase = decodeNode(patchedNode).phase;
+  if (!isExpectedPhase(row, nextPhase)) {
+    return refuse(node, allowed, 'MARKS_IN_THE_WAY', explainWrongPhase(row, nextPhase, nodeMarks));
   }
 
-  const patches =
-    row.by === 'agent'
-      ? [agentPatch(node, nodeMarks, event, context)]
-      : markPatches(node, nodeMarks, row, context);
-  const next = patches.reduce(applied, node);
-  const { phase } = decodeNode(next);
-  // An agent that never ended its attempt at this target is still updating.
-  if (phase === row.to || (phase === 'Updating' && row.to === 'Ready')) {
-    return { ok: true, phase, patches: patches.map((patch) => nodePatch(node, patch)), node: next };
-  }
-  return refuse(
-    'MARKS_IN_THE_WAY',
-    `would be ${phase} instead of ${row.to} after ${event}`,
-    helpFor(event, nodeMarks),
-  );
+  return {
+    ok: true,
+    phase: nextPhase,
+    patches: patches.map((patch) => nodePatch(node, patch)),
+    node: patchedNode,
+  };
 }
 
 /**
- * The agent's attempt, if it names another target than the claim and is not that of the last
- * update.
+ * Whether a caller can send the row's event. The rows of Gardener's own components only describe
+ * what those write. Among the other rows, a phase has at most one for each event.
  */
-function attemptAtOtherTarget(nodeMarks: NodeMarks): Attempt | undefined {
-  const { attempt, claim, lastUpdate = '' } = nodeMarks;
-  if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target) {
-    return undefined;
-  }
-  const isOfLastUpdate =
-    attempt.ended !== undefined &&
-    !isRunOver(nodeMarks) &&
-    lastUpdate.startsWith(`${attempt.target}@`);
-  return isOfLastUpdate ? undefined : attempt;
+function canBeSent({ by }: Transition): boolean {
+  return by === 'orchestrator' || by === 'agent' || by === 'user';
 }
 
-/** Whether the event removes the attempt, which would otherwise spoil a later success. */
-function endsAttempt(event: NodeEvent, nodeMarks: NodeMarks): boolean {
-  const isOpen = nodeMarks.attempt !== undefined && nodeMarks.attempt.ended === undefined;
-  // A success that was only a label has left it open.
-  if (event === 'move-seen' || event === 'result-rejected') return isOpen;
-  if (attemptAtOtherTarget(nodeMarks) === undefined) return false;
-  return event === 'already-updated' || (event === 'drained' && !isOpen);
-}
-
-function helpFor(event: NodeEvent, nodeMarks: NodeMarks): string {
-  if (event === 'attempt-started') {
-    return `its target is ${nodeMarks.claim?.target ?? 'not set'}, so start no other`;
-  }
-  return 'remove the labels, annotations and conditions of the earlier update; decodeNode and lint show them';
-}
-
-/** What a user writes beyond the effects in the table. */
-const userEffects: Readonly<Partial<Record<NodeEvent, readonly Effect[]>>> = {
-  'user-selected': ['add selected'],
-  'user-unselected': ['remove selected'],
-  'drain-requested': ['add selected'],
-  'result-removed': ['remove result', 'start over'],
-};
-
-/**
- * A claim orders one attempt. After a user has removed its result, the next ready mark needs a
- * claim that is no older than its end.
- */
-function renewedClaim(nodeMarks: NodeMarks, now: string): Claim | undefined {
-  const { claim, attempt: { ended = now } = {} } = nodeMarks;
-  if (claim === undefined || !isRunOver(nodeMarks)) return undefined;
-  return { target: claim.target, since: Date.parse(ended) > Date.parse(now) ? ended : now };
-}
-
-function listEffects({ on, then }: Transition, nodeMarks: NodeMarks): (Effect | TaintEffect)[] {
-  // A planner also notes an update that was canceled, to close its own record of it. A caller would
-  // mistake that note for a success.
-  const effects = then.filter((effect) => effect !== 'remember update' || on === 'move-seen');
-  return [
-    ...effects,
-    ...(userEffects[on] ?? []),
-    ...(endsAttempt(on, nodeMarks) ? (['forget attempt'] as const) : []),
-  ];
-}
-
-function markPatches(
+function buildPatches(
   node: Node,
-  before: NodeMarks,
+  nodeMarks: NodeMarks,
   row: Transition,
   context: TransitionContext,
 ): readonly NodePatch[] {
-  const renewed = row.on === 'drained' ? renewedClaim(before, context.now) : undefined;
-  const nodeMarks = renewed === undefined ? before : { ...before, claim: renewed };
-  const effects = listEffects(row, before);
-  if (renewed !== undefined) effects.push('claim');
-  const values: EncodeContext = {
-    ...context,
-    ...(effects.includes('claim') && { claim: renewed ?? chooseClaim(nodeMarks, row.on, context) }),
-    keepsSelection: row.from === 'Selected' || row.on === 'result-removed',
-  };
-  const first = encodeEffects(node, nodeMarks, effects, values);
-  if (first?.subresource === undefined) return first === undefined ? [] : [first];
-  // A patch replaces all taints, so that one needs the precondition.
-  const dropsTaint = effects.includes('clear marks') && hasTaintOfRollout(node, nodeMarks);
-  const head = dropsTaint ? encodeEffects(node, nodeMarks, ['remove soft taint'], values)! : first;
-  // A later patch cannot know the resourceVersion that an earlier one will cause.
-  const afterHead = withoutVersion(applied(node, head));
-  const second = encodeEffects(afterHead, nodeMarks, effects, values);
-  const third = second && encodeEffects(applied(afterHead, second), nodeMarks, effects, values);
-  return [head, second, third].filter((patch) => patch !== undefined);
+  const report = agentReports[row.on];
+  if (report !== undefined) {
+    return [{ subresource: undefined, body: report(node, nodeMarks, context) }];
+  }
+
+  const effects = listEffects(row, nodeMarks);
+  const values: EncodeContext = { ...context, keepsSelection: keepsSelection[row.on] ?? false };
+
+  const renewedClaim = claimRenewals[row.on]?.(nodeMarks, context.now);
+  if (renewedClaim !== undefined) {
+    // The row's effects must see the renewed claim, because the ready mark refers to it.
+    const renewedMarks = { ...nodeMarks, claim: renewedClaim };
+    const renewedValues = { ...values, claim: renewedClaim };
+    return encodePatchSequence(node, renewedMarks, [...effects, 'claim'], renewedValues);
+  }
+
+  if (!effects.includes('claim')) return encodePatchSequence(node, nodeMarks, effects, values);
+
+  const claim = chooseClaim(row.on, nodeMarks, context);
+  return encodePatchSequence(node, nodeMarks, effects, { ...values, claim });
 }
 
-const applied = (node: Node, { body }: NodePatch): Node => strategicPatch(node, body);
+function listEffects({ on: event, then }: Transition, nodeMarks: NodeMarks): readonly AnyEffect[] {
+  const dropped = droppedEffects[event] ?? [];
+  const added = addedEffects[event] ?? [];
+  const effects = [...then.filter((effect) => !dropped.includes(effect)), ...added];
 
-function withoutVersion(node: Node): Node {
-  const { resourceVersion: _, ...metadata } = node.metadata ?? {};
-  return { ...node, metadata };
+  return forgetsAttempt[event]?.(nodeMarks) ? [...effects, 'forget attempt'] : effects;
 }
 
-function chooseClaim(
-  nodeMarks: NodeMarks,
-  event: NodeEvent,
-  { now, target = nodeMarks.claim?.target }: TransitionContext,
-): Claim {
+function chooseClaim(event: NodeEvent, nodeMarks: NodeMarks, context: TransitionContext): Claim {
+  const target = context.target ?? nodeMarks.claim?.target;
   if (target === undefined) {
     throw new TypeError(
       `transitionNode: the option "target" is required for ${event}, because the node has none.`,
     );
   }
-  if (event !== 'taken-over') return { target, since: now };
-  // Another claim, or a newer one, would cancel the ready mark of the previous orchestrator.
-  return (
-    nodeMarks.claim ?? {
-      target,
-      since: (isOrderOfOthers(nodeMarks) ? nodeMarks.reasonSince : undefined) ?? now,
-    }
-  );
+
+  const newClaim = { target, since: context.now };
+  return claimOverrides[event]?.(nodeMarks, newClaim) ?? newClaim;
 }
 
-function agentPatch(
-  node: Node,
-  nodeMarks: NodeMarks,
-  event: NodeEvent,
-  context: TransitionContext,
-): NodePatch {
-  const { now, vocabulary, message = 'The update failed' } = context;
-  // A result belongs to the attempt that is running, even if the node has been given another target
-  // since.
-  const isAnswered =
-    nodeMarks.attempt?.ended !== undefined && attemptAtOtherTarget(nodeMarks) === undefined;
-  const running = event === 'attempt-started' || isAnswered ? undefined : nodeMarks.attempt;
-  const target = context.target ?? running?.target ?? nodeMarks.claim?.target;
-  const begun = {
-    bootID: node.status?.nodeInfo?.bootID || 'unknown',
-    started: now,
-    ...running,
-    ...(target !== undefined && { target }),
-  };
-  if (event === 'attempt-started') {
-    return { subresource: undefined, body: attemptPatch(node, begun) };
-  }
-  const result = event === 'update-failed' ? 'failed' : 'successful';
-  const attempt = { ...begun, ended: chooseEndTime(target, nodeMarks.claim, now) };
+function isExpectedPhase(row: Transition, phase: Phase): boolean {
+  if (phase === row.to) return true;
+
+  const alternative = alternativePhases[row.on];
+  return alternative?.expected === row.to && alternative.actual === phase;
+}
+
+const helpForStaleMarks =
+  'remove the labels, annotations and conditions of the earlier update; decodeNode and lint show them';
+
+function explainWrongPhase(row: Transition, phase: Phase, nodeMarks: NodeMarks): Refusal {
   return {
-    subresource: undefined,
-    body: resultPatch(node, vocabulary, { result, attempt, message }),
+    detail: `would be ${phase} instead of ${row.to} after ${row.on}`,
+    help: helpForWrongPhase[row.on]?.(nodeMarks) ?? helpForStaleMarks,
   };
 }
 
-/**
- * A late result ends after the new claim, also by a slow clock. Otherwise it could pass for that of
- * the last update.
- */
-function chooseEndTime(target: string | undefined, claim: Claim | undefined, now: string): string {
-  if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since)) {
-    return now;
-  }
-  return new Date(Date.parse(claim.since) + 1).toJSON() ?? now;
+function refuse(
+  node: Node,
+  allowed: readonly NodeEvent[],
+  code: 'EVENT_NOT_ALLOWED' | 'MARKS_IN_THE_WAY',
+  { detail, help }: Refusal,
+): NodeTransition {
+  return {
+    ok: false,
+    error: { code, detail: `node ${node.metadata?.name} ${detail}`, help, allowed },
+  };
 }

@@ -1,56 +1,13 @@
-// The exported form of `transitionNode`: it checks the caller's arguments, and says for each event
-// who sends it and when.
+// The exported form of `transitionNode`. Its overloads say for each event who sends it and when.
+import type { Node } from '@gardener-inplace/api';
+import { transitionNode as transitionCheckedNode, type NodeTransition } from '../node/next.js';
+import type { NodeEvent } from '../node/transitions.js';
+import type { ObjectInput } from '../objects/read.js';
 import {
-  marks,
-  nearestName,
-  nearMisses,
-  type Node,
-  requireOptions,
-  requireTimestamp,
-  toPlain,
-} from '@gardener-inplace/api';
-import { kindProblem } from '@gardener-inplace/api/helpers';
-import { messageLimit } from '../node/agent.js';
-import type { EncodeContext } from '../node/encode.js';
-import { labelsOf, longestTarget } from '../node/marks.js';
-import { transitionNode as nextOf, type NodeTransition } from '../node/next.js';
-import { type NodeEvent, transitions } from '../node/transitions.js';
-import { type ObjectInput, readableNode } from '../objects/read.js';
-
-/** Options of `transitionNode`. */
-export interface TransitionNodeOptions {
-  /** The current time. */
-  readonly now: string | Date;
-  /**
-   * Your name for what the node is updated to, such as a version. Required for `slot-granted` and
-   * `retargeted`. Default for other events: that of the open attempt for an agent's result, and
-   * otherwise the target that the node already has. Limit: 200 characters.
-   */
-  readonly target?: string | undefined;
-  /**
-   * Why the update failed, or why the drain was canceled. It is cut after 4,096 characters.
-   * Default: a general sentence.
-   */
-  readonly message?: string | undefined;
-  /**
-   * How ready marks and results are written. Default: `gep` if the node has such a label of
-   * GEP-0031, otherwise `shipped`.
-   */
-  readonly vocabulary?: 'gep' | 'shipped' | undefined;
-  /**
-   * Name that is recorded with the cordon. Pass the same one with every event, because a cordon of
-   * another owner is never removed. Default: `gardener-inplace`. Limit: 200 characters.
-   */
-  readonly owner?: string | undefined;
-}
-
-const optionNames: readonly (keyof TransitionNodeOptions)[] = [
-  'now',
-  'target',
-  'message',
-  'vocabulary',
-  'owner',
-];
+  checkArguments,
+  resolveOptions,
+  type TransitionNodeOptions,
+} from './transition-arguments.js';
 
 // An editor shows no comment for a string, so each event has a signature of its own.
 
@@ -266,56 +223,6 @@ export function transitionNode(
   event: NodeEvent,
   options: TransitionNodeOptions,
 ): NodeTransition {
-  requireOptions(
-    'transitionNode',
-    options,
-    event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now'],
-  );
-  const problem = kindProblem(node, 'Node');
-  if (problem !== undefined) {
-    throw new TypeError(`transitionNode: the first argument must be ${problem}`);
-  }
-  const checkedNode = readableNode(node);
-  if (!checkedNode.metadata?.name) {
-    throw new TypeError('transitionNode: the first argument must be a Node with a name');
-  }
-  const [mistake] = mistakesIn(event, options);
-  if (mistake !== undefined) throw new TypeError(`transitionNode: ${mistake}`);
-  const { now: _, message, ...given } = toPlain<Partial<EncodeContext>>(options);
-  const gepLabels = [
-    marks.readyForUpdate,
-    marks.readyToUpdate,
-    marks.updateSuccessful,
-    marks.updateFailed,
-  ];
-  return nextOf(checkedNode, event, {
-    vocabulary: gepLabels.some((label) => label in labelsOf(checkedNode)) ? 'gep' : 'shipped',
-    owner: 'gardener-inplace',
-    ...given,
-    ...(message !== undefined && { message: message.slice(0, messageLimit) }),
-    now: requireTimestamp(options.now, 'transitionNode: now'),
-  });
-}
-
-function* mistakesIn(event: string, options: TransitionNodeOptions): Generator<string> {
-  const events: readonly string[] = [...new Set(transitions.map(({ on }) => on))];
-  if (!events.includes(event)) {
-    const meant = nearestName(String(event), events);
-    yield `there is no event ${JSON.stringify(event)}; ${meant ? `did you mean "${meant}"?` : `the events are ${events.join(', ')}`}`;
-  }
-  yield* nearMisses(options, optionNames, 'option');
-  for (const name of ['target', 'owner', 'message'] as const) {
-    const value: unknown = options[name];
-    if (
-      value !== undefined &&
-      (typeof value !== 'string' || (value === '' && name !== 'message'))
-    ) {
-      yield `${name} must be a ${name === 'message' ? '' : 'non-empty '}string`;
-    } else if (name !== 'message' && typeof value === 'string' && value.length > longestTarget) {
-      yield `${name} must have at most ${longestTarget} characters`;
-    }
-  }
-  if (![undefined, 'gep', 'shipped'].includes(options.vocabulary)) {
-    yield 'vocabulary must be gep or shipped';
-  }
+  const checkedNode = checkArguments(node, event, options);
+  return transitionCheckedNode(checkedNode, event, resolveOptions(options, checkedNode));
 }
