@@ -99,7 +99,7 @@ interface Check {
    * all pools.
    */
   readonly where?: 'managed' | 'unmanaged';
-  /** Skips the check if the leader is unknown. By default, `where` is then ignored. */
+  /** Skips the check if the leader is unknown. Default: it then runs, whatever `where` says. */
   readonly needsKnownLeader?: true;
   /** Replaces the help on the node of an InPlacePool. */
   readonly helpForInPlacePool?: string;
