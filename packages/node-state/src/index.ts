@@ -13,11 +13,11 @@
  * @packageDocumentation
  */
 
-// Move a node.
+// Move a node
 export { decodeNode } from './public/nodes.js';
 export { transitionNode } from './public/transition-node.js';
 
-// See what can happen.
+// See what can happen
 export { phases, phaseMeanings, holdsSlot, type Phase } from './node/phase.js';
 export {
   possibleTransitions,
@@ -29,18 +29,18 @@ export {
   type Transition,
 } from './node/transitions.js';
 
-// Find marks that contradict each other.
+// Find marks that contradict each other
 export { lint } from './public/nodes.js';
 export type { Finding, Leader } from './node/lint.js';
 
-// The types of the arguments.
+// The types of the arguments
 export type { CheckedObject, ObjectInput } from './objects/read.js';
 export type { TransitionNodeOptions } from './public/transition-arguments.js';
 
-// The types of what `decodeNode` returns.
+// The types of what decodeNode returns
 export type { NodeState } from './node/decode.js';
 export type { Claim, NodeMarks, Result } from './node/marks.js';
 
-// The types of what `transitionNode` returns.
+// The types of what transitionNode returns
 export type { NodeTransition } from './node/next.js';
 export type { ObjectName, PatchWrite, Store } from './objects/write.js';
