@@ -1,34 +1,39 @@
-// Keeps what users and hosts have written from being read as a chat's markup.
+// Escapes text from users and hosts, so that a chat does not read it as mentions or links.
+import type { Call } from '@gardener-inplace/rollout';
 
-/** Invisible, and ends a mention or a link before it begins. */
+/** This invisible character breaks up a mention or a link. */
 const zeroWidthSpace = '\u200B';
 
 /**
- * An `@` within a word, as in `os@sha256:…`, mentions no single user. But Discord finds `@everyone`
- * even there.
+ * Matches an `@` that may start a mention. An `@` within a word, as in `os@sha256:…`, mentions no
+ * single user, but Discord finds `@everyone` even there.
  */
 const mention = /(?<![a-z\d])@|@(?=all|channel|everyone|here)/gi;
 
-/** Markdown turns `&#64;` into `@`, and `[label](url)` hides an address. */
+/**
+ * Matches the `&` of an HTML entity and the `]` of a link. Markdown turns `&#64;` into `@`, and
+ * `[label](url)` hides an address.
+ */
 const markdown = /&(?=#?\w+;)|\](?=[(:])/g;
 
 /**
- * The text without mentions and labeled links. Slack, Google Chat and Teams write those in angle
- * brackets. We do not know which chat is behind an address, and not all of them decode `&lt;`, so
- * the brackets are replaced with similar characters.
+ * Disables the mentions and labeled links in a string. Slack, Google Chat and Teams write those in
+ * angle brackets. We do not know which chat is behind an address, and not all of them decode
+ * `&lt;`, so the brackets are replaced with similar characters.
  */
-export const chatText = (text: string): string =>
+export const escapeForChat = (text: string): string =>
   text
     .replaceAll('<', '‹')
     .replaceAll('>', '›')
     .replace(mention, `$&${zeroWidthSpace}`)
     .replace(markdown, `$&${zeroWidthSpace}`);
 
+/** Chats display the values under these top-level keys of a request body. */
 const chatKeys = ['text', 'blocks', 'attachments', 'cards', 'cardsV2', 'embeds'];
 
-/** Other programs take data under these names too. */
-const commonKeys = ['content', 'message', 'title', 'sections'];
+/** Chats display these too, but other programs also take their data under such keys. */
+const ambiguousKeys = ['content', 'message', 'title', 'sections'];
 
-/** Whether a chat displays what is below this top-level key of a body. */
-export const isShownInChat = (key: string, isNotification: boolean): boolean =>
-  chatKeys.includes(key) || (isNotification && commonKeys.includes(key));
+/** Whether a chat displays the value under this top-level key of a hook's body. */
+export const isShownInChat = (key: string, { notification }: Call['action']): boolean =>
+  chatKeys.includes(key) || (notification === true && ambiguousKeys.includes(key));

@@ -1,3 +1,4 @@
+// Runs the command of a check or hook as a child process, and leaves no process of it behind.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { CallFailure, formatErrorCode } from './failure.js';
 
@@ -10,81 +11,105 @@ export interface Command {
   readonly onOutput: (text: string) => void;
 }
 
-/** A process that has left the group may keep the pipes open for ever. */
+interface Exit {
+  /** Null if a signal has ended the process. */
+  readonly code: number | null;
+  readonly killedBy: NodeJS.Signals | null;
+}
+
+/**
+ * How long output is still read after the command has exited. A process that has left the command's
+ * process group may keep the pipes open forever.
+ */
 const lastOutputMilliseconds = 200;
 
-const hasGroups = process.platform !== 'win32';
+const hasProcessGroups = process.platform !== 'win32';
 
 /**
- * The commands that are running. They have sessions of their own, so nothing else would end them
- * when this process exits.
+ * The running commands. Each has its own session, so it would outlive this process unless we kill
+ * it on exit.
  */
 const running = new Set<ChildProcess>();
-const killAll = (): void => running.forEach(killGroup);
 
 /**
- * Runs a program without a shell and without input. Its process group is killed when it ends or the
- * signal aborts.
+ * Runs a program without a shell and without input. Its process group is killed when the program
+ * ends or the signal aborts.
+ *
+ * @throws CallFailure unless the program exits with 0.
  */
 export async function runCommand(command: Command, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
-  const child = start(command);
+  const child = startProcess(command);
   const kill = (): void => killGroup(child);
   signal.addEventListener('abort', kill);
-  if (running.add(child).size === 1) process.on('exit', killAll);
+  running.add(child);
+  if (running.size === 1) process.on('exit', killAllGroups);
+
   try {
-    const [code, killedBy] = await waitForExit(child);
-    if (code !== 0) {
-      throw new CallFailure(code === null ? `was ended by ${killedBy}` : `exited with ${code}`);
-    }
+    const { code, killedBy } = await waitForExit(child);
+    if (code === null) throw new CallFailure(`was ended by ${killedBy}`);
+    if (code !== 0) throw new CallFailure(`exited with ${code}`);
   } finally {
     signal.removeEventListener('abort', kill);
     running.delete(child);
-    if (running.size === 0) process.off('exit', killAll);
+    if (running.size === 0) process.off('exit', killAllGroups);
   }
 }
 
-const notStarted = (error: unknown): CallFailure =>
-  new CallFailure(`could not be started${formatErrorCode(error)}`);
-
-function start({ words: [program = '', ...args], env, onOutput }: Command): ChildProcess {
+function startProcess({ words, env, onOutput }: Command): ChildProcess {
+  const [program = '', ...args] = words;
   try {
     const child = spawn(program, args, {
       env: { ...process.env, ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
-      detached: hasGroups,
+      detached: hasProcessGroups,
     });
-    // The streams are missing if the process has run out of file descriptors.
-    for (const stream of [child.stdout, child.stderr]) {
-      stream?.setEncoding('utf8').on('data', onOutput);
-    }
+    // The streams are missing if this process has run out of file descriptors.
+    child.stdout?.setEncoding('utf8').on('data', onOutput);
+    child.stderr?.setEncoding('utf8').on('data', onOutput);
     return child;
   } catch (error) {
-    throw notStarted(error);
+    throw startFailure(error);
   }
 }
 
-const waitForExit = (child: ChildProcess): Promise<readonly [number | null, string | null]> =>
-  new Promise((resolve, reject) => {
+/** Resolves when the process has exited and its pipes are closed. */
+function waitForExit(child: ChildProcess): Promise<Exit> {
+  function closePipes(): void {
+    child.stdout?.destroy();
+    child.stderr?.destroy();
+  }
+
+  return new Promise((resolve, reject) => {
     let timer: NodeJS.Timeout | undefined;
-    const closePipes = (): void =>
-      [child.stdout, child.stderr].forEach((stream) => stream?.destroy());
-    child.on('error', (error) => reject(notStarted(error)));
+    child.on('error', (error) => reject(startFailure(error)));
     child.on('exit', () => {
       killGroup(child);
-      // After a stall of this process, timers fire before the pipes are read.
+      // After a stall of this process, timers fire before the pipes are read. `setImmediate` lets
+      // that read happen first.
       timer = setTimeout(() => setImmediate(closePipes), lastOutputMilliseconds);
     });
     child.on('close', (code, killedBy) => {
       clearTimeout(timer);
-      resolve([code, killedBy]);
+      resolve({ code, killedBy });
     });
   });
+}
+
+function startFailure(error: unknown): CallFailure {
+  return new CallFailure(`could not be started${formatErrorCode(error)}`);
+}
+
+function killAllGroups(): void {
+  for (const child of running) killGroup(child);
+}
 
 function killGroup({ pid }: ChildProcess): void {
+  if (pid === undefined) return;
   try {
-    if (pid !== undefined) process.kill(hasGroups ? -pid : pid, 'SIGKILL');
+    // A negative ID addresses the whole process group.
+    process.kill(hasProcessGroups ? -pid : pid, 'SIGKILL');
   } catch {
-    // The group has ended, or belongs to another user, as under sudo.
+    // The group has already ended, or it belongs to another user, as under sudo.
   }
 }

@@ -1,3 +1,5 @@
+// Reads the credentials of a check or hook from a Secret, or from a directory with the same keys.
+import type { Stats } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resources, type Secret } from '@gardener-inplace/api';
@@ -17,12 +19,22 @@ export interface Credentials {
 }
 
 const keys = ['token', 'username', 'password', 'ca.crt', 'tls.crt', 'tls.key', 'url'] as const;
-type Values = Partial<Readonly<Record<(typeof keys)[number], string>>>;
+type Key = (typeof keys)[number];
 
-/** The size limit of a Secret. */
-const largestFileBytes = 1024 * 1024;
+/** The decoded values of a Secret, or the contents of the files with the same names. */
+type Values = Partial<Record<Key, string>>;
 
-/** Reads them for each call, so that a rotation needs no restart. */
+/** A file may be as large as a Secret. */
+const maxFileBytes = 1024 * 1024;
+
+const visibleAscii = /^[!-~]+$/;
+
+/**
+ * Reads the credentials that a check or hook names. They are not cached, so that a rotation needs
+ * no restart.
+ *
+ * @throws CallFailure if they are unreadable or incomplete.
+ */
 export async function readCredentials(
   { secret, secretDirectory }: Call['action'],
   target: Pick<KubeClient, 'get'>,
@@ -31,9 +43,10 @@ export async function readCredentials(
   if (secret !== undefined) {
     return parseCredentials(await readSecret(secret, target, signal), 'Secret');
   }
-  return secretDirectory === undefined
-    ? {}
-    : parseCredentials(await readDirectory(secretDirectory, signal), 'secretDirectory');
+  if (secretDirectory !== undefined) {
+    return parseCredentials(await readDirectory(secretDirectory, signal), 'secretDirectory');
+  }
+  return {};
 }
 
 async function readSecret(
@@ -45,70 +58,92 @@ async function readSecret(
   const { data = {} } = await target
     .get<Secret>(resources.secrets, { namespace, name }, { signal })
     .catch((error: unknown) => {
-      throw new CallFailure(
-        `could not read its Secret${isKubeError(error) && error.code > 0 ? ` (${error.code})` : ''}`,
-      );
+      const status = isKubeError(error) && error.code > 0 ? ` (${error.code})` : '';
+      throw new CallFailure(`could not read its Secret${status}`);
     });
-  return Object.fromEntries(
-    keys.flatMap((key) =>
-      data[key] === undefined ? [] : [[key, Buffer.from(data[key], 'base64').toString()]],
-    ),
-  );
+
+  const values: Values = {};
+  for (const key of keys) {
+    const encoded = data[key];
+    if (encoded !== undefined) values[key] = Buffer.from(encoded, 'base64').toString();
+  }
+  return values;
 }
 
 async function readDirectory(directory: string, signal: AbortSignal): Promise<Values> {
-  async function read(key: string): Promise<readonly (readonly [string, string])[]> {
+  const values: Values = {};
+
+  async function readKey(key: Key): Promise<void> {
     const path = join(directory, key);
-    const file = await stat(path).catch((error: NodeJS.ErrnoException) =>
-      error.code === 'ENOENT' ? undefined : Promise.reject(error),
-    );
-    if (file === undefined) return [];
-    // Reading a pipe would block a thread for ever.
-    if (!file.isFile() || file.size > largestFileBytes) {
+    const file = await statIfPresent(path);
+    if (file === undefined) return;
+
+    // Reading a pipe would block a thread forever.
+    if (!file.isFile() || file.size > maxFileBytes) {
       throw new CallFailure(`needs a file of at most 1 MiB for ${key}`);
     }
-    return [[key, await readFile(path, { encoding: 'utf8', signal })]];
+    values[key] = await readFile(path, { encoding: 'utf8', signal });
   }
+
   try {
+    // Any of the files may be missing, but the directory must exist.
     await stat(directory);
-    return Object.fromEntries((await Promise.all(keys.map(read))).flat());
+    await Promise.all(keys.map(readKey));
+    return values;
   } catch (error) {
-    throw error instanceof CallFailure
-      ? error
-      : new CallFailure(`could not read its secretDirectory${formatErrorCode(error)}`);
+    if (error instanceof CallFailure) throw error;
+    throw new CallFailure(`could not read its secretDirectory${formatErrorCode(error)}`);
   }
 }
 
-/**
- * Half a credential fails the call: without it, a server might answer for an anonymous user, who
- * sees no alerts.
- */
-function parseCredentials(values: Values, source: string): Credentials {
-  const failure = (what: string): CallFailure => new CallFailure(`found ${what} in its ${source}`);
-  const present = keys.filter((key) => values[key] !== undefined);
-  if (present.length === 0) throw failure(`none of the keys ${keys.join(', ')}`);
-  const empty = present.find((key) => values[key]?.trim() === '');
-  if (empty !== undefined) throw failure(`an empty ${empty}`);
-  const { 'ca.crt': ca, 'tls.crt': cert, 'tls.key': key } = values;
-  // Editors and `echo` end a file with a line break.
-  const token = values.token?.trim();
-  const username = values.username?.trim();
-  const password = values.password?.replace(/\r?\n$/, '');
-  const url = values.url?.trim();
-  if ((username === undefined) !== (password === undefined)) {
-    throw failure('only one of username and password');
+async function statIfPresent(path: string): Promise<Stats | undefined> {
+  try {
+    return await stat(path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
   }
-  if ((cert === undefined) !== (key === undefined)) {
-    throw failure('only one of tls.crt and tls.key');
-  }
-  if (token !== undefined && username !== undefined) throw failure('both a token and a username');
-  if (token !== undefined && !/^[!-~]+$/.test(token)) {
-    throw failure('a token with white space or other than ASCII');
-  }
-  const basic = username && `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
+}
+
+function parseCredentials(values: Values, source: 'Secret' | 'secretDirectory'): Credentials {
+  const problem = findProblem(values);
+  if (problem !== undefined) throw new CallFailure(`found ${problem} in its ${source}`);
+
   return {
-    url,
-    authorization: token === undefined ? basic : `Bearer ${token}`,
-    tls: { ca, cert, key },
+    url: values.url?.trim(),
+    authorization: buildAuthorization(values),
+    tls: { ca: values['ca.crt'], cert: values['tls.crt'], key: values['tls.key'] },
   };
+}
+
+/**
+ * Says why the values cannot be used, if they cannot. Incomplete credentials must fail the call.
+ * Otherwise a server might answer for an anonymous user, who sees no alerts.
+ */
+function findProblem(values: Values): string | undefined {
+  const has = (key: Key): boolean => values[key] !== undefined;
+  if (!keys.some(has)) return `none of the keys ${keys.join(', ')}`;
+
+  const emptyKey = keys.find((key) => values[key]?.trim() === '');
+  if (emptyKey !== undefined) return `an empty ${emptyKey}`;
+
+  if (has('username') !== has('password')) return 'only one of username and password';
+  if (has('tls.crt') !== has('tls.key')) return 'only one of tls.crt and tls.key';
+  if (has('token') && has('username')) return 'both a token and a username';
+  if (values.token !== undefined && !visibleAscii.test(values.token.trim())) {
+    return 'a token with white space or other than ASCII';
+  }
+  return undefined;
+}
+
+/**
+ * Builds the `Authorization` header. Editors and `echo` end a file with a line break, so the values
+ * are trimmed. A password loses only that line break.
+ */
+function buildAuthorization({ token, username, password }: Values): string | undefined {
+  if (token !== undefined) return `Bearer ${token.trim()}`;
+  if (username === undefined || password === undefined) return undefined;
+
+  const login = `${username.trim()}:${password.replace(/\r?\n$/, '')}`;
+  return `Basic ${Buffer.from(login).toString('base64')}`;
 }

@@ -1,3 +1,5 @@
+// Makes one call of a check or hook within its timeout: a command, an HTTP request or a Prometheus
+// query.
 import { durationText, unreplacedVariables } from '@gardener-inplace/api/helpers';
 import { type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import type { CallAnswer } from '@gardener-inplace/rollout';
@@ -5,22 +7,23 @@ import { runCommand } from './command.js';
 import { readCredentials } from './credentials.js';
 import { CallFailure, formatErrorCode } from './failure.js';
 import { queryAddress, requireNoSeries } from './prometheus.js';
-import { parseAddress, send } from './request.js';
+import { parseAddress, type Request, send } from './request.js';
 import {
-  buildHookBody,
   buildEnvironment,
-  expand,
   buildHeaders,
-  type PoolCall,
+  buildHookBody,
+  expand,
   expandCommand,
+  type PoolCall,
 } from './variables.js';
 
+/** What the program that makes a call provides and allows. */
 export interface Caller {
-  /** Holds the Secrets. */
+  /** The cluster that holds the Secrets. */
   readonly target: Pick<KubeClient, 'get'>;
-  /** Default: a command fails. */
+  /** Whether a check or hook may be a command. Default: false, so such a call fails. */
   readonly allowCommands?: boolean | undefined;
-  /** Asked if a call has no target, and may use one. */
+  /** Describes the rollout's target, for a call that has none and may need it. */
   readonly describeTarget?: (() => Promise<string | undefined>) | undefined;
 }
 
@@ -30,16 +33,13 @@ export interface CallResult extends Omit<CallAnswer, 'at'> {
    * logged.
    */
   readonly output?: string;
-  /** Set if the server wants fewer requests: how long it asks to wait, or 0 if it does not say. */
+  /** Set if the server throttles us: how long it asks us to wait, or 0 if it does not say. */
   readonly retryAfterMilliseconds?: number;
 }
 
-const keptOutputCharacters = 2000;
-/** A busy process may notice an answer a little after its time is up. */
-const slackMilliseconds = 2000;
-
-const describeFailure = (error: unknown): string =>
-  error instanceof CallFailure ? error.message : `could not be made${formatErrorCode(error)}`;
+const maxOutputCharacters = 2000;
+/** A busy process may notice a response a little after the timeout. */
+const timeoutSlackMilliseconds = 2000;
 
 /** Makes one call. It never rejects, and ends at the call's timeout or when the signal aborts. */
 export async function makeCall(
@@ -47,41 +47,42 @@ export async function makeCall(
   caller: Caller,
   signal: AbortSignal,
 ): Promise<CallResult> {
-  const limit = new AbortController();
-  const abort = (): void => limit.abort();
-  // A file system that hangs, or a process that may not be killed, ignores the signal.
-  const aborted = new Promise<never>((_, reject) =>
-    limit.signal.addEventListener('abort', () => reject(limit.signal.reason)),
-  );
-  // Servers and processes take real time, whatever the loop's clock is.
-  const began = systemClock.now();
+  const attempt = new AbortController();
+  const abort = (): void => attempt.abort();
+  // The call cannot obey its signal if a file system hangs or a process may not be killed. So it
+  // races against this promise.
+  const aborted = rejectOnAbort(attempt.signal);
+
+  // Servers and processes take real time, whichever clock the loop uses.
+  const startedAt = systemClock.now();
   const timer = systemClock.startTimer(call.timeoutMilliseconds, abort);
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();
+
   let output = '';
   const onOutput = (text: string): void => {
-    output = (output + text).slice(-keptOutputCharacters);
+    output = (output + text).slice(-maxOutputCharacters);
   };
+
+  function describeFailure(error: unknown): string {
+    if (signal.aborted) return 'was cancelled';
+    if (attempt.signal.aborted) return `timed out after ${durationText(call.timeoutMilliseconds)}`;
+    if (error instanceof CallFailure) return error.message;
+    return `could not be made${formatErrorCode(error)}`;
+  }
+
   try {
-    const detail = await Promise.race([aborted, performCall(call, caller, onOutput, limit.signal)]);
-    // Timers stand still while a laptop sleeps, and the answer may be from before that.
-    if (
-      call.kind === 'check' &&
-      systemClock.now() - began > call.timeoutMilliseconds + slackMilliseconds
-    ) {
-      abort();
-    }
-    limit.signal.throwIfAborted();
+    const performed = performCall(call, caller, onOutput, attempt.signal);
+    const detail = await Promise.race([aborted, performed]);
+    if (isStaleCheck(call, startedAt)) abort();
+    attempt.signal.throwIfAborted();
     return { isOk: true, detail };
   } catch (error) {
-    const stopped = signal.aborted
-      ? 'was cancelled'
-      : `timed out after ${durationText(call.timeoutMilliseconds)}`;
-    const detail = limit.signal.aborted ? stopped : describeFailure(error);
-    const { retryAfterMilliseconds } = error instanceof CallFailure ? error : {};
+    const retryAfterMilliseconds =
+      error instanceof CallFailure ? error.retryAfterMilliseconds : undefined;
     return {
       isOk: false,
-      detail,
+      detail: describeFailure(error),
       ...(output !== '' && { output }),
       ...(retryAfterMilliseconds !== undefined && { retryAfterMilliseconds }),
     };
@@ -91,74 +92,115 @@ export async function makeCall(
   }
 }
 
-/** Finding the target takes a request, which most checks do not need. */
+function rejectOnAbort(signal: AbortSignal): Promise<never> {
+  return new Promise((_, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason));
+  });
+}
+
+/**
+ * Whether a check has outlasted its timeout by the wall clock. Timers stop while a laptop sleeps,
+ * so the response may date from before the sleep although the timer has not fired.
+ */
+function isStaleCheck({ kind, timeoutMilliseconds }: PoolCall, startedAt: number): boolean {
+  if (kind !== 'check') return false;
+  return systemClock.now() - startedAt > timeoutMilliseconds + timeoutSlackMilliseconds;
+}
+
+/** Runs the command, or sends the request or query. Resolves with the detail if the call passes. */
+async function performCall(
+  call: PoolCall,
+  caller: Caller,
+  onOutput: (text: string) => void,
+  signal: AbortSignal,
+): Promise<string> {
+  refuseUnreplacedVariables(call.action);
+  const { command, query } = call.action;
+
+  if (command !== undefined) {
+    if (caller.allowCommands !== true) {
+      throw new CallFailure('is a command, which this program does not run');
+    }
+    const targetedCall = await withTarget(call, caller);
+    const words = expandCommand(command, targetedCall);
+    await runCommand({ words, env: buildEnvironment(targetedCall), onOutput }, signal);
+    return 'exited with 0';
+  }
+
+  const { url, ...credentials } = await readCredentials(call.action, caller.target, signal);
+  const address = call.action.url ?? url;
+  refuseUnreplacedVariablesInAddress(address, call.action);
+
+  const targetedCall = await withTarget(call, caller, address);
+  const expandedAddress = address === undefined ? undefined : expand(address, targetedCall, 'url');
+  const request: Request = {
+    ...credentials,
+    url: parseAddress(expandedAddress),
+    headers: buildHeaders(targetedCall),
+  };
+  signal.throwIfAborted();
+
+  if (query === undefined) return callEndpoint(request, targetedCall, signal);
+  return queryPrometheus(request, expand(query, targetedCall, 'query'), signal);
+}
+
+async function callEndpoint(
+  request: Request,
+  call: PoolCall,
+  signal: AbortSignal,
+): Promise<string> {
+  const body = call.kind === 'hook' ? { json: buildHookBody(call) } : {};
+  const { status } = await send({ ...request, ...body }, signal);
+  return `answered ${status}`;
+}
+
+async function queryPrometheus(
+  request: Request,
+  query: string,
+  signal: AbortSignal,
+): Promise<string> {
+  const { body } = await send({ ...request, url: queryAddress(request.url, query) }, signal);
+  requireNoSeries(body);
+  return 'returned no series';
+}
+
+/** Fails a call with a variable that would not be replaced, such as a misspelt one. */
+function refuseUnreplacedVariables(action: PoolCall['action']): void {
+  const [problem] = unreplacedVariables(action);
+  if (problem === undefined) return;
+
+  const [field, detail] = problem;
+  throw new CallFailure(`its ${field} ${detail}`);
+}
+
+/** Fails a call with such a variable in the address from its credentials, without quoting it. */
+function refuseUnreplacedVariablesInAddress(
+  url: string | undefined,
+  { notification }: PoolCall['action'],
+): void {
+  const [problem] = unreplacedVariables({ url, notification });
+  if (problem === undefined) return;
+
+  // What looks like an unknown variable may be part of a token. So `has $ABC, which is unknown`
+  // becomes `has a variable, which is unknown`.
+  const [, detail] = problem;
+  const redacted = detail.replace(/(?<=^has ).*(?=, which is unknown)/, 'a variable');
+  throw new CallFailure(`the url of its credentials ${redacted}`);
+}
+
+/** Adds the target to a call that may use it. That takes a request, which most checks can skip. */
 async function withTarget(
   call: PoolCall,
   { describeTarget }: Caller,
   address?: string,
 ): Promise<PoolCall> {
-  const { kind, action, target } = call;
-  const mayUseIt =
-    kind === 'hook' ||
-    action.command !== undefined ||
-    /TARGET|_VERSION/.test(JSON.stringify([action, address]));
-  return { ...call, target: target ?? (mayUseIt ? await describeTarget?.() : undefined) };
+  if (call.target !== undefined || !mayUseTarget(call, address)) return call;
+  return { ...call, target: await describeTarget?.() };
 }
 
-/** Resolves with the detail of a call that has passed. */
-async function performCall(
-  given: PoolCall,
-  caller: Caller,
-  onOutput: (text: string) => void,
-  signal: AbortSignal,
-): Promise<string> {
-  const { command, query } = given.action;
-  const [[field, misspelt] = []] = unreplacedVariables(given.action);
-  if (misspelt !== undefined) throw new CallFailure(`its ${field} ${misspelt}`);
-  if (command !== undefined) {
-    if (caller.allowCommands !== true) {
-      throw new CallFailure('is a command, which this program does not run');
-    }
-    const call = await withTarget(given, caller);
-    await runCommand(
-      { words: expandCommand(command, call), env: buildEnvironment(call), onOutput },
-      signal,
-    );
-    return 'exited with 0';
-  }
-  const { url: secretUrl, ...credentials } = await readCredentials(
-    given.action,
-    caller.target,
-    signal,
-  );
-  const address = given.action.url ?? secretUrl;
-  const [[, inSecret] = []] = unreplacedVariables({
-    url: address,
-    notification: given.action.notification,
-  });
-  // What looks like an unknown variable may be part of a token.
-  if (inSecret !== undefined) {
-    throw new CallFailure(
-      `the url of its credentials ${inSecret.replace(/(?<=^has ).*(?=, which is unknown)/, 'a variable')}`,
-    );
-  }
-  const call = await withTarget(given, caller, address);
-  const request = {
-    ...credentials,
-    url: parseAddress(address && expand(address, call, 'url')),
-    headers: buildHeaders(call),
-  };
-  signal.throwIfAborted();
-  if (query === undefined) {
-    return `answered ${(await send({ ...request, ...(call.kind === 'hook' && { json: buildHookBody(call) }) }, signal)).status}`;
-  }
-  requireNoSeries(
-    (
-      await send(
-        { ...request, url: queryAddress(request.url, expand(query, call, 'query')) },
-        signal,
-      )
-    ).body,
-  );
-  return 'returned no series';
+function mayUseTarget({ kind, action }: PoolCall, address: string | undefined): boolean {
+  // The default body of a hook and the environment of a command contain the target.
+  if (kind === 'hook' || action.command !== undefined) return true;
+  // A check may name `$(TARGET)`, or `$(KUBERNETES_VERSION)`, which can come from the target.
+  return /TARGET|_VERSION/.test(JSON.stringify([action, address]));
 }

@@ -1,197 +1,223 @@
-// Hooks that nothing waits for. They live only in this process, so a crash loses those that were
-// not sent yet.
+// Delivers notifications, which are hooks that no update waits for. The queues are in memory, so a
+// crash loses the messages that were not sent yet.
 import { type Clock, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { CallResult } from './make-call.js';
 
 /** Slack and Google Chat take one message a second. */
 const spacingMilliseconds = 1000;
-/** The pause before each further try of a message that has failed. */
+/** The pause before each retry of a message that has failed. */
 const pausesAfterFailure = [5000, 15_000, 45_000];
 /**
- * The same for a chat that wants fewer requests. They grow even if it names a time, because others
- * may write to it too.
+ * The pause before each retry of a message that was throttled. The pauses grow even if the chat
+ * sends `Retry-After`, because other programs may write to the chat too.
  */
 const pausesAfterThrottling = [1000, 2000, 4000, 8000, 16_000, 32_000, 60_000, 60_000, 60_000];
-const longestRetryAfterMilliseconds = 5 * 60_000;
-/** Per chat: both messages of each node in the largest cluster that Kubernetes supports. */
-const mostWaiting = 10_000;
+const maxRetryAfterMilliseconds = 5 * 60_000;
+/** A chat's queue fits both messages of each node in the largest supported Kubernetes cluster. */
+const maxQueueLength = 10_000;
 
-/** How long a program that ends waits for its last messages. */
+/** At shutdown, every program waits this long for its last messages. */
 const graceMilliseconds = 10_000;
-/**
- * A program that is not interrupted goes on waiting while messages arrive, and for a while if a
- * chat has asked it to.
- */
-const longestEndMinutes = 5;
-const throttledEndMilliseconds = 70_000;
+/** A program that has time waits this long for the next delivery if a chat is throttling. */
+const throttledGraceMilliseconds = 70_000;
+/** A program that has time keeps waiting while messages are delivered, up to this limit. */
+const maxShutdownMinutes = 5;
 
-/** A program that ends with its rollout, and so has time for its last messages. */
+/** Describes a program that ends with its rollout, and so has time for its last messages. */
 export interface Ending {
   /** Aborts if the program has to end soon after all. */
   readonly interrupted: AbortSignal;
   readonly onWarning: (text: string) => void;
 }
 
+interface Notifier {
+  /**
+   * Queues a message and returns at once. `onEnd` is called exactly once, even if the message could
+   * not be delivered.
+   */
+  send(destination: string, make: Message['make'], onEnd: Message['onEnd']): void;
+  /**
+   * Resolves when every message is delivered or has failed for the last time. From now on, a
+   * message is retried only if it was throttled.
+   */
+  stop(): Promise<void>;
+}
+
 interface Message {
-  /** Never rejects. */
+  /** Makes one attempt to send the message. It never rejects. */
   readonly make: (signal: AbortSignal) => Promise<CallResult>;
   readonly onEnd: (result: CallResult) => void;
 }
 
 interface Chat {
-  readonly waiting: Message[];
+  readonly queue: Message[];
   /** Resolves when no message is left. Undefined while the chat is idle. */
   sending?: Promise<void> | undefined;
   /** When the chat takes the next request, by the monotonic clock. */
   readyAt: number;
+  /** Whether the chat has throttled the latest request. */
   isThrottling: boolean;
-  /** It has asked for fewer requests at some time. */
-  hasLimit: boolean;
+  hasEverThrottled: boolean;
 }
 
-const unsent: CallResult = { isOk: false, detail: 'was not sent before the program ended' };
-const crowdedOut: CallResult = {
+const unsentAtShutdown: CallResult = {
   isOk: false,
-  detail: `was not sent, because ${mostWaiting} newer messages wait for the same chat`,
+  detail: 'was not sent before the program ended',
+};
+const droppedFromQueue: CallResult = {
+  isOk: false,
+  detail: `was not sent, because ${maxQueueLength} newer messages wait for the same chat`,
 };
 
-const counted = (count: number): string =>
-  count === 1 ? '1 notification' : `${count} notifications`;
-
 /**
- * Sends the messages of each chat one after the other, in their order. A chat that is slow or down
- * delays no other.
+ * Creates a notifier, which sends the messages of each chat one after the other, in their order. A
+ * chat that is slow or down delays no other chat.
  *
- * @param realClock counts once the program ends, because the loop's clock may stand still then
+ * @param realClock measures the shutdown, because the loop's clock may have stopped by then.
  */
-export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock = systemClock) {
+export function createNotifier(
+  clock: Clock,
+  ending?: Ending,
+  realClock: Clock = systemClock,
+): Notifier {
   const chats = new Map<string, Chat>();
+  /** Aborts when the shutdown begins. */
   const stopping = new AbortController();
-  const aborting = new AbortController();
-  let stopped: Promise<void> | undefined;
-  let deliveredAt = -Infinity;
-  let pending = 0;
-  let lostAtEnd = 0;
+  /** Aborts when the shutdown waits no longer. It cancels the running requests. */
+  const givingUp = new AbortController();
+  let shutdown: Promise<void> | undefined;
+  let lastDeliveredAt = -Infinity;
+  let pendingCount = 0;
+  let lostAtShutdownCount = 0;
 
-  /**
-   * A program that ends skips the pause after a failure. One that has only seconds left keeps to
-   * the rate only if the chat insists.
-   */
-  async function awaitTurn({ readyAt, hasLimit }: Chat, pause: number): Promise<void> {
-    const wait = Math.max(pause, readyAt - clock.monotonic());
-    if (wait <= 0) return;
-    await sleep(clock, wait, stopping.signal);
-    const hasTime = ending !== undefined && !ending.interrupted.aborted;
-    if (stopping.signal.aborted && (hasTime || hasLimit)) {
-      await sleep(realClock, Math.max(0, readyAt - clock.monotonic()), aborting.signal);
-    }
+  const hasTimeToFinish = (): boolean => ending !== undefined && !ending.interrupted.aborted;
+
+  function send(destination: string, make: Message['make'], onEnd: Message['onEnd']): void {
+    const chat = chats.get(destination) ?? createChat();
+    chats.set(destination, chat);
+
+    pendingCount += 1;
+    chat.queue.push({ make, onEnd });
+    const dropped = chat.queue.length > maxQueueLength ? chat.queue.shift() : undefined;
+    if (dropped !== undefined) finish(dropped, droppedFromQueue);
+
+    chat.sending ??= sendQueue(chat);
   }
 
-  async function deliver(chat: Chat, { make }: Message): Promise<CallResult> {
-    const afterFailure = [...pausesAfterFailure];
-    const afterThrottling = [...pausesAfterThrottling];
-    let result = unsent;
-    for (let pause: number | undefined = 0; pause !== undefined;) {
-      await awaitTurn(chat, pause);
-      if (aborting.signal.aborted) break;
-      result = await make(aborting.signal);
-      const asked = result.retryAfterMilliseconds;
-      chat.isThrottling = asked !== undefined;
-      chat.hasLimit ||= chat.isThrottling;
-      chat.readyAt =
-        clock.monotonic() +
-        Math.max(spacingMilliseconds, Math.min(asked ?? 0, longestRetryAfterMilliseconds));
-      if (result.isOk) break;
-      if (chat.isThrottling) pause = afterThrottling.shift();
-      else pause = stopping.signal.aborted ? undefined : afterFailure.shift();
-    }
-    return result;
-  }
-
-  function finish({ onEnd }: Message, result: CallResult): void {
-    pending -= 1;
-    if (result.isOk) deliveredAt = realClock.monotonic();
-    else if (stopping.signal.aborted) lostAtEnd += 1;
-    onEnd(result);
-  }
-
-  async function sendAll(chat: Chat): Promise<void> {
-    for (
-      let message = chat.waiting.shift();
-      message !== undefined;
-      message = chat.waiting.shift()
-    ) {
+  async function sendQueue(chat: Chat): Promise<void> {
+    let message = chat.queue.shift();
+    while (message !== undefined) {
       finish(message, await deliver(chat, message));
+      message = chat.queue.shift();
     }
     chat.sending = undefined;
   }
 
-  function isWorthWaiting(stoppedAt: number): boolean {
-    const now = realClock.monotonic();
-    if (
-      ending === undefined ||
-      ending.interrupted.aborted ||
-      now - stoppedAt >= longestEndMinutes * 60_000
-    ) {
-      return false;
+  /** Sends one message, with retries. Resolves with the result of the last attempt. */
+  async function deliver(chat: Chat, { make }: Message): Promise<CallResult> {
+    const failurePauses = [...pausesAfterFailure];
+    const throttlingPauses = [...pausesAfterThrottling];
+    function takeNextPause(): number | undefined {
+      if (chat.isThrottling) return throttlingPauses.shift();
+      return stopping.signal.aborted ? undefined : failurePauses.shift();
     }
+
+    let result = unsentAtShutdown;
+    let pause: number | undefined = 0;
+    while (pause !== undefined) {
+      await waitForTurn(chat, pause);
+      if (givingUp.signal.aborted) break;
+
+      result = await make(givingUp.signal);
+      updateRateLimit(chat, result, clock.monotonic());
+      pause = result.isOk ? undefined : takeNextPause();
+    }
+    return result;
+  }
+
+  /** Waits until the pause before a retry is over and the chat takes the next request. */
+  async function waitForTurn(chat: Chat, pause: number): Promise<void> {
+    const wait = Math.max(pause, chat.readyAt - clock.monotonic());
+    if (wait <= 0) return;
+    await sleep(clock, wait, stopping.signal);
+    if (!stopping.signal.aborted) return;
+
+    // A shutdown skips the pause. A program with only seconds left also ignores the rate limit,
+    // unless the chat has shown that it enforces one.
+    if (hasTimeToFinish() || chat.hasEverThrottled) {
+      await sleep(realClock, Math.max(0, chat.readyAt - clock.monotonic()), givingUp.signal);
+    }
+  }
+
+  function finish({ onEnd }: Message, result: CallResult): void {
+    pendingCount -= 1;
+    if (result.isOk) lastDeliveredAt = realClock.monotonic();
+    else if (stopping.signal.aborted) lostAtShutdownCount += 1;
+    onEnd(result);
+  }
+
+  async function shutDown(): Promise<void> {
+    stopping.abort();
+    const stoppedAt = realClock.monotonic();
+    const busyChats = [...chats.values()]
+      .map(({ sending }) => sending)
+      .filter((sending) => sending !== undefined);
+    // Once the queues are empty, the abort ends the waits below early.
+    const allEnded = Promise.all(busyChats).then(() => givingUp.abort());
+
+    await sleep(realClock, graceMilliseconds, givingUp.signal);
+    if (isWorthWaiting(stoppedAt)) {
+      ending?.onWarning(
+        `waiting for up to ${maxShutdownMinutes} minutes to send ${formatCount(pendingCount)}`,
+      );
+    }
+    while (isWorthWaiting(stoppedAt)) {
+      await sleep(realClock, spacingMilliseconds, givingUp.signal);
+    }
+
+    givingUp.abort();
+    await allEnded;
+    if (lostAtShutdownCount > 0) {
+      ending?.onWarning(`gave up ${formatCount(lostAtShutdownCount)} that could not be delivered`);
+    }
+  }
+
+  /** Whether the shutdown has time left, and the remaining messages are likely to get through. */
+  function isWorthWaiting(stoppedAt: number): boolean {
+    if (pendingCount === 0 || !hasTimeToFinish()) return false;
+
+    const now = realClock.monotonic();
+    if (now - stoppedAt >= maxShutdownMinutes * 60_000) return false;
+
     const isThrottled = [...chats.values()].some(
       ({ sending, isThrottling }) => sending !== undefined && isThrottling,
     );
-    return (
-      now - Math.max(stoppedAt, deliveredAt) <
-      (isThrottled ? throttledEndMilliseconds : graceMilliseconds)
-    );
-  }
-
-  async function stop(): Promise<void> {
-    stopping.abort();
-    const stoppedAt = realClock.monotonic();
-    const allEnded = Promise.all([...chats.values()].flatMap(({ sending }) => sending ?? [])).then(
-      () => aborting.abort(),
-    );
-    await sleep(realClock, graceMilliseconds, aborting.signal);
-    if (pending > 0 && isWorthWaiting(stoppedAt)) {
-      ending?.onWarning(
-        `waiting for up to ${longestEndMinutes} minutes to send ${counted(pending)}`,
-      );
-    }
-    while (pending > 0 && isWorthWaiting(stoppedAt)) {
-      await sleep(realClock, spacingMilliseconds, aborting.signal);
-    }
-    aborting.abort();
-    await allEnded;
-    if (lostAtEnd > 0) {
-      ending?.onWarning(`gave up ${counted(lostAtEnd)} that could not be delivered`);
-    }
+    const idleTimeout = isThrottled ? throttledGraceMilliseconds : graceMilliseconds;
+    return now - Math.max(stoppedAt, lastDeliveredAt) < idleTimeout;
   }
 
   return {
-    /**
-     * Returns at once. `onEnd` is called exactly once, also for a message that could not be
-     * delivered.
-     */
-    send(destination: string, make: Message['make'], onEnd: Message['onEnd']): void {
-      const chat = chats.get(destination) ?? {
-        waiting: [],
-        readyAt: -Infinity,
-        isThrottling: false,
-        hasLimit: false,
-      };
-      chats.set(destination, chat);
-      pending += 1;
-      chat.waiting.push({ make, onEnd });
-      if (chat.waiting.length > mostWaiting) finish(chat.waiting.shift()!, crowdedOut);
-      chat.sending ??= sendAll(chat);
-    },
-
-    /**
-     * Resolves when every message is delivered or has failed for the last time. A message that
-     * fails from now on is not tried again.
-     */
-    stop: (): Promise<void> => {
-      stopped ??= stop();
-      return stopped;
+    send,
+    stop() {
+      shutdown ??= shutDown();
+      return shutdown;
     },
   };
+}
+
+function createChat(): Chat {
+  return { queue: [], readyAt: -Infinity, isThrottling: false, hasEverThrottled: false };
+}
+
+/** Records what a response says about when the chat takes the next request. */
+function updateRateLimit(chat: Chat, { retryAfterMilliseconds }: CallResult, now: number): void {
+  chat.isThrottling = retryAfterMilliseconds !== undefined;
+  if (chat.isThrottling) chat.hasEverThrottled = true;
+
+  const requestedWait = Math.min(retryAfterMilliseconds ?? 0, maxRetryAfterMilliseconds);
+  chat.readyAt = now + Math.max(spacingMilliseconds, requestedWait);
+}
+
+function formatCount(count: number): string {
+  return count === 1 ? '1 notification' : `${count} notifications`;
 }

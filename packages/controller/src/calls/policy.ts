@@ -1,3 +1,5 @@
+// Inspects the checks and hooks of a policy before any is called: it refuses commands and misspelt
+// keys, and lists the Secrets that the calls need.
 import { nearMisses } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
@@ -6,27 +8,46 @@ import { policySchema } from '@gardener-inplace/rollout/policy';
 
 type Actions = Pick<PoolPolicy, 'checks' | 'hooks'>;
 
-/**
- * A program that runs unattended runs no commands: the right to edit its configuration must not be
- * the right to run code as it.
- */
-export const commandProblems = (
-  policy: Actions,
-): readonly { readonly field: string; readonly detail: string; readonly help: string }[] =>
-  (['checks', 'hooks'] as const).flatMap((key) =>
-    (Array.isArray(policy[key]) ? policy[key] : []).flatMap(
-      ({ command }: { readonly command?: unknown }, at) =>
-        command === undefined
-          ? []
-          : {
-              field: `${key}[${at}].command`,
-              detail: 'is allowed only for kubectl inplace roll in a terminal or pipeline',
-              help: 'use a url instead',
-            },
-    ),
-  );
+const actionKeys = ['checks', 'hooks'] as const;
 
-/** @throws TypeError if a check or hook is a command. */
+interface PolicyProblem {
+  readonly field: string;
+  readonly detail: string;
+  readonly help: string;
+}
+
+/** The part of a JSON Schema that names the keys of an object, or those of a list's items. */
+interface KeySchema {
+  readonly properties?: object;
+  readonly items?: KeySchema;
+}
+
+/**
+ * Reports each check or hook that is a command. A program that runs unattended refuses commands.
+ * Otherwise the right to edit its configuration would be the right to run code with its identity.
+ */
+export function commandProblems(policy: Actions): readonly PolicyProblem[] {
+  const problems: PolicyProblem[] = [];
+  for (const key of actionKeys) {
+    // The policy may not have been validated yet.
+    const actions = Array.isArray(policy[key]) ? policy[key] : [];
+    actions.forEach(({ command }: { readonly command?: unknown }, index) => {
+      if (command === undefined) return;
+      problems.push({
+        field: `${key}[${index}].command`,
+        detail: 'is allowed only for kubectl inplace roll in a terminal or pipeline',
+        help: 'use a url instead',
+      });
+    });
+  }
+  return problems;
+}
+
+/**
+ * Refuses a policy with commands, for the reason given at `commandProblems`.
+ *
+ * @throws TypeError if a check or hook is a command.
+ */
 export function refuseCommands(caller: string, policy: Actions, help?: string): void {
   const [first] = commandProblems(policy);
   if (first !== undefined) {
@@ -34,27 +55,26 @@ export function refuseCommands(caller: string, policy: Actions, help?: string): 
   }
 }
 
-interface KeySchema {
-  readonly properties?: object;
-  readonly items?: KeySchema;
-}
-
 /**
- * `planPool` ignores unknown keys, so a typo would drop a window or a check without notice. Keys
- * that resemble none of ours are accepted.
+ * Refuses a policy with a misspelt key. `planPool` ignores unknown keys, so a typo would drop a
+ * window or a check without notice. Keys that resemble none of ours are accepted.
  *
- * @throws TypeError if a key of the policy, or of one of its checks or hooks, is a near miss.
+ * @throws TypeError if a key of the policy, or of one of its checks or hooks, is misspelt.
  */
 export function refuseTypos(caller: string, policy: Actions): void {
-  const typosIn = (object: unknown, { properties = {} }: KeySchema = {}) =>
-    nearMisses(object, Object.keys(properties), 'policy key');
-  const nested = (['checks', 'hooks'] as const).flatMap((key) =>
-    [policy[key] ?? []]
-      .flat()
-      .flatMap((action) => typosIn(action, (policySchema.properties[key] as KeySchema).items)),
-  );
-  const [first] = [...typosIn(policy, policySchema), ...nested];
+  const typosInActions = actionKeys.flatMap((key) => {
+    const { items: actionSchema } = policySchema.properties[key] as KeySchema;
+    // The policy may not have been validated yet, so the value may not be a list.
+    const actions = [policy[key] ?? []].flat();
+    return actions.flatMap((action) => findTypos(action, actionSchema));
+  });
+
+  const [first] = [...findTypos(policy, policySchema), ...typosInActions];
   if (first !== undefined) throw new TypeError(`${caller}: ${first}`);
+}
+
+function findTypos(object: unknown, schema: KeySchema | undefined): readonly string[] {
+  return nearMisses(object, Object.keys(schema?.properties ?? {}), 'policy key');
 }
 
 /**
@@ -69,16 +89,20 @@ export function callSecretAccess({ checks = [], hooks = [] }: PoolPolicy = {}): 
   readonly namespace: string;
   readonly rules: readonly AccessRule[];
 }[] {
-  const references = [...new Set([...checks, ...hooks].flatMap(({ secret }) => secret ?? []))]
-    .sort()
-    .map((each) => each.split('/'));
-  return [...groupBy(references, ([namespace = '']) => namespace)].map(([namespace, secrets]) => ({
+  const references = new Set([...checks, ...hooks].flatMap(({ secret }) => secret ?? []));
+  const allSecrets = [...references].sort().map((reference) => {
+    const [namespace = '', name = ''] = reference.split('/');
+    return { namespace, name };
+  });
+
+  const byNamespace = groupBy(allSecrets, ({ namespace }) => namespace);
+  return [...byNamespace].map(([namespace, secrets]) => ({
     namespace,
     rules: [
       {
         apiGroups: [''],
         resources: ['secrets'],
-        resourceNames: secrets.map(([, name = '']) => name),
+        resourceNames: secrets.map(({ name }) => name),
         verbs: ['get'],
       },
     ],

@@ -1,8 +1,9 @@
+// Runs the checks and hooks of all pools of a loop, and logs and counts their results.
 import type { Clock, Logger } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/rollout';
-import { type Caller, makeCall } from './make-call.js';
+import { type Caller, type CallResult, makeCall } from './make-call.js';
 import { createNotifier, type Ending } from './notifications.js';
-import { type Answers, type CallRunner, createCallRunner, type RunnerOptions } from './runner.js';
+import { type AnswerFacts, type Answers, type CallRunner, createCallRunner } from './runner.js';
 
 /**
  * The checks and hooks of all pools of a loop. The methods are those of `CallRunner`, by the pool's
@@ -15,13 +16,15 @@ export interface PoolCalls {
 }
 
 export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
+  /** Describes the target of a pool's rollout, for a call that has none and may need it. */
   readonly describeTarget: (pool: string) => Promise<string | undefined>;
   /** Called when a notification could not be delivered and is not tried again. */
   readonly onUndelivered: (pool: string, call: Call, detail: string) => void;
-  /** Only for a program that ends with its rollout. */
+  /** Set by a program that ends with its rollout, so that it waits for its last notifications. */
   readonly ending?: Ending | undefined;
   readonly clock: Clock;
   readonly log: Pick<Logger, 'info' | 'warn'>;
+  /** Asks for another plan of the pool. */
   readonly enqueue: (pool: string) => void;
   /** Called for every result of a check or hook. */
   readonly count: (pool: string, call: Call, isOk: boolean) => void;
@@ -31,73 +34,76 @@ export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
     | undefined;
 }
 
-const messages = {
-  check: ['Check failed', 'Check passes again'],
-  hook: ['Hook failed', 'Hook called'],
+const logMessages = {
+  check: { failed: 'Check failed', passed: 'Check passes again' },
+  hook: { failed: 'Hook failed', passed: 'Hook called' },
 } as const;
 
-/**
- * Hooks of any name and pool share a chat if they have the same address, or take it from the same
- * place.
- */
-const destinationKey = ({ action: { url, secret, secretDirectory, command } }: Call): string =>
-  JSON.stringify(url ?? [secret, secretDirectory, command]);
-
+/** Creates a runner for each pool that has calls. All pools share one notifier. */
 export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   const { clock, log } = options;
   const runners = new Map<string, CallRunner>();
-  let isStopped = false;
   const notifier = createNotifier(clock, options.ending);
+  let isStopped = false;
 
   function createRunner(pool: string): CallRunner {
-    const caller = { ...options, describeTarget: () => options.describeTarget(pool) };
-    // The key of a pool with Machines begins with its namespace.
-    const make = (call: Call, signal: AbortSignal) =>
-      makeCall({ ...call, pool: pool.slice(pool.indexOf('/') + 1) }, caller, signal);
-    const onAnswer: RunnerOptions['onAnswer'] = (call, answer, { isNews, output }) => {
-      const { kind, name, when, node } = call;
-      const { isOk, detail } = answer;
-      options.count(pool, call, isOk);
-      if (!isNews) return;
-      log[isOk ? 'info' : 'warn'](
-        { pool, [kind]: name, when, node, detail },
-        messages[kind][isOk ? 1 : 0],
-      );
-      options.onAnswer?.(call, answer, output);
-    };
-    const notify = (call: Call): void =>
-      notifier.send(
-        destinationKey(call),
-        (signal) => make(call, signal),
-        ({ isOk, detail, output }) => {
-          if (!isOk) options.onUndelivered(pool, call, detail);
-          onAnswer(
-            call,
-            { isOk, detail, at: new Date(clock.now()).toISOString() },
-            { isNews: true, output },
-          );
-        },
-      );
     return createCallRunner({
       clock,
-      make,
-      notify,
-      onAnswer,
+      make: (call, signal) => make(pool, call, signal),
+      notify: (call) => notify(pool, call),
+      onAnswer: (call, answer, facts) => report(pool, call, answer, facts),
       enqueue: () => options.enqueue(pool),
     });
   }
 
+  function make(pool: string, call: Call, signal: AbortSignal): Promise<CallResult> {
+    // The key of a pool with Machines is `namespace/name`. Other keys are just the name.
+    const poolName = pool.slice(pool.indexOf('/') + 1);
+    const caller = { ...options, describeTarget: () => options.describeTarget(pool) };
+    return makeCall({ ...call, pool: poolName }, caller, signal);
+  }
+
+  function notify(pool: string, call: Call): void {
+    const onEnd = ({ isOk, detail, output }: CallResult): void => {
+      if (!isOk) options.onUndelivered(pool, call, detail);
+      const at = new Date(clock.now()).toISOString();
+      report(pool, call, { isOk, detail, at }, { isNews: true, output });
+    };
+    notifier.send(destinationKey(call), (signal) => make(pool, call, signal), onEnd);
+  }
+
+  function report(pool: string, call: Call, answer: CallAnswer, facts: AnswerFacts): void {
+    const { kind, name, when, node } = call;
+    options.count(pool, call, answer.isOk);
+    if (!facts.isNews) return;
+
+    const fields = { pool, [kind]: name, when, node, detail: answer.detail };
+    if (answer.isOk) log.info(fields, logMessages[kind].passed);
+    else log.warn(fields, logMessages[kind].failed);
+    options.onAnswer?.(call, answer, facts.output);
+  }
+
   return {
     answers: (pool) => runners.get(pool)?.answers() ?? {},
+
     follow(pool, calls, plannedWith) {
-      if (!isStopped && calls.length > 0 && !runners.has(pool)) {
-        runners.set(pool, createRunner(pool));
-      }
+      const needsRunner = calls.length > 0 && !runners.has(pool);
+      if (needsRunner && !isStopped) runners.set(pool, createRunner(pool));
       runners.get(pool)?.follow(calls, plannedWith);
     },
+
     async stop() {
       isStopped = true;
       await Promise.all([notifier, ...runners.values()].map((each) => each.stop()));
     },
   };
+}
+
+/**
+ * Identifies the chat that a notification goes to. Hooks of any name and pool share a chat if they
+ * have the same address, or take it from the same place.
+ */
+function destinationKey({ action }: Call): string {
+  const { url, secret, secretDirectory, command } = action;
+  return JSON.stringify(url ?? [secret, secretDirectory, command]);
 }

@@ -1,21 +1,22 @@
+// Makes the checks and hooks that the plans of one pool ask for, in the background, and keeps their
+// results for the next plan.
 import { sameContent } from '@gardener-inplace/api/helpers';
 import type { Clock, Timer } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/rollout';
 import type { CallResult } from './make-call.js';
 import { buildRequestKey } from './variables.js';
 
+/** The latest result of each check and hook, by the id of its call. */
 export type Answers = Readonly<Record<string, CallAnswer>>;
 
-/**
- * Makes the calls that the plans of one pool ask for, in the background. All that it remembers is
- * safe to lose.
- */
+/** Makes the calls of one pool. All that it remembers is safe to lose. */
 export interface CallRunner {
-  /** The latest results of the checks and hooks, by the id of their call, for the next plan. */
+  /** Returns the latest results, for the next plan. */
   answers(): Answers;
   /**
-   * Call it once a plan's record is stored, with the plan's calls and the results that the plan was
-   * made with.
+   * Starts the calls of a plan that are due. Call it once the plan's record is stored.
+   *
+   * @param plannedWith the results that the plan was made with.
    */
   follow(calls: readonly Call[], plannedWith: Answers): void;
   /** Aborts all calls for good. Resolves when they have ended. */
@@ -24,21 +25,24 @@ export interface CallRunner {
 
 export interface RunnerOptions {
   readonly clock: Clock;
-  /** Never rejects. */
+  /** Makes one call. It never rejects. */
   readonly make: (call: Call, signal: AbortSignal) => Promise<CallResult>;
-  /** Takes a notification over. */
+  /** Hands a notification to the notifier, which delivers and retries it. */
   readonly notify: (call: Call) => void;
   /** Asks for another plan. */
   readonly enqueue: () => void;
-  /** `isNews` is false for a check that has the same result as before, or passes from the start. */
-  readonly onAnswer: (
-    call: Call,
-    answer: CallAnswer,
-    facts: { readonly isNews: boolean; readonly output: string | undefined },
-  ) => void;
+  /** Called with the result of a check or hook. Results of notifications do not come here. */
+  readonly onAnswer: (call: Call, answer: CallAnswer, facts: AnswerFacts) => void;
 }
 
-/** A call that the last plan has listed. */
+export interface AnswerFacts {
+  /** False for a check that has the same result as before, or that passes from the start. */
+  readonly isNews: boolean;
+  /** The end of what a failed command has printed. */
+  readonly output: string | undefined;
+}
+
+/** The state of a call that a plan has listed. */
 interface Entry {
   call: Call;
   answer?: CallAnswer;
@@ -47,144 +51,177 @@ interface Entry {
    * a hook has succeeded.
    */
   dueAt: number;
-  failures: number;
+  consecutiveFailures: number;
 }
 
-/** One request or process, and the calls that share its result. */
+/** Calls that send the same request. Only the first is made, and all get its result. */
+type Batch = readonly [Entry, ...Entry[]];
+
+/** One running request or process. */
 interface Job {
-  readonly entries: readonly [Entry, ...Entry[]];
+  readonly batch: Batch;
   readonly aborting: AbortController;
   readonly ended: Promise<void>;
 }
 
-const callRepeatMilliseconds = 10_000;
-const longestHookBackoffMilliseconds = 5 * 60_000;
-/** Per pool, so that a server that hangs keeps no other pool waiting. */
-const mostChecksAtOnce = 16;
+/** Checks are repeated at this interval. The backoff of a failed hook starts with it too. */
+const repeatMilliseconds = 10_000;
+const maxHookBackoffMilliseconds = 5 * 60_000;
+/** This limit is per pool, so that a server that hangs keeps no other pool waiting. */
+const maxConcurrentChecks = 16;
 
-export function createCallRunner({
-  clock,
-  make,
-  notify,
-  enqueue,
-  onAnswer,
-}: RunnerOptions): CallRunner {
+/** Creates the runner of one pool. Checks run concurrently, and hooks one at a time. */
+export function createCallRunner(options: RunnerOptions): CallRunner {
+  const { clock, make, notify, enqueue, onAnswer } = options;
+  /** The calls of the latest plan, by id. */
   let entries = new Map<string, Entry>();
   const jobs = new Set<Job>();
   /**
-   * Checks that wait for their turn, by request. A check never joins a running request, which may
-   * show an earlier state.
+   * The checks that wait for their turn, by request. A check never joins a running request, because
+   * the response may show an earlier state.
    */
-  const queued = new Map<string, readonly [Entry, ...Entry[]]>();
+  const queuedChecks = new Map<string, Batch>();
   let timer: Timer | undefined;
   let isStopped = false;
 
-  const isListed = (entry: Entry): boolean => entries.get(entry.call.id) === entry;
-  const jobsOf = (kind: Call['kind']): readonly Job[] =>
-    [...jobs].filter(({ entries: [{ call }] }) => call.kind === kind);
-
-  function start(served: Job['entries']): void {
-    const aborting = new AbortController();
-    const ended = make(served[0].call, aborting.signal).then((result) => {
-      jobs.delete(job);
-      if (isStopped) return;
-      startQueued();
-      if (aborting.signal.aborted) return;
-      const at = new Date(clock.now()).toISOString();
-      const now = clock.monotonic();
-      for (const entry of served) answer(entry, result, at, now);
-      enqueue();
-    });
-    const job = { entries: served, aborting, ended };
-    jobs.add(job);
-  }
-
-  function startQueued(): void {
-    for (const [key, waiting] of queued) {
-      if (jobsOf('check').length >= mostChecksAtOnce) return;
-      queued.delete(key);
-      if (waiting.some(isListed)) start(waiting);
-    }
-  }
-
-  function answer(
-    entry: Entry,
-    { isOk, detail, output }: CallResult,
-    at: string,
-    now: number,
-  ): void {
-    const { call, answer: last } = entry;
-    const isHook = call.kind === 'hook';
-    entry.answer = { isOk, detail, at };
-    const backoff = Math.min(
-      longestHookBackoffMilliseconds,
-      callRepeatMilliseconds * 2 ** entry.failures,
-    );
-    const hookDelay = isOk ? Infinity : backoff;
-    entry.dueAt = now + (isHook ? hookDelay : callRepeatMilliseconds);
-    entry.failures = isOk ? 0 : entry.failures + 1;
-    const isNews = isHook || (isOk ? last?.isOk === false : last?.detail !== detail);
-    if (isHook || isListed(entry)) onAnswer(call, entry.answer, { isNews, output });
-  }
-
-  function updateOrCreateEntry(call: Call): Entry {
-    const known = entries.get(call.id);
-    // An embedder's policy may change while a call is listed.
-    return known !== undefined && sameContent(known.call.action, call.action)
-      ? Object.assign(known, { call })
-      : { call, dueAt: -Infinity, failures: 0 };
-  }
+  const isInLatestPlan = (entry: Entry): boolean => entries.get(entry.call.id) === entry;
+  const runningJobs = (kind: Call['kind']): readonly Job[] =>
+    [...jobs].filter(({ batch }) => batch[0].call.kind === kind);
 
   function follow(calls: readonly Call[], plannedWith: Answers): void {
     if (isStopped) return;
     entries = new Map(calls.map((call) => [call.id, updateOrCreateEntry(call)]));
-    // A hook acts, so it is left to finish.
-    for (const job of jobsOf('check')) if (!job.entries.some(isListed)) job.aborting.abort();
+    abortObsoleteChecks();
+
     const now = clock.monotonic();
-    let next = Infinity;
+    let nextDueAt = Infinity;
     for (const entry of entries.values()) {
-      const { call, answer: last, dueAt } = entry;
-      if (dueAt > now) {
-        next = Math.min(next, dueAt);
-      }
-      // A repeat would replace a result that is not in the record yet, and a failure might go
-      // unnoticed.
-      else if (last !== undefined && plannedWith[call.id] !== last) {
-        continue;
-      } else if (call.kind === 'check') {
-        entry.dueAt = Infinity;
-        const key = buildRequestKey(call);
-        queued.set(key, [entry, ...(queued.get(key) ?? []).filter(isListed)]);
-      } else if (call.action.notification === true) {
-        Object.assign(entry, {
-          dueAt: Infinity,
-          answer: { isOk: true, detail: 'is being sent', at: new Date(clock.now()).toISOString() },
-        });
-        notify(call);
-        enqueue();
-      } else if (jobsOf('hook').length === 0) {
-        entry.dueAt = Infinity;
-        start([entry]);
-      }
+      if (entry.dueAt > now) nextDueAt = Math.min(nextDueAt, entry.dueAt);
+      else if (!hasUnrecordedAnswer(entry, plannedWith)) dispatch(entry);
     }
-    startQueued();
+    startQueuedChecks();
+
     timer?.cancel();
-    timer = next === Infinity ? undefined : clock.startTimer(next - now, enqueue);
+    timer = nextDueAt === Infinity ? undefined : clock.startTimer(nextDueAt - now, enqueue);
   }
 
-  return {
-    answers: () =>
-      Object.fromEntries(
-        [...entries].flatMap(([id, entry]) =>
-          entry.answer === undefined ? [] : [[id, entry.answer]],
-        ),
-      ),
-    follow,
-    async stop() {
-      isStopped = true;
-      timer?.cancel();
-      for (const { aborting } of jobs) aborting.abort();
-      await Promise.all([...jobs].map(({ ended }) => ended));
-    },
-  };
+  function updateOrCreateEntry(call: Call): Entry {
+    const entry = entries.get(call.id);
+    // A program that embeds the controller may change its policy while a call is listed.
+    if (entry === undefined || !sameContent(entry.call.action, call.action)) {
+      return { call, dueAt: -Infinity, consecutiveFailures: 0 };
+    }
+    entry.call = call;
+    return entry;
+  }
+
+  /** Aborts the checks that the plan no longer lists. A hook has effects, so it may finish. */
+  function abortObsoleteChecks(): void {
+    for (const job of runningJobs('check')) {
+      if (!job.batch.some(isInLatestPlan)) job.aborting.abort();
+    }
+  }
+
+  function dispatch(entry: Entry): void {
+    if (entry.call.kind === 'check') queueCheck(entry);
+    else if (entry.call.action.notification === true) sendNotification(entry);
+    else startHookIfIdle(entry);
+  }
+
+  function queueCheck(entry: Entry): void {
+    entry.dueAt = Infinity;
+    const key = buildRequestKey(entry.call);
+    const sameRequest = queuedChecks.get(key) ?? [];
+    queuedChecks.set(key, [entry, ...sameRequest.filter(isInLatestPlan)]);
+  }
+
+  /** Hands a notification over. It passes at once, because no update waits for its delivery. */
+  function sendNotification(entry: Entry): void {
+    entry.dueAt = Infinity;
+    entry.answer = { isOk: true, detail: 'is being sent', at: new Date(clock.now()).toISOString() };
+    notify(entry.call);
+    enqueue();
+  }
+
+  function startHookIfIdle(entry: Entry): void {
+    if (runningJobs('hook').length > 0) return;
+    entry.dueAt = Infinity;
+    startJob([entry]);
+  }
+
+  function startQueuedChecks(): void {
+    for (const [key, batch] of queuedChecks) {
+      if (runningJobs('check').length >= maxConcurrentChecks) return;
+      queuedChecks.delete(key);
+      if (batch.some(isInLatestPlan)) startJob(batch);
+    }
+  }
+
+  function startJob(batch: Batch): void {
+    const aborting = new AbortController();
+    const ended = make(batch[0].call, aborting.signal).then((result) => finishJob(job, result));
+    const job: Job = { batch, aborting, ended };
+    jobs.add(job);
+  }
+
+  function finishJob(job: Job, { isOk, detail, output }: CallResult): void {
+    jobs.delete(job);
+    if (isStopped) return;
+    startQueuedChecks();
+    if (job.aborting.signal.aborted) return;
+
+    const at = new Date(clock.now()).toISOString();
+    const now = clock.monotonic();
+    for (const entry of job.batch) {
+      const answer = { isOk, detail, at };
+      const facts = { isNews: isNews(entry, answer), output };
+      storeAnswer(entry, answer, now);
+      if (entry.call.kind === 'hook' || isInLatestPlan(entry)) onAnswer(entry.call, answer, facts);
+    }
+    enqueue();
+  }
+
+  function answers(): Answers {
+    const byId: Record<string, CallAnswer> = {};
+    for (const [id, { answer }] of entries) {
+      if (answer !== undefined) byId[id] = answer;
+    }
+    return byId;
+  }
+
+  async function stop(): Promise<void> {
+    isStopped = true;
+    timer?.cancel();
+    for (const { aborting } of jobs) aborting.abort();
+    await Promise.all([...jobs].map(({ ended }) => ended));
+  }
+
+  return { answers, follow, stop };
+}
+
+/**
+ * Whether a call has a result that the plan has not seen, and so is not in the record yet.
+ * Repeating the call would replace that result, and a failure might go unnoticed.
+ */
+function hasUnrecordedAnswer({ call, answer }: Entry, plannedWith: Answers): boolean {
+  return answer !== undefined && plannedWith[call.id] !== answer;
+}
+
+function isNews({ call, answer: previous }: Entry, answer: CallAnswer): boolean {
+  if (call.kind === 'hook') return true;
+  if (answer.isOk) return previous?.isOk === false;
+  return previous?.detail !== answer.detail;
+}
+
+function storeAnswer(entry: Entry, answer: CallAnswer, now: number): void {
+  entry.answer = answer;
+  entry.dueAt = now + delayUntilRepeat(entry, answer);
+  entry.consecutiveFailures = answer.isOk ? 0 : entry.consecutiveFailures + 1;
+}
+
+/** A check is repeated as long as plans list it. A hook is repeated only until it succeeds. */
+function delayUntilRepeat({ call, consecutiveFailures }: Entry, { isOk }: CallAnswer): number {
+  if (call.kind === 'check') return repeatMilliseconds;
+  if (isOk) return Infinity;
+  return Math.min(maxHookBackoffMilliseconds, repeatMilliseconds * 2 ** consecutiveFailures);
 }

@@ -1,4 +1,5 @@
-// What a check or hook learns, and how each value reaches it as text.
+// Puts the variables of a check or hook, such as `$(NODE_NAME)`, into its address, query, headers,
+// body or command. A value that could change the meaning of the text around it fails the call.
 import { isRecord } from '@gardener-inplace/api';
 import {
   isSafeInCode,
@@ -8,13 +9,203 @@ import {
   withOlderNames,
 } from '@gardener-inplace/api/helpers';
 import type { Call } from '@gardener-inplace/rollout';
-import { chatText, isShownInChat } from './chat-text.js';
+import { escapeForChat, isShownInChat } from './chat-text.js';
 import { CallFailure } from './failure.js';
 
 /** A call with the name of its pool. */
 export type PoolCall = Call & { readonly pool: string };
 
-const endings = {
+type Variables = Readonly<Record<string, string>>;
+
+/** Where a variable is written. A `script` is the word that a shell or an interpreter runs. */
+type Place = 'url' | 'query' | 'header' | 'argument' | 'script';
+
+/** One occurrence of a variable. */
+interface Usage {
+  readonly name: string;
+  /** The name as it is written, which may be an older one, such as `NODE` for `NODE_NAME`. */
+  readonly writtenName: string;
+  readonly value: string;
+  /** The whole string that contains the variable. */
+  readonly template: string;
+  readonly place: Place;
+  /** Whether the command may run this string as code. */
+  readonly isCode: boolean;
+}
+
+/** The values that each place refuses. */
+const unsafeValues: Readonly<Record<Place, RegExp>> = {
+  // `.` and `..` would be read as a path, even after encoding.
+  url: /^\.\.?$/,
+  // A quote, a backslash or a control character could end a quoted string.
+  query: /["'`\\\p{Cc}]/u,
+  // A header takes only printable ASCII.
+  header: /[^ -~]/,
+  // The operating system ends an argument at a NUL.
+  argument: /\0/,
+  script: /\0/,
+};
+
+const safeName = /^\w[\w.-]*$/;
+const patternSyntax = /[+*?()[\]{}|^$]/;
+/** The target of Gardener's pools begins with the version, as in `kubelet 1.36.2, OS 1592.4.0`. */
+const kubeletVersionInTarget = /^kubelet (v?\d+\.\d+[\w.+-]*)(?:,|$)/;
+
+/**
+ * Replaces the variables in a string.
+ *
+ * @throws CallFailure if a value does not fit the place, or if a check needs an empty value.
+ */
+export function expand(
+  template: string,
+  call: PoolCall,
+  place: Place,
+  { isCode = false }: { readonly isCode?: boolean } = {},
+): string {
+  return replaceVariables(template, (name, writtenName) => {
+    // In a script, `$(…)` is the shell's own syntax. Only these two are replaced there, because
+    // they always were and their values are harmless.
+    const isReplacedInScript = writtenName === 'NODE' || writtenName === 'POOL';
+    if (place === 'script' && !isReplacedInScript) return undefined;
+
+    const value = buildVariables(call)[name] ?? '';
+    refuseUnsafeValue({ name, writtenName, value, template, place, isCode }, call);
+
+    // A header takes only ASCII, and escaping for a chat adds other characters.
+    if (place === 'header') return value;
+    const escaped = name === 'TEXT' ? escapeForChat(value) : value;
+    return place === 'url' ? encodeURIComponent(escaped) : escaped;
+  });
+}
+
+function refuseUnsafeValue(usage: Usage, { kind }: PoolCall): void {
+  const { name, writtenName, value, template, place, isCode } = usage;
+  const variable = `$(${writtenName})`;
+
+  const isName = name === 'NODE_NAME' || name === 'POOL';
+  if (isName && !safeName.test(value)) {
+    throw new CallFailure(`cannot use this name for ${variable}`);
+  }
+  // A check with an empty value would ask about nothing.
+  if (value === '' && kind === 'check') throw new CallFailure(`has no value for ${variable}`);
+  if (unsafeValues[place].test(value)) {
+    throw new CallFailure(`cannot use the value of ${variable} in its ${place}`);
+  }
+  if (isCode && !isSafeInCode(value)) {
+    throw new CallFailure(`cannot use the value of ${variable} where it may be read as code`);
+  }
+  // In a regular expression, `1.34.3+k3s1` would not match itself.
+  const isInPattern = place === 'query' && isInRegexMatcher(template, writtenName);
+  if (isInPattern && patternSyntax.test(value)) {
+    throw new CallFailure(`cannot use the value of ${variable} inside a pattern`);
+  }
+}
+
+/** Whether a query has the variable in the quoted string after `=~` or `!~`. */
+function isInRegexMatcher(query: string, name: string): boolean {
+  return new RegExp(`[=!]~\\s*["'\`][^"'\`]*\\$\\(${name}\\)`).test(query);
+}
+
+/** Replaces the variables in the arguments of a command. The program's name is left as it is. */
+export function expandCommand(command: readonly string[], call: PoolCall): readonly string[] {
+  const scriptAt = scriptIndex(command);
+  return command.map((word, index) => {
+    if (index === 0) return word;
+    const place = index === scriptAt ? 'script' : 'argument';
+    return expand(word, call, place, { isCode: mayBeCode(command, index) });
+  });
+}
+
+/**
+ * Builds the environment of a command. Even empty variables are set, so that none is inherited from
+ * a hook that started this process.
+ */
+export function buildEnvironment(call: PoolCall): Variables {
+  return withOlderNames(withEscapedText(buildVariables(call)));
+}
+
+/** Builds the configured headers, with their names in lower case. */
+export function buildHeaders(call: PoolCall): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    Object.entries(call.action.headers ?? {}).map(([name, value]) => [
+      name.toLowerCase(),
+      expand(value, call, 'header'),
+    ]),
+  );
+}
+
+/** Builds the JSON body of a hook, from the configured `body` if there is one. */
+export function buildHookBody(call: PoolCall): object {
+  const { name, when, pool, node, target, othersAway, outcome, action } = call;
+  const variables = buildVariables(call);
+  const forPrograms = withEscapedText(variables);
+  if (action.body === undefined) {
+    // Slack and Mattermost display `text`, and ignore the other keys.
+    return { hook: name, when, pool, node, target, othersAway, outcome, text: forPrograms['TEXT'] };
+  }
+
+  const forChats = mapValues(variables, escapeForChat);
+  return mapValues(action.body, (value, key) =>
+    expandJson(value, isShownInChat(key, action) ? forChats : forPrograms),
+  );
+}
+
+function expandJson(json: unknown, variables: Variables): unknown {
+  if (typeof json === 'string') return replaceVariables(json, (name) => variables[name]);
+  if (Array.isArray(json)) return json.map((item) => expandJson(item, variables));
+  if (isRecord(json)) return mapValues(json, (value) => expandJson(value, variables));
+  return json;
+}
+
+/** Builds a key that is equal for the checks of a pool that send the same request. */
+export function buildRequestKey({ action, id, timeoutMilliseconds }: Call): string {
+  const { url, query, headers, secret, secretDirectory } = action;
+  // An address in a Secret may name the node, and a command always gets the node's name.
+  if (url === undefined) return id;
+
+  const key = JSON.stringify([url, query, headers, secret, secretDirectory, timeoutMilliseconds]);
+  return hasVariableOtherThanPool(key) ? id : key;
+}
+
+function hasVariableOtherThanPool(text: string): boolean {
+  const withoutOthers = replaceVariables(text, (name) => (name === 'POOL' ? undefined : ''));
+  return withoutOthers !== text;
+}
+
+function buildVariables(call: PoolCall): Variables {
+  return {
+    NODE_NAME: call.node,
+    POOL: call.pool,
+    TARGET: call.target ?? '',
+    KUBERNETES_VERSION: call.kubernetesVersion ?? parseKubeletVersion(call.target),
+    WHEN: call.when,
+    OUTCOME: call.outcome ?? '',
+    OTHERS_AWAY: String(call.othersAway),
+    TEXT: describeCall(call),
+  };
+}
+
+/** Escapes `TEXT`, which is meant for a chat wherever it is written. */
+function withEscapedText(variables: Variables): Variables {
+  return { ...variables, TEXT: escapeForChat(variables['TEXT'] ?? '') };
+}
+
+function parseKubeletVersion(target: string | undefined): string {
+  const match = kubeletVersionInTarget.exec(target ?? '');
+  return match?.[1] ?? '';
+}
+
+/** Builds the sentences of the variable `TEXT`. */
+function describeCall({ when, pool, node, target, othersAway, outcome, cause }: PoolCall): string {
+  if (cause !== undefined) return `Pool ${pool} needs manual action: ${cause}.`;
+
+  const toTarget = target ? ` to ${target}` : '';
+  const progress = describeProgress(when, outcome);
+  const otherNodes = describeOtherNodes(othersAway);
+  return `The update of node ${node} in pool ${pool}${toTarget} ${progress}. ${otherNodes} out of service.`;
+}
+
+const outcomePhrases = {
   updated: 'has finished',
   failed: 'has failed',
   cancelled: 'was cancelled',
@@ -22,7 +213,7 @@ const endings = {
 
 function describeProgress(when: PoolCall['when'], outcome: PoolCall['outcome']): string {
   if (when === 'before') return 'is about to start';
-  return outcome === undefined ? 'has ended' : endings[outcome];
+  return outcome === undefined ? 'has ended' : outcomePhrases[outcome];
 }
 
 function describeOtherNodes(count: PoolCall['othersAway']): string {
@@ -31,136 +222,11 @@ function describeOtherNodes(count: PoolCall['othersAway']): string {
   return `${count} other nodes are`;
 }
 
-function describeCall({ when, pool, node, target, othersAway, outcome, cause }: PoolCall): string {
-  if (cause !== undefined) return `Pool ${pool} needs manual action: ${cause}.`;
-  const news = describeProgress(when, outcome);
-  const others = describeOtherNodes(othersAway);
-  return `The update of node ${node} in pool ${pool}${target ? ` to ${target}` : ''} ${news}. ${others} out of service.`;
-}
-
-const buildVariables = (call: PoolCall): Readonly<Record<string, string>> => ({
-  NODE_NAME: call.node,
-  POOL: call.pool,
-  TARGET: call.target ?? '',
-  // The target of Gardener's pools begins with it.
-  KUBERNETES_VERSION:
-    call.kubernetesVersion ??
-    /^kubelet (v?\d+\.\d+[\w.+-]*)(?:,|$)/.exec(call.target ?? '')?.[1] ??
-    '',
-  WHEN: call.when,
-  OUTCOME: call.outcome ?? '',
-  OTHERS_AWAY: String(call.othersAway),
-  TEXT: describeCall(call),
-});
-
-/** `TEXT` is meant for a chat, wherever it is written. */
-const buildSentVariables = (call: PoolCall): Readonly<Record<string, string>> => ({
-  ...buildVariables(call),
-  TEXT: chatText(describeCall(call)),
-});
-
-/** Every variable is set, so that none is inherited from the hook that started this process. */
-export const buildEnvironment = (call: PoolCall): Readonly<Record<string, string>> =>
-  withOlderNames(buildSentVariables(call));
-
-/** What a value must not be or contain: it would end a quoted string, or be read as a path. */
-const unsafe = {
-  url: /^\.\.?$/,
-  query: /["'`\\\p{Cc}]/u,
-  header: /[^ -~]/,
-  argument: /\0/,
-  script: /\0/,
-};
-
-const isInPattern = (query: string, name: string): boolean =>
-  new RegExp(`[=!]~\\s*["'\`][^"'\`]*\\$\\(${name}\\)`).test(query);
-
-/** @throws CallFailure if a value does not fit the place, or a check would ask about nothing. */
-export const expand = (
-  text: string,
-  call: PoolCall,
-  place: keyof typeof unsafe,
-  isCode = false,
-): string =>
-  replaceVariables(text, (name, written) => {
-    // These two were always replaced in a script, and are harmless there.
-    if (place === 'script' && written !== 'NODE' && written !== 'POOL') return undefined;
-    const value = buildVariables(call)[name]!;
-    const isName = name === 'NODE_NAME' || name === 'POOL';
-    if (isName && !/^\w[\w.-]*$/.test(value)) {
-      throw new CallFailure(`cannot use this name for $(${written})`);
-    }
-    if (value === '' && call.kind === 'check') {
-      throw new CallFailure(`has no value for $(${written})`);
-    }
-    if (unsafe[place].test(value)) {
-      throw new CallFailure(`cannot use the value of $(${written}) in its ${place}`);
-    }
-    if (isCode && !isSafeInCode(value)) {
-      throw new CallFailure(`cannot use the value of $(${written}) where it may be read as code`);
-    }
-    // In a regular expression, `1.34.3+k3s1` would not match itself.
-    if (place === 'query' && isInPattern(text, written) && /[+*?()[\]{}|^$]/.test(value)) {
-      throw new CallFailure(`cannot use the value of $(${written}) inside a pattern`);
-    }
-    // A header takes only ASCII, which the text for a chat need not be.
-    const sent = place === 'header' ? value : buildSentVariables(call)[name]!;
-    return place === 'url' ? encodeURIComponent(sent) : sent;
-  });
-
-export function expandCommand(command: readonly string[], call: PoolCall): readonly string[] {
-  const script = scriptIndex(command);
-  return command.map((word, at) => {
-    if (at === 0) return word;
-    return expand(word, call, at === script ? 'script' : 'argument', mayBeCode(command, at));
-  });
-}
-
-export const buildHeaders = (call: PoolCall): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    Object.entries(call.action.headers ?? {}).map(([name, value]) => [
-      name.toLowerCase(),
-      expand(value, call, 'header'),
-    ]),
-  );
-
-const mapValues = <Value>(
+function mapValues<Value>(
   record: Readonly<Record<string, Value>>,
   change: (value: Value, key: string) => Value,
-): Record<string, Value> =>
-  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value, key)]));
-
-function fill(value: unknown, values: Readonly<Record<string, string>>): unknown {
-  if (typeof value === 'string') return replaceVariables(value, (name) => values[name]);
-  if (Array.isArray(value)) return value.map((each) => fill(each, values));
-  return isRecord(value) ? mapValues(value, (each) => fill(each, values)) : value;
-}
-
-/** Slack and Mattermost show the `text` of the default, and ignore the rest. */
-export function buildHookBody(call: PoolCall): object {
-  const { name, when, pool, node, target, othersAway, outcome, action } = call;
-  const values = buildSentVariables(call);
-  if (action.body === undefined) {
-    return { hook: name, when, pool, node, target, othersAway, outcome, text: values['TEXT'] };
-  }
-  const forChat = mapValues(buildVariables(call), chatText);
-  return mapValues(action.body, (value, key) =>
-    fill(value, isShownInChat(key, action.notification === true) ? forChat : values),
+): Record<string, Value> {
+  return Object.fromEntries(
+    Object.entries(record).map(([key, value]) => [key, change(value, key)]),
   );
-}
-
-/**
- * Equal for checks that send the same request. An address in a Secret may name the node, and a
- * command always learns it.
- */
-export function buildRequestKey({
-  action: { url, query, headers, secret, secretDirectory },
-  id,
-  timeoutMilliseconds,
-}: Call): string {
-  const key = JSON.stringify([url, query, headers, secret, secretDirectory, timeoutMilliseconds]);
-  return url === undefined ||
-    replaceVariables(key, (name) => (name === 'POOL' ? undefined : '')) !== key
-    ? id
-    : key;
 }
