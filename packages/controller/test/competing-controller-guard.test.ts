@@ -4,8 +4,8 @@ import { createCompetingControllerGuard } from '../src/machines/competing-contro
 
 type Renewals = Readonly<Record<string, string | undefined>>;
 
-/** Looks once per entry, five seconds apart: when each lease says that it was renewed. */
-async function lookAt(looks: readonly Renewals[]) {
+/** Polls once for each entry, five seconds apart. An entry has the `renewTime` of each Lease. */
+async function poll(reads: readonly Renewals[]) {
   let renewals: Renewals = {};
   let seconds = 0;
   const control = {
@@ -26,19 +26,21 @@ async function lookAt(looks: readonly Renewals[]) {
   const guard = createCompetingControllerGuard(control, 'shoot', {
     monotonic: () => seconds * 1000,
   } as Clock);
-  const told: (readonly [competingLease: string | undefined, runs: boolean])[] = [];
-  for (const look of looks) {
-    renewals = look;
-    told.push([await guard.look(new AbortController().signal), guard.isMachineControllerRunning()]);
+
+  const results: (readonly [competingLease: string | undefined, runs: boolean])[] = [];
+  for (const read of reads) {
+    renewals = read;
+    const competingLease = await guard.poll(new AbortController().signal);
+    results.push([competingLease, guard.isMachineControllerRunning()]);
     seconds += 5;
   }
-  return told;
+  return results;
 }
 
 const manager = 'machine-controller-manager';
 const provider = 'machine-controller';
 
-it.each<readonly [string, readonly Renewals[], Awaited<ReturnType<typeof lookAt>>]>([
+it.each<readonly [string, readonly Renewals[], Awaited<ReturnType<typeof poll>>]>([
   [
     'without leases nobody else runs',
     [{}, {}],
@@ -90,6 +92,6 @@ it.each<readonly [string, readonly Renewals[], Awaited<ReturnType<typeof lookAt>
       [undefined, false],
     ],
   ],
-])('%s', async (_, looks, expected) => {
-  expect(await lookAt(looks)).toEqual(expected);
+])('%s', async (_, reads, expected) => {
+  expect(await poll(reads)).toEqual(expected);
 });

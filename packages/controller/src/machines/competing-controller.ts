@@ -1,3 +1,5 @@
+// Finds out from their leader Leases whether machine-controller-manager and the provider's machine
+// controller are running.
 import { resources } from '@gardener-inplace/api';
 import {
   type Clock,
@@ -22,31 +24,28 @@ interface LeaderLease extends KubeObject {
 export const rivalLeases = ['machine-controller-manager'] as const;
 
 /**
- * The provider's machine controller may run beside us. If it does, it drains the nodes that users
- * select.
+ * The Lease of the provider's machine controller, which may run beside this controller. If it does,
+ * it drains the nodes that users select.
  */
 export const machineControllerLease = 'machine-controller';
 
 /** Treats a Lease as live if it changes between two reads, so clock skew does not matter. */
 export interface CompetingControllerGuard {
-  /** The Lease of a competing controller that changed since the last read, if any. */
-  look(signal: AbortSignal): Promise<string | undefined>;
+  /** Reads all Leases. Resolves with a competing one that was renewed since the last poll. */
+  poll(signal: AbortSignal): Promise<string | undefined>;
+  /** Whether a competing Lease had a holder at the last poll. If not, one poll is enough. */
+  hasSeenHolder(): boolean;
   /**
-   * Whether the last read found a competing controller's Lease with a holder. Otherwise no second
-   * read is needed.
-   */
-  hasSeenAny(): boolean;
-  /**
-   * Whether the provider's machine controller runs. A lease with a holder counts until it has not
+   * Whether the provider's machine controller runs. A Lease with a holder counts until it has not
    * been renewed for its duration.
    */
   isMachineControllerRunning(): boolean;
 }
 
 interface LeaseObservation {
-  readonly renewal: string;
-  /** Monotonic time of the last change. */
-  readonly changed: number;
+  readonly renewTime: string;
+  /** When this `renewTime` was first read, by the monotonic clock. */
+  readonly observedAt: number;
   readonly durationMilliseconds: number;
 }
 
@@ -57,48 +56,64 @@ export function createCompetingControllerGuard(
   namespace: string,
   clock: Clock = systemClock,
 ): CompetingControllerGuard {
+  /** The Leases that had a holder at the last read, by name. */
   const observations = new Map<string, LeaseObservation>();
-  const readLeaseSpec = async (name: string, signal: AbortSignal): Promise<LeaderLease['spec']> => {
-    try {
-      return (await control.get<LeaderLease>(resources.leases, { namespace, name }, { signal }))
-        .spec;
-    } catch (error) {
-      if (isKubeError(error) && error.code === 404) return undefined;
-      throw error;
+
+  async function poll(signal: AbortSignal): Promise<string | undefined> {
+    let renewedLease: string | undefined;
+    for (const name of rivalLeases) {
+      const { isRenewed } = await observeLease(name, signal);
+      if (isRenewed) renewedLease = name;
     }
-  };
-  /** Whether the Lease was renewed since the last read. */
-  const lookAt = async (name: string, signal: AbortSignal): Promise<boolean> => {
+    await observeLease(machineControllerLease, signal);
+    return renewedLease;
+  }
+
+  async function observeLease(
+    name: string,
+    signal: AbortSignal,
+  ): Promise<{ readonly isRenewed: boolean }> {
+    const lease = await readLease(name, signal);
     const {
       holderIdentity,
       renewTime,
       leaseDurationSeconds = defaultDurationSeconds,
-    } = (await readLeaseSpec(name, signal)) ?? {};
-    const before = observations.get(name);
+    } = lease?.spec ?? {};
     if (!holderIdentity || renewTime === undefined) {
       observations.delete(name);
-      return false;
+      return { isRenewed: false };
     }
-    if (before?.renewal !== renewTime) {
-      observations.set(name, {
-        renewal: renewTime,
-        changed: clock.monotonic(),
-        durationMilliseconds: leaseDurationSeconds * 1000,
-      });
+
+    const previous = observations.get(name);
+    if (previous?.renewTime === renewTime) return { isRenewed: false };
+
+    observations.set(name, {
+      renewTime,
+      observedAt: clock.monotonic(),
+      durationMilliseconds: leaseDurationSeconds * 1000,
+    });
+    // A first read proves nothing, because the holder may have died long ago.
+    return { isRenewed: previous !== undefined };
+  }
+
+  async function readLease(name: string, signal: AbortSignal): Promise<LeaderLease | undefined> {
+    try {
+      return await control.get<LeaderLease>(resources.leases, { namespace, name }, { signal });
+    } catch (error) {
+      if (isKubeError(error) && error.code === 404) return undefined;
+      throw error;
     }
-    return before !== undefined && before.renewal !== renewTime;
-  };
+  }
+
+  function isMachineControllerRunning(): boolean {
+    const lease = observations.get(machineControllerLease);
+    if (lease === undefined) return false;
+    return clock.monotonic() - lease.observedAt <= lease.durationMilliseconds;
+  }
+
   return {
-    look: async (signal) => {
-      let alive: string | undefined;
-      for (const name of rivalLeases) if (await lookAt(name, signal)) alive = name;
-      await lookAt(machineControllerLease, signal);
-      return alive;
-    },
-    hasSeenAny: () => rivalLeases.some((name) => observations.has(name)),
-    isMachineControllerRunning: () => {
-      const lease = observations.get(machineControllerLease);
-      return lease !== undefined && clock.monotonic() - lease.changed <= lease.durationMilliseconds;
-    },
+    poll,
+    hasSeenHolder: () => rivalLeases.some((name) => observations.has(name)),
+    isMachineControllerRunning,
   };
 }

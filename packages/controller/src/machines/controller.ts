@@ -1,3 +1,5 @@
+// The entry point of the controller for Gardener's MachineDeployments. It sets up the reconcile
+// loop, and makes sure that the loop never runs beside machine-controller-manager.
 import {
   type Clock,
   type EventRecorder,
@@ -81,6 +83,11 @@ export class RivalControllerError extends Error {
   }
 }
 
+const defaultConcurrency = 4;
+const defaultLeasePollMilliseconds = 4000;
+/** With the default interval, these attempts outlast a restart of the API server. */
+const leaseReadAttemptsAtStart = 15;
+
 /**
  * Rolls out pools with the strategy `InPlaceUpdate` until the signal aborts. Resolves when all work
  * has stopped. A new process continues where this one left off.
@@ -107,18 +114,16 @@ export async function runPoolController(
     recorder,
     metrics,
   } = options;
-  const readCheckedPolicy = (pool: string): PoolPolicy => {
+
+  function readPolicy(pool: string): PoolPolicy {
     const poolPolicy = typeof policy === 'function' ? policy(pool) : policy;
-    refuseTypos('runPoolController', poolPolicy);
-    refuseCommands('runPoolController', poolPolicy);
-    if (poolPolicy.drainPodSelector !== undefined) {
-      throw new TypeError(
-        "runPoolController: policy.drainPodSelector is not allowed for Gardener's pools.",
-      );
-    }
+    refuseInvalidPolicy(poolPolicy);
     return poolPolicy;
-  };
-  if (typeof policy !== 'function') readCheckedPolicy('');
+  }
+  // A fixed policy can be refused before anything starts.
+  if (typeof policy !== 'function') refuseInvalidPolicy(policy);
+
+  // The caller's signal stops the loop, and so does a competing controller.
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
   signal.addEventListener('abort', stop, { once: true });
@@ -130,14 +135,14 @@ export async function runPoolController(
     target,
     clock,
     readPod: createPlanPodReader(kubernetesVersion),
-    concurrency: options.concurrency ?? 4,
+    concurrency: options.concurrency ?? defaultConcurrency,
   });
   const caches = createCaches(loop, control, namespace);
   const guard = createCompetingControllerGuard(control, namespace, clock);
   const driver = createMachineDriver(loop, {
     caches,
     kubernetesVersion,
-    readPolicy: readCheckedPolicy,
+    readPolicy,
     isMachineControllerRunning: guard.isMachineControllerRunning,
     reportUnmanaged: createUnmanagedReporter(caches, { log, clock, recorder, metrics }),
     onDecision: options.onDecision,
@@ -152,83 +157,106 @@ export async function runPoolController(
     stop();
     signal.removeEventListener('abort', stop);
   }
+
   const lease = await competingLease;
   if (lease !== undefined) throw new RivalControllerError(lease, namespace);
 }
 
-/** A namespace without pools is valid, but usually a mistake. */
-async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Promise<void> {
-  const filled = await Promise.all(Object.values({ ...caches }).map(({ synced }) => synced));
-  const pools = new Set(
-    caches.deployments.list().flatMap(({ isInPlace, poolKey }) => (isInPlace ? [poolKey] : [])),
-  ).size;
-  if (filled.every(Boolean)) {
-    log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Watching pools');
+function refuseInvalidPolicy(policy: PoolPolicy): void {
+  refuseTypos('runPoolController', policy);
+  refuseCommands('runPoolController', policy);
+  if (policy.drainPodSelector !== undefined) {
+    throw new TypeError(
+      "runPoolController: policy.drainPodSelector is not allowed for Gardener's pools.",
+    );
   }
 }
 
-/** With the default interval, enough for a restart of the API server. */
-const readsAtStart = 15;
+/** Logs what the caches have found. A namespace without pools is valid, but usually a mistake. */
+async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Promise<void> {
+  const synced = await Promise.all(Object.values({ ...caches }).map((cache) => cache.synced));
+  if (!synced.every(Boolean)) return;
+
+  const deployments = caches.deployments.list().filter(({ isInPlace }) => isInPlace);
+  const pools = new Set(deployments.map(({ poolKey }) => poolKey));
+  log.info({ namespace, pools: pools.size, nodes: caches.nodes.list().length }, 'Watching pools');
+}
 
 /**
- * Runs before any write. A Lease that changes between two reads has a live holder. A Lease that
- * stays unreadable prevents the start.
+ * Prevents the start if a competing controller is running, or if its Lease stays unreadable. This
+ * runs before any write. A Lease that changes between two reads has a live holder.
  */
 async function refuseCompetingController(
   guard: CompetingControllerGuard,
-  { namespace, log, rivalCheckMilliseconds = 4000, clock = systemClock }: ControllerOptions,
+  options: ControllerOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  async function look(readsLeft = readsAtStart): Promise<string | undefined> {
-    try {
-      return await guard.look(signal);
-    } catch (error) {
-      if (
-        signal.aborted ||
-        readsLeft === 1 ||
-        !isKubeError(error) ||
-        retryFor(error).kind === 'never'
-      ) {
-        throw error;
-      }
-      log.warn({ err: error }, 'Leases of machine-controller-manager could not be read');
-      await sleep(clock, rivalCheckMilliseconds, signal);
-      return look(readsLeft - 1);
-    }
-  }
   try {
-    await look();
-    if (!guard.hasSeenAny()) return;
-    await sleep(clock, rivalCheckMilliseconds, signal);
-    const lease = signal.aborted ? undefined : await look();
-    if (lease !== undefined) throw new RivalControllerError(lease, namespace);
+    await pollWithRetries(guard, options, signal);
+    if (!guard.hasSeenHolder()) return;
+
+    await waitForNextPoll(options, signal);
+    if (signal.aborted) return;
+
+    const lease = await pollWithRetries(guard, options, signal);
+    if (lease !== undefined) throw new RivalControllerError(lease, options.namespace);
   } catch (error) {
     // A shutdown during startup is not a failure.
     if (!signal.aborted) throw error;
   }
 }
 
+async function pollWithRetries(
+  guard: CompetingControllerGuard,
+  options: ControllerOptions,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await guard.poll(signal);
+    } catch (error) {
+      const isRetryable = isKubeError(error) && retryFor(error).kind !== 'never';
+      const hasAttemptsLeft = attempt < leaseReadAttemptsAtStart && !signal.aborted;
+      if (!isRetryable || !hasAttemptsLeft) throw error;
+
+      warnOfUnreadableLeases(options.log, error);
+      await waitForNextPoll(options, signal);
+    }
+  }
+}
+
 /**
- * If a competing controller starts later, stops this one and resolves with the other's Lease.
- * Resolves with undefined at shutdown.
+ * Stops this controller if a competing one starts later, and resolves with the name of that one's
+ * Lease. Resolves with undefined at shutdown.
  */
 async function watchForCompetingController(
   guard: CompetingControllerGuard,
-  { rivalCheckMilliseconds = 4000, log, clock = systemClock }: ControllerOptions,
+  options: ControllerOptions,
   stopping: AbortController,
 ): Promise<string | undefined> {
-  while (!stopping.signal.aborted) {
-    await sleep(clock, rivalCheckMilliseconds, stopping.signal);
+  const { signal } = stopping;
+  while (!signal.aborted) {
+    await waitForNextPoll(options, signal);
+    if (signal.aborted) break;
+
     try {
-      const lease = stopping.signal.aborted ? undefined : await guard.look(stopping.signal);
-      if (lease === undefined) continue;
-      stopping.abort();
-      return lease;
-    } catch (error) {
-      if (!stopping.signal.aborted) {
-        log.warn({ err: error }, 'Leases of machine-controller-manager could not be read');
+      const lease = await guard.poll(signal);
+      if (lease !== undefined) {
+        stopping.abort();
+        return lease;
       }
+    } catch (error) {
+      if (!signal.aborted) warnOfUnreadableLeases(options.log, error);
     }
   }
   return undefined;
+}
+
+function waitForNextPoll(options: ControllerOptions, signal: AbortSignal): Promise<void> {
+  const { clock = systemClock, rivalCheckMilliseconds = defaultLeasePollMilliseconds } = options;
+  return sleep(clock, rivalCheckMilliseconds, signal);
+}
+
+function warnOfUnreadableLeases(log: Logger, err: unknown): void {
+  log.warn({ err }, 'Leases of machine-controller-manager could not be read');
 }

@@ -1,3 +1,5 @@
+// Connects Gardener's pools to the reconcile loop. It collects a pool's objects, plans with
+// `planPool`, and turns the decisions into the loop's steps.
 import { type Node, resources } from '@gardener-inplace/api';
 import { isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
@@ -37,16 +39,20 @@ import { createAgentSecrets } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
-import { buildPoolSnapshot } from './snapshot.js';
+import { buildPoolSnapshot, type PoolObjects } from './snapshot.js';
 import { createStatusPace } from './status-pace.js';
 
-interface MachineOptions {
+interface MachineDriverOptions {
   readonly caches: Caches;
+  /** Returns the policy of a pool, or throws if that policy is refused. */
   readonly readPolicy: (pool: string) => PoolPolicy;
   /** If set, nodes whose drain would leave a pod unschedulable are skipped. */
   readonly kubernetesVersion: string | undefined;
   readonly isMachineControllerRunning: () => boolean;
-  /** Returns the milliseconds after which to call it again, if any. */
+  /**
+   * Reports the deployments of a pool that have another strategy. Returns the milliseconds until
+   * the next report, if one is needed.
+   */
   readonly reportUnmanaged: (pool: string) => number | undefined;
   readonly onDecision: ((pool: string, decision: Decision) => void) | undefined;
 }
@@ -55,15 +61,22 @@ interface MachineOptions {
 interface PoolPass extends Pass {
   readonly key: string;
   readonly policy: PoolPolicy;
-  readonly reportAgain: number | undefined;
+  /** The milliseconds until the pool's unmanaged deployments are reported again, if it has any. */
+  readonly nextReportDelay: number | undefined;
   readonly turn: Turn;
 }
 
-/** How soon a pool that had to let another one claim a control plane node is planned again. */
-const turnMilliseconds = 200;
+/** The policy of a pool. If it was refused, `policy` is empty and `error` says why. */
+interface PolicyRead {
+  readonly policy: PoolPolicy;
+  readonly error?: unknown;
+}
 
-/** Drives the pools that have MachineDeployments, with `planPool`. */
-export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDriver {
+/** How soon a pool is planned again after it has let another pool claim a control plane node. */
+const turnRetryMilliseconds = 200;
+
+/** Creates the loop's driver for the pools that have MachineDeployments. */
+export function createMachineDriver(loop: Loop, options: MachineDriverOptions): LoopDriver {
   const { target, log, clock } = loop;
   const { caches, kubernetesVersion } = options;
   const readShootInfo = createShootInfoReader(target, log, clock);
@@ -71,29 +84,18 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
   const statusPace = createStatusPace(clock);
   const beginTurn = createControlPlaneTurns();
   /** The pools that are being reconciled or wait for something. */
-  const active = new Set<string>();
+  const activePools = new Set<string>();
   followMachines(caches, loop.enqueue);
 
-  /** An embedder's function is only asked about pools that exist. */
-  function tryReadPolicy(key: string): { readonly policy: PoolPolicy; readonly error?: unknown } {
-    try {
-      return {
-        policy: caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace)
-          ? options.readPolicy(key)
-          : {},
-      };
-    } catch (error) {
-      return { policy: {}, error };
-    }
-  }
-
+  /** Collects what the planner needs to know about a pool, and plans it. */
   async function plan(key: string, pass: Pass): Promise<Plan> {
     const { signal } = pass;
-    active.add(key);
+    activePools.add(key);
     const turn = beginTurn(key);
-    const reportAgain = options.reportUnmanaged(key);
+    const nextReportDelay = options.reportUnmanaged(key);
     const { policy, error } = tryReadPolicy(key);
     const shootInfo = policy.window === 'shoot' ? await readShootInfo(signal) : undefined;
+
     const { now, evictions, ...facts } = pass.facts();
     const objects = buildPoolSnapshot(caches, key, {
       evictions,
@@ -101,112 +103,124 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
       isMachineControllerRunning: options.isMachineControllerRunning(),
     });
     if (objects === undefined) {
-      active.delete(key);
-      return poolIsGone(reportAgain);
+      activePools.delete(key);
+      return poolIsGone(nextReportDelay);
     }
     if (error !== undefined) {
-      return withoutPolicy(readSnapshot({ ...objects, ...facts }), now, error);
+      return planWithoutPolicy(readSnapshot({ ...objects, ...facts }), now, error);
     }
+
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
-    const checksum = secret && (await agentSecrets.readChecksum(secret, signal));
+    const checksum =
+      secret === undefined ? undefined : await agentSecrets.readChecksum(secret, signal);
     const pool = readSnapshot({
       ...objects,
       shootInfo,
       ...facts,
       ...(checksum !== undefined && { expected: { checksum } }),
     });
-    return buildPlan(pool, { ...pass, key, policy, reportAgain, turn });
+    return buildPlan(pool, { ...pass, key, policy, nextReportDelay, turn });
+  }
+
+  function tryReadPolicy(key: string): PolicyRead {
+    // The caller's policy function is asked only about pools that are updated in place.
+    const deployments = caches.deployments.byIndex(index.pool, key);
+    if (!deployments.some(({ isInPlace }) => isInPlace)) return { policy: {} };
+
+    try {
+      return { policy: options.readPolicy(key) };
+    } catch (error) {
+      return { policy: {}, error };
+    }
   }
 
   async function buildPlan(pool: CheckedSnapshot, pass: PoolPass): Promise<Plan> {
-    const { key, policy } = pass;
+    const { key, policy, turn } = pass;
     const { now } = pass.facts();
     const { snapshot } = pool;
-    // Reading a snapshot again would forget that a deployment is unreadable.
-    const replicas =
-      policy.waitForPods === true && !pool.isUnclear ? await pass.replicas(pool) : {};
-    const complete =
-      Object.keys(replicas).length === 0 ? pool : readSnapshot({ ...snapshot, replicas });
-    const decisions = pool.isUnclear ? [] : planPool(complete, policy, now);
-    const pauses = decisions.map(statusPace.waitFor);
-    const due = decisions.filter((_, at) => pauses[at] === 0);
-    let isPostponed = false;
-    const replan = async (live: LiveRead): Promise<Plan> => {
-      const { nodes: own, otherNodes: others = [] } = snapshot;
-      const [all, pods] = await Promise.all([
-        live.nodes([...own, ...others]),
-        live.pods(snapshot.pods, snapshot.otherPods),
-      ]);
-      // Among the pool's nodes, one of another pool would be taken for a node that has left, and
-      // lose its claim.
-      const names = new Set(own.map(nameOf));
-      const nodes = all.filter((node) => names.has(nameOf(node)));
-      const otherNodes = all.filter((node) => !names.has(nameOf(node)));
-      return buildPlan(readSnapshot({ ...snapshot, nodes, otherNodes, ...pods }), pass);
-    };
-    const buildStep = (decision: Decision): Step => ({
-      ...decision,
-      isRecord: writesDeployment(decision),
-      regarding: () => findSubject(decision, snapshot),
-      onApplied() {
-        statusPace.written(decision);
-        options.onDecision?.(key, decision);
-      },
+
+    // `readSnapshot` would forget that a deployment is unreadable, so such a pool is left as it is.
+    const needsReplicas = policy.waitForPods === true && !pool.isUnclear;
+    const replicas = needsReplicas ? await pass.replicas(pool) : {};
+    const hasReplicas = Object.keys(replicas).length > 0;
+    const poolWithReplicas = hasReplicas ? readSnapshot({ ...snapshot, replicas }) : pool;
+
+    const decisions = pool.isUnclear ? [] : planPool(poolWithReplicas, policy, now);
+    const { due, nextDueInMilliseconds } = statusPace.selectDue(decisions);
+    let isWaitingForTurn = false;
+
+    const view = (): PoolView => ({
+      ...buildPoolView(snapshot, statusOfPool(poolWithReplicas, policy, now), decisions),
+      warnings: [...deletionWarnings(policy), ...namespaceWarnings(loop.caches, policy)],
     });
-    const isRunning =
-      poolRecordOf(snapshot.deployments)?.progress !== undefined ||
-      decisions.some(({ kind }) => kind === 'select');
+
     return {
-      work: { nodes: snapshot.nodes.map(nameOf), isRunning },
-      reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
-      view:
-        key === orphanedSetsKey
-          ? undefined
-          : () => ({
-              ...buildMachinePoolView(snapshot, statusOfPool(complete, policy, now), decisions),
-              warnings: [...deletionWarnings(policy), ...namespaceWarnings(loop.caches, policy)],
-            }),
-      // Their target is a hash, which `describeTarget` replaces.
-      calls: () =>
-        isPostponed || pool.isUnclear
-          ? undefined
-          : dueCalls(complete, policy, now).map((call) => ({ ...call, target: undefined })),
+      work: { nodes: snapshot.nodes.map(nameOf), isRunning: isRolloutRunning(snapshot, decisions) },
+      reliesOn: {
+        nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn),
+        replan: async (live) => buildPlan(await refreshSnapshot(snapshot, live), pass),
+      },
+      view: key === orphanedSetsKey ? undefined : view,
+
+      calls() {
+        if (isWaitingForTurn || pool.isUnclear) return undefined;
+        // The planner's target is a hash. Without it, a call gets the one from `describeTarget`.
+        const calls = dueCalls(poolWithReplicas, policy, now);
+        return calls.map((call) => ({ ...call, target: undefined }));
+      },
+
       begin() {
         const claims = due.filter((decision) => claimsControlPlane(decision, snapshot.nodes));
-        isPostponed = claims.length > 0 && !pass.turn.take();
-        return (isPostponed ? due.filter((decision) => !claims.includes(decision)) : due).map(
-          buildStep,
-        );
+        if (claims.length > 0) isWaitingForTurn = !turn.take();
+
+        const allowed = isWaitingForTurn ? due.filter((each) => !claims.includes(each)) : due;
+        return allowed.map((decision) => buildStep(key, decision, snapshot));
       },
+
       end({ applied, isRefused }) {
-        pass.turn.end();
-        if (isPostponed) return turnMilliseconds;
+        turn.end();
+        if (isWaitingForTurn) return turnRetryMilliseconds;
         if (applied.length > 0 || isRefused) return 0;
-        const delay = Math.min(
-          ...pauses.filter((pause) => pause > 0),
-          requeueAfter(pool, now.toISOString()) ?? Infinity,
-        );
-        if (delay < Infinity) return Math.min(delay, pass.reportAgain ?? Infinity);
-        active.delete(key);
-        return pass.reportAgain;
+
+        const plannerDelay = requeueAfter(pool, now.toISOString()) ?? Infinity;
+        const delay = Math.min(nextDueInMilliseconds, plannerDelay);
+        if (delay < Infinity) return Math.min(delay, pass.nextReportDelay ?? Infinity);
+
+        activePools.delete(key);
+        return pass.nextReportDelay;
       },
     };
   }
 
-  const readPoolObjects = (key: string) =>
-    buildPoolSnapshot(caches, key, { evictions: {}, isMachineControllerRunning: false });
+  function buildStep(key: string, decision: Decision, snapshot: PoolSnapshot): Step {
+    return {
+      ...decision,
+      isRecord: mayWriteRecord(decision),
+      regarding: () => findSubject(decision, snapshot),
+      onApplied() {
+        statusPace.onApplied(decision);
+        options.onDecision?.(key, decision);
+      },
+    };
+  }
+
+  /** Collects the objects of a pool for other uses than a plan, which need none of its facts. */
+  function readPoolObjects(key: string): PoolObjects | undefined {
+    return buildPoolSnapshot(caches, key, { evictions: {}, isMachineControllerRunning: false });
+  }
 
   /**
-   * Only the agents' Secret names the versions. A check that asked about any other name would match
-   * nothing, and pass.
+   * Describes a pool's target by its versions, which only the agents' Secret names. There is no
+   * fallback, because a check that asked about any other name would match nothing, and pass.
    */
   async function describeTarget(key: string): Promise<string | undefined> {
     const objects = readPoolObjects(key);
-    const secret = objects && agentSecretOf(objects);
-    return (
-      secret &&
-      agentSecrets.readVersions(secret, readSnapshot(objects).snapshot.nodes).catch(() => undefined)
-    );
+    if (objects === undefined) return undefined;
+    const secret = agentSecretOf(objects);
+    if (secret === undefined) return undefined;
+
+    const { nodes } = readSnapshot(objects).snapshot;
+    return agentSecrets.readVersions(secret, nodes).catch(() => undefined);
   }
 
   return {
@@ -214,32 +228,55 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
     describeTarget,
     interrupted(key) {
       const objects = readPoolObjects(key);
-      const regarding = objects && readSnapshot(objects).snapshot.deployments[0];
-      return regarding && { regarding };
+      if (objects === undefined) return undefined;
+      const [deployment] = readSnapshot(objects).snapshot.deployments;
+      return deployment === undefined ? undefined : { regarding: deployment };
     },
-    poolsOfNode: ({ metadata }) => poolsOfNode(caches, metadata.name ?? ''),
+    poolsOfNode: (node) => poolsOfNode(caches, nameOf(node)),
     poolsOfPod: (pod) => poolsOfNode(caches, nodeNameOf(pod)),
     // Finding the pools of a budget's pods would mean matching every pod of its namespace on every
     // change.
-    poolsOfBudget: () => [...active],
+    poolsOfBudget: () => [...activePools],
   };
 }
 
-const claimsControlPlane = ({ kind, writes }: Decision, nodes: readonly Node[]): boolean =>
-  kind === 'select' &&
-  nodes.some(
-    (node) => isControlPlaneNode(node) && writes.some(({ object }) => object.name === nameOf(node)),
-  );
+/** Replaces the cached nodes and pods that a plan relies on with what the API server has now. */
+async function refreshSnapshot(snapshot: PoolSnapshot, live: LiveRead): Promise<CheckedSnapshot> {
+  const [allNodes, pods] = await Promise.all([
+    live.nodes([...snapshot.nodes, ...(snapshot.otherNodes ?? [])]),
+    live.pods(snapshot.pods, snapshot.otherPods),
+  ]);
 
-/** The pool record is an annotation of a deployment. */
-const writesDeployment = ({ writes }: Decision): boolean =>
-  writes.some(
-    (write) =>
-      write.resource.plural === resources.machineDeployments.plural &&
-      write.verb === 'patch' &&
-      !write.subresource,
-  );
+  // The two lists must be separated again. Among the pool's nodes, a node of another pool would be
+  // taken for a node that has left, and would lose its claim.
+  const poolNodeNames = new Set(snapshot.nodes.map(nameOf));
+  const nodes = allNodes.filter((node) => poolNodeNames.has(nameOf(node)));
+  const otherNodes = allNodes.filter((node) => !poolNodeNames.has(nameOf(node)));
+  return readSnapshot({ ...snapshot, nodes, otherNodes, ...pods });
+}
 
+/** Whether a rollout is recorded, or starts with these decisions. */
+function isRolloutRunning({ deployments }: PoolSnapshot, decisions: readonly Decision[]): boolean {
+  if (poolRecordOf(deployments)?.progress !== undefined) return true;
+  return decisions.some(({ kind }) => kind === 'select');
+}
+
+function claimsControlPlane({ kind, writes }: Decision, nodes: readonly Node[]): boolean {
+  if (kind !== 'select') return false;
+  const isWritten = (node: Node): boolean =>
+    writes.some(({ object }) => object.name === nameOf(node));
+  return nodes.some((node) => isControlPlaneNode(node) && isWritten(node));
+}
+
+/** Whether a decision patches a deployment, which stores the pool's record in an annotation. */
+function mayWriteRecord({ writes }: Decision): boolean {
+  return writes.some((write) => {
+    if (write.resource.plural !== resources.machineDeployments.plural) return false;
+    return write.verb === 'patch' && !write.subresource;
+  });
+}
+
+/** Finds the object that a decision's subject names, as in `Machine/worker-1`. */
 function findSubject(
   { subject }: Decision,
   { deployments, machineSets, machines }: PoolSnapshot,
@@ -251,35 +288,37 @@ function findSubject(
   return deployments.find(hasName);
 }
 
-const buildMachinePoolView = (
+function buildPoolView(
   { deployments }: PoolSnapshot,
   status: PoolStatus,
   decisions: readonly Decision[],
-): PoolView => ({
-  status,
-  regarding: deployments[0],
-  stored: () => ({
-    isRunning: poolRecordOf(deployments)?.progress === undefined ? undefined : true,
-    areFailuresKnown: !decisions.some(({ kind }) => kind === 'acknowledge' || kind === 'judge'),
-  }),
-});
+): PoolView {
+  return {
+    status,
+    regarding: deployments[0],
+    stored: () => ({
+      isRunning: poolRecordOf(deployments)?.progress === undefined ? undefined : true,
+      areFailuresKnown: !decisions.some(({ kind }) => kind === 'acknowledge' || kind === 'judge'),
+    }),
+  };
+}
 
 /**
- * Without its policy, not even a running update can be judged. The pool shows as stopped, and its
- * reconcile fails.
+ * Plans a pool whose policy was refused. Without a policy, not even a running update can be judged.
+ * So the plan writes nothing, shows the pool as stopped, and fails the reconcile.
  */
-function withoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): Plan {
+function planWithoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): Plan {
   const cause = error instanceof Error ? error.message : String(error);
   const help = 'correct what the policy function returns';
   const blocker = { code: 'POOL_INVALID', cause, help, detail: `${cause}; ${help}` } as const;
+
   return {
     ...nothingToDo(),
-    view: () =>
-      buildMachinePoolView(
-        pool.snapshot,
-        { ...statusOfPool(pool, {}, now), state: 'stopped', blocker, needsPerson: blocker },
-        [],
-      ),
+    view() {
+      const status = statusOfPool(pool, {}, now);
+      const stopped: PoolStatus = { ...status, state: 'stopped', blocker, needsPerson: blocker };
+      return buildPoolView(pool.snapshot, stopped, []);
+    },
     end: () => Promise.reject(error),
   };
 }

@@ -1,51 +1,66 @@
+// Maps a changed MachineDeployment, MachineSet, Machine or Node to the keys of the pools that have
+// to be reconciled.
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { type Enqueue, follow, poolNamesOf } from '../loop/cluster-caches.js';
-import { type Caches, hasController, index, orphanedSetsKey } from './caches.js';
-import { isOrphaned, isOrphanedSet } from './snapshot.js';
-
-const ownersOf = ({ metadata }: KubeObject): readonly string[] =>
-  (metadata?.ownerReferences ?? []).map(({ uid }) => uid);
-
-const poolsOfSet = (caches: Caches, set: KubeObject): readonly string[] =>
-  isOrphanedSet(caches, set)
-    ? [orphanedSetsKey]
-    : ownersOf(set)
-        .flatMap((uid) => caches.deployments.byIndex(index.uid, uid))
-        .map(({ poolKey }) => poolKey);
-
-const poolsOfMachine = (caches: Caches, machine: KubeObject): readonly string[] =>
-  ownersOf(machine)
-    .flatMap((uid) => caches.machineSets.byIndex(index.uid, uid))
-    .flatMap((set) => poolsOfSet(caches, set));
-
-/** A node belongs to the pool of its Machine. Without one, its label counts. */
-export const poolsOfNode = (caches: Caches, name: string): readonly string[] =>
-  isOrphaned(caches, name)
-    ? poolNamesOf(caches.nodes.get(name))
-        .flatMap((pool) => caches.deployments.byIndex(index.poolName, pool))
-        .map(({ poolKey }) => poolKey)
-    : caches.machines
-        .byIndex(index.node, name)
-        .flatMap((machine) => poolsOfMachine(caches, machine));
+import {
+  type Caches,
+  hasController,
+  hasMachine,
+  index,
+  isOrphanedSet,
+  orphanedSetsKey,
+  ownedBy,
+  ownerUidsOf,
+} from './caches.js';
 
 /** Enqueues the pools that a changed deployment, set or machine may affect. */
 export function followMachines(caches: Caches, enqueue: Enqueue): void {
-  // Any pool may adopt an object without an owner.
-  const adopters = (object: CheckedObject<unknown>): readonly string[] =>
-    hasController(object) ? [] : caches.deployments.list().map(({ poolKey }) => poolKey);
   follow(caches.deployments, enqueue, {
-    poolsOf: ({ poolKey, metadata }) => [
-      poolKey,
-      ...caches.machineSets
-        .byIndex(index.owner, metadata.uid ?? '')
-        .flatMap((set) => poolsOfSet(caches, set)),
+    // The sets of a deployment that is gone may now be orphaned.
+    poolsOf: (deployment) => [
+      deployment.poolKey,
+      ...ownedBy(caches.machineSets, deployment).flatMap((set) => poolsOfSet(caches, set)),
     ],
   });
   follow(caches.machineSets, enqueue, {
-    poolsOf: (set) => [...poolsOfSet(caches, set), ...adopters(set)],
+    poolsOf: (set) => [...poolsOfSet(caches, set), ...poolsThatMayAdopt(caches, set)],
   });
   follow(caches.machines, enqueue, {
-    poolsOf: (machine) => [...poolsOfMachine(caches, machine), ...adopters(machine)],
+    poolsOf: (machine) => [
+      ...poolsOfMachine(caches, machine),
+      ...poolsThatMayAdopt(caches, machine),
+    ],
   });
+}
+
+/** Finds the pool of a node's Machine. If the node has no Machine, its label names the pool. */
+export function poolsOfNode(caches: Caches, name: string): readonly string[] {
+  if (hasMachine(caches, name)) {
+    return caches.machines
+      .byIndex(index.node, name)
+      .flatMap((machine) => poolsOfMachine(caches, machine));
+  }
+  return poolNamesOf(caches.nodes.get(name))
+    .flatMap((poolName) => caches.deployments.byIndex(index.poolName, poolName))
+    .map(({ poolKey }) => poolKey);
+}
+
+function poolsOfMachine(caches: Caches, machine: KubeObject): readonly string[] {
+  return ownerUidsOf(machine)
+    .flatMap((uid) => caches.machineSets.byIndex(index.uid, uid))
+    .flatMap((set) => poolsOfSet(caches, set));
+}
+
+function poolsOfSet(caches: Caches, set: KubeObject): readonly string[] {
+  if (isOrphanedSet(caches, set)) return [orphanedSetsKey];
+  return ownerUidsOf(set)
+    .flatMap((uid) => caches.deployments.byIndex(index.uid, uid))
+    .map(({ poolKey }) => poolKey);
+}
+
+/** Lists every pool for an object without a controller, because any of them may adopt it. */
+function poolsThatMayAdopt(caches: Caches, object: CheckedObject<unknown>): readonly string[] {
+  if (hasController(object)) return [];
+  return caches.deployments.list().map(({ poolKey }) => poolKey);
 }

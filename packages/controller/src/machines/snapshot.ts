@@ -1,13 +1,15 @@
+// Collects the planner's input for one Gardener pool from the caches: the pool's own objects, and
+// the nodes, pods and budgets around it that its drains depend on.
 import {
   type Machine,
   type MachineDeployment,
   type MachineSet,
   marks,
+  type Node,
   type Pod,
 } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import { strandedPods } from '@gardener-inplace/declared-features';
-import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { type EvictionAnswer, poolSnapshots } from '@gardener-inplace/rollout';
 import { podsToDrain } from '@gardener-inplace/rollout/drain';
@@ -22,8 +24,18 @@ import { awaitedNamespaces } from '@gardener-inplace/rollout/reading';
 import { nodesOfPool, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { slicesOn, volumesOn } from '../loop/optional-caches.js';
 import { belongsTo, namespaceOf, unplacedPods, workloadsOf } from '../loop/workloads.js';
-import { type Caches, index, orphanedSetsKey, unowned } from './caches.js';
+import {
+  type Caches,
+  hasMachine,
+  index,
+  isOrphanedSet,
+  nodeNameOfMachine,
+  orphanedSetsKey,
+  ownedBy,
+  unowned,
+} from './caches.js';
 
+/** What a snapshot needs besides the cached objects. */
 export interface SnapshotFacts {
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
   /** If set, nodes whose drain would leave a pod unschedulable are skipped. */
@@ -31,167 +43,200 @@ export interface SnapshotFacts {
   readonly isMachineControllerRunning: boolean;
 }
 
+/** The planner's input for one pool, before `readSnapshot` has checked it. */
 export type PoolObjects = Exclude<SnapshotInput, CheckedSnapshot>;
 
-/**
- * One pool as the caches show it; undefined if the controller manages no deployment of that pool.
- */
+/** The objects that belong to a pool. */
+interface PoolMembers {
+  readonly key: string;
+  readonly deployments: readonly CheckedObject<MachineDeployment>[];
+  readonly machineSets: readonly CheckedObject<MachineSet>[];
+  readonly machines: readonly CheckedObject<Machine>[];
+  /** The names of the pool's nodes, including those that are not in the cache. */
+  readonly nodeNames: ReadonlySet<string>;
+  readonly nodes: readonly CheckedObject<Node>[];
+  readonly pods: readonly CheckedObject<Pod>[];
+}
+
+interface AdoptableObjects {
+  readonly machineSets: readonly MachineSet[];
+  readonly machines: readonly Machine[];
+}
+
+/** The control plane nodes outside a pool, and the records that may show them as unavailable. */
+interface OtherControlPlane {
+  readonly otherNodes: readonly CheckedObject<Node>[];
+  readonly otherRecords: readonly string[];
+}
+
+/** Collects a pool's objects. Undefined if the controller manages no deployment of that pool. */
 export function buildPoolSnapshot(
   caches: Caches,
   key: string,
   { evictions, kubernetesVersion, isMachineControllerRunning }: SnapshotFacts,
 ): PoolObjects | undefined {
-  const machinesOf = (
-    sets: readonly CheckedObject<MachineSet>[],
-  ): readonly CheckedObject<Machine>[] =>
-    sets.flatMap(({ metadata }) => caches.machines.byIndex(index.owner, metadata.uid ?? ''));
-  if (key === orphanedSetsKey) {
-    const machineSets = caches.machineSets.list().filter((set) => isOrphanedSet(caches, set));
-    return { deployments: [], machineSets, machines: machinesOf(machineSets), nodes: [] };
-  }
+  if (key === orphanedSetsKey) return collectOrphanedSets(caches);
+
+  const pool = findPoolMembers(caches, key);
+  if (pool === undefined) return undefined;
+  const { deployments, nodeNames, nodes, pods } = pool;
+  const adoptable = findAdoptableObjects(caches, pool);
+
+  // These nodes of other pools limit what this pool may do.
+  const awayElsewhere = findUnavailableNodes(caches).filter((name) => !nodeNames.has(name));
+  const controlPlane = findOtherControlPlane(caches, pool);
+  const limitingNodes = [...awayElsewhere, ...(controlPlane?.otherNodes.map(nameOf) ?? [])];
+
+  // Only a rollout needs the pods and budgets of the whole cluster, so an idle pool skips the scan.
+  const isRolling = isRollingOut(pool);
+  const siblingPods = isRolling ? findSiblingPods(caches, pool) : [];
+  const activeBudgets = isRolling ? valuesOf(caches.budgets.list()) : [];
+  const otherPods = new Set([
+    ...siblingPods,
+    ...limitingNodes.flatMap((name) => podsOn(caches, name)),
+    ...unplacedPods(caches, activeBudgets),
+  ]);
+
+  // A drain checks which nodes have free capacity for its pods, and whether another node takes
+  // traffic. This list then replaces `controlPlane.otherNodes`, which is a part of it.
+  const needsAllNodes = activeBudgets.length > 0 || nodes.some(hasClaim);
+
+  return {
+    deployments,
+    machineSets: [...pool.machineSets, ...adoptable.machineSets],
+    machines: [...pool.machines, ...adoptable.machines],
+    nodes,
+    pods,
+    otherPods: [...otherPods],
+    budgets: caches.budgets.list(),
+    volumes: volumesOn(caches.volumes, nodes),
+    resourceSlices: slicesOn(caches.slices, nodeNames),
+    awayElsewhere,
+    ...controlPlane,
+    ...(needsAllNodes && { otherNodes: findOtherNodes(caches, pool) }),
+    evictions,
+    isMachineControllerRunning,
+    leader: 'gardener-inplace-controller',
+    ...(kubernetesVersion !== undefined && {
+      blockers: strandedPods({
+        nodes: valuesOf(nodes),
+        allNodes: valuesOf(caches.nodes.list()),
+        podsOf: (name) => podsToDrain(podsOn(caches, name)),
+        kubernetesVersion,
+      }),
+    }),
+  };
+}
+
+function collectOrphanedSets(caches: Caches): PoolObjects {
+  const machineSets = caches.machineSets.list().filter((set) => isOrphanedSet(caches, set));
+  const machines = machineSets.flatMap((set) => ownedBy(caches.machines, set));
+  return { deployments: [], machineSets, machines, nodes: [] };
+}
+
+function findPoolMembers(caches: Caches, key: string): PoolMembers | undefined {
   const deployments = caches.deployments
     .byIndex(index.pool, key)
     .filter(({ isManaged }) => isManaged);
   if (deployments.length === 0) return undefined;
-  const machineSets = deployments.flatMap(({ metadata }) =>
-    caches.machineSets.byIndex(index.owner, metadata.uid ?? ''),
-  );
-  const machines = machinesOf(machineSets);
-  const adoptable = adoptableBy(caches, valuesOf(deployments), valuesOf(machineSets));
-  // A node whose machine left the pool is known by the record, or by its label.
-  const names = new Set([
-    ...machines.map(machineNodeOf),
+
+  const machineSets = deployments.flatMap((deployment) => ownedBy(caches.machineSets, deployment));
+  const machines = machineSets.flatMap((set) => ownedBy(caches.machines, set));
+
+  // A node whose machine has left the pool is found through the record, or by its label.
+  const nodeNames = new Set([
+    ...machines.map(nodeNameOfMachine),
     ...recordedNodes(deployments),
-    ...findOrphanedNodes(caches, key),
+    ...findNodesWithoutMachine(caches, key),
   ]);
-  const nodes = [...names].flatMap((name) => caches.nodes.get(name) ?? []);
-  const podsOf = (node: string): readonly CheckedObject<Pod>[] => podsOn(caches, node);
-  const pods = nodes.flatMap(({ metadata }) => podsOf(metadata.name ?? ''));
-  const isRolling = (): boolean =>
-    poolRecordOf(deployments)?.progress !== undefined ||
-    nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
-  const awayElsewhere = findUnavailableNodes(caches).filter((name) => !names.has(name));
-  const siblings = isRolling() ? findSiblingPods(caches, pods, deployments) : [];
-  const activeBudgets = isRolling() ? valuesOf(caches.budgets.list()) : [];
-  const peers = nodes.some(isControlPlaneNode) ? controlPlaneAround(caches, key, names) : undefined;
-  const elsewhere = [
-    ...awayElsewhere,
-    ...(peers?.otherNodes.map(({ metadata }) => metadata.name ?? '') ?? []),
-  ];
-  // A drain checks which nodes have free capacity for its pods, and whether another node takes
-  // traffic.
-  const needsOthers =
-    activeBudgets.length > 0 ||
-    nodes.some(({ metadata }) => metadata.annotations?.[marks.target] !== undefined);
-  return {
-    deployments,
-    machineSets: [...machineSets, ...adoptable.machineSets],
-    machines: [...machines, ...adoptable.machines],
-    nodes,
-    pods,
-    otherPods: [
-      ...new Set([
-        ...siblings,
-        ...elsewhere.flatMap(podsOf),
-        ...unplacedPods(caches, activeBudgets),
-      ]),
-    ],
-    budgets: caches.budgets.list(),
-    volumes: volumesOn(caches.volumes, nodes),
-    resourceSlices: slicesOn(caches.slices, names),
-    awayElsewhere,
-    ...peers,
-    ...(needsOthers && {
-      otherNodes: caches.nodes.list().filter(({ metadata }) => !names.has(metadata.name ?? '')),
-    }),
-    evictions,
-    isMachineControllerRunning,
-    leader: 'gardener-inplace-controller',
-    ...(kubernetesVersion === undefined
-      ? {}
-      : {
-          blockers: strandedPods({
-            nodes: valuesOf(nodes),
-            allNodes: valuesOf(caches.nodes.list()),
-            podsOf: (node) => podsToDrain(podsOf(node)),
-            kubernetesVersion,
-          }),
-        }),
-  };
+  const nodes = [...nodeNames]
+    .map((name) => caches.nodes.get(name))
+    .filter((node) => node !== undefined);
+  const pods = nodes.flatMap((node) => podsOn(caches, nameOf(node)));
+  return { key, deployments, machineSets, machines, nodeNames, nodes, pods };
+}
+
+/** Names the nodes that have the pool's label but no Machine. */
+function findNodesWithoutMachine(caches: Caches, key: string): readonly string[] {
+  // The key is `namespace/name`.
+  const poolName = key.slice(key.indexOf('/') + 1);
+  return nodesOfPool(caches, poolName)
+    .map(nameOf)
+    .filter((name) => !hasMachine(caches, name));
+}
+
+/** Finds the sets and machines that have no controller and belong to the pool by their labels. */
+function findAdoptableObjects(caches: Caches, pool: PoolMembers): AdoptableObjects {
+  const ownedSets = valuesOf(pool.machineSets);
+  const unownedSets = valuesOf(caches.machineSets.byIndex(index.owner, unowned));
+  const unownedMachines = valuesOf(caches.machines.byIndex(index.owner, unowned));
+
+  // `poolSnapshots` keeps only the objects that belong to these deployments.
+  const [matching] = poolSnapshots({
+    deployments: valuesOf(pool.deployments),
+    machineSets: [...ownedSets, ...unownedSets],
+    machines: unownedMachines,
+    nodes: [],
+  });
+  if (matching === undefined) return { machineSets: [], machines: [] };
+
+  const { machineSets, machines } = matching.snapshot;
+  return { machineSets: machineSets.filter((set) => !ownedSets.includes(set)), machines };
+}
+
+/** Names the nodes of any pool that are unavailable for an update and will return without help. */
+function findUnavailableNodes(caches: Caches): readonly string[] {
+  return takenNodes(caches)
+    .filter(hasClaim)
+    .filter((node) => {
+      const [machine] = caches.machines.byIndex(index.node, nameOf(node));
+      return isAwayForUpdate(node, machine);
+    })
+    .map(nameOf);
+}
+
+/** Finds the rest of the control plane. Undefined if the pool has no control plane node. */
+function findOtherControlPlane(caches: Caches, pool: PoolMembers): OtherControlPlane | undefined {
+  if (!pool.nodes.some(isControlPlaneNode)) return undefined;
+
+  const otherRecords = caches.deployments
+    .list()
+    .filter(({ poolKey, isManaged }) => isManaged && poolKey !== pool.key)
+    .map(({ metadata }) => metadata.annotations?.[marks.poolRecord])
+    .filter((record) => record !== undefined);
+  return { otherNodes: findOtherNodes(caches, pool).filter(isControlPlaneNode), otherRecords };
+}
+
+function findOtherNodes(caches: Caches, pool: PoolMembers): readonly CheckedObject<Node>[] {
+  return caches.nodes.list().filter((node) => !pool.nodeNames.has(nameOf(node)));
 }
 
 /**
- * A deleted set whose deployment is gone. Its finalizer would keep it and its machines for ever.
- */
-export const isOrphanedSet = (caches: Caches, { metadata }: KubeObject): boolean =>
-  metadata?.deletionTimestamp !== undefined &&
-  !metadata.ownerReferences?.some(
-    ({ uid }) => caches.deployments.byIndex(index.uid, uid).length > 0,
-  );
-
-/** Sets and machines without an owner that belong to the pool by their labels. */
-function adoptableBy(
-  caches: Caches,
-  deployments: readonly MachineDeployment[],
-  ownSets: readonly MachineSet[],
-) {
-  const machineSets = [...ownSets, ...valuesOf(caches.machineSets.byIndex(index.owner, unowned))];
-  const machines = valuesOf(caches.machines.byIndex(index.owner, unowned));
-  const snapshot = poolSnapshots({ deployments, machineSets, machines, nodes: [] })[0]?.snapshot;
-  return {
-    machineSets: snapshot?.machineSets.filter((set) => !ownSets.includes(set)) ?? [],
-    machines: snapshot?.machines ?? [],
-  };
-}
-
-/**
- * Other pods of the same, of evicted or of failed workloads. A scan, because an index would cost
- * memory under every policy.
+ * Finds the pods outside the pool whose workload runs in the pool, was evicted from it, or has
+ * failed. This scans all pods, because an index would cost memory under every policy.
  */
 function findSiblingPods(
   caches: Caches,
-  pods: readonly CheckedObject<Pod>[],
-  deployments: PoolObjects['deployments'],
+  { deployments, pods }: PoolMembers,
 ): readonly CheckedObject<Pod>[] {
-  const own = new Set(pods);
-  const evicted = poolRecordOf(deployments)?.progress?.workloads.map(([uid]) => uid) ?? [];
-  const workloads = new Set([...evicted, ...pods.flatMap(workloadsOf)]);
+  const recordedWorkloads = poolRecordOf(deployments)?.progress?.workloads ?? [];
+  const workloadUids = new Set([
+    ...recordedWorkloads.map(([uid]) => uid),
+    ...pods.flatMap(workloadsOf),
+  ]);
   const namespaces = awaitedNamespaces({ deployments });
-  return caches.pods
-    .list()
-    .filter(
-      (pod) =>
-        !own.has(pod) && (belongsTo(workloads, pod) || namespaces.includes(namespaceOf(pod))),
-    );
+  const isRelated = (pod: CheckedObject<Pod>): boolean =>
+    belongsTo(workloadUids, pod) || namespaces.includes(namespaceOf(pod));
+
+  const poolPods = new Set(pods);
+  return caches.pods.list().filter((pod) => !poolPods.has(pod) && isRelated(pod));
 }
 
-/** The control plane nodes outside a pool, and the records that may show them as unavailable. */
-const controlPlaneAround = (caches: Caches, key: string, own: ReadonlySet<string>) => ({
-  otherNodes: caches.nodes
-    .list()
-    .filter((node) => isControlPlaneNode(node) && !own.has(node.metadata.name ?? '')),
-  otherRecords: caches.deployments
-    .list()
-    .filter(({ poolKey, isManaged }) => isManaged && poolKey !== key)
-    .flatMap(({ metadata }) => metadata.annotations?.[marks.poolRecord] ?? []),
-});
+function isRollingOut({ deployments, nodes }: PoolMembers): boolean {
+  if (poolRecordOf(deployments)?.progress !== undefined) return true;
+  return nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
+}
 
-const findUnavailableNodes = (caches: Caches): readonly string[] =>
-  takenNodes(caches)
-    .filter(({ metadata }) => metadata.annotations?.[marks.target] !== undefined)
-    .filter((node) =>
-      isAwayForUpdate(node, caches.machines.byIndex(index.node, node.metadata.name ?? '')[0]),
-    )
-    .map(({ metadata }) => metadata.name ?? '');
-
-/** Nodes that have the pool's label but no Machine. */
-const findOrphanedNodes = (caches: Caches, key: string): readonly string[] =>
-  nodesOfPool(caches, key.slice(key.indexOf('/') + 1))
-    .map(({ metadata }) => metadata.name ?? '')
-    .filter((name) => isOrphaned(caches, name));
-
-export const isOrphaned = (caches: Caches, node: string): boolean =>
-  caches.machines.byIndex(index.node, node).length === 0;
-
-const machineNodeOf = (machine: CheckedObject<Machine>): string =>
-  machine.metadata.labels?.[marks.machineNode] ?? '';
+function hasClaim({ metadata }: CheckedObject<Node>): boolean {
+  return metadata.annotations?.[marks.target] !== undefined;
+}
