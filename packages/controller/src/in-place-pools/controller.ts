@@ -1,3 +1,4 @@
+// The entry point of the controller for InPlacePools, which needs none of Gardener's resources.
 import { type InPlacePool, requireOptions, resources } from '@gardener-inplace/api';
 import { createInformer, type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import { createPlanPodReader } from '../loop/cached-objects.js';
@@ -19,7 +20,7 @@ export interface InPlacePoolOptions extends Pick<
   readonly namespace: string;
 }
 
-/** Agents report in bursts; one plan handles them all. */
+/** Agents report in bursts. After this short wait, one plan handles the whole burst. */
 const settleMilliseconds = 100;
 
 /**
@@ -36,7 +37,9 @@ export async function runInPlacePools(
 ): Promise<void> {
   requireOptions('runInPlacePools', options, ['client', 'namespace', 'log']);
   const { client, log, clock = systemClock, metrics, recorder, onWatching } = options;
-  // One pool at a time, so that each plan sees the slots that the others have stored.
+
+  // The loop keeps its default concurrency of one pool at a time, so that each plan sees the slots
+  // that the other pools have stored.
   const loop = createLoop({
     target: client,
     log,
@@ -51,5 +54,7 @@ export async function runInPlacePools(
     onFailure: loop.onWatchFailure,
   });
   loop.addCache('pools', resources.inPlacePools.plural, pools);
-  await loop.run(createInPlacePoolDriver(loop, pools, options.namespace), signal, cancelled);
+
+  const driver = createInPlacePoolDriver(loop, pools, options.namespace);
+  await loop.run(driver, signal, cancelled);
 }

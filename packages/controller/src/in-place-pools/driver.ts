@@ -1,12 +1,14 @@
+// Connects InPlacePools to the reconcile loop. It collects a pool's objects from the caches, plans
+// with `planInPlacePool`, and says which pools a changed node, pod or budget affects.
 import { type InPlacePoolVerdict, judgeInPlacePool } from '@gardener-inplace/admission-handlers';
-import type { InPlacePool, Node } from '@gardener-inplace/api';
+import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
 import {
   findCondition,
   isControlPlaneNode,
   nameOf,
   selectsNode,
 } from '@gardener-inplace/api/helpers';
-import { type Informer, readServerVersion } from '@gardener-inplace/kube-runtime';
+import { type Informer, type KubeObject, readServerVersion } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { checkPolicy, type PoolStatus } from '@gardener-inplace/rollout';
 import {
@@ -25,37 +27,198 @@ import {
   type PoolView,
 } from '../loop/driver.js';
 import { workOf } from '../loop/events.js';
+import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { namespaceWarnings, workloadsAround } from '../loop/workloads.js';
 import { createStatusWriter, interruptedStatus } from './status.js';
 
-/** Key in the work queue of the nodes whose pool was deleted. No pool can have it. */
-const orphansKey = 'nodes of deleted pools';
-/** Every change of a node asks for that pass, so it waits for more. */
-const orphansMilliseconds = 2000;
+/** The planner's input as this driver builds it, with plain nodes and pods and with a review. */
+interface CachedSnapshot extends InPlacePoolSnapshot {
+  readonly review: InPlacePoolVerdict;
+  readonly nodes: readonly Node[];
+  readonly pods: readonly Pod[];
+}
+
+/** The work queue's key for the nodes of deleted pools. It is not a valid name of a pool. */
+const orphanedNodesKey = 'nodes of deleted pools';
+/** Many node events enqueue that key, so it waits this long to handle them together. */
+const orphanedNodesDelayMilliseconds = 2000;
 /** A fallback in case the awaited watch event is lost. */
 const lostEventRequeueMilliseconds = 1000;
 
-const isComplete = (pool: InPlacePool): boolean =>
-  findCondition(pool, 'Complete')?.status === 'True';
+/**
+ * Creates the loop's driver for the InPlacePools of a cluster.
+ *
+ * @param namespace the only namespace whose Secrets the pools may name.
+ */
+export function createInPlacePoolDriver(
+  loop: Loop,
+  poolCache: Informer<InPlacePool>,
+  namespace: string,
+): LoopDriver {
+  const { target, caches, clock } = loop;
+  const statusWriter = createStatusWriter(clock, poolCache);
 
-/** Every event of a node or pod asks, so each version of a pool is parsed once. */
-const recorded = new WeakMap<InPlacePool, ReadonlySet<string>>();
+  // Pools depend on each other through `after`, shared nodes and the control plane.
+  follow(poolCache, loop.enqueue, {
+    poolsOf: (pool) => [nameOf(pool), ...poolCache.list().map(nameOf), orphanedNodesKey],
+  });
+  caches.nodes.onChange({ added: enqueueOrphanedNodes, updated: onNodeUpdated });
 
-function concerns(pool: InPlacePool, node: Pick<Node, 'metadata'>): boolean {
+  async function plan(key: string, pass: Pass): Promise<Plan> {
+    if (key === orphanedNodesKey) return planOrphans(pass);
+
+    // This request comes first, because the caches must not change between the reads below.
+    const needsServerVersion = poolCache.get(key)?.spec.kubernetesVersion !== undefined;
+    const serverVersion = needsServerVersion
+      ? await readServerVersion(target, { signal: pass.signal })
+      : undefined;
+
+    const pool = poolCache.get(key);
+    const pools = poolCache.list();
+    const { now: _now, ...facts } = pass.facts();
+    if (pool === undefined) {
+      statusWriter.forget(key);
+      return poolIsGone();
+    }
+    if (statusWriter.isCacheBehind()) return nothingToDo(lostEventRequeueMilliseconds);
+
+    const nodes = valuesOf(caches.nodes.list());
+    const relevantNodes = [
+      ...nodes.filter((node) => isInPool(pool, node) || isControlPlaneNode(node)),
+      ...takenNodes(caches),
+    ];
+    const { pods, budgets, volumes, resourceSlices } = workloadsAround(
+      caches,
+      new Set(relevantNodes.map(nameOf)),
+      { record: pool.status?.record },
+    );
+    const review = judgeInPlacePool(pool, { pools, nodes, namespace, serverVersion });
+    return buildPlan(
+      { pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts },
+      pass,
+    );
+  }
+
+  async function buildPlan(snapshot: CachedSnapshot, pass: Pass): Promise<Plan> {
+    const { pool, nodes, pods } = snapshot;
+    const replicas = await pass.replicas({ record: pool.status?.record, pods });
+    const poolPlan = planInPlacePool({ ...snapshot, replicas }, pass.facts().now);
+    const { decisions, calls = [], requeueAfter } = poolPlan;
+    const statusWrite = statusWriter.plan(pool, poolPlan.status);
+    const steps = [...statusWrite.steps, ...decisions];
+
+    async function replan(live: LiveRead): Promise<Plan> {
+      const [liveNodes, livePods] = await Promise.all([live.nodes(nodes), live.pods(pods)]);
+      return buildPlan({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
+    }
+
+    return {
+      work: workOf(poolPlan.poolStatus),
+      // A plan that writes nothing needs no live read of its nodes.
+      reliesOn: { nodes: steps.length === 0 ? [] : poolPlan.reliesOn, replan },
+      view: () => ({
+        ...buildPoolView(pool, poolPlan.poolStatus),
+        warnings: [...snapshot.review.warnings, ...warnOfUnmatchedNamespaces(pool)],
+      }),
+      calls: () => calls,
+      begin: () => steps,
+      end({ applied }) {
+        // A refused eviction causes no watch event, but the next plan has to see it.
+        const hasAppliedDecision = applied.some((step) => !statusWrite.steps.includes(step));
+        if (hasAppliedDecision) return 0;
+        return Math.min(statusWrite.dueInMilliseconds, requeueAfter ?? Infinity);
+      },
+    };
+  }
+
+  /** Plans the nodes whose pool was deleted. */
+  function planOrphans({ facts }: Pass): Plan {
+    const { now, unwritable } = facts();
+    const nodes = caches.nodes.list().filter((node) => !Object.hasOwn(unwritable, nameOf(node)));
+    return {
+      begin: () => planOrphanedNodes(nodes, poolCache.list(), now),
+      end: ({ applied }) => (applied.length > 0 ? 0 : undefined),
+    };
+  }
+
+  function warnOfUnmatchedNamespaces({ spec }: InPlacePool): readonly string[] {
+    const policy = checkPolicy(spec.policy ?? {});
+    return policy.ok ? namespaceWarnings(caches, policy.value) : [];
+  }
+
+  function onNodeUpdated(node: CheckedObject<Node>, previous: CheckedObject<Node>): void {
+    // The loop ignores changes of unrelated labels, but a pool may select nodes by any label.
+    const previousPools = poolsOfNode(previous);
+    const currentPools = poolsOfNode(node);
+    if (previousPools.join() !== currentPools.join()) {
+      for (const pool of [...previousPools, ...currentPools]) loop.enqueue(pool);
+    }
+    if (isTaken(previous)) enqueueOrphanedNodes();
+  }
+
+  function enqueueOrphanedNodes(): void {
+    loop.enqueue(orphanedNodesKey, orphanedNodesDelayMilliseconds);
+  }
+
+  function incompletePools(): readonly string[] {
+    return poolCache
+      .list()
+      .filter((pool) => !isComplete(pool))
+      .map(nameOf);
+  }
+
+  function poolsOfNode(node: CheckedObject<Node>): readonly string[] {
+    const ownPools = poolCache
+      .list()
+      .filter((pool) => isInPool(pool, node))
+      .map(nameOf);
+    // Such nodes are part of every pool's plan.
+    const affectsAllPools = isControlPlaneNode(node) || isTaken(node);
+    return affectsAllPools ? [...ownPools, ...incompletePools()] : ownPools;
+  }
+
+  function poolsOfPod(pod: CheckedObject<Pod>): readonly string[] {
+    const node = caches.nodes.get(nodeNameOf(pod));
+    const incomplete = incompletePools();
+    if (node === undefined || incomplete.length === 0) return [];
+    return poolsOfNode(node).filter((name) => incomplete.includes(name));
+  }
+
+  return {
+    plan,
+    interrupted(key, why) {
+      const pool = poolCache.get(key);
+      if (pool === undefined) return undefined;
+
+      const regarding = referenceTo(pool);
+      if (statusWriter.isCacheBehind()) return { regarding, steps: [] };
+      const { steps } = statusWriter.plan(pool, interruptedStatus(pool, why, clock.now()));
+      return { regarding, steps };
+    },
+    poolsOfNode,
+    poolsOfPod,
+    poolsOfBudget: incompletePools,
+  };
+}
+
+function isComplete(pool: InPlacePool): boolean {
+  return findCondition(pool, 'Complete')?.status === 'True';
+}
+
+/** Every event of a node or pod needs these names, so each version of a pool is parsed once. */
+const recordedNodeNames = new WeakMap<InPlacePool, ReadonlySet<string>>();
+
+/** Whether a pool selects a node, or still has the node in its record. */
+function isInPool(pool: InPlacePool, node: Pick<Node, 'metadata'>): boolean {
   if (selectsNode(pool, node)) return true;
-  const names = recorded.get(pool) ?? nodesInRecord({ record: pool.status?.record });
-  recorded.set(pool, names);
+
+  const names = recordedNodeNames.get(pool) ?? nodesInRecord({ record: pool.status?.record });
+  recordedNodeNames.set(pool, names);
   return names.has(nameOf(node));
 }
 
-const referenceTo = ({ metadata = {} }: InPlacePool) => ({
-  apiVersion: 'inplace.gardener.cloud/v1alpha1',
-  kind: 'InPlacePool',
-  metadata,
-});
-
-function buildInPlacePoolView(pool: InPlacePool, status: PoolStatus): PoolView {
+function buildPoolView(pool: InPlacePool, status: PoolStatus): PoolView {
   const complete = findCondition(pool, 'Complete');
   const blocked = findCondition(pool, 'Blocked');
   return {
@@ -69,138 +232,7 @@ function buildInPlacePoolView(pool: InPlacePool, status: PoolStatus): PoolView {
   };
 }
 
-/** Drives the InPlacePools of a cluster, with `planInPlacePool`. */
-export function createInPlacePoolDriver(
-  loop: Loop,
-  cache: Informer<InPlacePool>,
-  namespace: string,
-): LoopDriver {
-  const { target, caches, clock } = loop;
-  const status = createStatusWriter(clock, cache);
-  const rolling = (): readonly string[] =>
-    cache.list().flatMap((pool) => (isComplete(pool) ? [] : nameOf(pool)));
-  // Pools depend on each other through `after`, shared nodes and the control plane.
-  follow(cache, loop.enqueue, {
-    poolsOf: (pool) => [nameOf(pool), ...cache.list().map(nameOf), orphansKey],
-  });
-
-  function unmatchedNamespaces({ spec }: InPlacePool): readonly string[] {
-    const policy = checkPolicy(spec.policy ?? {});
-    return policy.ok ? namespaceWarnings(caches, policy.value) : [];
-  }
-
-  function planOrphans({ facts }: Pass): Plan {
-    const { now, unwritable } = facts();
-    const nodes = caches.nodes.list().filter((node) => !Object.hasOwn(unwritable, nameOf(node)));
-    return {
-      begin: () => planOrphanedNodes(nodes, cache.list(), now),
-      end: ({ applied }) => (applied.length > 0 ? 0 : undefined),
-    };
-  }
-
-  async function plan(key: string, pass: Pass): Promise<Plan> {
-    const { signal } = pass;
-    if (key === orphansKey) return planOrphans(pass);
-    // Read first: the caches must not change between the following lines.
-    const serverVersion =
-      cache.get(key)?.spec.kubernetesVersion === undefined
-        ? undefined
-        : await readServerVersion(target, { signal });
-    const pool = cache.get(key);
-    const pools = cache.list();
-    const { now: _, ...facts } = pass.facts();
-    if (pool === undefined) {
-      status.forget(key);
-      return poolIsGone();
-    }
-    if (status.isBehind()) return nothingToDo(lostEventRequeueMilliseconds);
-    const nodes = valuesOf(caches.nodes.list());
-    const around = [
-      ...nodes.filter((node) => concerns(pool, node) || isControlPlaneNode(node)),
-      ...takenNodes(caches),
-    ];
-    const stored = { record: pool.status?.record };
-    const { pods, budgets, volumes, resourceSlices } = workloadsAround(
-      caches,
-      new Set(around.map(nameOf)),
-      stored,
-    );
-    const review = judgeInPlacePool(pool, { pools, nodes, namespace, serverVersion });
-    return buildPlan(
-      { pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts },
-      pass,
-    );
-  }
-
-  async function buildPlan(
-    snapshot: InPlacePoolSnapshot & {
-      readonly review: InPlacePoolVerdict;
-      readonly nodes: readonly Node[];
-      readonly pods: ReturnType<typeof workloadsAround>['pods'];
-    },
-    pass: Pass,
-  ): Promise<Plan> {
-    const { pool, nodes, pods } = snapshot;
-    const replicas = await pass.replicas({ record: pool.status?.record, pods });
-    const poolPlan = planInPlacePool({ ...snapshot, replicas }, pass.facts().now);
-    const { decisions, calls = [], requeueAfter } = poolPlan;
-    const write = status.plan(pool, poolPlan.status);
-    return {
-      work: workOf(poolPlan.poolStatus),
-      reliesOn: {
-        // A plan that changes nothing trusts nothing.
-        nodes: decisions.length === 0 && write.steps.length === 0 ? [] : poolPlan.reliesOn,
-        async replan(live) {
-          const [liveNodes, livePods] = await Promise.all([live.nodes(nodes), live.pods(pods)]);
-          return buildPlan({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
-        },
-      },
-      view: () => ({
-        ...buildInPlacePoolView(pool, poolPlan.poolStatus),
-        warnings: [...snapshot.review.warnings, ...unmatchedNamespaces(pool)],
-      }),
-      calls: () => calls,
-      begin: () => [...write.steps, ...decisions],
-      // A refused eviction changes no object, but the next plan has to see it.
-      end: ({ applied }) =>
-        applied.some((step) => !write.steps.includes(step))
-          ? 0
-          : Math.min(write.delay, requeueAfter ?? Infinity),
-    };
-  }
-
-  const poolsOfNode = (node: CheckedObject<Node>): readonly string[] => [
-    ...cache.list().flatMap((pool) => (concerns(pool, node) ? nameOf(pool) : [])),
-    ...(isControlPlaneNode(node) || isTaken(node) ? rolling() : []),
-  ];
-  caches.nodes.onChange({
-    added: () => loop.enqueue(orphansKey, orphansMilliseconds),
-    updated(node, before) {
-      // The loop does not look at labels, but any of them may decide the pool.
-      const from = poolsOfNode(before);
-      const to = poolsOfNode(node);
-      if (from.join() !== to.join()) for (const pool of [...from, ...to]) loop.enqueue(pool);
-      if (isTaken(before)) loop.enqueue(orphansKey, orphansMilliseconds);
-    },
-  });
-  return {
-    plan,
-    interrupted(key, why) {
-      const pool = cache.get(key);
-      if (pool === undefined) return undefined;
-      const steps = status.isBehind()
-        ? []
-        : status.plan(pool, interruptedStatus(pool, why, clock.now())).steps;
-      return { regarding: referenceTo(pool), steps };
-    },
-    poolsOfNode,
-    poolsOfPod(pod) {
-      const node = caches.nodes.get(nodeNameOf(pod));
-      const names = rolling();
-      return node === undefined || names.length === 0
-        ? []
-        : poolsOfNode(node).filter((name) => names.includes(name));
-    },
-    poolsOfBudget: rolling,
-  };
+/** The part of a pool that an Event needs in order to refer to it. */
+function referenceTo({ metadata = {} }: InPlacePool): KubeObject {
+  return { apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', metadata };
 }

@@ -1,4 +1,4 @@
-// When the status of an InPlacePool is written, and what it says while no plan can be made.
+// Decides when the status of an InPlacePool is written, and what it says while no plan can be made.
 import {
   type InPlacePool,
   type InPlacePoolCondition,
@@ -11,117 +11,159 @@ import type { Step } from '../loop/driver.js';
 import { formatReason } from '../loop/events.js';
 import type { Interruption } from '../loop/failing-reads.js';
 
+/** Paces the status writes of all pools. Its state is safe to lose. */
+interface StatusWriter {
+  /** Plans the write of a new status. It must come before all other writes of a plan. */
+  plan(pool: InPlacePool, status: InPlacePoolStatus): StatusWrite;
+  /** Whether the cache has yet to show what was written to any of the pools. */
+  isCacheBehind(): boolean;
+  /** Drops the state of a deleted pool. */
+  forget(name: string): void;
+}
+
+interface StatusWrite {
+  /** One step if the write is due, and otherwise none. */
+  readonly steps: readonly Step[];
+  /** When a postponed write is due. Infinity if no write is postponed. */
+  readonly dueInMilliseconds: number;
+}
+
+interface LastWrite {
+  /** The time of the write, by the monotonic clock. */
+  readonly at: number;
+  /** The resource version that the write has replaced. */
+  readonly replacedVersion: string | undefined;
+}
+
 /**
- * Counts and messages change with every step of every node, so they wait for a write that is due
- * anyway, or this long.
+ * Counts and messages change with every step of every node. So they wait for the next urgent write,
+ * but no longer than this after the last write.
  */
-const paceMilliseconds = 15_000;
+const minIntervalMilliseconds = 15_000;
 /** After this long, the cache is trusted again even if it has not shown a write. */
 const cacheLagTimeoutMilliseconds = 10_000;
 
-const holds = (status: InPlacePoolStatus | undefined, type: string): boolean =>
-  findCondition({ status: status ?? {} }, type)?.status === 'True';
+export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>): StatusWriter {
+  const lastWrites = new Map<string, LastWrite>();
 
-/** What the next plans, other pools, `kubectl wait` and deployment tools act on. */
-const urgentPart = (status: InPlacePoolStatus | undefined): string =>
-  JSON.stringify([
+  function plan(pool: InPlacePool, status: InPlacePoolStatus): StatusWrite {
+    if (sameContent(status, pool.status)) return { steps: [], dueInMilliseconds: Infinity };
+
+    const name = nameOf(pool);
+    const isUrgent = serializeUrgentFields(status) !== serializeUrgentFields(pool.status);
+    const lastWriteAt = lastWrites.get(name)?.at ?? -Infinity;
+    const wait = isUrgent ? 0 : lastWriteAt + minIntervalMilliseconds - clock.monotonic();
+    if (wait > 0) return { steps: [], dueInMilliseconds: wait };
+
+    const step: Step = {
+      kind: isUrgent ? 'record' : 'status',
+      subject: `InPlacePool/${name}`,
+      why: 'the status has changed',
+      writes: [buildStatusPatch(pool, status)],
+      isRequired: isUrgent,
+      isRecord: isUrgent,
+      onApplied() {
+        const replacedVersion = pool.metadata?.resourceVersion;
+        lastWrites.set(name, { at: clock.monotonic(), replacedVersion });
+      },
+    };
+    return { steps: [step], dueInMilliseconds: Infinity };
+  }
+
+  function isMissingFromCache(name: string, { at, replacedVersion }: LastWrite): boolean {
+    const hasOldVersion = cache.get(name)?.metadata?.resourceVersion === replacedVersion;
+    return hasOldVersion && clock.monotonic() < at + cacheLagTimeoutMilliseconds;
+  }
+
+  return {
+    plan,
+    isCacheBehind: () => [...lastWrites].some(([name, write]) => isMissingFromCache(name, write)),
+    forget(name) {
+      lastWrites.delete(name);
+    },
+  };
+}
+
+/** Serializes what the next plans, other pools, `kubectl wait` and deployment tools act on. */
+function serializeUrgentFields(status: InPlacePoolStatus | undefined): string {
+  const conditionTypes = ['Complete', 'Blocked', 'Ready', 'Reconciling', 'Stalled'];
+  return JSON.stringify([
     status?.record,
     status?.observedGeneration,
     status?.pendingKubernetesVersion,
-    ...['Complete', 'Blocked', 'Ready', 'Reconciling', 'Stalled'].map((type) =>
-      holds(status, type),
-    ),
+    ...conditionTypes.map((type) => isConditionTrue(status, type)),
   ]);
+}
+
+function buildStatusPatch(pool: InPlacePool, status: InPlacePoolStatus): Step['writes'][number] {
+  return {
+    store: 'target',
+    resource: resources.inPlacePools,
+    object: { name: nameOf(pool) },
+    verb: 'patch',
+    type: 'merge',
+    subresource: 'status',
+    body: {
+      metadata: { resourceVersion: pool.metadata?.resourceVersion },
+      // A merge patch keeps a field that it leaves out. Only null removes it.
+      status: { pendingKubernetesVersion: null, ...status },
+    },
+  };
+}
 
 /**
- * The stored status with the cause in its conditions. Only a plan may change the record and the
- * counts.
+ * Builds the status of a pool that cannot be planned: the stored status, with the cause in its
+ * conditions. The record and the counts stay, because only a plan may change them.
  */
 export function interruptedStatus(
   pool: InPlacePool,
-  { blocker, needsPerson }: Interruption,
+  interruption: Interruption,
   now: number,
 ): InPlacePoolStatus {
   const { status: stored = {} } = pool;
-  if (!needsPerson && holds(stored, 'Blocked')) return stored;
-  const buildCondition = (type: string, isTrue: boolean): InPlacePoolCondition => {
-    const status = isTrue ? 'True' : 'False';
-    const before = findCondition(pool, type);
-    const lastTransitionTime =
-      before?.status === status
-        ? before.lastTransitionTime
-        : new Date(now).toISOString().replace(/\.\d+/, '');
-    const message = `${blocker.cause}; ${blocker.help}`;
-    return {
+  const { blocker, needsPerson } = interruption;
+  // An interruption that may pass by itself must not hide why the pool is blocked.
+  if (!needsPerson && isConditionTrue(stored, 'Blocked')) return stored;
+
+  const conditions = new Map(stored.conditions?.map((condition) => [condition.type, condition]));
+  for (const [type, status] of Object.entries(conditionsDuring(interruption, stored))) {
+    const previous = findCondition(pool, type);
+    conditions.set(type, {
       type,
       status,
       observedGeneration: pool.metadata?.generation ?? 0,
-      lastTransitionTime,
+      lastTransitionTime:
+        previous?.status === status ? previous.lastTransitionTime : formatInSeconds(now),
       reason: formatReason(blocker),
-      message,
-    };
-  };
-  const whileWaiting = holds(stored, 'Ready')
-    ? { Complete: false }
-    : { Complete: false, Ready: false, Reconciling: true };
-  const wanted = needsPerson
-    ? { Complete: false, Blocked: true, Ready: false, Reconciling: false, Stalled: true }
-    : whileWaiting;
-  const changed = Object.entries(wanted).map(([type, isTrue]) => buildCondition(type, isTrue));
-  const byType = new Map(
-    [...(stored.conditions ?? []), ...changed].map((each) => [each.type, each]),
-  );
-  return { ...stored, conditions: [...byType.values()] };
+      message: `${blocker.cause}; ${blocker.help}`,
+    });
+  }
+  return { ...stored, conditions: [...conditions.values()] };
 }
 
-/** Its state is safe to lose. */
-export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>) {
-  /** By pool: when its status was last written, and the version that this replaced. */
-  const written = new Map<string, { readonly at: number; readonly replaced: string | undefined }>();
-  return {
-    /** The write that comes before all others of a plan, or the milliseconds until it is due. */
-    plan(pool: InPlacePool, status: InPlacePoolStatus) {
-      const name = nameOf(pool);
-      const replaced = pool.metadata?.resourceVersion;
-      const isUrgent = urgentPart(status) !== urgentPart(pool.status);
-      const wait = isUrgent
-        ? 0
-        : (written.get(name)?.at ?? -Infinity) + paceMilliseconds - clock.monotonic();
-      const isSame = sameContent(status, pool.status);
-      const body = {
-        metadata: { resourceVersion: replaced },
-        status: { pendingKubernetesVersion: null, ...status },
-      };
-      const address = {
-        store: 'target',
-        resource: resources.inPlacePools,
-        object: { name },
-      } as const;
-      const step: Step = {
-        kind: isUrgent ? 'record' : 'status',
-        subject: `InPlacePool/${name}`,
-        why: 'the status has changed',
-        writes: [{ ...address, verb: 'patch', type: 'merge', subresource: 'status', body }],
-        isRequired: isUrgent,
-        isRecord: isUrgent,
-        onApplied: () => written.set(name, { at: clock.monotonic(), replaced }),
-      };
-      return {
-        steps: isSame || wait > 0 ? [] : [step],
-        delay: isSame || wait <= 0 ? Infinity : wait,
-      };
-    },
+/** The conditions that an interruption sets. All others stay as they are. */
+function conditionsDuring(
+  { needsPerson }: Interruption,
+  stored: InPlacePoolStatus,
+): Readonly<Record<string, InPlacePoolCondition['status']>> {
+  if (needsPerson) {
+    return {
+      Complete: 'False',
+      Blocked: 'True',
+      Ready: 'False',
+      Reconciling: 'False',
+      Stalled: 'True',
+    };
+  }
+  if (isConditionTrue(stored, 'Ready')) return { Complete: 'False' };
+  return { Complete: 'False', Ready: 'False', Reconciling: 'True' };
+}
 
-    /** Whether the cache has yet to show what was written to any pool. */
-    isBehind: (): boolean =>
-      [...written].some(
-        ([name, { at, replaced }]) =>
-          cache.get(name)?.metadata?.resourceVersion === replaced &&
-          clock.monotonic() < at + cacheLagTimeoutMilliseconds,
-      ),
+function isConditionTrue(status: InPlacePoolStatus | undefined, type: string): boolean {
+  return findCondition({ status: status ?? {} }, type)?.status === 'True';
+}
 
-    forget: (name: string): void => {
-      written.delete(name);
-    },
-  };
+/** Formats a time without the fraction of a second, as Kubernetes does in conditions. */
+function formatInSeconds(time: number): string {
+  return new Date(time).toISOString().replace(/\.\d+/, '');
 }
