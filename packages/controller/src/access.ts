@@ -1,7 +1,9 @@
+// The RBAC rules that the controller needs, grouped by place and by purpose.
+// The manifests grant them, and the program checks the required ones when it starts.
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
 import { machineControllerLease, rivalLeases } from './machines/competing-controller.js';
 
-const machines = 'machine.sapcloud.io';
+const machineGroup = 'machine.sapcloud.io';
 const leases = { apiGroups: ['coordination.k8s.io'], resources: ['leases'] };
 
 /** Name of the Lease for leader election. */
@@ -10,27 +12,27 @@ export const leaseName = 'gardener-inplace-controller';
 /** Permissions that the controller needs in the namespace of the machines. */
 export const controlAccess: readonly AccessRule[] = [
   {
-    apiGroups: [machines],
+    apiGroups: [machineGroup],
     resources: ['machinedeployments'],
     verbs: ['get', 'list', 'watch', 'patch'],
   },
   {
-    apiGroups: [machines],
+    apiGroups: [machineGroup],
     resources: ['machinesets'],
     verbs: ['get', 'list', 'watch', 'create', 'patch', 'delete'],
   },
   {
-    apiGroups: [machines],
+    apiGroups: [machineGroup],
     resources: ['machines'],
     verbs: ['list', 'watch', 'create', 'patch', 'delete'],
   },
   {
-    apiGroups: [machines],
+    apiGroups: [machineGroup],
     resources: ['machinedeployments/status', 'machinesets/status', 'machines/status'],
     verbs: ['patch'],
   },
-  // Its own Lease, and those that show whether machine-controller-manager and the provider's
-  // machine controller are running.
+  // The controller reads its own Lease, and those that show whether machine-controller-manager and
+  // the provider's machine controller are running.
   { ...leases, resourceNames: [...rivalLeases, machineControllerLease, leaseName], verbs: ['get'] },
   { ...leases, resourceNames: [leaseName], verbs: ['update'] },
   // RBAC cannot restrict `create` by name.
@@ -76,17 +78,13 @@ export const targetAccess: readonly AccessRule[] = [
  *
  * @example agentSecretAccess(['workers']); // may get Secret gardener-node-agent-workers
  */
-export const agentSecretAccess = (pools: readonly string[]): readonly AccessRule[] =>
-  pools.length === 0
-    ? []
-    : [
-        {
-          apiGroups: [''],
-          resources: ['secrets'],
-          resourceNames: pools.map((pool) => `gardener-node-agent-${pool}`),
-          verbs: ['get'],
-        },
-      ];
+export const agentSecretAccess = (pools: readonly string[]): readonly AccessRule[] => {
+  // A rule with an empty `resourceNames` would allow every Secret.
+  if (pools.length === 0) return [];
+
+  const resourceNames = pools.map((pool) => `gardener-node-agent-${pool}`);
+  return [{ apiGroups: [''], resources: ['secrets'], resourceNames, verbs: ['get'] }];
+};
 
 /**
  * Optional permissions to record Events, in the namespace of the machines and in `default` of the

@@ -1,4 +1,7 @@
+// Checks the controller's RBAC permissions at startup, so that a missing right is reported at once
+// and not in the middle of a rollout.
 import {
+  type AccessRule,
   type Clock,
   type KubeClient,
   type Logger,
@@ -14,12 +17,22 @@ export interface AccessCheck {
   readonly target: Pick<KubeClient, 'create'>;
   readonly namespace: string;
   readonly inPlacePools?: boolean | undefined;
-  /** Its checks and hooks may name Secrets. */
+  /** The controller must be able to read the Secrets that its checks and hooks name. */
   readonly policy?: PoolPolicy | undefined;
   readonly log: Pick<Logger, 'warn'>;
   /** Aborts at shutdown. Checks that it interrupts log no warning. */
   readonly signal?: AbortSignal | undefined;
   readonly clock?: Clock | undefined;
+}
+
+/** Rules that the controller needs in one place. */
+interface Requirement {
+  /** Names the cluster in the log, by what it holds. */
+  readonly clusterOf: 'machines' | 'nodes';
+  readonly client: Pick<KubeClient, 'create'>;
+  readonly rules: readonly AccessRule[];
+  /** Default: the rules are needed in the whole cluster. */
+  readonly namespace?: string;
 }
 
 /** How long to wait for a server that is restarting. */
@@ -30,36 +43,23 @@ const serverRestartMilliseconds = 120_000;
  *
  * @throws AggregateError of a MissingAccessError for each place where rights are missing.
  */
-export async function checkAccess({
-  control,
-  target,
-  namespace,
-  inPlacePools,
-  policy,
-  log,
-  signal,
-  clock,
-}: AccessCheck): Promise<void> {
+export async function checkAccess(check: AccessCheck): Promise<void> {
+  const { log, signal, clock } = check;
   const onFailure = (err: unknown): void => log.warn({ err }, 'Waiting for the API server');
-  const question = { signal, clock, patienceMilliseconds: serverRestartMilliseconds, onFailure };
-  const results = await Promise.allSettled([
-    requireAccess(control, inPlacePools ? ownNamespaceAccess : controlAccess, {
-      ...question,
-      namespace,
-    }),
-    requireAccess(
-      target,
-      inPlacePools ? [...targetAccess, ...inPlacePoolAccess] : targetAccess,
-      question,
+  const options = { signal, clock, patienceMilliseconds: serverRestartMilliseconds, onFailure };
+
+  const requirements = listRequirements(check);
+  const results = await Promise.allSettled(
+    requirements.map(({ client, rules, namespace }) =>
+      requireAccess(client, rules, { ...options, ...(namespace !== undefined && { namespace }) }),
     ),
-    ...callSecretAccess(policy).map((secrets) =>
-      requireAccess(target, secrets.rules, { ...question, namespace: secrets.namespace }),
-    ),
-  ]);
+  );
+
   const missing: MissingAccessError[] = [];
-  for (const [at, result] of results.entries()) {
-    const clusterOf = at === 0 ? 'machines' : 'nodes';
-    if (result.status === 'fulfilled') continue;
+  for (const [index, { clusterOf }] of requirements.entries()) {
+    const result = results[index];
+    if (result?.status !== 'rejected') continue;
+
     if (result.reason instanceof MissingAccessError) {
       missing.push(result.reason);
     } else if (signal?.aborted !== true) {
@@ -67,4 +67,20 @@ export async function checkAccess({
     }
   }
   if (missing.length > 0) throw new AggregateError(missing);
+}
+
+function listRequirements(check: AccessCheck): readonly Requirement[] {
+  const { control, target, namespace, inPlacePools, policy } = check;
+  const namespaceRules = inPlacePools ? ownNamespaceAccess : controlAccess;
+  const clusterRules = inPlacePools ? [...targetAccess, ...inPlacePoolAccess] : targetAccess;
+
+  return [
+    { clusterOf: 'machines', client: control, rules: namespaceRules, namespace },
+    { clusterOf: 'nodes', client: target, rules: clusterRules },
+    ...callSecretAccess(policy).map((secrets): Requirement => ({
+      clusterOf: 'nodes',
+      client: target,
+      ...secrets,
+    })),
+  ];
 }

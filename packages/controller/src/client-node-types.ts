@@ -1,3 +1,4 @@
+// Types for programs that read Gardener's resources with `@kubernetes/client-node`.
 import type {
   Machine,
   MachineDeployment,

@@ -1,3 +1,4 @@
+// The configuration file of `gardener-inplace-controller`: its fields, parsing and validation.
 import { isRecord, parseVersion } from '@gardener-inplace/api';
 import {
   type ConfigProblem,
@@ -10,6 +11,7 @@ import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import { policySchema } from '@gardener-inplace/rollout/policy';
 import { commandProblems } from './calls/policy.js';
 
+/** A policy that `checkPolicy` has accepted. */
 type CheckedPolicy = Extract<ReturnType<typeof checkPolicy>, { readonly ok: true }>['value'];
 
 /** The configuration file of `gardener-inplace-controller`. */
@@ -41,8 +43,11 @@ export interface ControllerConfig {
   readonly leaderElection?: boolean;
 }
 
+export const defaultProbePort = 8081;
+
 const { string, boolean, label, port, logLevel, object } = configTypes;
 
+/** The schema of each field of the configuration. */
 export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSchema>> = {
   namespace: label(
     "Namespace of the MachineDeployments. With `inPlacePools`, the controller's own namespace.",
@@ -66,63 +71,34 @@ export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSch
   leaderElection: boolean(
     'Elect one active replica. Turn this off only if no second process can ever run. Default: true.',
   ),
-  // Its content is left to `checkPolicy`, so that `kubectl inplace --policy` gives the same result
-  // in the same words.
+  // `checkPolicy` checks the content of the policy, so that the controller and
+  // `kubectl inplace --policy` report the same problems in the same words.
   policy: { type: 'object', description: 'How and when nodes are updated.' },
 };
 
-const schemaWith = (policy: ConfigSchema): ConfigSchema =>
+const buildSchema = (policy: ConfigSchema): ConfigSchema =>
   object('Configuration of the controller.', { ...controllerFields, policy }, ['namespace']);
 
 /** JSON Schema of the controller's configuration file, including the policy. */
-export const controllerConfigSchema: ConfigSchema = schemaWith({
+export const controllerConfigSchema: ConfigSchema = buildSchema({
   ...policySchema,
   ...controllerFields.policy,
 });
 
-const notForInPlacePools = {
+const controllerConfigFormat = defineConfig<ControllerConfig>(
+  buildSchema(controllerFields.policy),
+  (config) => findProblemsBeyondSchema(config),
+);
+
+/** The fields that have no effect with `inPlacePools`, and the help for each. */
+const helpWithInPlacePools = {
   policy: 'move it to spec.policy of the pools',
   targetKubeconfig: 'use kubeconfig; pools and nodes are in one cluster',
   holdStrandedPods: 'remove it',
 };
 
-/** The problems that `controllerFields` does not find. */
-export function* furtherProblems(config: unknown, prefix = ''): Generator<ConfigProblem> {
-  const { policy, holdStrandedPods } = isRecord(config) ? config : {};
-  const given = isRecord(config) && config['inPlacePools'] === true ? config : {};
-  for (const [key, help] of Object.entries(notForInPlacePools)) {
-    if (given[key] !== undefined) {
-      yield { path: prefix + key, detail: 'has no effect with inPlacePools', help };
-    }
-  }
-  const version = isRecord(holdStrandedPods) ? holdStrandedPods['kubernetesVersion'] : undefined;
-  if (typeof version === 'string' && !parseVersion(version).ok) {
-    yield {
-      path: `${prefix}holdStrandedPods.kubernetesVersion`,
-      detail: 'is not a version',
-      help: 'write it like 1.36.2',
-    };
-  }
-  const checked = checkPolicy(isRecord(policy) ? policy : {});
-  for (const { field, detail } of checked.ok ? [] : checked.errors) {
-    yield { path: `${prefix}policy.${field}`, detail, help: 'correct the policy' };
-  }
-  if (checked.ok && checked.value.drainPodSelector !== undefined && given['policy'] === undefined) {
-    yield {
-      path: `${prefix}policy.drainPodSelector`,
-      detail: "is not allowed for Gardener's pools (GEP-0031)",
-      help: 'remove it',
-    };
-  }
-  for (const { field, ...problem } of checked.ok ? commandProblems(checked.value) : []) {
-    yield { path: `${prefix}policy.${field}`, ...problem };
-  }
-}
-
-const controllerConfigFormat = defineConfig<ControllerConfig>(
-  schemaWith(controllerFields.policy),
-  (config) => [...furtherProblems(config)],
-);
+/** A configuration that may not match the schema. */
+type UncheckedConfig = Readonly<Record<string, unknown>>;
 
 /**
  * Parses and checks the controller's configuration. For a file, use `readControllerConfig`.
@@ -142,3 +118,65 @@ export async function parseControllerConfig(
 /** Reads and checks the controller's configuration file. */
 export const readControllerConfig = async (path: string): Promise<ControllerConfig> =>
   parseControllerConfig(await readConfigFile(path), path);
+
+/**
+ * Finds the problems that the schemas in `controllerFields` cannot express.
+ *
+ * @param prefix is put before each path, if the configuration is part of a larger object.
+ */
+export function findProblemsBeyondSchema(config: unknown, prefix = ''): ConfigProblem[] {
+  if (!isRecord(config)) return [];
+
+  const problems = [
+    ...findFieldsWithoutEffect(config),
+    ...findVersionProblems(config),
+    ...findPolicyProblems(config),
+  ];
+  return problems.map((problem) => ({ ...problem, path: prefix + problem.path }));
+}
+
+function findFieldsWithoutEffect(config: UncheckedConfig): readonly ConfigProblem[] {
+  if (config['inPlacePools'] !== true) return [];
+  return Object.entries(helpWithInPlacePools)
+    .filter(([path]) => config[path] !== undefined)
+    .map(([path, help]) => ({ path, detail: 'has no effect with inPlacePools', help }));
+}
+
+function findVersionProblems({ holdStrandedPods }: UncheckedConfig): readonly ConfigProblem[] {
+  const version = isRecord(holdStrandedPods) ? holdStrandedPods['kubernetesVersion'] : undefined;
+  if (typeof version !== 'string' || parseVersion(version).ok) return [];
+  return [
+    {
+      path: 'holdStrandedPods.kubernetesVersion',
+      detail: 'is not a version',
+      help: 'write it like 1.36.2',
+    },
+  ];
+}
+
+function findPolicyProblems({ policy, inPlacePools }: UncheckedConfig): readonly ConfigProblem[] {
+  if (!isRecord(policy)) return [];
+
+  const checked = checkPolicy(policy);
+  if (!checked.ok) {
+    return checked.errors.map(({ field, detail }) => ({
+      path: `policy.${field}`,
+      detail,
+      help: 'correct the policy',
+    }));
+  }
+
+  const problems: ConfigProblem[] = [];
+  // With `inPlacePools`, the whole policy is already reported as having no effect.
+  if (checked.value.drainPodSelector !== undefined && inPlacePools !== true) {
+    problems.push({
+      path: 'policy.drainPodSelector',
+      detail: "is not allowed for Gardener's pools (GEP-0031)",
+      help: 'remove it',
+    });
+  }
+  for (const { field, detail, help } of commandProblems(checked.value)) {
+    problems.push({ path: `policy.${field}`, detail, help });
+  }
+  return problems;
+}

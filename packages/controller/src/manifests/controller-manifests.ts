@@ -1,7 +1,7 @@
+// Builds the Kubernetes objects that install the controller, and checks the options for them.
 import { isRecord } from '@gardener-inplace/api';
 import {
-  type AccessManifestOptions,
-  accessManifests,
+  type ConfigProblem,
   type ConfigSchema,
   configTypes,
   defineConfig,
@@ -10,18 +10,17 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import {
-  agentSecretAccess,
-  controlAccess,
-  disruptionAccess,
-  eventAccess,
-  nodeLeaseAccess,
-  shootInfoAccess,
-  targetAccess,
-  workloadAccess,
-} from '../access.js';
-import { callSecretAccess } from '../calls/policy.js';
-import { type ControllerConfig, controllerFields, furtherProblems } from '../config.js';
-import { poolInstallation } from './in-place-pools.js';
+  type ControllerConfig,
+  controllerFields,
+  defaultProbePort,
+  findProblemsBeyondSchema,
+} from '../config.js';
+import { inPlacePoolManifests } from './in-place-pools.js';
+import {
+  controlAccessManifests,
+  type Installation,
+  targetAccessManifests,
+} from './machine-pools.js';
 
 /** Options of `controllerManifests`. */
 export interface ControllerManifestOptions {
@@ -75,10 +74,12 @@ export interface ControllerManifests {
 
 const program = 'gardener-inplace-controller';
 const targetFolder = '/etc/gardener-inplace-target';
+const defaultMemoryMebibytes = 512;
 
 const { string, label, name, fixedPort, object } = configTypes;
-// The pod uses its service account and what `target` mounts. Without leader election both replicas
-// would act.
+
+// Three settings are not offered. The pod takes its credentials from its service account and from
+// what `target` mounts. And without leader election, both replicas would act.
 const {
   kubeconfig: _kubeconfig,
   targetKubeconfig: _target,
@@ -86,7 +87,7 @@ const {
   ...podFields
 } = controllerFields;
 
-const fields: Readonly<Record<keyof ControllerManifestOptions, ConfigSchema>> = {
+const optionFields: Readonly<Record<keyof ControllerManifestOptions, ConfigSchema>> = {
   image: configTypes.image('The image that you built from the Dockerfile.'),
   config: object(
     "The controller's configuration.",
@@ -108,17 +109,10 @@ const fields: Readonly<Record<keyof ControllerManifestOptions, ConfigSchema>> = 
 };
 
 const manifestOptionsFormat = defineConfig<ControllerManifestOptions>(
-  object('Options of controllerManifests.', fields, ['image', 'config']),
-  ({ config, target, pools }) => [
-    ...furtherProblems(config, 'config.'),
-    ...Object.entries({
-      target,
-      pools: Array.isArray(pools) && pools.length === 0 ? undefined : pools,
-    })
-      .filter(
-        ([, value]) => value !== undefined && isRecord(config) && config['inPlacePools'] === true,
-      )
-      .map(([path]) => ({ path, detail: 'does not apply to InPlacePools', help: 'leave it out' })),
+  object('Options of controllerManifests.', optionFields, ['image', 'config']),
+  (options) => [
+    ...findProblemsBeyondSchema(options['config'], 'config.'),
+    ...findOptionsWithoutEffect(options),
   ],
 );
 
@@ -134,72 +128,48 @@ const manifestOptionsFormat = defineConfig<ControllerManifestOptions>(
  * }).control;
  */
 export function controllerManifests(options: ControllerManifestOptions): ControllerManifests {
-  const {
-    image,
-    config,
-    target,
-    pools = [],
-    memoryMebibytes = 512,
-  } = manifestOptionsFormat.check(options, 'controllerManifests');
-  const { namespace, probePort = 8081 } = config;
-  // Each namespace may have its own controller. They share roles that are equal, but not bindings.
-  const bindingName = `${program}:${namespace}`;
-  const account = { kind: 'ServiceAccount', name: program, namespace } as const;
-  const nodeAccess = (subject: AccessManifestOptions['subject']): readonly Manifest[] => [
-    ...accessManifests({
-      program,
-      bindingName,
-      subject,
-      rules: [...targetAccess, ...disruptionAccess],
-    }),
-    ...accessManifests({
-      program,
-      name: `${bindingName}:workloads`,
-      subject,
-      rules: config.policy?.waitForPods ? workloadAccess : [],
-    }),
-    ...accessManifests({
-      program,
-      name: `${bindingName}:node-leases`,
-      subject,
-      ...nodeLeaseAccess,
-    }),
-    // Events about nodes go to `default`, because nodes have no namespace.
-    ...(namespace === 'default' && target === undefined
-      ? []
-      : accessManifests({
-          program,
-          bindingName,
-          subject,
-          namespace: 'default',
-          rules: eventAccess,
-        })),
-    ...accessManifests({
-      program,
-      name: `${bindingName}:agent-secrets`,
-      subject,
-      namespace: 'kube-system',
-      rules: agentSecretAccess(pools),
-    }),
-    ...accessManifests({
-      program,
-      name: `${bindingName}:shoot-info`,
-      subject,
-      namespace: 'kube-system',
-      rules: config.policy?.window === 'shoot' ? shootInfoAccess : [],
-    }),
-    ...callSecretAccess(config.policy).flatMap((access) =>
-      accessManifests({ program, name: `${bindingName}:calls`, subject, ...access }),
-    ),
-  ];
-  const file =
+  const checked = manifestOptionsFormat.check(options, 'controllerManifests');
+  const { config, target, pools = [] } = checked;
+  const { namespace, policy } = config;
+  const workload = buildWorkload(checked);
+
+  if (config.inPlacePools) {
+    return { control: [...inPlacePoolManifests(program, namespace), ...workload], target: [] };
+  }
+
+  const installation: Installation = {
+    program,
+    namespace,
+    policy,
+    pools,
+    targetUser: target?.user,
+  };
+  const nodeRights = targetAccessManifests(installation);
+  const isOneCluster = target === undefined;
+  return {
+    control: [
+      ...workload.filter(({ kind }) => kind === 'ServiceAccount'),
+      ...controlAccessManifests(installation),
+      ...(isOneCluster ? nodeRights : []),
+      ...workload.filter(({ kind }) => kind !== 'ServiceAccount'),
+    ],
+    target: isOneCluster ? [] : nodeRights,
+  };
+}
+
+/** Builds the objects that run the program: its account, its configuration and its pods. */
+function buildWorkload(options: ControllerManifestOptions): readonly Manifest[] {
+  const { image, config, target, memoryMebibytes = defaultMemoryMebibytes } = options;
+  const { namespace, probePort = defaultProbePort } = config;
+  const configFile =
     target === undefined ? config : { ...config, targetKubeconfig: `${targetFolder}/kubeconfig` };
-  const workload = programManifests({
+
+  return programManifests({
     name: program,
     container: 'controller',
     namespace,
     image,
-    configText: `${JSON.stringify(file, undefined, 2)}\n`,
+    configText: `${JSON.stringify(configFile, undefined, 2)}\n`,
     memoryMebibytes,
     probePort,
     hostNetwork: options.hostNetwork,
@@ -207,22 +177,23 @@ export function controllerManifests(options: ControllerManifestOptions): Control
     toleratesCordon: config.inPlacePools,
     ...(target && { secrets: { target: { secretName: target.secret, mountPath: targetFolder } } }),
   });
-  if (config.inPlacePools) {
-    return { control: [...poolInstallation(program, namespace), ...workload], target: [] };
-  }
-  return {
-    control: [
-      ...workload.filter(({ kind }) => kind === 'ServiceAccount'),
-      ...accessManifests({
-        program,
-        bindingName,
-        subject: account,
-        namespace,
-        rules: [...controlAccess, ...eventAccess],
-      }),
-      ...(target === undefined ? nodeAccess(account) : []),
-      ...workload.filter(({ kind }) => kind !== 'ServiceAccount'),
-    ],
-    target: target === undefined ? [] : nodeAccess({ kind: 'User', name: target.user }),
-  };
+}
+
+/** Reports the options that apply only to Gardener's pools, if they come with `inPlacePools`. */
+function findOptionsWithoutEffect(
+  options: Readonly<Record<string, unknown>>,
+): readonly ConfigProblem[] {
+  const { config, target, pools } = options;
+  if (!isRecord(config) || config['inPlacePools'] !== true) return [];
+
+  const paths: string[] = [];
+  if (target !== undefined) paths.push('target');
+  const isEmptyList = Array.isArray(pools) && pools.length === 0;
+  if (pools !== undefined && !isEmptyList) paths.push('pools');
+
+  return paths.map((path) => ({
+    path,
+    detail: 'does not apply to InPlacePools',
+    help: 'leave it out',
+  }));
 }

@@ -1,26 +1,27 @@
+// The manifests that a controller for InPlacePools needs besides its own Deployment.
 import { inPlacePoolDefinition } from '@gardener-inplace/api';
 import { accessManifests, type Manifest } from '@gardener-inplace/kube-runtime';
-import * as access from '../access.js';
+import {
+  disruptionAccess,
+  eventAccess,
+  inPlacePoolAccess,
+  nodeLeaseAccess,
+  ownNamespaceAccess,
+  targetAccess,
+  workloadAccess,
+} from '../access.js';
 
 /**
- * The CRD, and the rights of a controller for InPlacePools. Any pool may ask for `waitForPods` or
- * name a Secret of the namespace.
+ * Builds the CRD, and the roles and bindings of the controller's account. The rights do not depend
+ * on a policy, because any pool may ask for `waitForPods` or name a Secret of the namespace.
  */
-export function poolInstallation(program: string, namespace: string): readonly Manifest[] {
+export function inPlacePoolManifests(program: string, namespace: string): readonly Manifest[] {
   const common = {
     program,
     name: `${program}:in-place-pools`,
     subject: { kind: 'ServiceAccount', name: program, namespace },
   } as const;
-  const {
-    disruptionAccess,
-    eventAccess,
-    inPlacePoolAccess,
-    nodeLeaseAccess,
-    ownNamespaceAccess,
-    targetAccess,
-    workloadAccess,
-  } = access;
+
   return [
     inPlacePoolDefinition as unknown as Manifest,
     ...accessManifests({
