@@ -11,6 +11,35 @@
  * @packageDocumentation
  */
 
+// Run a rollout. Most users need only one of these four functions.
+export {
+  type ControllerOptions,
+  RivalControllerError,
+  runPoolController,
+} from './machines/controller.js';
+export { type InPlacePoolOptions, runInPlacePools } from './in-place-pools/controller.js';
+export { runNodeRollout } from './node-pools/node-rollout.js';
+export type { NodeRolloutOptions } from './node-pools/node-rollout-options.js';
+export { type ConductorOptions, runConductor } from './node-pools/conductor.js';
+
+// Record Kubernetes Events about a rollout.
+export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
+
+// Configure and deploy the controller.
+export {
+  type ControllerConfig,
+  controllerConfigSchema,
+  parseControllerConfig,
+  readControllerConfig,
+} from './config.js';
+export {
+  controllerManifests,
+  type ControllerManifestOptions,
+  type ControllerManifests,
+} from './manifests/controller-manifests.js';
+export type { Manifest } from '@gardener-inplace/kube-runtime';
+
+// Write the controller's RBAC roles yourself.
 export {
   agentSecretAccess,
   controlAccess,
@@ -19,43 +48,25 @@ export {
   shootInfoAccess,
   targetAccess,
 } from './access.js';
-export {
-  applyDecision,
-  type ApplyDecisionOptions,
-  type ApplyDecisionResult,
-} from './apply-decision.js';
 export { callSecretAccess } from './calls/policy.js';
-export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
-export { type InPlacePoolOptions, runInPlacePools } from './in-place-pools/controller.js';
-export { poolKey } from './machines/caches.js';
-export {
-  controllerManifests,
-  type ControllerManifestOptions,
-  type ControllerManifests,
-} from './manifests/controller-manifests.js';
-export type { Manifest } from '@gardener-inplace/kube-runtime';
-export {
-  type ControllerConfig,
-  controllerConfigSchema,
-  parseControllerConfig,
-  readControllerConfig,
-} from './config.js';
-export {
-  type ControllerOptions,
-  RivalControllerError,
-  runPoolController,
-} from './machines/controller.js';
-export { type ConductorOptions, runConductor } from './node-pools/conductor.js';
-export { runNodeRollout } from './node-pools/node-rollout.js';
-export type { NodeRolloutOptions } from './node-pools/node-rollout-options.js';
-export { rivalLeases } from './machines/competing-controller.js';
-export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
+
+// Apply plans in a controller of your own.
 export {
   type ClusterConnection,
   sendWrites,
   type SendWritesOptions,
   type SendWritesResult,
 } from './send-writes.js';
+export {
+  applyDecision,
+  type ApplyDecisionOptions,
+  type ApplyDecisionResult,
+} from './apply-decision.js';
+export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
+export { poolKey } from './machines/caches.js';
+export { rivalLeases } from './machines/competing-controller.js';
+
+// Use Gardener's resources with `@kubernetes/client-node`.
 export type {
   KubernetesObjectOf,
   V1alpha1Machine,
