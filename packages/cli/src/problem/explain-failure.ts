@@ -1,24 +1,23 @@
+// Turns any thrown error into a `Problem` with advice. The errors of kube-runtime are recognized by
+// their shape, because `instanceof` would load that package at startup.
 import { Problem } from './problem.js';
 
-/**
- * What an API server or the way to it answered; recognised by its shape, so that nothing is loaded
- * for it.
- */
+/** A `KubeError`: the API server refused a request, or could not be reached. */
 interface Refusal {
   readonly name: 'KubeError';
+  /** The HTTP status, or `noHttpStatus` if the request failed in the client. */
   readonly code: number;
   readonly reason: string;
   readonly message: string;
 }
 
-export const isRefusal = (error: unknown): error is Refusal =>
-  error instanceof Error && error.name === 'KubeError' && 'reason' in error;
+/** A command checked its RBAC permissions before it started, and some are missing. */
+interface MissingAccess extends Error {
+  readonly code: string;
+  readonly help: string;
+}
 
-/** Rights that were looked for before the work, and not found; recognised by its shape as well. */
-const isLackOfRights = (
-  error: unknown,
-): error is Error & { readonly code: string; readonly help: string } =>
-  error instanceof Error && error.name === 'MissingAccessError' && 'help' in error;
+const noHttpStatus = 0;
 
 const helpByReason: Readonly<Record<string, string>> = {
   Unauthorized: 'log in again, or use another kubeconfig or context',
@@ -34,10 +33,10 @@ const helpByReason: Readonly<Record<string, string>> = {
 const askAdministrator =
   'if the error does not say what to change, ask your administrator why the request is refused';
 
-/** Any failure as a problem; what we did not foresee is told without a stack. */
+/** Converts an error to a problem. An unexpected error is reported as a bug, without its stack. */
 export function explainFailure(error: unknown): Problem {
   if (error instanceof Problem) return error;
-  if (isLackOfRights(error)) {
+  if (isMissingAccess(error)) {
     return new Problem(error.code, {
       where: 'API server',
       detail: error.message,
@@ -48,7 +47,7 @@ export function explainFailure(error: unknown): Problem {
     return new Problem(error.reason, {
       where: 'API server',
       detail: error.message,
-      help: helpFor(error),
+      help: refusalHelp(error),
     });
   }
   return new Problem('UNEXPECTED', {
@@ -58,23 +57,36 @@ export function explainFailure(error: unknown): Problem {
   });
 }
 
-function helpFor({ code, reason, message }: Refusal): string {
-  if (code === 0 && /through the proxy|^HTTPS?_PROXY/.test(message)) {
-    return `check the proxy (HTTPS_PROXY, NO_PROXY, or proxy-url in the kubeconfig) and ${reason === 'ClientTimeout' ? '--request-timeout' : 'the server'}`;
+export const isRefusal = (error: unknown): error is Refusal =>
+  error instanceof Error && error.name === 'KubeError' && 'reason' in error;
+
+const isMissingAccess = (error: unknown): error is MissingAccess =>
+  error instanceof Error && error.name === 'MissingAccessError' && 'help' in error;
+
+function refusalHelp({ code, reason, message }: Refusal): string {
+  const mentionsProxy = /through the proxy|^HTTPS?_PROXY/.test(message);
+  if (code === noHttpStatus && mentionsProxy) {
+    const otherCause = reason === 'ClientTimeout' ? '--request-timeout' : 'the server';
+    return `check the proxy (HTTPS_PROXY, NO_PROXY, or proxy-url in the kubeconfig) and ${otherCause}`;
   }
-  const known = helpByReason[reason];
-  if (known !== undefined) return known;
-  if (code === 0) return 'check the server in the kubeconfig, and any proxy in front of it';
+
+  const help = helpByReason[reason];
+  if (help !== undefined) return help;
+
+  if (code === noHttpStatus) {
+    return 'check the server in the kubeconfig, and any proxy in front of it';
+  }
   if (code >= 500) {
     return "try again later; if the error lasts, check the API server's health and its admission webhooks";
   }
   return code === 403 ? forbiddenHelp(message) : askAdministrator;
 }
 
-/** The rule that would grant it, read from the server's sentence. */
+/** Names the RBAC rule that would allow the request, if the server's message says what it was. */
 function forbiddenHelp(message: string): string {
-  const [, verb, resource, group] =
-    /cannot (\S+) resource "([^"]+)" in API group "([^"]*)"/.exec(message) ?? [];
-  if (verb === undefined) return askAdministrator;
+  const match = /cannot (\S+) resource "([^"]+)" in API group "([^"]*)"/.exec(message);
+  if (match === null) return askAdministrator;
+
+  const [, verb, resource, group] = match;
   return `ask for the RBAC rule {apiGroups: ["${group}"], resources: ["${resource}"], verbs: ["${verb}"]}`;
 }

@@ -1,29 +1,33 @@
+// The one type of error that the plugin shows to its user, and how it is printed.
 import { sanitize } from '../output/sanitize.js';
 import { joined, wrapWidth, wrapLines } from '../output/wrap.js';
 import type { Output } from '../run-options.js';
 
-/**
- * An error that is reported to the user. It is printed as three lines: what, where, what to do. A
- * list of remedies may follow.
- */
+interface ProblemFacts {
+  /** The object, file, flag or server that the problem is about. */
+  readonly where: string;
+  /** What is wrong. */
+  readonly detail: string;
+  /** What the user can do about it. */
+  readonly help: string;
+  /** Alternatives, which are listed below the help. */
+  readonly remedies?: readonly string[];
+}
+
+/** An expected error. It is printed as three lines: what is wrong, where, and what to do. */
 export class Problem extends Error {
   override readonly name = 'Problem';
 
   constructor(
-    /** Stable, for example `NODE_UNKNOWN`. */
+    /** An identifier that scripts can rely on, such as `NODE_UNKNOWN`. */
     readonly code: string,
-    readonly facts: {
-      readonly where: string;
-      readonly detail: string;
-      readonly help: string;
-      readonly remedies?: readonly string[];
-    },
+    readonly facts: ProblemFacts,
   ) {
     super(facts.detail);
   }
 }
 
-/** The lines of a problem, wrapped at `width`. */
+/** Formats a problem as text, wrapped at `width`. */
 export function describeProblem({ code, facts }: Problem, width = Infinity): string {
   const { where, detail, help, remedies = [] } = facts;
   const lines = [
@@ -35,6 +39,8 @@ export function describeProblem({ code, facts }: Problem, width = Infinity): str
   return joined(wrapLines(lines.map(sanitize), width));
 }
 
-export const writeProblems = (output: Output, problems: readonly Problem[]): void => {
-  output.write(problems.map((problem) => describeProblem(problem, wrapWidth(output))).join(''));
-};
+/** Prints the problems, wrapped to the width of the terminal if the output is one. */
+export function writeProblems(output: Output, problems: readonly Problem[]): void {
+  const width = wrapWidth(output);
+  output.write(problems.map((problem) => describeProblem(problem, width)).join(''));
+}
