@@ -1,11 +1,20 @@
-import { previewing, shoots } from './command-groups/previews.js';
-import { following, recovering, steering } from './command-groups/rollouts.js';
-import { installing, other } from './command-groups/setup.js';
+// The table of all commands. Dispatch, `--help`, the manual and shell completion all read it.
+import { previewCommands, shootCommands } from './command-groups/previews.js';
+import { followCommands, recoveryCommands, steeringCommands } from './command-groups/rollouts.js';
+import { installCommands, otherCommands } from './command-groups/setup.js';
 import type { Command } from './command-line/command.js';
 
-const groups = [following, recovering, steering, previewing, shoots, installing, other];
+const groups = [
+  followCommands,
+  recoveryCommands,
+  steeringCommands,
+  previewCommands,
+  shootCommands,
+  installCommands,
+  otherCommands,
+];
 
-/** Every command: what `--help`, the manual and completions are printed from. */
-export const commands: readonly Command[] = groups.flatMap(({ title, commands: rows }) =>
-  rows.map((row) => ({ ...row, group: title })),
+/** Every command, in the order in which the help lists them. */
+export const commands: readonly Command[] = groups.flatMap((group) =>
+  group.commands.map((command) => ({ ...command, group: group.title })),
 );

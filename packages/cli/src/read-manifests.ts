@@ -1,8 +1,9 @@
+// The library entry for reading manifests. It loads the YAML parser only when it is called.
 import type { FileObject } from './files/read-objects.js';
 
 /**
- * The objects in a YAML or JSON file, or in a folder, read as kubectl reads them. Each can tell the
- * line of a field.
+ * Reads the objects in a YAML or JSON file, or in a folder, as kubectl reads them. Each object can
+ * report the line of any of its fields.
  *
  * ```ts
  * const [shoot] = await readManifests('shoot.yaml');
@@ -12,5 +13,7 @@ import type { FileObject } from './files/read-objects.js';
  */
 export const readManifests = async (
   path: string,
-): Promise<readonly [FileObject, ...FileObject[]]> =>
-  (await import('./files/read-objects.js')).readObjects({}, path);
+): Promise<readonly [FileObject, ...FileObject[]]> => {
+  const { readObjects } = await import('./files/read-objects.js');
+  return readObjects({}, path);
+};

@@ -1,3 +1,6 @@
+// The streams, environment and clock of a command. Commands use these instead of `process`, so that
+// they can also run inside another program.
+
 /** A stream to write text to, such as `process.stdout`. */
 export interface Output {
   write(text: string): unknown;
@@ -41,6 +44,6 @@ export interface RunOptions {
 /** @deprecated Use {@link RunOptions}. */
 export type Surroundings = RunOptions;
 
-/** The current time, RFC 3339 in UTC. */
+/** Returns the current time in UTC, in the format of RFC 3339. */
 export const nowOf = ({ now }: Pick<RunOptions, 'now'>): string =>
   (now?.() ?? new Date()).toISOString();

@@ -24,9 +24,9 @@ async function loadedBy(file: string, visited = new Set<string>()): Promise<Read
 describe('starting', () => {
   it('loads no package but the shared helpers before a command is called', async () => {
     const loaded = await loadedBy(join(import.meta.dirname, '../src/index.ts'));
-    expect([...loaded].filter((name) => !name.startsWith('/'))).toEqual([
-      'node:util',
+    expect([...loaded].filter((name) => !name.startsWith('/')).sort()).toEqual([
       '@gardener-inplace/api/helpers',
+      'node:util',
     ]);
   });
 

@@ -1,9 +1,9 @@
-// Commands that show what an update would do.
+// Declares the commands that show what an update would do, with their flags and help texts.
 import type { CommandGroup } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
 import { gardenFlags, nodeFlags, poolFlags, ruleFlags } from './flag-sets.js';
 
-export const previewing: CommandGroup = {
+export const previewCommands: CommandGroup = {
   title: 'Check before an update',
   commands: [
     {
@@ -59,7 +59,7 @@ export const previewing: CommandGroup = {
   ],
 };
 
-export const shoots: CommandGroup = {
+export const shootCommands: CommandGroup = {
   title: 'Plan the upgrade of a Gardener Shoot',
   commands: [
     {
@@ -87,8 +87,10 @@ export const shoots: CommandGroup = {
         namespace: 'namespace of the Shoot, if the files contain several with the same name',
         pool: 'pool of the Shoot, if its pools differ in their versions',
       },
-      example:
-        'kubectl inplace path -f shoot.yaml --cloudprofile cloudprofile.yaml --to 1.36\nkubectl inplace path --cloudprofile cloudprofile.yaml --from 1.34.8,gardenlinux:1443.8.0 --to 1.36.2,gardenlinux:1592.4.0',
+      example: [
+        'kubectl inplace path -f shoot.yaml --cloudprofile cloudprofile.yaml --to 1.36',
+        'kubectl inplace path --cloudprofile cloudprofile.yaml --from 1.34.8,gardenlinux:1443.8.0 --to 1.36.2,gardenlinux:1592.4.0',
+      ].join('\n'),
       exitCodes: { 1: 'there is no allowed upgrade path' },
       load: () => import('../commands/path.js'),
     },

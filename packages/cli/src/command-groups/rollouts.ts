@@ -1,9 +1,11 @@
-// Commands for a rollout that is under way.
+// Declares the commands that follow and control a rollout, with their flags and help texts.
 import type { CommandGroup } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
 import { clusterFlags, nodeFlags, poolFlags } from './flag-sets.js';
 
-export const following: CommandGroup = {
+const nothingChangedExitCode = { 3: 'nothing was changed (with --exit-code)' };
+
+export const followCommands: CommandGroup = {
   title: 'Follow a rollout',
   commands: [
     {
@@ -20,8 +22,11 @@ export const following: CommandGroup = {
       flagHelp: {
         wait: 'wait until the pools are complete; exit with 1 if one needs manual action',
       },
-      example:
-        'kubectl inplace status\nkubectl inplace status gpu -o wide -n shoot--dev--demo\nkubectl inplace status workers --wait --timeout 4h',
+      example: [
+        'kubectl inplace status',
+        'kubectl inplace status gpu -o wide -n shoot--dev--demo',
+        'kubectl inplace status workers --wait --timeout 4h',
+      ].join('\n'),
       load: () => import('../commands/status.js'),
     },
     {
@@ -55,7 +60,7 @@ export const following: CommandGroup = {
   ],
 };
 
-export const recovering: CommandGroup = {
+export const recoveryCommands: CommandGroup = {
   title: 'Hold back or recover a node',
   commands: [
     {
@@ -69,7 +74,7 @@ export const recovering: CommandGroup = {
       ],
       flags: [...clusterFlags, 'until', 'reason', 'cancel-drain', 'dry-run', 'exit-code'],
       example: 'kubectl inplace hold gpu-3 --until 3d --reason "training run"',
-      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      exitCodes: nothingChangedExitCode,
       load: () => import('../commands/hold.js'),
     },
     {
@@ -81,7 +86,7 @@ export const recovering: CommandGroup = {
       ],
       flags: [...clusterFlags, 'failed', 'dry-run', 'exit-code'],
       example: 'kubectl inplace release gpu-3',
-      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      exitCodes: nothingChangedExitCode,
       load: () => import('../commands/hold.js'),
     },
     {
@@ -115,13 +120,13 @@ export const recovering: CommandGroup = {
         'kubectl inplace set-aside gpu-3 --because repair --reason "waiting for a mainboard"',
         'kubectl inplace set-aside gpu-3 --undo',
       ].join('\n'),
-      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      exitCodes: nothingChangedExitCode,
       load: () => import('../commands/set-aside.js'),
     },
   ],
 };
 
-export const steering: CommandGroup = {
+export const steeringCommands: CommandGroup = {
   title: 'Start or pause updates',
   commands: [
     {
@@ -165,7 +170,7 @@ export const steering: CommandGroup = {
       flags: [...clusterFlags, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
       flagHelp: { all: 'select every node that waits for an update in a manual pool' },
       example: 'kubectl inplace select gpu-1 --yes',
-      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      exitCodes: nothingChangedExitCode,
       load: () => import('../commands/select.js'),
     },
     {
@@ -184,7 +189,7 @@ export const steering: CommandGroup = {
         'kubectl inplace request metal-1 --reason "GPU error" --yes',
         'kubectl inplace request metal-1 --undo',
       ].join('\n'),
-      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      exitCodes: nothingChangedExitCode,
       load: () => import('../commands/request.js'),
     },
     {
@@ -197,7 +202,7 @@ export const steering: CommandGroup = {
       ],
       flags: [...clusterFlags, 'dry-run', 'exit-code'],
       example: 'kubectl inplace pause workers -n shoot--dev--demo',
-      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      exitCodes: nothingChangedExitCode,
       load: () => import('../commands/pause.js'),
     },
     {
@@ -206,7 +211,7 @@ export const steering: CommandGroup = {
       summary: 'let a paused pool start updates again',
       flags: [...clusterFlags, 'dry-run', 'exit-code'],
       example: 'kubectl inplace resume workers -n shoot--dev--demo',
-      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      exitCodes: nothingChangedExitCode,
       load: () => import('../commands/pause.js'),
     },
   ],

@@ -1,8 +1,9 @@
-// Commands that set the product up, and those about the plugin itself.
+// Declares the commands that install the components and those about the plugin itself, with their
+// flags and help texts.
 import type { CommandGroup } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
 
-export const installing: CommandGroup = {
+export const installCommands: CommandGroup = {
   title: 'Install and configure',
   commands: [
     {
@@ -25,7 +26,10 @@ export const installing: CommandGroup = {
         'kubernetes-version',
         'ca-file',
         'tls-secret',
-        ...(['in-place-pools', 'host-network', 'api-server', 'uninstall'] as const),
+        'in-place-pools',
+        'host-network',
+        'api-server',
+        'uninstall',
         'target-user',
         'target-secret',
         'for',
@@ -65,7 +69,7 @@ export const installing: CommandGroup = {
   ],
 };
 
-export const other: CommandGroup = {
+export const otherCommands: CommandGroup = {
   title: 'Other commands',
   commands: [
     {

@@ -1,204 +1,172 @@
-import { parseArgs } from 'node:util';
-import { type Command, flagValues } from './command.js';
-import { flagNames, flagRow, type FlagName, type FlagValues } from './flags.js';
+// Checks a command line against what its command accepts, and returns the flags and positional
+// arguments. Every mistake is thrown as a `USAGE` problem.
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
+import { type Command, maxPositionals } from './command.js';
+import { flagDefinition, type FlagName, flagNames, type FlagValues, globalFlags } from './flags.js';
+import { type Token, tokenize } from './tokens.js';
 
 export interface Arguments {
   readonly positionals: readonly string[];
-  /** Arguments beyond those that the command takes. */
+  /** Positional arguments beyond those that the command takes. */
   readonly extra: readonly string[];
   readonly flags: FlagValues;
 }
 
-/**
- * The last value of a repeated flag wins, as in kubectl, and scripts rely on that to override a
- * default. With these flags, the user expects both to apply, and would lose the first unnoticed.
- */
-const singleFlags: readonly FlagName[] = ['window', 'pools', 'secrets'];
+/** The flags while they are being read. `FlagValues` has the exact type of each. */
+type ParsedFlags = Partial<Record<FlagName, string | boolean | readonly string[]>>;
 
 /**
- * An alias may put these before any command, so there a command that needs no cluster ignores them.
+ * Usually the last value of a repeated flag wins, as in kubectl, and scripts rely on that to
+ * override a default. A user who repeats one of these flags expects both values to apply, and would
+ * lose the first without noticing.
  */
-export const globalFlags: readonly FlagName[] = [
-  'kubeconfig',
-  'context',
-  'namespace',
-  'request-timeout',
-];
+const unrepeatableFlags: readonly FlagName[] = ['window', 'pools', 'secrets'];
 
-const buildParserOptions = (names: readonly FlagName[], command: Command | undefined) =>
-  Object.fromEntries(
-    names.map((name) => {
-      const { type, short, multiple } = flagRow(name, command);
-      return [name, { type, ...(short && { short }), ...(multiple && { multiple }) }];
-    }),
-  );
+/** The spellings that Go's `strconv.ParseBool` accepts, and therefore kubectl. */
+const trueWords = ['1', 't', 'T', 'true', 'True', 'TRUE'];
+const falseWords = ['0', 'f', 'F', 'false', 'False', 'FALSE'];
 
-/** A flag or an argument. */
-export interface Token {
-  /** The flag's long name, which may be unknown. Undefined for an argument. */
-  readonly flag: string | undefined;
-  /** The flag as it was typed. */
-  readonly rawName: string;
-  readonly value: string | undefined;
-  /** The value is in the same word as the flag. */
-  readonly isInline?: boolean | undefined;
-  /** Position of its word. */
-  readonly index: number;
+/**
+ * Reads the flags and positional arguments of a command.
+ *
+ * @param words the whole command line, including the command's name and the flags before it
+ * @param commandIndex the position of the command's name in `words`
+ */
+export function readArguments(
+  command: Command,
+  words: readonly string[],
+  commandIndex: number,
+): Arguments {
+  const tokens = tokenize(words, command);
+  const flags = readFlags(command, words, tokens, commandIndex);
+
+  const values = tokens
+    .filter(({ flag, index }) => flag === undefined && index !== commandIndex)
+    .map(({ value = '' }) => value);
+  const limit = maxPositionals(command);
+  const positionals = values.slice(0, limit);
+  const extra = values.slice(limit);
+
+  const [unexpected] = extra;
+  const toleratesExtra = command.ignoresExtraArguments || flags.help;
+  if (unexpected !== undefined && !toleratesExtra) throw unexpectedArgument(command, unexpected);
+
+  return { positionals, extra, flags };
 }
 
-/** Splits words into flags and arguments, also before the command is known. It refuses nothing. */
-export function tokenize(words: readonly string[], command?: Command): readonly Token[] {
-  const end = words.includes('--') ? words.indexOf('--') : words.length;
-  // kubectl also takes `-o=json`.
-  const args = words.map((word, index) => {
-    const name =
-      index < end && word[2] === '='
-        ? flagNames.find((each) => word.startsWith(`-${flagRow(each).short}=`))
-        : undefined;
-    return name === undefined ? word : `--${name}${word.slice(2)}`;
-  });
-  return parseArgs({
-    args,
-    options: buildParserOptions(flagNames, command),
-    strict: false,
-    tokens: true,
-  }).tokens.flatMap((token): Token | [] => {
-    if (token.kind === 'option-terminator') return [];
-    const { value, index } = token;
-    return token.kind === 'option'
-      ? { flag: token.name, rawName: token.rawName, value, isInline: token.inlineValue, index }
-      : { flag: undefined, rawName: '', value, index };
-  });
-}
-
-/** As in kubectl, `--dry-run` without a mode means `client`. */
-export function withDryRunMode(words: readonly string[]): readonly string[] {
-  const end = words.includes('--') ? words.indexOf('--') : words.length;
-  const hasMode = (index: number): boolean =>
-    flagValues(undefined, 'dry-run').includes(words[index + 1] ?? '');
-  return words.map((word, index) =>
-    word === '--dry-run' && index < end && !hasMode(index) ? '--dry-run=client' : word,
-  );
-}
-
-/** The first word that is neither a flag nor its value. */
-export const commandToken = (words: readonly string[]): Token | undefined =>
-  tokenize(words).find(({ flag }) => flag === undefined);
-
-/** Refuses a flag that no command has. Its value, if it has one, would be taken for the command. */
+/**
+ * Refuses a flag that no command has. In the words before the command, the value of such a flag
+ * would be mistaken for the command.
+ */
 export function refuseUnknownFlags(words: readonly string[]): void {
+  const knownFlags: readonly string[] = [...flagNames, 'version'];
   const unknown = tokenize(words).find(
-    ({ flag }) =>
-      flag !== undefined && flag !== 'version' && !flagNames.some((name) => name === flag),
+    ({ flag }) => flag !== undefined && !knownFlags.includes(flag),
   );
   if (unknown !== undefined) throw unknownFlag('kubectl inplace', words, unknown, flagNames);
 }
 
-/** Reads all words of a call. `at` is the position of the command's name. */
-export function readArguments(command: Command, words: readonly string[], at: number): Arguments {
+function readFlags(
+  command: Command,
+  words: readonly string[],
+  tokens: readonly Token[],
+  commandIndex: number,
+): FlagValues {
   const where = `kubectl inplace ${command.name}`;
-  const usage = (detail: string, help = `see ${where} --help`): Problem =>
-    new Problem('USAGE', { where, detail, help });
-  const known = [...command.flags, 'help' as const];
-  const positionals: string[] = [];
-  const flags: Record<string, string | boolean | readonly string[]> = {};
-  for (const token of tokenize(words, command)) {
-    const { flag, rawName, value, index } = token;
-    const name = known.find((each) => each === flag);
-    if (flag === undefined && index !== at) positionals.push(value ?? '');
-    if (
-      flag === undefined ||
-      (name === undefined && index < at && globalFlags.includes(flag as FlagName))
-    ) {
-      continue;
+  const acceptedFlags: readonly FlagName[] = [...command.flags, 'help'];
+  const flags: ParsedFlags = {};
+
+  for (const token of tokens) {
+    if (token.flag === undefined) continue;
+
+    const name = acceptedFlags.find((accepted) => accepted === token.flag);
+    if (name !== undefined) {
+      storeFlag(flags, command, name, token);
+    } else if (!isGlobalFlagBeforeCommand(token, commandIndex)) {
+      throw unknownFlag(where, words, token, acceptedFlags);
     }
-    if (name === undefined) throw unknownFlag(where, words, token, known);
-    if (name in flags && singleFlags.includes(name)) {
-      throw usage(`--${name} can be given only once`);
-    }
-    const { type, multiple, short } = flagRow(name, command);
-    if (type === 'boolean') {
-      const meaning = booleans.get(value ?? 'true');
-      if (meaning === undefined) {
-        throw usage(
-          `${JSON.stringify(value)} is not a valid value for --${name}`,
-          'use true or false',
-        );
-      }
-      if (flagRow(name).type === 'boolean') flags[name] = meaning;
-      else if (meaning) flags[name] = 'true';
-      else delete flags[name];
-      continue;
-    }
-    const title = `option '${short === undefined ? '' : `-${short}, `}--${name} <value>'`;
-    if (value === undefined) throw usage(`${title} argument missing`);
-    // A forgotten value must not swallow the next flag, which may be --dry-run.
-    if (/^-./.test(value) && !token.isInline) {
-      throw usage(
-        `option '${rawName}' argument is ambiguous`,
-        `give it a value; write --${name}=VALUE for one that begins with a dash`,
-      );
-    }
-    flags[name] = multiple ? [...((flags[name] ?? []) as readonly string[]), value] : value;
   }
-  const extra = positionals.splice(maxPositionals(command));
-  if (extra.length > 0 && !command.ignoresExtraArguments && flags['help'] !== true) {
-    const isValue = booleans.has(extra[0] ?? '');
-    throw usage(
-      `unexpected argument '${extra[0]}'`,
-      isValue ? `write --FLAG=${extra[0]} to give a switch a value` : undefined,
-    );
-  }
-  return { positionals, extra, flags: flags as FlagValues };
+  return flags as FlagValues;
 }
 
-/** As Go's `strconv.ParseBool`, which kubectl uses. */
-const booleans = new Map([
-  ...['1', 't', 'T', 'true', 'True', 'TRUE'].map((word) => [word, true] as const),
-  ...['0', 'f', 'F', 'false', 'False', 'FALSE'].map((word) => [word, false] as const),
-]);
+const isGlobalFlagBeforeCommand = ({ flag, index }: Token, commandIndex: number): boolean =>
+  index < commandIndex && globalFlags.some((name) => name === flag);
 
-export function maxPositionals({ positionals }: Command): number {
-  if (positionals === undefined) return 0;
-  return positionals.includes('…') ? Infinity : 1;
+function storeFlag(flags: ParsedFlags, command: Command, name: FlagName, token: Token): void {
+  if (name in flags && unrepeatableFlags.includes(name)) {
+    throw usageProblem(command, `--${name} can be given only once`);
+  }
+
+  const { type, multiple } = flagDefinition(name);
+  if (type === 'boolean') {
+    flags[name] = readBoolean(command, name, token);
+  } else if (command.switches?.includes(name)) {
+    // Other commands give this flag a value, so its type is string. See `Switches`.
+    if (readBoolean(command, name, token)) flags[name] = 'true';
+    else delete flags[name];
+  } else if (multiple) {
+    const earlierValues = (flags[name] ?? []) as readonly string[];
+    flags[name] = [...earlierValues, readString(command, name, token)];
+  } else {
+    flags[name] = readString(command, name, token);
+  }
+}
+
+function readBoolean(command: Command, name: FlagName, { value = 'true' }: Token): boolean {
+  if (trueWords.includes(value)) return true;
+  if (falseWords.includes(value)) return false;
+  throw usageProblem(
+    command,
+    `${JSON.stringify(value)} is not a valid value for --${name}`,
+    'use true or false',
+  );
+}
+
+function readString(command: Command, name: FlagName, { value, rawName, isInline }: Token): string {
+  if (value === undefined) {
+    const { short } = flagDefinition(name);
+    const spellings = short === undefined ? `--${name}` : `-${short}, --${name}`;
+    throw usageProblem(command, `option '${spellings} <value>' argument missing`);
+  }
+
+  // A flag whose value was forgotten must not swallow the next flag, which may be --dry-run. A lone
+  // dash is a value: it means stdin.
+  const looksLikeFlag = /^-./.test(value);
+  if (looksLikeFlag && !isInline) {
+    throw usageProblem(
+      command,
+      `option '${rawName}' argument is ambiguous`,
+      `give it a value; write --${name}=VALUE for one that begins with a dash`,
+    );
+  }
+  return value;
+}
+
+function unexpectedArgument(command: Command, word: string): Problem {
+  // In `--yes false`, the second word is a positional argument and not the flag's value.
+  const isBoolean = trueWords.includes(word) || falseWords.includes(word);
+  const help = isBoolean ? `write --FLAG=${word} to give a switch a value` : undefined;
+  return usageProblem(command, `unexpected argument '${word}'`, help);
 }
 
 function unknownFlag(
   where: string,
   words: readonly string[],
   { rawName, index }: Token,
-  known: readonly FlagName[],
+  knownFlags: readonly FlagName[],
 ): Problem {
-  // `-canary` is split into letters, so the suggestion goes by the whole word.
+  // `-canary` is split into one token for each letter, so the suggestion uses the whole word.
   const [typed = ''] = (words[index] ?? '').split('=');
-  const names = known.map((name) => `--${name}`);
+  const candidates = knownFlags.map((name) => `--${name}`);
   return new Problem('USAGE', {
     where,
     detail: `unknown option '${rawName}'`,
-    help: suggesting(typed, names, `see ${where} --help`),
+    help: suggesting(typed, candidates, `see ${where} --help`),
   });
 }
 
-/** Adds a suggestion to a command's complaint about the value of a flag. */
-export function withSuggestedValue(error: unknown, command: Command, flags: FlagValues): unknown {
-  if (!(error instanceof Problem)) return error;
-  const { where, detail, help } = error.facts;
-  for (const name of command.flags) {
-    const typed = flags[name];
-    const values = flagValues(command, name);
-    if (
-      typeof typed !== 'string' ||
-      values.length === 0 ||
-      values.includes(typed) ||
-      /did you mean/.test(detail + help)
-    ) {
-      continue;
-    }
-    if (where.endsWith(`--${name}`) || detail.includes(JSON.stringify(typed))) {
-      return new Problem(error.code, { where, detail, help: suggesting(typed, values, help) });
-    }
-  }
-  return error;
+function usageProblem(command: Command, detail: string, help?: string): Problem {
+  const where = `kubectl inplace ${command.name}`;
+  return new Problem('USAGE', { where, detail, help: help ?? `see ${where} --help` });
 }

@@ -1,18 +1,23 @@
-interface FlagRow {
+// The table of all flags, with their types and help texts. Each command lists the ones it accepts.
+
+interface FlagDefinition {
   readonly type: 'string' | 'boolean';
+  /** The letter of the short form, such as `o` for `-o`. */
   readonly short?: string;
+  /** Whether the flag may be repeated to collect several values. */
   readonly multiple?: boolean;
   /** The placeholder for the value in help texts. */
   readonly value?: string;
-  /** Every value that it takes, where `value` does not list them. */
+  /** All allowed values, if the placeholder does not list them. */
   readonly values?: readonly string[];
+  /** The help text. A command can replace it with `flagHelp`. */
   readonly about: string;
 }
 
 /** Formats that `-o` takes. */
 export const formats = ['table', 'wide', 'json', 'yaml', 'html', 'name'] as const;
 
-/** Every flag of every command: one name has one meaning in the whole program. */
+/** Every flag of every command. A name has the same meaning in the whole program. */
 export const flags = {
   kubeconfig: {
     type: 'string',
@@ -275,11 +280,22 @@ export const flags = {
   format: { type: 'string', value: 'mermaid|dot|svg', about: 'diagram format (default: mermaid)' },
   markdown: { type: 'boolean', about: 'print the help for all commands as Markdown' },
   help: { type: 'boolean', short: 'h', about: 'show this help' },
-} as const satisfies Record<string, FlagRow>;
+} as const satisfies Record<string, FlagDefinition>;
 
 export type FlagName = keyof typeof flags;
 
 export const flagNames = Object.keys(flags) as readonly FlagName[];
+
+/**
+ * A shell alias may put these flags before any command. In that position, a command that does not
+ * accept them ignores them.
+ */
+export const globalFlags: readonly FlagName[] = [
+  'kubeconfig',
+  'context',
+  'namespace',
+  'request-timeout',
+];
 
 /** Flags that set the policy key of the same name. */
 export const policyFlags = [
@@ -294,30 +310,38 @@ export const policyFlags = [
   'time-zone',
 ] as const satisfies readonly FlagName[];
 
-type ValueOf<Row extends FlagRow> = Row extends { readonly type: 'boolean' }
+type ValueOf<Definition extends FlagDefinition> = Definition extends { readonly type: 'boolean' }
   ? boolean
-  : Row extends { readonly multiple: true }
+  : Definition extends { readonly multiple: true }
     ? readonly string[]
     : string;
 
-/** What was given on the command line. */
+/** The flags on a command line, each with a value of its own type. */
 export type FlagValues = {
   readonly [Name in FlagName]?: ValueOf<(typeof flags)[Name]> | undefined;
 };
 
-/**
- * A command that takes one of the flags above without a value. It then reads the flag as `'true'`,
- * or as absent.
- */
+/** The part of a command's declaration that changes how flags are parsed. */
 export interface Switches {
+  /**
+   * Flags that usually take a value, but take none in this command, such as `status --wait`. The
+   * command sees such a flag as the string `'true'`, or as absent.
+   */
   readonly switches?: readonly FlagName[];
 }
 
-export const flagRow = (name: FlagName, command?: Switches): FlagRow =>
-  command?.switches?.includes(name) ? { type: 'boolean', about: flags[name].about } : flags[name];
+/** Returns the definition of a flag, as it applies to the command if one is given. */
+export function flagDefinition(name: FlagName, command?: Switches): FlagDefinition {
+  if (command?.switches?.includes(name)) return { type: 'boolean', about: flags[name].about };
+  return flags[name];
+}
 
-/** A flag as it is typed. */
-export function flagText(name: FlagName, command?: Switches): string {
-  const { short, value } = flagRow(name, command);
-  return `${short === undefined ? '    ' : `-${short}, `}--${name}${value === undefined ? '' : ` ${value}`}`;
+/**
+ * Formats a flag for the help, such as `-o, --output FORMAT`. A flag without a short form is
+ * indented, so that the long forms line up.
+ */
+export function flagUsage(name: FlagName, command?: Switches): string {
+  const { short, value: placeholder } = flagDefinition(name, command);
+  const spellings = short === undefined ? `    --${name}` : `-${short}, --${name}`;
+  return placeholder === undefined ? spellings : `${spellings} ${placeholder}`;
 }

@@ -1,13 +1,12 @@
-// The one place that reads a name as a command or kubectl prints it: `node/a`, `Node/a`,
-// `inplacepool.inplace.gardener.cloud/os`.
+// Reads names in the forms in which kubectl and this plugin print them, such as `node/a`, `Node/a`
+// and `inplacepool.inplace.gardener.cloud/os`. Commands then see only plain names.
 import { Problem } from '../problem/problem.js';
 import type { Call, Command, Name } from './command.js';
 
-/**
- * For each kind that is printed before a name, the placeholder of a usage line that it can stand
- * for.
- */
-const placeholders = {
+type NameKind = NonNullable<Name['kind']>;
+
+/** For each kind that may precede a name, the placeholder that it fills in a usage line. */
+const placeholderByKind = {
   node: 'NODE',
   machine: 'NODE',
   pool: 'POOL',
@@ -18,79 +17,40 @@ const placeholders = {
   shoot: 'SHOOT',
   cloudprofile: 'PROFILE',
   namespacedcloudprofile: 'PROFILE',
-} as const satisfies Record<NonNullable<Name['kind']>, string>;
+} as const satisfies Record<NameKind, string>;
 
-const nameKinds = Object.keys(placeholders) as readonly (keyof typeof placeholders)[];
+const nameKinds = Object.keys(placeholderByKind) as readonly NameKind[];
 
-function split(word: string) {
-  const [, prefix, name = word] = /^([^/]+)\/([^/]*)$/.exec(word) ?? [];
-  const singular = prefix?.toLowerCase().replace(/s?(\..*)?$/, '');
-  return { prefix, name, kind: nameKinds.find((each) => each === singular) };
+/** A word of the form `PREFIX/NAME`. */
+interface PrefixedName {
+  readonly prefix: string;
+  readonly name: string;
+  /** Undefined if the prefix is not a known kind. */
+  readonly kind: NameKind | undefined;
 }
 
-function readName(word: string, command: Command): Name {
-  const takes: readonly string[] = command.positionals?.match(/[A-Z]+/g) ?? [];
-  const { prefix, name, kind } = split(word);
-  if (prefix === undefined) return { name: word };
-  const mayBeNamespace = /^[a-z\d-]+$/.test(prefix);
-  // A workload is `NAMESPACE/NAME`, and its namespace may be called like a kind.
-  if (command.name === 'set-aside' && mayBeNamespace && kind !== 'node') return { name: word };
-  if (kind !== undefined && takes.includes(placeholders[kind])) return { kind, name };
-  // `roll` finds its pool by a label of nodes, so it could not keep to a namespace.
-  const takesNamespace = takes.includes('POOL') && command.name !== 'roll';
-  if (kind === undefined) {
-    return takesNamespace && mayBeNamespace ? { namespace: prefix, name } : { name: word };
-  }
-  const wanted = takes.filter((each) => each === 'NODE' || each === 'POOL');
-  // The other commands also take the path of a file.
-  if (wanted.length === 0) return { name: word };
-  throw new Problem('USAGE', {
-    where: `kubectl inplace ${command.name}`,
-    detail: `${word} is not a ${wanted.join(' or ').toLowerCase()}`,
-    help: `see kubectl inplace ${command.name} --help`,
-  });
+interface ResolvedNames {
+  readonly call: Call;
+  readonly names: readonly Name[];
 }
-
-function parsePoolFlag({ flags: { pool } }: Call): readonly Name[] {
-  if (pool === undefined) return [];
-  const { kind, name } = split(pool);
-  return [kind !== undefined && placeholders[kind] === 'POOL' ? { kind, name } : { name: pool }];
-}
-
-/** A command reads one namespace, so a name that has one sets it for all the others. */
-function findCommonNamespace(names: readonly Name[], { flags, command }: Call): string | undefined {
-  const typed = names.flatMap(({ namespace }) => namespace ?? []);
-  const all = new Set(flags.namespace ? [...typed, flags.namespace] : typed);
-  if (all.size <= 1) return typed[0];
-  throw new Problem('USAGE', {
-    where: `kubectl inplace ${command}`,
-    detail: `the arguments name several namespaces: ${[...all].join(', ')}`,
-    help: 'run the command once for each namespace, and leave out -n or give it the same one',
-  });
-}
-
-const needsLookUp = ({ kind }: Name): boolean =>
-  kind === 'machine' || kind === 'machineset' || kind === 'machinedeployment';
 
 /**
- * The call with plain names as its positionals and its `--pool`. A Machine stands for its node, and
- * a MachineSet or MachineDeployment for its pool.
+ * Returns the call with plain names as its positionals and its `--pool`. A Machine is replaced by
+ * its node, and a MachineSet or MachineDeployment by its pool.
  *
- * @throws Problem for a name of a kind that the command does not take, of a machine object that
- *   does not exist, or of several namespaces.
+ * @throws Problem if the command does not take the kind of a name, if a machine object does not
+ *   exist, or if the names are in several namespaces.
  */
-export async function withPlainNames(given: Call, command: Command): Promise<Call> {
-  const positionals = given.positionals.map((word) => readName(word, command));
-  const typed = [...positionals, ...parsePoolFlag(given)];
-  const namespace = findCommonNamespace(positionals, given);
-  const located =
-    namespace === undefined ? given : { ...given, flags: { ...given.flags, namespace } };
-  const lookedUp = typed.some(needsLookUp)
-    ? await (await import('../pools/machine-names.js')).lookUpMachines(located, typed)
-    : undefined;
-  const { call, names: all } = lookedUp ?? { call: located, names: typed };
-  const names = all.slice(0, positionals.length);
-  const pool = all[positionals.length];
+export async function withPlainNames(typedCall: Call, command: Command): Promise<Call> {
+  const positionals = typedCall.positionals.map((word) => parsePositional(word, command));
+  const poolFlag = typedCall.flags.pool;
+  const typedNames = poolFlag === undefined ? positionals : [...positionals, parsePool(poolFlag)];
+
+  const namespacedCall = withCommonNamespace(typedCall, positionals);
+  const { call, names: resolved } = await resolveMachineNames(namespacedCall, typedNames);
+
+  const names = resolved.slice(0, positionals.length);
+  const pool = resolved[positionals.length];
   return {
     ...call,
     names,
@@ -99,3 +59,82 @@ export async function withPlainNames(given: Call, command: Command): Promise<Cal
     flags: { ...call.flags, ...(pool && { pool: pool.name }) },
   };
 }
+
+function parsePositional(word: string, command: Command): Name {
+  const prefixed = splitPrefix(word);
+  if (prefixed === undefined) return { name: word };
+
+  const { prefix, name, kind } = prefixed;
+  const placeholders: readonly string[] = command.positionals?.match(/[A-Z]+/g) ?? [];
+  const mayBeNamespace = /^[a-z\d-]+$/.test(prefix);
+
+  // `set-aside` also takes a workload as `NAMESPACE/NAME`. Its namespace may be named like a kind.
+  const mayBeWorkload = command.name === 'set-aside' && mayBeNamespace;
+  if (mayBeWorkload && kind !== 'node') return { name: word };
+
+  if (kind === undefined) {
+    // `roll` finds its pool by a label of the nodes, so it cannot be limited to a namespace.
+    const takesNamespace = placeholders.includes('POOL') && command.name !== 'roll';
+    return takesNamespace && mayBeNamespace ? { namespace: prefix, name } : { name: word };
+  }
+  if (placeholders.includes(placeholderByKind[kind])) return { kind, name };
+
+  // If the command takes neither nodes nor pools, the word may be the path of a file.
+  const expected = placeholders.filter((each) => each === 'NODE' || each === 'POOL');
+  if (expected.length === 0) return { name: word };
+
+  throw new Problem('USAGE', {
+    where: `kubectl inplace ${command.name}`,
+    detail: `${word} is not a ${expected.join(' or ').toLowerCase()}`,
+    help: `see kubectl inplace ${command.name} --help`,
+  });
+}
+
+/** Parses the value of `--pool`. A prefix is removed only if it is a kind of pool. */
+function parsePool(word: string): Name {
+  const prefixed = splitPrefix(word);
+  if (prefixed?.kind === undefined) return { name: word };
+
+  const { kind, name } = prefixed;
+  return placeholderByKind[kind] === 'POOL' ? { kind, name } : { name: word };
+}
+
+/** Splits `PREFIX/NAME`. Returns undefined for a word without a prefix or with several slashes. */
+function splitPrefix(word: string): PrefixedName | undefined {
+  const [, prefix, name = ''] = /^([^/]+)\/([^/]*)$/.exec(word) ?? [];
+  if (prefix === undefined) return undefined;
+
+  // A kind may be in the plural and have an API group, as in `shoots.core.gardener.cloud`.
+  const singular = prefix.toLowerCase().replace(/s?(\..*)?$/, '');
+  return { prefix, name, kind: nameKinds.find((kind) => kind === singular) };
+}
+
+/** Sets `-n` from the names. A command reads one namespace, so they must all agree with it. */
+function withCommonNamespace(call: Call, names: readonly Name[]): Call {
+  const namespaces = new Set(
+    names.map(({ namespace }) => namespace).filter((namespace) => namespace !== undefined),
+  );
+  const [namespace] = namespaces;
+  if (namespace === undefined) return call;
+
+  if (call.flags.namespace) namespaces.add(call.flags.namespace);
+  if (namespaces.size > 1) {
+    throw new Problem('USAGE', {
+      where: `kubectl inplace ${call.command}`,
+      detail: `the arguments name several namespaces: ${[...namespaces].join(', ')}`,
+      help: 'run the command once for each namespace, and leave out -n or give it the same one',
+    });
+  }
+  return { ...call, flags: { ...call.flags, namespace } };
+}
+
+/** Looks up machine objects. The code that reads them is loaded only if a name needs it. */
+async function resolveMachineNames(call: Call, names: readonly Name[]): Promise<ResolvedNames> {
+  if (!names.some(isMachineObject)) return { call, names };
+
+  const { lookUpMachines } = await import('../pools/machine-names.js');
+  return lookUpMachines(call, names);
+}
+
+const isMachineObject = ({ kind }: Name): boolean =>
+  kind === 'machine' || kind === 'machineset' || kind === 'machinedeployment';

@@ -1,17 +1,23 @@
-import type { Call } from './command.js';
-import { type FlagName, flagText } from './flags.js';
+// Reads a mandatory flag. The parser treats every flag as optional.
 import { Problem } from '../problem/problem.js';
+import type { Call } from './command.js';
+import { type FlagName, flagUsage } from './flags.js';
 
-/** Value of a flag that the command can't do without. */
+/**
+ * Returns the value of a flag that the command needs.
+ *
+ * @throws Problem `USAGE` if the flag is missing.
+ */
 export function required<Name extends FlagName>(
   { flags, command }: Pick<Call, 'flags' | 'command'>,
   name: Name,
 ): NonNullable<Call['flags'][Name]> {
   const value = flags[name];
   if (value !== undefined) return value as NonNullable<Call['flags'][Name]>;
+
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command}`,
-    detail: `${flagText(name).trim()} is missing`,
+    detail: `${flagUsage(name).trim()} is missing`,
     help: `see kubectl inplace ${command} --help`,
   });
 }

@@ -1,141 +1,226 @@
+// Implements the hidden command `__complete`, which kubectl and the shell scripts call to complete
+// the word at the cursor.
 import {
-  commandToken,
-  globalFlags,
+  allowedValues,
+  type Call,
+  type Command,
+  flagDescription,
   maxPositionals,
-  type Token,
-  tokenize,
-} from '../command-line/arguments.js';
-import { type Call, type Command, flagAbout, flagValues } from '../command-line/command.js';
-import { type FlagName, flagNames, flagRow, type FlagValues } from '../command-line/flags.js';
+} from '../command-line/command.js';
+import {
+  flagDefinition,
+  type FlagName,
+  flagNames,
+  type FlagValues,
+  globalFlags,
+} from '../command-line/flags.js';
+import { findCommandToken, type Token, tokenize } from '../command-line/tokens.js';
 import type { RunOptions } from '../run-options.js';
 
-/** Lines of a word and an optional description after a tab, or the wish for file names. */
+/**
+ * The words to offer, each with an optional description after a tab. `'files'` leaves it to the
+ * shell to offer file names.
+ */
 type Choices = readonly string[] | 'files';
 
+/** What the command line says about the word at the cursor. */
+interface UnfinishedLine {
+  /** The call as far as it has been typed. It says where names are looked up. */
+  readonly call: Call;
+  /** Undefined if no command has been typed yet, or an unknown one. */
+  readonly command: Command | undefined;
+  readonly hasUnknownCommand: boolean;
+  /** The flag whose value is being typed. */
+  readonly openFlag: FlagName | undefined;
+  /** Whether the word has the form `--flag=value`. */
+  readonly isInline: boolean;
+  /** The text that a choice has to begin with. */
+  readonly prefix: string;
+}
+
+/** The last line of the output tells the shell whether to offer file names, as Cobra's does. */
+const offerFiles = ':0';
+const offerNoFiles = ':4';
+
 /**
- * The user waits at the prompt, so a slow cluster counts as one without names, unless
+ * The user waits at the prompt, so a slower cluster is treated as having no names, unless
  * `--request-timeout` is on the line.
  */
-const lookupMilliseconds = 2_000;
+const lookupTimeoutMilliseconds = 2_000;
 
-/** Names come from clusters and files, and a shell may put them on the line unquoted. */
-const isPlainChoice = (choice: string): boolean => /^[\w./@+,=-][\w./@+,=:-]*(\t.*)?$/.test(choice);
-
-/**
- * What could replace the last word, in the form that kubectl asks for: a line each, then `:0` for
- * file names or `:4` for none.
- */
+/** Returns what could replace the last word, one choice a line, as kubectl expects it. */
 export async function completions(
   words: readonly string[],
   commands: readonly Command[],
   options: RunOptions,
 ): Promise<string> {
-  const last = words.at(-1) ?? '';
-  const isInline = /^-[^=]+=/.test(last);
-  const before = isInline ? words : words.slice(0, -1);
-  const command = commands.find((each) => each.name === commandToken(before)?.value);
-  const tokens = tokenize(before, command);
-  const [name, ...positionals] = tokens
-    .filter(({ flag }) => flag === undefined)
-    .map(({ value = '' }) => value);
-  const open = tokens.at(-1);
-  const flag = flagNames.find(
-    (flagName) =>
-      flagName === open?.flag &&
-      (isInline || (flagRow(flagName, command).type === 'string' && open.value === undefined)),
-  );
-  const typed = isInline ? last.slice(last.indexOf('=') + 1) : last;
-  const flags = flagsIn(flag === undefined ? tokens : tokens.slice(0, -1), options);
-  const call: Call = { ...options, command: name ?? '', positionals, flags };
+  const line = readUnfinishedLine(words, commands, options);
+  const choices = await findChoices(line, commands);
+  if (choices === 'files') return `${offerFiles}\n`;
 
-  const choices = async (): Promise<Choices> => {
-    if (flag !== undefined) return valueChoices(call, command, flag, typed);
-    if (isInline || (name !== undefined && command === undefined)) return [];
-    if (last.startsWith('-')) return flagChoices(command);
-    return command === undefined
-      ? commandChoices(commands)
-      : argumentChoices(call, command, commands);
-  };
-  const offered = await choices();
-  const lines =
-    offered === 'files'
-      ? [':0']
-      : [...offered.filter((choice) => choice.startsWith(typed) && isPlainChoice(choice)), ':4'];
-  return lines.map((line) => `${line}\n`).join('');
+  const matches = choices.filter((choice) => choice.startsWith(line.prefix) && isShellSafe(choice));
+  return [...matches, offerNoFiles].map((text) => `${text}\n`).join('');
 }
 
-/** The flags that say where names are looked up. Not every shell expands `~` before it asks. */
-function flagsIn(tokens: readonly Token[], { env }: RunOptions): FlagValues {
-  const valuesOf = (name: FlagName): readonly string[] =>
-    tokens
-      .filter(({ flag }) => flag === name)
-      .map(({ value = 'true' }) => value.replace(/^~(?=\/)/, () => env['HOME'] ?? '~'));
-  const names = [...globalFlags, 'target-kubeconfig'] as const;
-  const switches = ['all-namespaces', 'recursive'] as const;
+/**
+ * Whether the word before the description has no character that is special to a shell. Names come
+ * from clusters and files, and a shell may put them on the line unquoted.
+ */
+const isShellSafe = (choice: string): boolean => /^[\w./@+,=-][\w./@+,=:-]*(\t.*)?$/.test(choice);
+
+function readUnfinishedLine(
+  words: readonly string[],
+  commands: readonly Command[],
+  options: RunOptions,
+): UnfinishedLine {
+  // The last word is unfinished, so it is parsed only if it already names its flag.
+  const lastWord = words.at(-1) ?? '';
+  const isInline = /^-[^=]+=/.test(lastWord);
+  const parsedWords = isInline ? words : words.slice(0, -1);
+
+  const commandToken = findCommandToken(parsedWords);
+  const command = commands.find(({ name }) => name === commandToken?.value);
+  const tokens = tokenize(parsedWords, command);
+  const [commandName, ...positionals] = tokens
+    .filter(({ flag }) => flag === undefined)
+    .map(({ value = '' }) => value);
+
+  const lastToken = tokens.at(-1);
+  const lastFlag = flagNames.find((name) => name === lastToken?.flag);
+  const takesValue = lastFlag !== undefined && flagDefinition(lastFlag, command).type === 'string';
+  const awaitsValue = takesValue && lastToken?.value === undefined;
+  const openFlag = isInline || awaitsValue ? lastFlag : undefined;
+
+  const finishedTokens = openFlag === undefined ? tokens : tokens.slice(0, -1);
+  const flags = readLookupFlags(finishedTokens, options);
   return {
-    ...Object.fromEntries(names.map((name) => [name, valuesOf(name).at(-1)])),
-    ...Object.fromEntries(
-      switches.map((name) => [name, /^[1t]/i.test(valuesOf(name).at(-1) ?? '')]),
-    ),
-    ...(valuesOf('filename').length > 0 && { filename: valuesOf('filename') }),
+    call: { ...options, command: commandName ?? '', positionals, flags },
+    command,
+    hasUnknownCommand: commandName !== undefined && command === undefined,
+    openFlag,
+    isInline,
+    prefix: isInline ? lastWord.slice(lastWord.indexOf('=') + 1) : lastWord,
   };
+}
+
+/** Reads the flags that say in which cluster or files names are looked up. */
+function readLookupFlags(tokens: readonly Token[], { env }: RunOptions): FlagValues {
+  // Not every shell expands `~` before it asks for completions.
+  const expandHome = (value: string): string => value.replace(/^~(?=\/)/, () => env['HOME'] ?? '~');
+  const allValues = (name: FlagName): readonly string[] =>
+    tokens.filter(({ flag }) => flag === name).map(({ value = 'true' }) => expandHome(value));
+  const lastValue = (name: FlagName): string | undefined => allValues(name).at(-1);
+  // Every spelling of true begins with 1 or t.
+  const isOn = (name: FlagName): boolean => /^[1t]/i.test(lastValue(name) ?? '');
+
+  const filename = allValues('filename');
+  return {
+    ...Object.fromEntries(globalFlags.map((name) => [name, lastValue(name)])),
+    'target-kubeconfig': lastValue('target-kubeconfig'),
+    'all-namespaces': isOn('all-namespaces'),
+    recursive: isOn('recursive'),
+    ...(filename.length > 0 && { filename }),
+  };
+}
+
+async function findChoices(line: UnfinishedLine, commands: readonly Command[]): Promise<Choices> {
+  const { call, command, openFlag } = line;
+  if (openFlag !== undefined) return valueChoices(line, openFlag);
+
+  const isValueOfUnknownFlag = line.isInline;
+  if (isValueOfUnknownFlag || line.hasUnknownCommand) return [];
+  if (line.prefix.startsWith('-')) return flagChoices(command);
+  if (command === undefined) return commandChoices(commands);
+  return argumentChoices(call, command, commands);
 }
 
 const commandChoices = (commands: readonly Command[]): Choices =>
   commands.map(({ name, summary }) => `${name}\t${summary}`);
 
-const flagChoices = (command: Command | undefined): Choices =>
-  [...(command?.flags ?? globalFlags), 'help' as const].map(
-    (name) =>
-      `--${name}\t${command === undefined ? flagRow(name).about : flagAbout(command, name)}`,
-  );
-
-async function valueChoices(
-  call: Call,
-  command: Command | undefined,
-  flag: FlagName,
-  typed: string,
-): Promise<Choices> {
-  const { type, value } = flagRow(flag, command);
-  if (type === 'boolean') return ['true', 'false'];
-  if (value === 'FILE') return 'files';
-  if (flag === 'time-zone') {
-    return ['UTC', ...Intl.supportedValuesOf('timeZone').filter((zone) => zone !== 'UTC')];
-  }
-  if (flag === 'window') return ['shoot'];
-  if (flag === 'feature-gates') return ['InPlaceNodeUpdates=true', 'InPlaceNodeUpdates=false'];
-  if (flag === 'context' || flag === 'namespace' || flag === 'pool') {
-    return lookUp(call, [flag.toUpperCase()]);
-  }
-  if (flag !== 'pools') return flagValues(command, flag);
-  const earlier = typed.split(',').slice(0, -1);
-  return (await lookUp(call, ['POOL']))
-    .filter((pool) => !earlier.includes(pool))
-    .map((pool) => [...earlier, pool].join(','));
+function flagChoices(command: Command | undefined): Choices {
+  const names: readonly FlagName[] = [...(command?.flags ?? globalFlags), 'help'];
+  return names.map((name) => `--${name}\t${flagDescription(name, command)}`);
 }
 
-/** The usage line says what a command takes: words in lower case stand for themselves. */
+async function valueChoices(
+  { call, command, prefix }: UnfinishedLine,
+  flag: FlagName,
+): Promise<Choices> {
+  const { type, value: placeholder } = flagDefinition(flag, command);
+  if (type === 'boolean') return ['true', 'false'];
+  if (placeholder === 'FILE') return 'files';
+
+  switch (flag) {
+    case 'time-zone':
+      return ['UTC', ...Intl.supportedValuesOf('timeZone').filter((zone) => zone !== 'UTC')];
+    case 'window':
+      return ['shoot'];
+    case 'feature-gates':
+      return ['InPlaceNodeUpdates=true', 'InPlaceNodeUpdates=false'];
+    case 'context':
+      return lookUpNames(call, ['CONTEXT']);
+    case 'namespace':
+      return lookUpNames(call, ['NAMESPACE']);
+    case 'pool':
+      return lookUpNames(call, ['POOL']);
+    case 'pools':
+      return poolListChoices(call, prefix);
+    default:
+      return allowedValues(flag, command);
+  }
+}
+
+/** Completes the last entry of a comma-separated list of pools. */
+async function poolListChoices(call: Call, typedList: string): Promise<Choices> {
+  const earlierPools = typedList.split(',').slice(0, -1);
+  const pools = await lookUpNames(call, ['POOL']);
+  return pools
+    .filter((pool) => !earlierPools.includes(pool))
+    .map((pool) => [...earlierPools, pool].join(','));
+}
+
+/**
+ * Completes a positional argument from the command's usage line. There, a word in upper case is a
+ * placeholder such as `NODE`, and a word in lower case is typed as it is.
+ */
 async function argumentChoices(
   call: Call,
   command: Command,
   commands: readonly Command[],
 ): Promise<Choices> {
   if (call.positionals.length >= maxPositionals(command)) return [];
-  const kinds: readonly string[] = command.positionals?.match(/\w+/g) ?? [];
-  if (kinds.includes('FILE')) return 'files';
-  if (kinds.includes('COMMAND')) return commandChoices(commands);
-  if (kinds.every((kind) => kind === kind.toLowerCase())) return kinds;
-  return (await lookUp(call, kinds)).filter((name) => !call.positionals.includes(name));
+
+  const usageWords: readonly string[] = command.positionals?.match(/\w+/g) ?? [];
+  if (usageWords.includes('FILE')) return 'files';
+  if (usageWords.includes('COMMAND')) return commandChoices(commands);
+  if (usageWords.every((word) => word === word.toLowerCase())) return usageWords;
+
+  const names = await lookUpNames(call, usageWords);
+  return names.filter((name) => !call.positionals.includes(name));
 }
 
 /**
- * Prints nothing and fails with nothing: completion must not disturb the line that is being typed.
+ * Reads the names for these placeholders. It prints no warnings and ignores failures, because
+ * completion must not disturb the line that is being typed.
  */
-async function lookUp(call: Call, kinds: readonly string[]): Promise<readonly string[]> {
-  const { readCompletionNames } = await import('./names.js');
-  const limits =
-    call.flags['request-timeout'] === undefined ? [AbortSignal.timeout(lookupMilliseconds)] : [];
-  const signal = AbortSignal.any([...limits, ...(call.signal ? [call.signal] : [])]);
-  const quiet: Call = { ...call, stdin: undefined, stderr: { write: () => undefined }, signal };
-  return [...new Set(await readCompletionNames(quiet, kinds).catch(() => []))].sort();
+async function lookUpNames(
+  call: Call,
+  placeholders: readonly string[],
+): Promise<readonly string[]> {
+  const { readCompletionNames } = await import('./completion-names.js');
+
+  const signals: AbortSignal[] = [];
+  if (call.flags['request-timeout'] === undefined) {
+    signals.push(AbortSignal.timeout(lookupTimeoutMilliseconds));
+  }
+  if (call.signal) signals.push(call.signal);
+
+  const quietCall: Call = {
+    ...call,
+    stdin: undefined,
+    stderr: { write: () => undefined },
+    signal: AbortSignal.any(signals),
+  };
+  const names = await readCompletionNames(quietCall, placeholders).catch(() => []);
+  return [...new Set(names)].sort();
 }

@@ -1,9 +1,9 @@
+// The scripts that `kubectl inplace completion` prints. Each calls `kubectl-inplace __complete`,
+// which prints one choice a line, and then `:0` to offer file names or `:4` to offer none.
+
 export const shells = ['bash', 'zsh', 'fish', 'kubectl'] as const;
 
 export type Shell = (typeof shells)[number];
-
-// Every script asks `kubectl-inplace __complete`, which prints a choice per line and then `:0` for
-// file names, or `:4` for none.
 
 const bash = `# eval "$(kubectl-inplace completion bash)"
 _kubectl_inplace() {
@@ -63,7 +63,7 @@ exec kubectl-inplace __complete "$@"
 `;
 
 /**
- * For a shell, the script that completes `kubectl-inplace`. For `kubectl`, the program by which
- * kubectl completes `kubectl inplace`.
+ * The script for a shell completes `kubectl-inplace`. The script for `kubectl` is the executable
+ * that kubectl calls to complete `kubectl inplace`.
  */
 export const completionScripts: Readonly<Record<Shell, string>> = { bash, zsh, fish, kubectl };

@@ -1,19 +1,19 @@
+// Renders the help of all commands as one Markdown page, which is the manual's command reference.
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { type Command, flagAbout } from '../command-line/command.js';
-import { flagText } from '../command-line/flags.js';
+import { type Command, flagDescription } from '../command-line/command.js';
+import { type FlagName, flagUsage } from '../command-line/flags.js';
 import { filled, textWidth } from '../output/wrap.js';
 import { exampleLines, groupedList, summarySentence, usageLine } from './help.js';
 
-/** The whole help as one Markdown page. */
+/** The column at which the Markdown source is wrapped, not counting the indent of a list. */
+const sourceWidth = 116;
+
+/** The flags that the page describes only once, at its end, each with its line. */
+type SharedFlags = ReadonlyMap<FlagName, string>;
+
+/** Renders the whole page. */
 export function markdownHelp(commands: readonly Command[]): string {
-  // The wording of a flag that most commands use, if several do.
-  const uses = commands.flatMap((command) =>
-    command.flags.map((name) => ({ name, line: flagLine(command, name) })),
-  );
-  const byUse = [...groupBy(uses, ({ line }) => line).values()]
-    .filter(({ length }) => length > 1)
-    .sort((a, b) => a.length - b.length);
-  const shared = new Map(byUse.map(([first]) => [first!.name, first!.line]));
+  const sharedFlags = findSharedFlags(commands);
   return [
     '# Commands',
     '',
@@ -24,59 +24,76 @@ export function markdownHelp(commands: readonly Command[]): string {
     ...groupedList(
       commands,
       (title) => [`**${title}**`, ''],
-      ({ name, summary }) => item(`[${name}](#${name}): ${summary}`),
+      ({ name, summary }) => listItem(`[${name}](#${name}): ${summary}`),
     ),
-    ...commands.flatMap((command) => commandSection(command, shared)),
-    '',
-    '## Shared flags',
-    '',
-    ...[...shared.keys()].sort().map((name) => item(shared.get(name)!)),
+    ...commands.flatMap((command) => commandSection(command, sharedFlags)),
+    ...sharedFlagsSection(sharedFlags),
     '',
   ].join('\n');
 }
 
-const width = 116;
+/** Finds the flags that several commands describe in the same words. */
+function findSharedFlags(commands: readonly Command[]): SharedFlags {
+  const uses = commands.flatMap((command) =>
+    command.flags.map((name) => ({ name, line: flagLine(command, name) })),
+  );
+  const sharedWordings = [...groupBy(uses, ({ line }) => line).values()].filter(
+    (sameWording) => sameWording.length > 1,
+  );
 
-/** Markdown joins the lines again, so a command may be broken too. */
-const wrap = (text: string): readonly string[] => filled(text.split(' '), width);
-
-const item = (text: string): string => `- ${wrap(text).join('\n  ')}`;
-
-const flagLine = (command: Command, name: Command['flags'][number]): string =>
-  `\`${flagText(name, command).trim()}\`: ${flagAbout(command, name)}`;
-
-function flagItems(command: Command, shared: ReadonlyMap<string, string>): readonly string[] {
-  const names = command.flags.filter((name) => shared.get(name) === flagLine(command, name));
-  const own = command.flags
-    .filter((name) => !names.includes(name))
-    .map((name) => flagLine(command, name));
-  return [
-    ...own,
-    ...(names.length === 0
-      ? []
-      : [`[Shared](#shared-flags): ${names.map((name) => `\`--${name}\``).join(', ')}`]),
-  ].map(item);
+  // A flag may have several shared wordings. The most common one is set last, so it wins.
+  const rarestFirst = sharedWordings.toSorted((a, b) => a.length - b.length);
+  return new Map(rarestFirst.map(([{ name, line }]) => [name, line]));
 }
 
-const commandSection = (
-  command: Command,
-  shared: ReadonlyMap<string, string>,
-): readonly string[] => [
-  '',
-  `## ${command.name}`,
-  '',
-  summarySentence(command),
-  '',
-  '```sh',
-  ...exampleLines(command, textWidth),
-  '```',
-  ...(command.about ?? []).flatMap((paragraph) => ['', ...wrap(paragraph)]),
-  '',
-  `Usage: \`${usageLine(command)}\``,
-  ...(command.flags.length === 0 ? [] : ['']),
-  ...flagItems(command, shared),
-  ...Object.entries(command.exitCodes ?? {}).flatMap(([code, meaning]) => [
+function commandSection(command: Command, sharedFlags: SharedFlags): readonly string[] {
+  const { about = [], exitCodes = {} } = command;
+  const exitCodeSentences = Object.entries(exitCodes).map(
+    ([code, meaning]) => `Exit code ${code}: ${meaning}.`,
+  );
+  return [
     '',
-    ...wrap(`Exit code ${code}: ${meaning}.`),
-  ]),
-];
+    `## ${command.name}`,
+    '',
+    summarySentence(command),
+    '',
+    '```sh',
+    ...exampleLines(command, textWidth),
+    '```',
+    ...about.flatMap(paragraph),
+    '',
+    `Usage: \`${usageLine(command)}\``,
+    ...flagList(command, sharedFlags),
+    ...exitCodeSentences.flatMap(paragraph),
+  ];
+}
+
+/** Describes the command's own flags, and only names the shared ones. */
+function flagList(command: Command, sharedFlags: SharedFlags): readonly string[] {
+  if (command.flags.length === 0) return [];
+
+  const shared = command.flags.filter((name) => sharedFlags.get(name) === flagLine(command, name));
+  const items = command.flags
+    .filter((name) => !shared.includes(name))
+    .map((name) => flagLine(command, name));
+  if (shared.length > 0) {
+    const names = shared.map((name) => `\`--${name}\``).join(', ');
+    items.push(`[Shared](#shared-flags): ${names}`);
+  }
+  return ['', ...items.map(listItem)];
+}
+
+function sharedFlagsSection(sharedFlags: SharedFlags): readonly string[] {
+  const sortedByName = [...sharedFlags].sort(([a], [b]) => (a < b ? -1 : 1));
+  return ['', '## Shared flags', '', ...sortedByName.map(([, line]) => listItem(line))];
+}
+
+const flagLine = (command: Command, name: FlagName): string =>
+  `\`${flagUsage(name, command).trim()}\`: ${flagDescription(name, command)}`;
+
+const paragraph = (text: string): readonly string[] => ['', ...wrap(text)];
+
+const listItem = (text: string): string => `- ${wrap(text).join('\n  ')}`;
+
+/** Breaks at any space, even inside a command, because Markdown joins the lines again. */
+const wrap = (text: string): readonly string[] => filled(text.split(' '), sourceWidth);
