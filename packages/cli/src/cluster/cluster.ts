@@ -1,3 +1,5 @@
+// Connects a command to the clusters that its flags name, and closes the connections afterwards. It
+// also recognizes a common mistake: a kubeconfig of the garden, which has no nodes of Shoots.
 import { resources } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import {
@@ -7,6 +9,7 @@ import {
   createServerClock,
   inClusterNamespace,
   type KubeClient,
+  type KubeClientOptions,
   MissingAccessError,
   type RequestFacts,
   type Resource,
@@ -17,109 +20,98 @@ import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { ifVisible, isHidden } from './visible.js';
 
-/** The clusters that a command talks to; they are one, unless machines and nodes live apart. */
+/** The clusters that a command talks to. Without `--target-kubeconfig`, both are the same. */
 export interface Cluster {
-  /** Holds MachineDeployments, MachineSets and Machines. */
+  /** The cluster with the MachineDeployments, MachineSets and Machines. */
   readonly control: KubeClient;
-  /** Holds Nodes, Pods and PodDisruptionBudgets. */
+  /** The cluster with the Nodes, Pods and PodDisruptionBudgets. */
   readonly target: KubeClient;
-  /** Of the machines; undefined: all. */
+  /** The namespace of the machines, or undefined for all namespaces. */
   readonly namespace: string | undefined;
-  /** For every request. */
+  /** The timeout and abort signal to pass with every request. */
   readonly options: CallOptions;
-  /** RFC 3339. It follows the API server if this computer's clock is wrong. */
+  /** Returns the time in RFC 3339. It follows the API server if this computer's clock is wrong. */
   readonly now: () => string;
 }
 
-/**
- * For work on nodes or machines. If it fails because the kubeconfig is that of a garden, the error
- * says so.
- */
-export const withCluster: typeof withAnyCluster = (call, work, observe) =>
-  withAnyCluster(
-    call,
-    (cluster) =>
-      work(cluster).catch(async (error: unknown) => {
-        if (mayComeFromGarden(error)) await refuseGarden(cluster);
-        throw error;
-      }),
-    observe,
-  );
+type RequestObserver = (facts: RequestFacts) => void;
 
-/** Opens the clusters, does the work and closes them, whatever happens. */
+/** The codes with which a command fails if it finds no nodes or machines. */
+const notFoundCodes = ['NODE_UNKNOWN', 'POOL_UNKNOWN', 'NO_MACHINES'];
+
+/**
+ * Works like `withAnyCluster`, for work on nodes or machines. If that work fails because the
+ * kubeconfig is that of a garden, the error says so.
+ */
+export function withCluster<T>(
+  call: Call,
+  work: (cluster: Cluster) => Promise<T>,
+  observe?: RequestObserver,
+): Promise<T> {
+  const workOrExplain = (cluster: Cluster): Promise<T> =>
+    work(cluster).catch(async (error: unknown) => {
+      if (mayComeFromGarden(error)) await refuseGarden(cluster);
+      throw error;
+    });
+  return withAnyCluster(call, workOrExplain, observe);
+}
+
+/**
+ * Connects to the clusters, does the work, and closes the connections even if the work fails.
+ *
+ * @param observe is called for every request
+ */
 export async function withAnyCluster<T>(
   call: Call,
   work: (cluster: Cluster) => Promise<T>,
-  observe?: (facts: RequestFacts) => void,
+  observe?: RequestObserver,
 ): Promise<T> {
   const { flags, signal, env } = call;
   const timeoutMilliseconds = parseTimeLimit(call, 'request-timeout');
-  const clock = createServerClock();
-  const onRequest = (facts: RequestFacts): void =>
-    [clock.observe, observe].forEach((each) => each?.(facts));
-  const opened: ClosableKubeClient[] = [];
-  const open = async (
-    kubeconfig: string | undefined,
-    context: string | undefined,
-  ): Promise<ClosableKubeClient> => {
-    const client = await createKubeClient({
-      ...clientOptions(call),
-      kubeconfig,
-      context,
-      env,
-      onRequest,
-    });
-    opened.push(client);
+  const serverClock = createServerClock();
+  const now = call.now ?? (() => new Date(serverClock.now()));
+  const clients: ClosableKubeClient[] = [];
+
+  function onRequest(facts: RequestFacts): void {
+    serverClock.observe(facts);
+    observe?.(facts);
+  }
+
+  async function connect(kubeconfig?: string, context?: string): Promise<ClosableKubeClient> {
+    const options = { ...commonClientOptions(call), kubeconfig, context, env, onRequest };
+    const client = await createKubeClient(options);
+    clients.push(client);
     return client;
-  };
+  }
+
   try {
-    const control = await open(flags.kubeconfig || undefined, flags.context);
-    const target =
-      flags['target-kubeconfig'] === undefined
-        ? control
-        : await open(flags['target-kubeconfig'], undefined);
+    // An empty --kubeconfig counts as absent.
+    const control = await connect(flags.kubeconfig || undefined, flags.context);
+    const targetKubeconfig = flags['target-kubeconfig'];
+    const target = targetKubeconfig === undefined ? control : await connect(targetKubeconfig);
+
     return await work({
       control,
       target,
       namespace: await resolveNamespace(call, control),
       options: { signal, timeoutMilliseconds },
-      now: () => nowOf({ now: call.now ?? (() => new Date(clock.now())) }),
+      now: () => nowOf({ now }),
     });
   } finally {
-    await Promise.all(opened.map((client) => client.close()));
+    await Promise.all(clients.map((client) => client.close()));
   }
 }
 
-/** Whether a command fails like this in a garden. */
-const mayComeFromGarden = (error: unknown): boolean =>
-  isHidden(error) ||
-  error instanceof MissingAccessError ||
-  (error instanceof Problem &&
-    ['NODE_UNKNOWN', 'POOL_UNKNOWN', 'NO_MACHINES'].includes(error.code));
-
 /**
- * A test cluster has the API group core.gardener.cloud too, but also nodes or machines. Every user
- * of a garden may list CloudProfiles.
- */
-async function isGarden({ control, target, namespace, options }: Cluster): Promise<boolean> {
-  const shows = async (client: KubeClient, resource: Resource): Promise<boolean> =>
-    Boolean(
-      (await ifVisible(client.list(resource, { ...options, namespace, limit: 1 })))?.items.length,
-    );
-  if (await shows(target, resources.nodes)) return false;
-  if (!(await shows(target, resources.cloudProfiles)) && !(await shows(target, resources.shoots))) {
-    return false;
-  }
-  return control !== target || !(await shows(target, resources.machineDeployments));
-}
-
-/**
- * Costs requests, so call it only once a command has failed or found no nodes.
+ * Fails if the cluster that should have the nodes is a garden. This costs requests, so call it only
+ * after a command has failed or has found no nodes.
  *
- * @throws Problem `USAGE` if the cluster that should have the nodes is a garden.
+ * @throws Problem `USAGE`
  */
 export async function refuseGarden(cluster: Cluster): Promise<void> {
-  if (!(await isGarden(cluster).catch(() => false))) return;
+  const isKnownGarden = await isGarden(cluster).catch(() => false);
+  if (!isKnownGarden) return;
+
   throw new Problem('USAGE', {
     where: cluster.control === cluster.target ? 'kubeconfig' : '--target-kubeconfig',
     detail: 'this cluster is a garden: it stores Shoots (core.gardener.cloud), but not their nodes',
@@ -127,14 +119,40 @@ export async function refuseGarden(cluster: Cluster): Promise<void> {
   });
 }
 
-const clientOptions = ({ stderr, version = 'unknown' }: Call) => ({
+/** Whether a command would fail with this error if it ran against a garden. */
+function mayComeFromGarden(error: unknown): boolean {
+  if (error instanceof Problem) return notFoundCodes.includes(error.code);
+  return isHidden(error) || error instanceof MissingAccessError;
+}
+
+/** Whether the target cluster shows the kinds of a garden, but neither nodes nor machines. */
+async function isGarden({ control, target, namespace, options }: Cluster): Promise<boolean> {
+  async function hasAny(resource: Resource): Promise<boolean> {
+    const page = await ifVisible(target.list(resource, { ...options, namespace, limit: 1 }));
+    return page !== undefined && page.items.length > 0;
+  }
+
+  if (await hasAny(resources.nodes)) return false;
+
+  // Every user of a garden may list CloudProfiles.
+  const hasGardenKinds =
+    (await hasAny(resources.cloudProfiles)) || (await hasAny(resources.shoots));
+  if (!hasGardenKinds) return false;
+
+  // A test cluster may have the kinds of a garden together with machines.
+  const hasMachines = control === target && (await hasAny(resources.machineDeployments));
+  return !hasMachines;
+}
+
+const commonClientOptions = ({ stderr, version = 'unknown' }: Call): KubeClientOptions => ({
   userAgent: `kubectl-inplace/${version}`,
   // Flux removes the fields of every manager whose name begins with "kubectl" (fluxcd/pkg,
-  // ssa/patch.go), and with them a pause.
+  // ssa/patch.go). With such a name, it would undo `pause`.
   fieldManager: 'gardener-inplace-plugin',
   onWarning: (text: string) => writeLine(stderr, `warning: ${text}`),
 });
 
+/** Chooses the namespace as kubectl does. Undefined means all namespaces. */
 async function resolveNamespace(
   call: Call,
   { contextNamespace }: ClosableKubeClient,
@@ -143,16 +161,19 @@ async function resolveNamespace(
   return call.flags.namespace ?? contextNamespace ?? (await inClusterNamespace()) ?? 'default';
 }
 
-/** In milliseconds. Undefined if the flag is not given. */
+/** Parses a timeout flag to milliseconds. Returns undefined if the flag is absent. */
 export function parseTimeLimit(
   { flags, command }: Call,
   flag: 'request-timeout' | 'timeout',
 ): number | undefined {
   const text = flags[flag];
   if (text === undefined) return undefined;
-  // As kubectl's: a bare number is in seconds, and 0 sets no limit.
+
+  // As in kubectl, a bare number is in seconds, and 0 means no limit.
   const milliseconds = readDuration(/^\d+$/.test(text) ? `${text}s` : text);
-  if (milliseconds !== undefined) return milliseconds === 0 ? Infinity : milliseconds;
+  if (milliseconds === 0) return Infinity;
+  if (milliseconds !== undefined) return milliseconds;
+
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command} --${flag}`,
     detail: `${JSON.stringify(text)} is not a valid duration`,

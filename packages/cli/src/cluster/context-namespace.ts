@@ -1,14 +1,18 @@
+// Reads the names of the kubeconfig's contexts, without connecting to a cluster.
 import { readKubeconfigContexts } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 
-/**
- * The kubeconfig's contexts, and the one that the command uses. What is wrong with a kubeconfig is
- * reported when it is opened.
- */
+interface Contexts {
+  /** The context that the command uses. */
+  readonly current: string | undefined;
+  readonly names: readonly string[];
+}
+
+/** Reads the contexts. An invalid kubeconfig is not reported here, but when a command connects. */
 export async function kubeconfigContexts({
   flags,
   env,
-}: Pick<Call, 'flags' | 'env'>): ReturnType<typeof readKubeconfigContexts> {
+}: Pick<Call, 'flags' | 'env'>): Promise<Contexts> {
   const { current, names } = await readKubeconfigContexts({
     kubeconfig: flags.kubeconfig || undefined,
     env,

@@ -8,44 +8,63 @@ import type { Cluster } from './cluster.js';
 import type { Lister } from './lists.js';
 import { ifVisible } from './visible.js';
 
-/** Each costs a request. A prefix that matches so many namespaces is not mistyped. */
-const mostNamespaces = 10;
+/** Each namespace costs a request. A prefix that matches more of them is unlikely to be a typo. */
+const maxNamespacesPerPrefix = 10;
 
 /**
- * The entries that are known to match no pod. One that the user may not check is left out.
+ * Returns the entries that are known to match no pod. An entry is left out if the user lacks the
+ * permission to check it.
  *
- * @param known the pods that have been read already
+ * @param entries names of namespaces, or prefixes that end in `*`
+ * @param knownPods the pods that have already been read
  */
 export async function readEmptyNamespaces(
   { target }: Cluster,
   list: Lister,
-  source: PodSource,
+  podSource: PodSource,
   entries: readonly string[],
-  known: readonly Pod[],
+  knownPods: readonly Pod[],
 ): Promise<readonly string[]> {
   if (entries.length === 0) return [];
-  const namespacesWithPods = namespacesOf(known);
-  const open = [...new Set(entries)].filter(
+
+  const namespacesWithPods = namespacesOf(knownPods);
+  const unmatchedEntries = [...new Set(entries)].filter(
     (entry) => unmatchedAmong([entry], namespacesWithPods).length > 0,
   );
-  const all = open.some(isPrefix)
+  const allNamespaces = unmatchedEntries.some(isPrefix)
     ? await ifVisible(list<KubeObject>(target, resources.namespaces))
     : undefined;
 
-  async function isEmpty(entry: string): Promise<boolean> {
-    const namespaces = isPrefix(entry)
-      ? all?.map(nameOf).filter((name) => name.startsWith(entry.slice(0, -1)))
-      : [entry];
-    if (namespaces === undefined || namespaces.length > mostNamespaces) return false;
-    for (const namespace of namespaces) {
-      const pods = await ifVisible(source.list({ namespace, limit: 1 }));
-      if (pods === undefined || pods.length > 0) return false;
-    }
-    return true;
-  }
+  const isEmpty = await Promise.all(
+    unmatchedEntries.map((entry) => isKnownToBeEmpty(entry, allNamespaces, podSource)),
+  );
+  return unmatchedEntries.filter((_, index) => isEmpty[index]);
+}
 
-  const answers = await Promise.all(open.map(isEmpty));
-  return open.filter((_, index) => answers[index]);
+async function isKnownToBeEmpty(
+  entry: string,
+  allNamespaces: readonly KubeObject[] | undefined,
+  podSource: PodSource,
+): Promise<boolean> {
+  const namespaces = expandEntry(entry, allNamespaces);
+  if (namespaces === undefined || namespaces.length > maxNamespacesPerPrefix) return false;
+
+  for (const namespace of namespaces) {
+    const pods = await ifVisible(podSource.list({ namespace, limit: 1 }));
+    if (pods === undefined || pods.length > 0) return false;
+  }
+  return true;
+}
+
+/** Returns the namespaces that an entry matches, or undefined if they could not be listed. */
+function expandEntry(
+  entry: string,
+  allNamespaces: readonly KubeObject[] | undefined,
+): readonly string[] | undefined {
+  if (!isPrefix(entry)) return [entry];
+
+  const prefix = entry.slice(0, -1);
+  return allNamespaces?.map(nameOf).filter((name) => name.startsWith(prefix));
 }
 
 const isPrefix = (entry: string): boolean => entry.endsWith('*');

@@ -1,3 +1,5 @@
+// The entry points for commands that can read either files or a cluster. They import this file only
+// when they need the cluster, so that reading files does not load the Kubernetes client.
 import {
   type Machine,
   type MachineDeployment,
@@ -6,30 +8,35 @@ import {
   type Pod,
   resources,
 } from '@gardener-inplace/api';
-import type { leadersOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools, MachineObjects, NeededPods } from '../pools/find-pool.js';
 import { refuseGarden, withCluster } from './cluster.js';
 import { withLister } from './lists.js';
-import { readLeaders } from './programs.js';
+import { type Leaders, readLeaders } from './program-leases.js';
 import { readPools, readVisiblePools } from './read-pools.js';
 
-/** The pools of the cluster that the flags name. */
+interface NodesAndPods {
+  readonly nodes: readonly Node[];
+  readonly pods: readonly Pod[];
+}
+
+/** Reads the pools with all pods. Gardener's pools need their machines to be visible. */
 export const poolsFromCluster = (call: Call): Promise<LoadedPools> =>
   withCluster(call, (cluster) =>
     readPools(call.command, cluster, 'all', call.positionals.slice(0, 1), call.stderr),
   );
 
+/** Reads the pools that the user can see, even if their machines are not visible. */
 export const visiblePoolsFromCluster = (call: Call, needed: NeededPods): Promise<LoadedPools> =>
   withCluster(call, (cluster) => readVisiblePools(cluster, needed, call.stderr));
 
-/** Who works on the pools of the namespace that the flags name. */
-export const leadersFromCluster = (call: Call): Promise<ReturnType<typeof leadersOf>> =>
+/** Reads which controllers run in the command's namespace. With `-A`, the result is empty. */
+export const leadersFromCluster = (call: Call): Promise<Leaders> =>
   withCluster(call, async (cluster) =>
     cluster.namespace === undefined ? {} : readLeaders(cluster, cluster.namespace),
   );
 
-/** The machine objects of the namespace that the flags name. */
+/** Lists the MachineDeployments, MachineSets and Machines in the command's namespace. */
 export const machinesFromCluster = (call: Call): Promise<MachineObjects> =>
   withCluster(call, (cluster) =>
     withLister(cluster, call.stderr, async (list) => {
@@ -44,11 +51,8 @@ export const machinesFromCluster = (call: Call): Promise<MachineObjects> =>
     }),
   );
 
-/** Nodes of that cluster, and its pods where they are wanted. */
-export const nodesFromCluster = (
-  call: Call,
-  wantsPods: boolean,
-): Promise<{ readonly nodes: readonly Node[]; readonly pods: readonly Pod[] }> =>
+/** Lists all nodes and, if the caller wants them, all pods. */
+export const nodesFromCluster = (call: Call, wantsPods: boolean): Promise<NodesAndPods> =>
   withCluster(call, (cluster) =>
     withLister(cluster, call.stderr, async (list) => {
       const { target } = cluster;

@@ -1,24 +1,31 @@
+// Gets a node that the user has named, and suggests similar names if it does not exist.
 import { type Node, resources } from '@gardener-inplace/api';
 import { isKubeError, listAll } from '@gardener-inplace/kube-runtime';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import type { Cluster } from './cluster.js';
 
-/** @throws Problem with similar names if there is no such node. */
-export async function getNode({ target, options }: Cluster, name: string): Promise<Node> {
+/**
+ * Gets a node by its name.
+ *
+ * @throws Problem `NODE_UNKNOWN` if there is no such node.
+ */
+export async function getNode(cluster: Cluster, name: string): Promise<Node> {
   try {
-    return await target.get<Node>(resources.nodes, { name }, options);
+    return await cluster.target.get<Node>(resources.nodes, { name }, cluster.options);
   } catch (error) {
     if (!isKubeError(error, 'NotFound')) throw error;
-    const transform = ({ metadata }: Node): Node => ({ metadata: { name: metadata?.name ?? '' } });
-    const others = await listAll(target, resources.nodes, { ...options, transform }).catch(
-      () => undefined,
-    );
-    const help = suggesting(
-      name,
-      others?.items.map(({ metadata }) => metadata?.name ?? '') ?? [],
-      'kubectl get nodes lists them',
-    );
+
+    // A failure to list the nodes must not hide that this node was not found.
+    const nodeNames = await listNodeNames(cluster).catch(() => []);
+    const help = suggesting(name, nodeNames, 'kubectl get nodes lists them');
     throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'node not found', help });
   }
+}
+
+async function listNodeNames({ target, options }: Cluster): Promise<readonly string[]> {
+  // Only the name of each node is kept in memory.
+  const transform = ({ metadata }: Node): Node => ({ metadata: { name: metadata?.name ?? '' } });
+  const { items } = await listAll(target, resources.nodes, { ...options, transform });
+  return items.map(({ metadata }) => metadata?.name ?? '');
 }

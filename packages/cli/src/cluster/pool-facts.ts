@@ -1,3 +1,5 @@
+// Reads what a report on pools can use but does not require, such as Leases, the maintenance window
+// and the size of workloads. What the user may not read is left out.
 import { marks, resources, type Secret } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import {
@@ -13,7 +15,7 @@ import {
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { NamedPool } from '@gardener-inplace/rollout';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
-import { agentSecretOf, type leadersOf, needsChecksum } from '@gardener-inplace/rollout/machines';
+import { agentSecretOf, needsChecksum } from '@gardener-inplace/rollout/machines';
 import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import {
   type ClusterObjects,
@@ -26,42 +28,30 @@ import { poolsIn, type PoolsByKind } from '../pools/kinds/kinds.js';
 import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';
 import { readConfiguredVersions } from './configured-versions.js';
-import { readControllerLease, readLeaders, readUpdatesLease } from './programs.js';
+import {
+  type Leaders,
+  readLapsedControllerLease,
+  readLapsedUpdatesLease,
+  readLeaders,
+} from './program-leases.js';
 import { ifVisible } from './visible.js';
 
-/** The Leases of the pools' conductors, as far as the user may read them. */
-export async function readConductorLeases(
-  { target, options }: Cluster,
-  pools: readonly { readonly name: string }[],
-): Promise<Required<Pick<ClusterObjects, 'leases' | 'areLeasesHidden'>>> {
-  let areLeasesHidden = false;
-  const noteRefusal = (error: unknown): never => {
-    areLeasesHidden ||= isKubeError(error) && error.code === 403;
-    throw error;
-  };
-  const read = (name: string) =>
-    ifVisible(target.get(resources.leases, conductorLease(name), options).catch(noteRefusal));
-  const leases = await Promise.all([...new Set(pools.map(({ name }) => name))].map(read));
-  return { leases: leases.filter((lease) => lease !== undefined), areLeasesHidden };
-}
+type ConfigMap = KubeObject & { readonly data?: Record<string, string> };
+
+type ConductorLeases = Required<Pick<ClusterObjects, 'leases' | 'areLeasesHidden'>>;
+
+type LeaseLister = (
+  client: KubeClient,
+  resource: Resource,
+  selection: ListOptions,
+) => Promise<readonly KubeObject[]>;
+
+/** Whether the command reports on the pool with this name. */
+type PoolFilter = (pool: string) => boolean;
 
 /**
- * The Leases of pools under `runNodeRollout`. A user who may not list those of all namespaces may
- * still see the one of `-n`.
- */
-export async function listPoolLeases(
-  { target, namespace, options }: Cluster,
-  list = async (client: KubeClient, resource: Resource, selection: ListOptions) =>
-    (await listAll(client, resource, { ...options, ...selection })).items,
-): Promise<readonly KubeObject[]> {
-  const within = (where?: string) =>
-    ifVisible(list(target, resources.leases, { namespace: where, labelSelector: marks.nodesPool }));
-  return (await within()) ?? (namespace === undefined ? undefined : await within(namespace)) ?? [];
-}
-
-/**
- * Adds what not every user may read: leaders, the maintenance window, the agents' configuration and
- * the size of awaited workloads.
+ * Builds the pools with the facts that not every user may read: the leaders, the maintenance
+ * window, the agents' configuration and the size of awaited workloads.
  */
 export async function withFacts(
   cluster: Cluster,
@@ -69,108 +59,190 @@ export async function withFacts(
   kinds: PoolsByKind,
   needed: NeededPods,
 ): Promise<LoadedPools> {
-  const { withMachines, nodesAlone, inPlace, leased } = kinds;
   const { target, options } = cluster;
-  const namespaces = [
-    ...new Set(objects.deployments.map(({ metadata }) => metadata?.namespace ?? '')),
-  ];
-  const leaders = new Map(
-    await Promise.all(
-      namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const),
-    ),
-  );
-  const hasVersionRules =
-    needed !== 'none' && inPlace.some((pool) => pool.spec.kubernetesVersion !== undefined);
-  const isReported = needed !== 'none' && (needed === 'all' || needed.about !== 'drains');
-  const withLapse = async (pool: LeasedSource) => ({
-    ...pool,
-    lapsed: await readUpdatesLease(cluster, pool),
-  });
-  const [led, configMap, serverVersion, lapsedController, judged] = await Promise.all([
-    withLeaders(cluster, withMachines, leaders),
-    ifVisible(
-      target.get<KubeObject & { readonly data?: Record<string, string> }>(
-        resources.configMaps,
-        shootInfoName,
-        options,
-      ),
-    ),
-    hasVersionRules ? readServerVersion(target, options) : undefined,
-    isReported && inPlace.length > 0 ? readControllerLease(cluster, objects) : undefined,
-    isReported ? Promise.all(leased.map(withLapse)) : leased,
+  const leaders = await readLeadersByNamespace(cluster, objects);
+
+  const needsServerVersion =
+    needed !== 'none' && kinds.inPlace.some((pool) => pool.spec.kubernetesVersion !== undefined);
+  const needsLapsedLeases = isForReport(needed);
+  const needsControllerLease = needsLapsedLeases && kinds.inPlace.length > 0;
+  const [machinePools, shootInfoMap, serverVersion, lapsedController, leased] = await Promise.all([
+    Promise.all(kinds.withMachines.map((pool) => withLeadersAndChecksum(cluster, pool, leaders))),
+    ifVisible(target.get<ConfigMap>(resources.configMaps, shootInfoName, options)),
+    needsServerVersion ? readServerVersion(target, options) : undefined,
+    needsControllerLease ? readLapsedControllerLease(cluster, objects) : undefined,
+    needsLapsedLeases ? withLapsedLeases(cluster, kinds.leased) : kinds.leased,
   ]);
-  const shootInfo = configMap?.data && { shootInfo: configMap.data };
-  const { nodes, pods = [] } = objects;
-  const isAsked = poolsAskedAbout(needed, objects, kinds);
-  const snapshots = [
-    ...withMachines.filter(({ name }) => isAsked(name)).map(({ snapshot }) => snapshot),
-    ...[...withMachines, ...nodesAlone]
-      .filter(({ name }) => isAsked(name))
-      .map(({ name }) => ({ lease: conductorFacts(objects, name).lease, pods })),
-    ...inPlace
-      .filter((pool) => isAsked(nameOf(pool)))
-      .map((pool) => ({ record: pool.status?.record, pods })),
-    ...leased.filter(({ name }) => isAsked(name)).map(({ record }) => ({ record, pods })),
-  ];
-  const replicas = await readReplicas(target, snapshots.flatMap(awaitedWorkloads), options);
+
+  const isReported = createPoolFilter(needed, objects, kinds);
+  const workloads = rolloutStates(objects, kinds, isReported).flatMap(awaitedWorkloads);
+  const replicas = await readReplicas(target, workloads, options);
+  const configuredVersions = await readConfiguredVersions(cluster, objects.nodes, isReported);
+
+  const shootInfo = shootInfoMap?.data;
+  const { resourceSlices } = objects;
   const facts = {
-    ...shootInfo,
+    ...(shootInfo && { shootInfo }),
     replicas,
     serverVersion,
     lapsedController,
     leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
-    configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked),
+    configuredVersions,
   };
-  const slices = objects.resourceSlices && { resourceSlices: objects.resourceSlices };
-  const completed = led.map((pool) => ({
+  const snapshotFacts = {
+    ...(shootInfo && { shootInfo }),
+    ...(resourceSlices && { resourceSlices }),
+    replicas,
+  };
+  const withMachines = machinePools.map((pool) => ({
     ...pool,
-    snapshot: { ...pool.snapshot, ...shootInfo, ...slices, replicas },
+    snapshot: { ...pool.snapshot, ...snapshotFacts },
   }));
-  return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines: completed, leased: judged });
+  return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines, leased });
 }
 
-/** The workloads of other pools would all seem to lack pods, since those were not read. */
-function poolsAskedAbout(
+/** Reads the Leases of the pools' conductors, and notes whether the user was refused any. */
+export async function readConductorLeases(
+  { target, options }: Cluster,
+  pools: readonly { readonly name: string }[],
+): Promise<ConductorLeases> {
+  let areLeasesHidden = false;
+
+  function noteRefusal(error: unknown): never {
+    if (isKubeError(error) && error.code === 403) areLeasesHidden = true;
+    throw error;
+  }
+  const getLease = (pool: string) =>
+    ifVisible(target.get(resources.leases, conductorLease(pool), options).catch(noteRefusal));
+
+  const poolNames = new Set(pools.map(({ name }) => name));
+  const leases = await Promise.all([...poolNames].map(getLease));
+  return { leases: leases.filter((lease) => lease !== undefined), areLeasesHidden };
+}
+
+/**
+ * Lists the Leases of pools under `runNodeRollout`. A user who may not list them in all namespaces
+ * may still see those in the namespace of `-n`.
+ */
+export async function listPoolLeases(
+  cluster: Cluster,
+  list: LeaseLister = createLeaseLister(cluster),
+): Promise<readonly KubeObject[]> {
+  const listIn = (namespace: string | undefined) =>
+    ifVisible(
+      list(cluster.target, resources.leases, { namespace, labelSelector: marks.nodesPool }),
+    );
+
+  const all = await listIn(undefined);
+  if (all !== undefined) return all;
+  if (cluster.namespace === undefined) return [];
+  return (await listIn(cluster.namespace)) ?? [];
+}
+
+function createLeaseLister({ options }: Cluster): LeaseLister {
+  return async (client, resource, selection) => {
+    const { items } = await listAll(client, resource, { ...options, ...selection });
+    return items;
+  };
+}
+
+/** Whether the command reports on rollouts, as opposed to checking drains or reading no pods. */
+function isForReport(needed: NeededPods): boolean {
+  if (typeof needed === 'string') return needed === 'all';
+  return needed.about !== 'drains';
+}
+
+/**
+ * Selects the pools whose pods have been read: the pool that the command is about, or the pools of
+ * the node that it is about. The workloads of other pools would all seem to lack pods.
+ */
+function createPoolFilter(
   needed: NeededPods,
   { nodes, inPlacePools = [] }: ClusterObjects,
   { leased }: PoolsByKind,
-): (pool: string) => boolean {
-  if (typeof needed === 'string' || needed.about === 'drains') return () => needed === 'all';
-  const { subject } = needed;
+): PoolFilter {
+  if (!isForReport(needed)) return () => false;
+
+  const subject = typeof needed === 'string' ? undefined : needed.subject;
+  if (subject === undefined) return () => true;
+
+  const poolNames = new Set<string | undefined>([subject]);
   const node = nodes.find(({ metadata }) => metadata?.name === subject);
-  const ofNode =
-    node === undefined
-      ? []
-      : [node.metadata?.labels?.[marks.pool], ...assignmentOf(node, inPlacePools).selectedBy];
-  const byLease = leased
-    .filter((pool) => pool.nodes.some(({ metadata }) => metadata?.name === subject))
-    .map(({ name }) => name);
-  return (pool) => pool === (subject ?? pool) || [...ofNode, ...byLease].includes(pool);
+  if (node !== undefined) {
+    poolNames.add(node.metadata?.labels?.[marks.pool]);
+    for (const name of assignmentOf(node, inPlacePools).selectedBy) poolNames.add(name);
+  }
+  for (const pool of leased) {
+    if (pool.nodes.some(({ metadata }) => metadata?.name === subject)) poolNames.add(pool.name);
+  }
+  return (pool) => poolNames.has(pool);
 }
 
-function withLeaders(
+/** Collects the stored state of each reported pool, which names the workloads that it waits for. */
+function rolloutStates(
+  objects: ClusterObjects,
+  { withMachines, nodesAlone, inPlace, leased }: PoolsByKind,
+  isReported: PoolFilter,
+) {
+  const { pods = [] } = objects;
+  const ofControllers = withMachines
+    .filter(({ name }) => isReported(name))
+    .map(({ snapshot }) => snapshot);
+  const ofConductors = [...withMachines, ...nodesAlone]
+    .filter(({ name }) => isReported(name))
+    .map(({ name }) => ({ lease: conductorFacts(objects, name).lease, pods }));
+  const ofInPlacePools = inPlace
+    .filter((pool) => isReported(nameOf(pool)))
+    .map((pool) => ({ record: pool.status?.record, pods }));
+  const ofLeasedPools = leased
+    .filter(({ name }) => isReported(name))
+    .map(({ record }) => ({ record, pods }));
+
+  return [...ofControllers, ...ofConductors, ...ofInPlacePools, ...ofLeasedPools];
+}
+
+async function readLeadersByNamespace(
   cluster: Cluster,
-  pools: readonly NamedPool[],
-  leaders: ReadonlyMap<string, ReturnType<typeof leadersOf>>,
-): Promise<readonly NamedPool[]> {
-  return Promise.all(
-    pools.map(async (pool) => {
-      const checksum = await readSecretChecksum(cluster, pool);
-      const expected = checksum === undefined ? {} : { expected: { checksum } };
-      return {
-        ...pool,
-        snapshot: { ...pool.snapshot, ...leaders.get(pool.namespace), ...expected },
-      };
-    }),
+  { deployments }: ClusterObjects,
+): Promise<ReadonlyMap<string, Leaders>> {
+  const namespaces = new Set(deployments.map(({ metadata }) => metadata?.namespace ?? ''));
+  const entries = [...namespaces].map(
+    async (namespace) => [namespace, await readLeaders(cluster, namespace)] as const,
   );
+  return new Map(await Promise.all(entries));
+}
+
+/** Adds to a pool's snapshot which controllers run, and the checksum that agents should apply. */
+async function withLeadersAndChecksum(
+  cluster: Cluster,
+  pool: NamedPool,
+  leaders: ReadonlyMap<string, Leaders>,
+): Promise<NamedPool> {
+  const checksum = await readSecretChecksum(cluster, pool);
+  const snapshot = {
+    ...pool.snapshot,
+    ...leaders.get(pool.namespace),
+    ...(checksum !== undefined && { expected: { checksum } }),
+  };
+  return { ...pool, snapshot };
 }
 
 async function readSecretChecksum(
   { target, options }: Cluster,
   { snapshot }: NamedPool,
 ): Promise<string | undefined> {
-  const secret = needsChecksum(snapshot) ? agentSecretOf(snapshot) : undefined;
-  const storedSecret =
-    secret && (await ifVisible(target.get<Secret>(resources.secrets, secret, options)));
-  return storedSecret?.metadata?.annotations?.[marks.secretChecksum];
+  const secretName = needsChecksum(snapshot) ? agentSecretOf(snapshot) : undefined;
+  if (secretName === undefined) return undefined;
+
+  const secret = await ifVisible(target.get<Secret>(resources.secrets, secretName, options));
+  return secret?.metadata?.annotations?.[marks.secretChecksum];
+}
+
+function withLapsedLeases(
+  cluster: Cluster,
+  pools: readonly LeasedSource[],
+): Promise<readonly LeasedSource[]> {
+  return Promise.all(
+    pools.map(async (pool) => ({ ...pool, lapsed: await readLapsedUpdatesLease(cluster, pool) })),
+  );
 }
