@@ -1,17 +1,20 @@
+// The table of the components that `kubectl inplace manifests` can install.
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import { type FlagName, policyFlags } from '../command-line/flags.js';
-import { conductor } from './conductor.js';
-import { agent, controller, webhook } from './programs.js';
+import { generateAgent } from './agent.js';
+import { generateConductor } from './conductor.js';
+import { generateController } from './controller.js';
+import { generateWebhook } from './webhook.js';
 
-/** Something that `kubectl inplace manifests` can print. */
 interface Component {
-  /** The flags that apply to it. Others are refused, so that none is silently ignored. */
+  /** The flags that apply. Others are refused, so that none is silently ignored. */
   readonly flags: readonly FlagName[];
   readonly manifests: (call: Call) => Promise<readonly Manifest[]>;
 }
 
-const deployment = [
+/** The flags that the controller and the webhook have in common. */
+const deploymentFlags = [
   'image',
   'namespace',
   'config',
@@ -25,10 +28,10 @@ const deployment = [
 ] as const;
 
 export const components: Readonly<Record<string, Component>> = {
-  controller: { flags: [...deployment, 'pools', 'policy'], manifests: controller },
+  controller: { flags: [...deploymentFlags, 'pools', 'policy'], manifests: generateController },
   webhook: {
-    flags: [...deployment, 'kubernetes-version', 'ca-file', 'tls-secret'],
-    manifests: webhook,
+    flags: [...deploymentFlags, 'kubernetes-version', 'ca-file', 'tls-secret'],
+    manifests: generateWebhook,
   },
   agent: {
     flags: [
@@ -41,10 +44,10 @@ export const components: Readonly<Record<string, Component>> = {
       'config',
       'uninstall',
     ],
-    manifests: agent,
+    manifests: generateAgent,
   },
   conductor: {
     flags: ['image', 'namespace', 'pools', 'memory', 'policy', ...policyFlags],
-    manifests: conductor,
+    manifests: generateConductor,
   },
 };

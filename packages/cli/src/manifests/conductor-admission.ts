@@ -1,7 +1,26 @@
+// Builds the ValidatingAdmissionPolicy that limits what the conductor may change on Nodes. RBAC can
+// only allow patching every field of every node. The policy needs Kubernetes 1.30 or later.
+//
+// A function in this file that returns a string returns a CEL expression.
 import { marks } from '@gardener-inplace/api';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 
-const drainMarks = [
+/** The CEL variable for the Node after the request, or for the Node before it. */
+type NodeVariable = 'object' | 'oldObject';
+
+interface ServiceAccountName {
+  readonly name: string;
+  readonly namespace: string;
+}
+
+/** An entry of the policy's `spec.validations`. A request is refused if the expression is false. */
+interface Validation {
+  readonly expression: string;
+  readonly message: string;
+  readonly reason: 'Forbidden';
+}
+
+const drainAnnotations = [
   marks.cordonOwner,
   marks.drain,
   marks.drainRefused,
@@ -10,178 +29,44 @@ const drainMarks = [
 ];
 
 /**
- * The conductor's labels and annotations on a Node: the selection, its drain, the request to stage,
- * and a canary's protection.
+ * The labels and annotations that the conductor sets to select and drain a node, to request
+ * staging, and to protect a canary from the autoscaler.
  */
-const ownMarks = {
+const conductorMarks = {
   labels: [marks.selected, marks.excludeFromLoadBalancers],
   annotations: [
     marks.autoscalerScaleDownDisabled,
     marks.autoscalerPrevious,
     'inplace.gardener.cloud/canary-protection',
     marks.stagingRequest,
-    ...drainMarks,
+    ...drainAnnotations,
   ],
 };
 
 /**
- * The other fields that a patch of a Node can change. The server ignores `status` there, and
- * `managedFields` changes with every write.
+ * The other fields that a patch of a Node can change. The server ignores `status` in such a patch,
+ * and `managedFields` changes with every write.
  */
-const foreignFields = ['metadata.finalizers', 'metadata.ownerReferences', 'metadata.generateName'];
-
-/** CEL that gives the optional value of a field. */
-const fieldExpression = (object: 'object' | 'oldObject', path: string): string =>
-  [object, ...path.split('.')].join('.?');
-
-const refusing = (expression: string, message: string): object => ({
-  expression,
-  message,
-  reason: 'Forbidden',
-});
+const protectedFields = [
+  'metadata.finalizers',
+  'metadata.ownerReferences',
+  'metadata.generateName',
+];
 
 /**
- * CEL that holds if the entries of a map or the fields of an object are unchanged, apart from those
- * for which `isOwn` holds.
- */
-const unchangedExcept = (now: string, before: string, isOwn: string): string =>
-  `[${now}, ${before}].all(side, side.orValue({}).all(key, ${isOwn} || ${now}[?key] == ${before}[?key]))`;
-
-const onlyOwnKeys = (map: keyof typeof ownMarks): object =>
-  refusing(
-    unchangedExcept(
-      fieldExpression('object', `metadata.${map}`),
-      fieldExpression('oldObject', `metadata.${map}`),
-      `key in ${JSON.stringify(ownMarks[map])}`,
-    ),
-    `the conductor may change only the ${map} ${ownMarks[map].join(', ')}`,
-  );
-
-const isUnchanged = (path: string): string =>
-  `${fieldExpression('object', path)} == ${fieldExpression('oldObject', path)}`;
-
-/**
- * The taint that closes a node names its owner. No other taint may change, and no other field of
- * `spec` but the cordon.
- */
-function onlyOwnTaint(owner: string): readonly object[] {
-  const others = (object: 'object' | 'oldObject'): string =>
-    `${taintsExpression(object)}.filter(taint, !(${isOwnTaint(owner)}))`;
-  const message = `the conductor may not change spec, except for its cordon and the taint ${marks.closed}=${owner}:NoSchedule`;
-  return [
-    refusing(
-      unchangedExcept(
-        'dyn(object).?spec',
-        'dyn(oldObject).?spec',
-        'key in ["taints", "unschedulable"]',
-      ),
-      message,
-    ),
-    refusing(`${others('object')} == ${others('oldObject')}`, message),
-  ];
-}
-
-const taintsExpression = (object: 'object' | 'oldObject'): string =>
-  `${fieldExpression(object, 'spec.taints')}.orValue([])`;
-
-const isOwnTaint = (owner: string): string =>
-  `taint.key == "${marks.closed}" && taint.?value.orValue("") == "${owner}" && taint.effect == "NoSchedule"`;
-
-const cordonOwnerExpression = (object: 'object' | 'oldObject'): string =>
-  `${fieldExpression(object, 'metadata.annotations')}[?"${marks.cordonOwner}"].orValue("")`;
-
-const isCordoned = (object: 'object' | 'oldObject'): string =>
-  `${fieldExpression(object, 'spec.unschedulable')}.orValue(false)`;
-
-const isReleased = (owner: string): string =>
-  `${cordonOwnerExpression('oldObject')} == "${owner}" && ${cordonOwnerExpression('object')} == "" && (${isCordoned('oldObject')} || !${isCordoned('object')})`;
-
-/**
- * A cordon comes and goes with its owner's name, so the conductor can neither lift nor adopt that
- * of anyone else.
- */
-function onlyOwnCordon(owner: string): object {
-  const isSame = `${isCordoned('object')} == ${isCordoned('oldObject')} && ${cordonOwnerExpression('object')} == ${cordonOwnerExpression('oldObject')}`;
-  const isCandidate = `${fieldExpression('oldObject', 'metadata.labels')}[?"${marks.candidate}"].hasValue()`;
-  const isTaken = `${isCandidate} && !${isCordoned('oldObject')} && ${isCordoned('object')} && ${cordonOwnerExpression('object')} == "${owner}"`;
-  return refusing(
-    `(${isSame}) || (${isTaken}) || (${isReleased(owner)})`,
-    'the conductor may cordon only candidates, and lift only its own cordon',
-  );
-}
-
-const exclusionExpression = (object: 'object' | 'oldObject'): string =>
-  `${fieldExpression(object, 'metadata.labels')}[?"${marks.excludeFromLoadBalancers}"]`;
-
-const claimsExclusion = (object: 'object' | 'oldObject'): string =>
-  `${fieldExpression(object, 'metadata.annotations')}[?"${marks.excludedByUs}"].hasValue()`;
-
-/** `hasOwnExclusion` of node-state, in CEL. */
-function hasOwnExclusion(object: 'object' | 'oldObject'): string {
-  const value = `${exclusionExpression(object)}.orValue("")`;
-  return `(${value} == "gardener-inplace" || (${value} == "true" && ${claimsExclusion(object)}))`;
-}
-
-/**
- * The conductor sets the label only behind its own cordon, and cannot claim one that is there
- * already.
- */
-function onlyOwnExclusion(owner: string): object {
-  const claimsNoMore = `(${claimsExclusion('oldObject')} || !${claimsExclusion('object')})`;
-  const wasFree = `(!${exclusionExpression('oldObject')}.hasValue() || ${hasOwnExclusion('oldObject')})`;
-  const isSame = `${exclusionExpression('object')} == ${exclusionExpression('oldObject')} && ${claimsNoMore}`;
-  const isSet = `${wasFree} && ${hasOwnExclusion('object')} && ${cordonOwnerExpression('object')} == "${owner}"`;
-  const isRemoved = `${hasOwnExclusion('oldObject')} && !${exclusionExpression('object')}.hasValue() && !${claimsExclusion('object')}`;
-  return refusing(
-    `(${isSame}) || (${isSet}) || (${isRemoved})`,
-    'the conductor may exclude only the nodes that it drains from load balancers, and lift only its own exclusion',
-  );
-}
-
-/** A node that has left the pool while it was closed or cordoned may still be given back. */
-function onlyOwnPool(pool: string, owner: string): object {
-  const isClosed = (object: 'object' | 'oldObject'): string =>
-    `${taintsExpression(object)}.exists(taint, ${isOwnTaint(owner)})`;
-  const onlyDrainMarks = unchangedExcept(
-    fieldExpression('object', 'metadata.annotations'),
-    fieldExpression('oldObject', 'metadata.annotations'),
-    `key in ${JSON.stringify(drainMarks)}`,
-  );
-  const onlyExclusion = unchangedExcept(
-    fieldExpression('object', 'metadata.labels'),
-    fieldExpression('oldObject', 'metadata.labels'),
-    `key == "${marks.excludeFromLoadBalancers}"`,
-  );
-  const isGivenBack = [
-    isReleased(owner),
-    onlyDrainMarks,
-    onlyExclusion,
-    isUnchanged('spec.taints'),
-  ];
-  const isOpened = [
-    isClosed('oldObject'),
-    `!${isClosed('object')}`,
-    isUnchanged('metadata.labels'),
-    isUnchanged('metadata.annotations'),
-  ];
-  return refusing(
-    `${fieldExpression('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')}) || (${isGivenBack.join(' && ')})`,
-    `the conductor may change only nodes of pool ${pool}`,
-  );
-}
-
-/**
- * RBAC can only allow patching every field of every node. This policy (Kubernetes 1.30 or later)
- * narrows that to the conductor's own marks on the nodes of its pool. It has the name of the
- * service account, and matches the requests of no other user.
+ * Builds the policy and its binding, which limit the conductor to its own marks on the nodes of its
+ * pool. Both are named after the service account, and match the requests of no other user.
  */
 export function conductorAdmission(
   pool: string,
-  { name, namespace }: { name: string; namespace: string },
+  { name, namespace }: ServiceAccountName,
 ): readonly Manifest[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const metadata = { name, labels: { 'app.kubernetes.io/name': name } };
   const user = `system:serviceaccount:${namespace}:${name}`;
+  // The conductor uses the same name to mark itself as the owner of a cordon or a taint.
+  const owner = name;
+
   const spec = {
     failurePolicy: 'Fail',
     matchConstraints: {
@@ -194,14 +79,14 @@ export function conductorAdmission(
       { name: 'conductor', expression: `request.userInfo.?username.orValue("") == "${user}"` },
     ],
     validations: [
-      onlyOwnPool(pool, name),
+      onlyOwnPool(pool, owner),
       onlyOwnKeys('labels'),
       onlyOwnKeys('annotations'),
-      ...onlyOwnTaint(name),
-      onlyOwnCordon(name),
-      onlyOwnExclusion(name),
-      ...foreignFields.map((path) =>
-        refusing(isUnchanged(path), `the conductor may not change ${path}`),
+      ...onlyOwnTaint(owner),
+      onlyOwnCordon(owner),
+      onlyOwnExclusion(owner),
+      ...protectedFields.map((path) =>
+        validation(isUnchanged(path), `the conductor may not change ${path}`),
       ),
     ],
   };
@@ -215,3 +100,184 @@ export function conductorAdmission(
     },
   ];
 }
+
+/**
+ * Allows changes only to the nodes of the pool. A node may leave the pool while the conductor has
+ * it tainted or cordoned, so removing that taint or cordon is allowed on any node.
+ */
+function onlyOwnPool(pool: string, owner: string): Validation {
+  const isInPool = `${label('oldObject', marks.pool)}.orValue("") == "${pool}"`;
+  const removesOwnTaint = allOf(
+    hasOwnTaint('oldObject', owner),
+    not(hasOwnTaint('object', owner)),
+    isUnchanged('metadata.labels'),
+    isUnchanged('metadata.annotations'),
+  );
+  const givesNodeBack = allOf(
+    liftsOwnCordon(owner),
+    isMetadataUnchangedExcept('annotations', isKeyIn(drainAnnotations)),
+    isMetadataUnchangedExcept('labels', `key == "${marks.excludeFromLoadBalancers}"`),
+    isUnchanged('spec.taints'),
+  );
+  return validation(
+    `${isInPool} || (${removesOwnTaint}) || (${givesNodeBack})`,
+    `the conductor may change only nodes of pool ${pool}`,
+  );
+}
+
+/** Allows changes only to the conductor's own labels, or to its own annotations. */
+function onlyOwnKeys(map: 'labels' | 'annotations'): Validation {
+  const keys = conductorMarks[map];
+  return validation(
+    isMetadataUnchangedExcept(map, isKeyIn(keys)),
+    `the conductor may change only the ${map} ${keys.join(', ')}`,
+  );
+}
+
+/** Allows no change to `spec`, except for the cordon and the taint that names the conductor. */
+function onlyOwnTaint(owner: string): readonly Validation[] {
+  const keepsOtherFields = isUnchangedExcept(
+    'dyn(object).?spec',
+    'dyn(oldObject).?spec',
+    'key in ["taints", "unschedulable"]',
+  );
+  const otherTaints = (node: NodeVariable): string =>
+    `${taints(node)}.filter(taint, !(${isOwnTaint(owner)}))`;
+
+  const message = `the conductor may not change spec, except for its cordon and the taint ${marks.closed}=${owner}:NoSchedule`;
+  return [validation(keepsOtherFields, message), validation(keeps(otherTaints), message)];
+}
+
+/**
+ * Requires that a cordon is set and lifted together with the annotation that names its owner. The
+ * conductor can therefore neither lift nor take over a cordon that it has not set.
+ */
+function onlyOwnCordon(owner: string): Validation {
+  const keepsCordon = allOf(keeps(isCordoned), keeps(cordonOwner));
+  const cordonsCandidate = allOf(
+    `${label('oldObject', marks.candidate)}.hasValue()`,
+    not(isCordoned('oldObject')),
+    isCordoned('object'),
+    `${cordonOwner('object')} == "${owner}"`,
+  );
+  return validation(
+    anyOf(keepsCordon, cordonsCandidate, liftsOwnCordon(owner)),
+    'the conductor may cordon only candidates, and lift only its own cordon',
+  );
+}
+
+/**
+ * Guards the label that excludes a node from load balancers. The conductor may set it only on a
+ * node that it has cordoned, and may not take over a label that is already there.
+ */
+function onlyOwnExclusion(owner: string): Validation {
+  const keepsExclusion = allOf(
+    keeps(exclusionLabel),
+    `(${isMarkedAsExcludedByUs('oldObject')} || !${isMarkedAsExcludedByUs('object')})`,
+  );
+  const setsOwnExclusion = allOf(
+    `(!${hasExclusion('oldObject')} || ${hasOwnExclusion('oldObject')})`,
+    hasOwnExclusion('object'),
+    `${cordonOwner('object')} == "${owner}"`,
+  );
+  const removesOwnExclusion = allOf(
+    hasOwnExclusion('oldObject'),
+    not(hasExclusion('object')),
+    not(isMarkedAsExcludedByUs('object')),
+  );
+  return validation(
+    anyOf(keepsExclusion, setsOwnExclusion, removesOwnExclusion),
+    'the conductor may exclude only the nodes that it drains from load balancers, and lift only its own exclusion',
+  );
+}
+
+const validation = (expression: string, message: string): Validation => ({
+  expression,
+  message,
+  reason: 'Forbidden',
+});
+
+// Expressions about taints.
+
+const taints = (node: NodeVariable): string => `${field(node, 'spec.taints')}.orValue([])`;
+
+const hasOwnTaint = (node: NodeVariable, owner: string): string =>
+  `${taints(node)}.exists(taint, ${isOwnTaint(owner)})`;
+
+/** Tests the CEL variable `taint`. */
+const isOwnTaint = (owner: string): string =>
+  allOf(
+    `taint.key == "${marks.closed}"`,
+    `taint.?value.orValue("") == "${owner}"`,
+    'taint.effect == "NoSchedule"',
+  );
+
+// Expressions about the cordon.
+
+const isCordoned = (node: NodeVariable): string =>
+  `${field(node, 'spec.unschedulable')}.orValue(false)`;
+
+const cordonOwner = (node: NodeVariable): string =>
+  `${annotation(node, marks.cordonOwner)}.orValue("")`;
+
+/** Holds if the request removes the conductor's name from the node, and sets no new cordon. */
+const liftsOwnCordon = (owner: string): string =>
+  allOf(
+    `${cordonOwner('oldObject')} == "${owner}"`,
+    `${cordonOwner('object')} == ""`,
+    `(${isCordoned('oldObject')} || !${isCordoned('object')})`,
+  );
+
+// Expressions about the exclusion from load balancers.
+
+const exclusionLabel = (node: NodeVariable): string => label(node, marks.excludeFromLoadBalancers);
+
+const hasExclusion = (node: NodeVariable): string => `${exclusionLabel(node)}.hasValue()`;
+
+const isMarkedAsExcludedByUs = (node: NodeVariable): string =>
+  `${annotation(node, marks.excludedByUs)}.hasValue()`;
+
+/** Mirrors `hasOwnExclusion` in the package node-state. */
+function hasOwnExclusion(node: NodeVariable): string {
+  const value = `${exclusionLabel(node)}.orValue("")`;
+  return `(${value} == "gardener-inplace" || (${value} == "true" && ${isMarkedAsExcludedByUs(node)}))`;
+}
+
+// General expressions. `.?` and `[?…]` yield an optional value, so a missing field is not an error.
+
+const field = (node: NodeVariable, path: string): string => [node, ...path.split('.')].join('.?');
+
+const label = (node: NodeVariable, key: string): string =>
+  `${field(node, 'metadata.labels')}[?"${key}"]`;
+
+const annotation = (node: NodeVariable, key: string): string =>
+  `${field(node, 'metadata.annotations')}[?"${key}"]`;
+
+/** Holds if an expression has the same value after the request as before it. */
+const keeps = (expression: (node: NodeVariable) => string): string =>
+  `${expression('object')} == ${expression('oldObject')}`;
+
+const isUnchanged = (path: string): string => keeps((node) => field(node, path));
+
+/**
+ * Holds if two maps or objects have the same entries, apart from those for which `mayChange` holds.
+ * That expression tests the CEL variable `key`.
+ */
+const isUnchangedExcept = (after: string, before: string, mayChange: string): string =>
+  `[${after}, ${before}].all(side, side.orValue({}).all(key, ${mayChange} || ${after}[?key] == ${before}[?key]))`;
+
+function isMetadataUnchangedExcept(map: 'labels' | 'annotations', mayChange: string): string {
+  const path = `metadata.${map}`;
+  return isUnchangedExcept(field('object', path), field('oldObject', path), mayChange);
+}
+
+const isKeyIn = (keys: readonly string[]): string => `key in ${JSON.stringify(keys)}`;
+
+/** Adds no parentheses, so an operand that contains `||` needs its own. */
+const allOf = (...operands: readonly string[]): string => operands.join(' && ');
+
+const anyOf = (...operands: readonly string[]): string =>
+  operands.map((operand) => `(${operand})`).join(' || ');
+
+/** Adds no parentheses, so the operand must be a single term. */
+const not = (operand: string): string => `!${operand}`;

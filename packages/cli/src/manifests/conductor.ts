@@ -1,3 +1,5 @@
+// `kubectl inplace manifests conductor`: generates the objects that run `roll --follow` inside a
+// Shoot, with the RBAC rules that its policy needs.
 import { callSecretAccess, eventAccess } from '@gardener-inplace/controller';
 import {
   accessManifests,
@@ -20,59 +22,133 @@ import {
 import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
 import { conductorAdmission } from './conductor-admission.js';
-import { locatingProblems, parseMebibytes } from './programs.js';
+import { parseMebibytes } from './generator-options.js';
+import { locatingProblems } from './locate-problems.js';
 
-interface Options {
+interface ConductorOptions {
   readonly image: string;
   readonly namespace: string;
   readonly pools: readonly string[];
   readonly memoryMebibytes?: number;
 }
 
-/** The objects' name is also a label value, which may have 63 characters. */
-const poolName = {
+interface ServiceAccountSubject {
+  readonly kind: 'ServiceAccount';
+  readonly name: string;
+  readonly namespace: string;
+}
+
+/** `inplace-conductor-POOL` is also used as a label value, which may have 63 characters. */
+const poolNameSchema = {
   ...configTypes.label('Name of a manual pool.'),
   maxLength: 45,
   title: 'a lowercase DNS label of at most 45 characters',
 };
 
-const probePort = 8081;
-
-const fields = {
+const optionFields = {
   image: configTypes.image('Image that contains kubectl-inplace.'),
   namespace: configTypes.label('Namespace of the Deployments.'),
-  pools: { type: 'array', items: poolName, description: 'Manual pools, separated by commas.' },
+  pools: {
+    type: 'array',
+    items: poolNameSchema,
+    description: 'Manual pools, separated by commas.',
+  },
   memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
 };
-const format = defineConfig<Options>(
-  configTypes.object('Options of the roll Deployments.', fields, ['image', 'namespace', 'pools']),
+const optionsFormat = defineConfig<ConductorOptions>(
+  configTypes.object('Options of the roll Deployments.', optionFields, [
+    'image',
+    'namespace',
+    'pools',
+  ]),
 );
 
-/** One Deployment per pool, so that each has its own policy and can be removed by itself. */
-export async function conductor(call: Call): Promise<readonly Manifest[]> {
+const probePort = 8081;
+const defaultMemoryMebibytes = 512;
+
+/** Generates one conductor per pool, so that each has its own policy and can be removed alone. */
+export async function generateConductor(call: Call): Promise<readonly Manifest[]> {
+  const options = readOptions(call);
+
+  const policy = await readPolicy(call);
+  refuseCommands(policy, '--policy');
+  warnOfPolicy(call, forGardener(policy));
+  warnOfUnmountedDirectories(call, policy);
+
+  return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
+}
+
+function readOptions(call: Call): ConductorOptions {
   const { image, namespace, pools, memory } = call.flags;
-  const given = {
+  const unchecked = {
     image,
     namespace,
     pools: pools?.split(','),
     memoryMebibytes: parseMebibytes(memory),
   };
-  const options = locatingProblems(call, undefined, () => format.check(given, 'conductor'));
-  const policy = await readPolicy(call);
-  refuseCommands(policy, '--policy');
-  warnOfPolicy(call, forGardener(policy));
-  warnOfUnmountedDirectories(call, policy);
-  return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
+  return locatingProblems(call, undefined, () => optionsFormat.check(unchecked, 'conductor'));
 }
 
 function poolManifests(
   pool: string,
   policy: PoolPolicy,
-  { image, namespace, memoryMebibytes = 512 }: Options,
+  options: ConductorOptions,
 ): readonly Manifest[] {
+  const { name } = conductorLease(pool);
+  const subject = { kind: 'ServiceAccount', name, namespace: options.namespace } as const;
+  const workload = workloadManifests(pool, policy, options);
+
+  // The admission policy comes first, so that the limits are in place before the permissions.
+  return [
+    ...conductorAdmission(pool, subject),
+    leaseManifest(pool),
+    ...rbacManifests(pool, policy, subject),
+    ...workload,
+  ];
+}
+
+/** Builds the Lease without annotations, so that applying it again keeps a rollout's record. */
+function leaseManifest(pool: string): Manifest {
   const lease = conductorLease(pool);
-  const { name } = lease;
-  const subject = { kind: 'ServiceAccount', name, namespace } as const;
+  return {
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata: { ...lease, labels: { 'app.kubernetes.io/name': lease.name } },
+  };
+}
+
+function rbacManifests(
+  pool: string,
+  policy: PoolPolicy,
+  subject: ServiceAccountSubject,
+): readonly Manifest[] {
+  const { name: program, namespace: leaseNamespace } = conductorLease(pool);
+  const clusterWideRules = [
+    ...clusterRules,
+    ...optionalRules,
+    ...(policy.waitForPods ? workloadRules : []),
+  ];
+  const leaseNamespaceRules = [...systemRules(pool, policy.window === 'shoot'), ...eventAccess];
+
+  return [
+    ...accessManifests({ program, rules: clusterWideRules, subject }),
+    // Events about the rollout go to the namespace of its Lease, and those about nodes to
+    // `default`.
+    ...accessManifests({ program, namespace: leaseNamespace, rules: leaseNamespaceRules, subject }),
+    ...accessManifests({ program, namespace: 'default', rules: eventAccess, subject }),
+    ...accessManifests({ program, namespace: 'kube-node-lease', rules: nodeLeaseRules, subject }),
+    ...callSecretAccess(policy).flatMap((access) =>
+      accessManifests({ program, name: `${program}:calls`, subject, ...access }),
+    ),
+  ];
+}
+
+/** Builds the Deployment and the objects that it needs, such as its configuration. */
+function workloadManifests(
+  pool: string,
+  policy: PoolPolicy,
+  { image, namespace, memoryMebibytes = defaultMemoryMebibytes }: ConductorOptions,
+): readonly Manifest[] {
   const command = [
     'kubectl-inplace',
     'roll',
@@ -83,51 +159,18 @@ function poolManifests(
     '--policy',
     '/etc/gardener-inplace/config.yaml',
   ];
-  const configText = stringifyYaml({ maxUnavailable: 1, ...policy });
-  const program = programManifests({
-    name,
+  const manifests = programManifests({
+    name: conductorLease(pool).name,
     namespace,
     image,
     container: 'conductor',
     command,
-    configText,
+    configText: stringifyYaml({ maxUnavailable: 1, ...policy }),
     replicas: 1,
     memoryMebibytes,
     probePort,
   });
-  return [
-    // First, so that the limits are in place before the rights.
-    ...conductorAdmission(pool, subject),
-    // It has no annotations here, so applying it again keeps the record of a running rollout.
-    {
-      apiVersion: 'coordination.k8s.io/v1',
-      kind: 'Lease',
-      metadata: { ...lease, labels: { 'app.kubernetes.io/name': name } },
-    },
-    ...accessManifests({
-      program: name,
-      rules: [...clusterRules, ...optionalRules, ...(policy.waitForPods ? workloadRules : [])],
-      subject,
-    }),
-    // Events about the rollout go to the namespace of its Lease, and those about nodes to
-    // `default`.
-    ...accessManifests({
-      program: name,
-      namespace: lease.namespace,
-      rules: [...systemRules(pool, policy.window === 'shoot'), ...eventAccess],
-      subject,
-    }),
-    ...accessManifests({ program: name, namespace: 'default', rules: eventAccess, subject }),
-    ...accessManifests({
-      program: name,
-      namespace: 'kube-node-lease',
-      rules: nodeLeaseRules,
-      subject,
-    }),
-    ...callSecretAccess(policy).flatMap((access) =>
-      accessManifests({ program: name, name: `${name}:calls`, subject, ...access }),
-    ),
-    // The conductor may be evicted at any moment, also from a node that it has selected.
-    ...program.filter(({ kind }) => kind !== 'PodDisruptionBudget'),
-  ];
+
+  // The conductor may be evicted at any moment, even from a node that it has selected.
+  return manifests.filter(({ kind }) => kind !== 'PodDisruptionBudget');
 }
