@@ -1,3 +1,5 @@
+// Checks one object for `kubectl inplace validate`, with the rules of its kind. InPlacePools are
+// checked in in-place-pools.ts, because they need the other objects in the files.
 import {
   type CloudProfile,
   type MachineDeployment,
@@ -23,109 +25,113 @@ import type { Profiles } from '../shoots/profiles.js';
 import { assumedVersions, listShootVersions, withoutProfile } from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
 
-type Plain = Readonly<Record<string, unknown>>;
+type UncheckedObject = Readonly<Record<string, unknown>>;
 
+/** The result of checking one object. */
 export interface Checked {
-  /** How far the check went: `structure` where rules would say more, had they what they need. */
+  /** How far the check went. It is `structure` if the rules need an object that is missing. */
   readonly depth: 'nothing' | 'structure' | 'rules';
   readonly errors: readonly FieldError[];
   /** What was not checked, and why. */
   readonly note?: string | undefined;
-  /** What is allowed, but probably not meant. */
+  /** What is allowed, but probably not intended. */
   readonly warnings?: readonly string[];
 }
 
-interface Request {
+interface RuleInput {
+  /** Its structure has been checked, so it can be cast to the type of its kind. */
   readonly object: unknown;
   readonly old: unknown;
-  readonly profile: CloudProfile | undefined;
+  /** The parent of a NamespacedCloudProfile, if it is in the files. */
+  readonly parent: CloudProfile | undefined;
   readonly options: JudgeShootOptions;
 }
 
-type Check = (request: Request) => readonly FieldError[] | undefined;
+/** Applies the rules of one kind. Returns undefined if they need an object that is missing. */
+type Rules = (input: RuleInput) => readonly FieldError[] | undefined;
 
-/**
- * Rules by kind; undefined where what they need is not given. Each kind's objects have its
- * structure by then.
- */
-const checksByKind: Partial<Readonly<Record<CheckedKind, Check>>> = {
+const rulesByKind: Partial<Readonly<Record<CheckedKind, Rules>>> = {
   CloudProfile: ({ object, old, options }) =>
     validateCloudProfile(object as CloudProfile, { ...options, old: old as CloudProfile }),
-  NamespacedCloudProfile: ({ object, old, profile, options }) =>
-    profile &&
-    validateNamespacedCloudProfile(
-      {
-        profile: object as NamespacedCloudProfile,
-        parent: profile,
-        ...before(old as NamespacedCloudProfile),
-      },
+  NamespacedCloudProfile: ({ object, old, parent, options }) => {
+    if (parent === undefined) return undefined;
+    const profile = object as NamespacedCloudProfile;
+    return validateNamespacedCloudProfile(
+      { profile, parent, ...oldIfAny(old as NamespacedCloudProfile) },
       options,
-    ),
+    );
+  },
   MachineDeployment: ({ object, options }) =>
     validateMachineDeployment(object as MachineDeployment, options),
   Worker: ({ object, old, options }) =>
-    validateWorkerResource({ worker: object as Worker, ...before(old as Worker) }, options),
+    validateWorkerResource({ worker: object as Worker, ...oldIfAny(old as Worker) }, options),
   OperatingSystemConfig: ({ object, old, options }) =>
     validateOperatingSystemConfig(
       {
         operatingSystemConfig: object as OperatingSystemConfig,
-        ...before(old as OperatingSystemConfig),
+        ...oldIfAny(old as OperatingSystemConfig),
       },
       options,
     ),
 };
 
-/** Whether a change of an object is judged by rules, which need its old form. */
-export const hasRules = (kind: CheckedKind | undefined): boolean =>
-  kind === 'Shoot' || kind === 'InPlacePool' || (kind !== undefined && kind in checksByKind);
-
-/**
- * Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are
- * reported.
- */
+/** Checks the creation of an object, or its update if `old` is given. Unknown fields are errors. */
 export function checkObject(
-  object: Plain,
-  old: Plain | undefined,
+  object: UncheckedObject,
+  old: UncheckedObject | undefined,
   profiles: Profiles | undefined,
   options: JudgeShootOptions,
 ): Checked {
   const kind = recognizeKind(object);
-  if (kind === undefined) {
-    const error = kindError(object);
-    return error
-      ? { depth: 'nothing', errors: [error] }
-      : { depth: 'nothing', errors: [], note: 'this kind is not checked' };
+  if (kind === undefined) return checkUnrecognizedKind(object);
+  if (kind === 'Shoot') return checkShoot(object, old, profiles?.ofShoot(object), options);
+
+  // The structure comes first, because a rule would read a field of the wrong type as absent.
+  const structureErrors = checkStructure(kind, object);
+  if (structureErrors.length > 0) return { depth: 'rules', errors: structureErrors };
+
+  const rules = rulesByKind[kind];
+  const parent = kind === 'NamespacedCloudProfile' ? profiles?.parentOf(object) : undefined;
+  const errors = rules === undefined ? [] : rules({ object, old, parent, options });
+  if (errors === undefined) {
+    const note = 'only the structure is checked; its parent is needed too (--cloudprofile)';
+    return { depth: 'structure', errors: [], note };
   }
-  if (kind === 'Shoot') {
-    const cloudProfile = profiles?.ofShoot(object);
-    const review = reviewShoot({ old, shoot: changedShoot(old, object), cloudProfile }, options);
-    const { allowed, errors, unresolved, old: completed } = review;
-    const warnings = allowed ? poolDrainWarnings(review.shoot) : [];
-    if (allowed && cloudProfile === undefined) {
-      return { depth: 'rules', errors, warnings, note: withoutProfile(unresolved) };
-    }
-    return {
-      depth: 'rules',
-      errors,
-      warnings,
-      note: assumedVersions(old as Shoot | undefined, listShootVersions(completed)),
-    };
-  }
-  const structure = checkStructure(kind, object);
-  if (structure.length > 0) return { depth: 'rules', errors: structure };
-  const check = checksByKind[kind];
-  const profile = kind === 'NamespacedCloudProfile' ? profiles?.parentOf(object) : undefined;
-  const errors = check === undefined ? [] : check({ object, old, profile, options });
+
   const warnings =
     kind === 'MachineDeployment'
       ? deploymentDrainWarnings(object as unknown as MachineDeployment)
       : [];
-  if (errors !== undefined) return { depth: 'rules', errors, warnings };
-  return {
-    depth: 'structure',
-    errors: [],
-    note: 'only the structure is checked; its parent is needed too (--cloudprofile)',
-  };
+  return { depth: 'rules', errors, warnings };
 }
 
-const before = <T>(old: T | undefined): { readonly old?: T } => (old === undefined ? {} : { old });
+/** Whether a kind has rules, which may need the whole old object to judge a change. */
+export function hasRules(kind: CheckedKind | undefined): boolean {
+  if (kind === undefined) return false;
+  return kind === 'Shoot' || kind === 'InPlacePool' || kind in rulesByKind;
+}
+
+function checkUnrecognizedKind(object: UncheckedObject): Checked {
+  const error = kindError(object);
+  if (error) return { depth: 'nothing', errors: [error] };
+  return { depth: 'nothing', errors: [], note: 'this kind is not checked' };
+}
+
+function checkShoot(
+  object: UncheckedObject,
+  old: UncheckedObject | undefined,
+  cloudProfile: CloudProfile | undefined,
+  options: JudgeShootOptions,
+): Checked {
+  const review = reviewShoot({ old, shoot: changedShoot(old, object), cloudProfile }, options);
+  const warnings = review.allowed ? poolDrainWarnings(review.shoot) : [];
+  const note =
+    review.allowed && cloudProfile === undefined
+      ? withoutProfile(review.unresolved)
+      : assumedVersions(old as Shoot | undefined, listShootVersions(review.old));
+  return { depth: 'rules', errors: review.errors, warnings, note };
+}
+
+/** Returns `{ old }` for an update, and leaves the key out for a creation. */
+const oldIfAny = <T>(old: T | undefined): { readonly old?: T } =>
+  old === undefined ? {} : { old };

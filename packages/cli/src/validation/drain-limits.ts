@@ -1,5 +1,6 @@
-// When a drain deletes pods whose eviction is refused. machine-controller-manager:
-// `drainNodeForInPlace`, machine_util.go.
+// Warns that the drain limits of a pool do not protect its pods: when a limit is reached, the drain
+// deletes the pods whose eviction is still refused. This follows machine-controller-manager,
+// `drainNodeForInPlace` in machine_util.go.
 import {
   durationMilliseconds,
   formatDuration,
@@ -11,84 +12,104 @@ import {
 } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 
+/** The pause between two attempts to evict a pod. */
 const evictionRetryMilliseconds = 20_000;
+const nanosecondsPerMillisecond = 1_000_000n;
 
-/** The default of `maxEvictRetries`. The default timeout, two hours, allows just as many. */
+/** Both defaults allow the same number of attempts. */
+const defaultTimeout = '2h';
 const defaultRetries = 360;
 
-/** One of the two settings that end the wait for an eviction. */
+/** The two settings that end the wait for an eviction, as a manifest has them. */
+interface DrainSettings {
+  /** The name of the timeout's field, which differs between Shoots and MachineDeployments. */
+  readonly timeoutField: string;
+  readonly timeout: string | null | undefined;
+  readonly maxEvictRetries: number | null | undefined;
+}
+
+/** One of those settings, expressed in attempts so that the two can be compared. */
 interface Limit {
-  readonly name: string;
+  readonly field: string;
   readonly isConfigured: boolean;
-  /** The number of refused evictions that it allows. */
+  /** The number of refused evictions that the setting allows. */
   readonly retries: number;
-  /** The value with which it allows a number of evictions. */
+  /** Returns the value that the field needs in order to allow this many refused evictions. */
   readonly valueFor: (retries: number) => string;
 }
 
-/** One warning for each in-place pool that sets a limit. */
-export const poolDrainWarnings = (shoot: Shoot): readonly string[] =>
-  (shoot.spec?.provider?.workers ?? [])
+/** Returns one warning for each in-place pool of the Shoot that sets a limit. */
+export function poolDrainWarnings(shoot: Shoot): readonly string[] {
+  const pools = shoot.spec?.provider?.workers ?? [];
+  return pools
     .filter(({ updateStrategy }) => isInPlace(updateStrategy))
-    .flatMap(({ name, updateStrategy, machineControllerManager: settings }) => {
-      const wait = describeDeletionTime(
-        'machineDrainTimeout',
-        settings?.machineDrainTimeout,
-        settings?.maxEvictRetries,
-      );
-      return wait === undefined
-        ? []
-        : [warning(`pool ${name}`, wait, isManualInPlace(updateStrategy))];
+    .flatMap(({ name, updateStrategy, machineControllerManager }) => {
+      const when = describeDeletionTime({
+        timeoutField: 'machineDrainTimeout',
+        timeout: machineControllerManager?.machineDrainTimeout,
+        maxEvictRetries: machineControllerManager?.maxEvictRetries,
+      });
+      if (when === undefined) return [];
+      return [formatWarning(`pool ${name}`, when, { isManual: isManualInPlace(updateStrategy) })];
     });
+}
 
-/** The same for a MachineDeployment. */
+/** Returns a warning if the MachineDeployment is updated in place and sets a limit. */
 export function deploymentDrainWarnings(deployment: MachineDeployment): readonly string[] {
   const { spec } = deployment;
   if (spec?.strategy?.type !== 'InPlaceUpdate') return [];
-  const wait = describeDeletionTime(
-    'drainTimeout',
-    spec.template?.spec?.drainTimeout,
-    spec.template?.spec?.maxEvictRetries,
-  );
-  return wait === undefined
-    ? []
-    : [warning('spec.template', wait, orchestrationTypeOf(deployment).value === 'Manual')];
+
+  const when = describeDeletionTime({
+    timeoutField: 'drainTimeout',
+    timeout: spec.template?.spec?.drainTimeout,
+    maxEvictRetries: spec.template?.spec?.maxEvictRetries,
+  });
+  if (when === undefined) return [];
+
+  const isManual = orchestrationTypeOf(deployment).value === 'Manual';
+  return [formatWarning('spec.template', when, { isManual })];
 }
 
-const warning = (place: string, wait: string, isManual: boolean): string =>
-  `${place}: a drain deletes protected pods ${wait}; to keep them, use ${isManual ? '' : 'a manual pool and '}kubectl inplace roll`;
+function formatWarning(place: string, when: string, pool: { readonly isManual: boolean }): string {
+  const prerequisite = pool.isManual ? '' : 'a manual pool and ';
+  return `${place}: a drain deletes protected pods ${when}; to keep them, use ${prerequisite}kubectl inplace roll`;
+}
 
-/** When the pods are deleted, and which setting decides that. Undefined if neither is set. */
-function describeDeletionTime(
-  timeoutName: string,
-  timeout: string | null | undefined,
-  retries: number | null | undefined,
-): string | undefined {
-  const duration = durationMilliseconds(timeout ?? '2h');
-  if (!duration.ok) return `after an unknown time, because ${timeoutName} cannot be read`;
+/** Says when pods are deleted and which setting decides that. Undefined if neither is set. */
+function describeDeletionTime(settings: DrainSettings): string | undefined {
+  const timeout = durationMilliseconds(settings.timeout ?? defaultTimeout);
+  if (!timeout.ok) return `after an unknown time, because ${settings.timeoutField} cannot be read`;
+
   const byTimeout: Limit = {
-    name: timeoutName,
-    isConfigured: typeof timeout === 'string',
-    retries: Math.trunc(duration.value / evictionRetryMilliseconds),
-    valueFor: (count) => formatDuration(BigInt(count * evictionRetryMilliseconds) * 1_000_000n),
+    field: settings.timeoutField,
+    isConfigured: typeof settings.timeout === 'string',
+    retries: Math.trunc(timeout.value / evictionRetryMilliseconds),
+    valueFor: timeoutForRetries,
   };
   const byRetries: Limit = {
-    name: 'maxEvictRetries',
-    isConfigured: typeof retries === 'number',
-    retries: retries ?? defaultRetries,
+    field: 'maxEvictRetries',
+    isConfigured: typeof settings.maxEvictRetries === 'number',
+    retries: settings.maxEvictRetries ?? defaultRetries,
     valueFor: String,
   };
   const configured = [byTimeout, byRetries].filter(({ isConfigured }) => isConfigured);
   if (configured.length === 0) return undefined;
 
   const shortest = byRetries.retries < byTimeout.retries ? byRetries : byTimeout;
-  const when = shortest.retries > 0 ? `after ${waitText(shortest)}` : 'at once';
+  const when = shortest.retries > 0 ? `after ${formatWait(shortest)}` : 'at once';
   const longer = configured.find((limit) => limit.retries > shortest.retries);
   if (longer === undefined) {
-    return `${when}, as set by ${configured.map(({ name }) => name).join(' and ')}`;
+    const fields = configured.map(({ field }) => field).join(' and ');
+    return `${when}, as set by ${fields}`;
   }
-  const cause = shortest.isConfigured ? shortest.name : `the default of ${shortest.name}`;
-  return `${when}, because ${cause} runs out first; raise it to ${shortest.valueFor(longer.retries)} to wait ${waitText(longer)}`;
+
+  // The user has set a limit that has no effect, because the other one is reached first.
+  const cause = shortest.isConfigured ? shortest.field : `the default of ${shortest.field}`;
+  return `${when}, because ${cause} runs out first; raise it to ${shortest.valueFor(longer.retries)} to wait ${formatWait(longer)}`;
 }
 
-const waitText = ({ retries }: Limit): string => durationText(retries * evictionRetryMilliseconds);
+const timeoutForRetries = (retries: number): string =>
+  formatDuration(BigInt(retries * evictionRetryMilliseconds) * nanosecondsPerMillisecond);
+
+const formatWait = ({ retries }: Limit): string =>
+  durationText(retries * evictionRetryMilliseconds);

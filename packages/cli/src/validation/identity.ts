@@ -1,18 +1,21 @@
+// Identifies objects from files by kind, namespace and name. The objects have not been checked yet,
+// so any field may be missing or have the wrong type.
 import { isRecord } from '@gardener-inplace/api';
 
-/** Parts that an object leaves out are empty. */
+/** A part that the object lacks is an empty string. */
 export interface Identity {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
 }
 
-/** The string at a path of an unchecked object, or an empty one. */
+/** Returns the string at a path of an unchecked object, or an empty string if there is none. */
 export function stringAt(object: unknown, ...path: readonly string[]): string {
-  const value = path.reduce(
-    (parent, name) => (isRecord(parent) ? parent[name] : undefined),
-    object,
-  );
+  let value = object;
+  for (const key of path) {
+    if (!isRecord(value)) return '';
+    value = value[key];
+  }
   return typeof value === 'string' ? value : '';
 }
 
@@ -22,15 +25,15 @@ export const identityOf = (object: unknown): Identity => ({
   name: stringAt(object, 'metadata', 'name'),
 });
 
-/** The same for two copies of an object. */
+/** Returns a key that is equal for two copies of the same object. */
 export function identityKey(object: unknown): string {
   const { kind, namespace, name } = identityOf(object);
   return [kind, namespace, name].join('/');
 }
 
 /**
- * Manifests often leave the namespace to `kubectl -n`, so a missing one matches any, as long as
- * only one object fits.
+ * Finds the object with this identity. Manifests often leave the namespace to `kubectl -n`, so a
+ * missing namespace matches any other, on either side, as long as only one object fits.
  */
 export function findObject<T extends { readonly value: Readonly<Record<string, unknown>> }>(
   objects: readonly T[],
@@ -39,16 +42,16 @@ export function findObject<T extends { readonly value: Readonly<Record<string, u
   const sameNamed = objects.filter(
     ({ value }) => value['kind'] === kind && identityOf(value).name === name,
   );
-  const within = (wanted: string): T | undefined =>
+  const findIn = (wanted: string): T | undefined =>
     sameNamed.find(({ value }) => identityOf(value).namespace === wanted);
-  return (
-    within(namespace) ??
-    within('') ??
-    (namespace === '' && sameNamed.length === 1 ? sameNamed[0] : undefined)
-  );
+
+  const exactMatch = findIn(namespace);
+  if (exactMatch !== undefined) return exactMatch;
+  if (namespace !== '') return findIn('');
+  return sameNamed.length === 1 ? sameNamed[0] : undefined;
 }
 
-/** As kubectl names objects: `shoot/demo`. */
+/** Formats the name of an object as kubectl does, such as `shoot/demo`. */
 export function formatObjectName(object: unknown): string {
   const { kind, name } = identityOf(object);
   return `${kind.toLowerCase() || 'object'}/${name || '<unnamed>'}`;

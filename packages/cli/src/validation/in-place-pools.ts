@@ -1,3 +1,5 @@
+// Checks an InPlacePool for `kubectl inplace validate`, against the other pools, nodes and pods in
+// the same files.
 import { judgeInPlacePool } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, isRecord, type Node, type Pod } from '@gardener-inplace/api';
 import { checkPolicy } from '@gardener-inplace/rollout';
@@ -7,93 +9,111 @@ import { lostFeatures } from '../pools/in-place-facts.js';
 import { unmatchedAmong } from '../pools/workload-namespaces.js';
 import type { Checked } from './check-object.js';
 
-type Plain = FileObject['value'];
+type UncheckedObject = FileObject['value'];
 
-/** What the files of `validate` show of a cluster. */
-interface PoolSurroundings {
+/** Checks a pool. `old` is the stored pool, if this is an update. */
+export type PoolCheck = (object: UncheckedObject, old: UncheckedObject | undefined) => Checked;
+
+/** What the files show of a cluster. */
+interface ClusterInFiles {
   readonly pools: readonly InPlacePool[];
   readonly nodes: readonly Node[];
   readonly pods: readonly Pod[];
-  /** Of all pods in the files, including those that are not in `pods`. */
+  /** The namespaces of all pods in the files, including those that are not in `pods`. */
   readonly podNamespaces: readonly string[];
-  /** What was left out, and so is not checked. */
-  readonly gap: string | undefined;
+  /** Whether some pods are not in `pods`, because they came before the first pool. */
+  readonly hasSkippedPods: boolean;
 }
 
-const withoutNodes =
+const noNodesNote =
   'the files have no nodes, so the version is not compared with theirs; add `kubectl get nodes,pods -A -o json` with a later -f';
-const withoutPods =
+const skippedPodsNote =
   'pods that come before the pool are not checked for lost features; name the file of the pool first';
-const withoutNamespace = "not checked: whether its Secrets are in the controller's namespace";
+const secretsNote = "not checked: whether its Secrets are in the controller's namespace";
+const staysInvalidNote =
+  'the change adds no error, but the pool stays invalid and is not rolled out';
 
-/** Checks a pool. `old` is the stored one. */
-export type PoolCheck = (object: Plain, old: Plain | undefined) => Checked;
-
+/**
+ * Returns a function that checks a pool against these objects.
+ *
+ * @param hasSkippedPods whether the files have pods that are not in `objects`
+ * @param commands builds the commands that warnings suggest
+ */
 export function poolCheckAmong(
-  objects: readonly Plain[],
-  hasLostPods: boolean,
+  objects: readonly UncheckedObject[],
+  hasSkippedPods: boolean,
   podNamespaces: readonly string[],
   commands: Commands,
 ): PoolCheck {
-  const ofKind = <T>(kind: string) =>
-    objects.filter((each) => each['kind'] === kind) as readonly T[];
-  const nodes = ofKind<Node>('Node');
-  const podGap = hasLostPods ? withoutPods : undefined;
-  const gap = nodes.length === 0 ? withoutNodes : podGap;
-  const surroundings = {
-    pools: ofKind<InPlacePool>('InPlacePool'),
-    nodes,
-    pods: ofKind<Pod>('Pod'),
+  const objectsOfKind = <T>(kind: string) =>
+    objects.filter((object) => object['kind'] === kind) as readonly T[];
+  const cluster: ClusterInFiles = {
+    pools: objectsOfKind<InPlacePool>('InPlacePool'),
+    nodes: objectsOfKind<Node>('Node'),
+    pods: objectsOfKind<Pod>('Pod'),
     podNamespaces,
-    gap,
+    hasSkippedPods,
   };
-  return (object, old) => checkPool(object, old, surroundings, commands);
+  return (object, old) => checkPool(object, old, cluster, commands);
 }
 
 function checkPool(
-  object: Plain,
-  old: Plain | undefined,
-  surroundings: PoolSurroundings,
+  object: UncheckedObject,
+  old: UncheckedObject | undefined,
+  cluster: ClusterInFiles,
   commands: Commands,
 ): Checked {
-  const { pools, nodes, pods, podNamespaces, gap } = surroundings;
+  const { pools, nodes, pods, podNamespaces } = cluster;
   const pool = object as unknown as InPlacePool;
   const { errors, newErrors, warnings } = judgeInPlacePool(pool, {
     pools,
     nodes,
     old: old as InPlacePool | undefined,
   });
-  const note =
-    newErrors.length === 0
-      ? 'the change adds no error, but the pool stays invalid and is not rolled out'
-      : undefined;
-  if (errors.length > 0) return { depth: 'rules', errors: newErrors, warnings, note };
-  const gaps = [pool.spec.kubernetesVersion && gap, namesSecret(pool) && withoutNamespace].filter(
-    Boolean,
-  );
+
+  // Only the errors that a change adds are reported. The checks below need a valid pool.
+  if (errors.length > 0) {
+    const note = newErrors.length === 0 ? staysInvalidNote : undefined;
+    return { depth: 'rules', errors: newErrors, warnings, note };
+  }
+
   return {
     depth: 'rules',
     errors: newErrors,
     warnings: [
       ...warnings,
-      ...unmatchedNamespaces(pool, podNamespaces),
+      ...unmatchedNamespaceWarnings(pool, podNamespaces),
       ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands),
     ],
-    note: gaps.join('; ') || undefined,
+    note: describeSkippedChecks(pool, cluster),
   };
 }
 
-function unmatchedNamespaces(
+/** Says what the files are not enough to check. Returns undefined if nothing was skipped. */
+function describeSkippedChecks(pool: InPlacePool, cluster: ClusterInFiles): string | undefined {
+  const notes: string[] = [];
+  if (pool.spec.kubernetesVersion) {
+    if (cluster.nodes.length === 0) notes.push(noNodesNote);
+    else if (cluster.hasSkippedPods) notes.push(skippedPodsNote);
+  }
+  if (usesSecrets(pool)) notes.push(secretsNote);
+
+  return notes.length === 0 ? undefined : notes.join('; ');
+}
+
+/** Warns of each entry of `workloadNamespaces` that matches no pod, if the files have pods. */
+function unmatchedNamespaceWarnings(
   { spec }: InPlacePool,
   podNamespaces: readonly string[],
 ): readonly string[] {
   const policy = checkPolicy(spec.policy ?? {});
   if (!policy.ok || podNamespaces.length === 0) return [];
+
   const unmatched = unmatchedAmong(policy.value.workloadNamespaces ?? [], podNamespaces);
   return unmatched.map(({ detail, help }) => `spec.policy: ${detail} in the files; ${help}`);
 }
 
-const namesSecret = ({ spec: { policy } }: InPlacePool): boolean =>
-  [policy?.['checks'], policy?.['hooks']]
-    .flat()
-    .some((action) => isRecord(action) && Boolean(action['secret']));
+function usesSecrets({ spec: { policy } }: InPlacePool): boolean {
+  const checksAndHooks = [policy?.['checks'], policy?.['hooks']].flat();
+  return checksAndHooks.some((action) => isRecord(action) && Boolean(action['secret']));
+}

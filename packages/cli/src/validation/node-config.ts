@@ -1,3 +1,5 @@
+// Checks an OperatingSystemConfig from a file as a node agent would read it, and prints warnings
+// with their lines.
 import { parseYaml } from '@gardener-inplace/kube-runtime/yaml';
 import {
   type NodeConfigFindings,
@@ -8,7 +10,7 @@ import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 
-/** What is wrong with a node config, in the order of lines. */
+/** Returns the errors and warnings of a node config, each in the order of their lines. */
 export function reviewConfigFile({ value, line }: FileObject): NodeConfigFindings {
   const { errors, warnings } = reviewNodeConfig(value, parseYaml);
   const byLine = (a: NodeConfigProblem, b: NodeConfigProblem): number =>
@@ -16,6 +18,7 @@ export function reviewConfigFile({ value, line }: FileObject): NodeConfigFinding
   return { errors: errors.toSorted(byLine), warnings: warnings.toSorted(byLine) };
 }
 
+/** Prints each problem as a warning, with its file and line. */
 export function warnAbout(
   { stderr }: Call,
   { where }: FileObject,

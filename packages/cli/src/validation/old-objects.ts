@@ -1,3 +1,4 @@
+// Reads the objects of `validate --old`, and pairs each new object with the one that it updates.
 import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { recognizeKind } from '../files/kinds.js';
@@ -10,25 +11,71 @@ import { findObject, identityOf, identityKey, formatObjectName } from './identit
 /** The objects of `validate --old`. */
 export interface OldObjects {
   /**
-   * The old object of the same name. Its own mistakes only cause a warning: the new file may be
-   * what mends them.
+   * Returns the old object of the same kind and name. A mistake in it only causes a warning,
+   * because the new file may be what fixes it.
    *
-   * @throws Problem `SEVERAL_OBJECTS`
+   * @throws Problem `SEVERAL_OBJECTS` if the new object has no namespace and several old ones fit.
    */
   readonly match: (call: Call, object: FileObject) => FileObject['value'] | undefined;
-  /** Prints a note for each that was not matched. */
+  /** Prints a note for each old object that `match` has not found a new object for. */
   readonly noteUnmatched: () => void;
 }
 
 interface OldObject {
-  /** Only the kind and the name, unless rules read more. */
+  /** The whole object if its kind has rules, and otherwise only its kind, namespace and name. */
   readonly value: FileObject['value'];
+  /** Its file and line. */
   readonly where: string;
+  /** The first mistake in its structure, worded as a warning. */
   readonly mistake: string | undefined;
   isMatched: boolean;
 }
 
-function reduced({ value, where }: FileObject): OldObject {
+interface OldObjectIndex {
+  /** The key is `kind/name`. Objects in different namespaces share an entry. */
+  readonly byName: ReadonlyMap<string, readonly OldObject[]>;
+  readonly kinds: ReadonlySet<unknown>;
+}
+
+/** Reads the file of `--old`. Without the flag, or with an empty List, there are no old objects. */
+export async function readOldObjects(call: Call): Promise<OldObjects> {
+  const index = await readIndex(call);
+  return {
+    match: (matchingCall, object) => matchOldObject(index, matchingCall, object),
+    noteUnmatched: () => noteUnmatched(index, call),
+  };
+}
+
+async function readIndex(call: Call): Promise<OldObjectIndex> {
+  const byName = new Map<string, OldObject[]>();
+  const kinds = new Set<unknown>();
+  const identityKeys = new Set<string>();
+
+  function visit(object: FileObject): OldObject | undefined {
+    const old = toOldObject(object);
+    const name = formatObjectName(object.value);
+    const key = identityKey(old.value);
+    if (identityKeys.has(key)) {
+      writeLine(call.stderr, `warning: ${old.where}: ignoring a second ${name}`);
+      return undefined;
+    }
+
+    identityKeys.add(key);
+    kinds.add(object.value['kind']);
+    const sameNamed = byName.get(name) ?? [];
+    sameNamed.push(old);
+    byName.set(name, sameNamed);
+    return old;
+  }
+
+  if (call.flags.old !== undefined) {
+    await visitObjects(call, [call.flags.old], { visit, mayBeEmpty: true });
+  }
+  return { byName, kinds };
+}
+
+/** Keeps only what is needed later, because the file may be the dump of a whole cluster. */
+function toOldObject({ value, where }: FileObject): OldObject {
   const kind = recognizeKind(value);
   const [error] =
     kind === undefined ? [] : checkStructure(kind, value, { unknownFields: 'ignore' });
@@ -36,65 +83,57 @@ function reduced({ value, where }: FileObject): OldObject {
   return {
     value: hasRules(kind) ? value : { kind: value['kind'], metadata: { namespace, name } },
     where: where(),
-    mistake: error && `${where(error.field)}: ignoring ${error.field}: ${error.detail}`,
+    mistake: error ? `${where(error.field)}: ignoring ${error.field}: ${error.detail}` : undefined,
     isMatched: false,
   };
 }
 
-/** Without the flag, or with an empty List, there are none. */
-export async function readOldObjects(call: Call): Promise<OldObjects> {
-  const byName = new Map<string, OldObject[]>();
-  const kinds = new Set<unknown>();
-  const keys = new Set<string>();
-  const visit = (object: FileObject): OldObject | undefined => {
-    const old = reduced(object);
-    const name = formatObjectName(object.value);
-    if (keys.has(identityKey(old.value))) {
-      writeLine(call.stderr, `warning: ${old.where}: ignoring a second ${name}`);
-      return undefined;
-    }
-    keys.add(identityKey(old.value));
-    if (byName.get(name)?.push(old) === undefined) byName.set(name, [old]);
-    kinds.add(object.value['kind']);
-    return old;
-  };
-  if (call.flags.old !== undefined) {
-    await visitObjects(call, [call.flags.old], { visit, mayBeEmpty: true });
+function matchOldObject(
+  { byName, kinds }: OldObjectIndex,
+  { flags, stderr }: Call,
+  { value, where }: FileObject,
+): FileObject['value'] | undefined {
+  const identity = identityOf(value);
+  const name = formatObjectName(value);
+  const namespace = identity.namespace || (flags.namespace ?? '');
+  const sameNamed = byName.get(name) ?? [];
+
+  const old = findObject(sameNamed, { ...identity, namespace });
+  if (old !== undefined) old.isMatched = true;
+
+  // An object of an unrecognized kind is not checked, so there is nothing to warn of.
+  const kind = recognizeKind(value);
+  if (kind === undefined) return old?.value;
+
+  if (old !== undefined) {
+    if (old.mistake !== undefined) writeLine(stderr, `warning: ${old.mistake}`);
+    return old.value;
   }
-  return {
-    match: ({ flags, stderr }, { value, where }) => {
-      const identity = identityOf(value);
-      const namespace = identity.namespace || (flags.namespace ?? '');
-      const sameNamed = byName.get(formatObjectName(value)) ?? [];
-      const old = findObject(sameNamed, { ...identity, namespace });
-      if (old !== undefined) old.isMatched = true;
-      const kind = recognizeKind(value);
-      if (kind === undefined) return old?.value;
-      if (old === undefined && namespace === '' && sameNamed.length > 0) {
-        const detail = `no single old object matches ${formatObjectName(value)}`;
-        throw new Problem('SEVERAL_OBJECTS', {
-          where: where(),
-          detail,
-          help: 'specify its namespace with -n',
-        });
-      }
-      if (old === undefined && flags.old !== undefined && (kinds.has(kind) || kinds.size === 0)) {
-        writeLine(
-          stderr,
-          `warning: ${where()}: ${formatObjectName(value)}: no old object has this name and namespace, so its creation is checked`,
-        );
-      }
-      if (old?.mistake !== undefined) writeLine(stderr, `warning: ${old.mistake}`);
-      return old?.value;
-    },
-    noteUnmatched: () => {
-      for (const [name, sameNamed] of byName) {
-        for (const { where, isMatched } of sameNamed) {
-          if (!isMatched) {
-            writeLine(call.stderr, `note: ${where}: ${name}: no file has the new object`);
-          }
-        }
-      }
-    },
-  };
+
+  const isAmbiguous = namespace === '' && sameNamed.length > 0;
+  if (isAmbiguous) {
+    throw new Problem('SEVERAL_OBJECTS', {
+      where: where(),
+      detail: `no single old object matches ${name}`,
+      help: 'specify its namespace with -n',
+    });
+  }
+
+  // If the old file has only objects of other kinds, the user did not expect a match for this one.
+  const hasOnlyOtherKinds = kinds.size > 0 && !kinds.has(kind);
+  if (flags.old !== undefined && !hasOnlyOtherKinds) {
+    writeLine(
+      stderr,
+      `warning: ${where()}: ${name}: no old object has this name and namespace, so its creation is checked`,
+    );
+  }
+  return undefined;
+}
+
+function noteUnmatched({ byName }: OldObjectIndex, { stderr }: Call): void {
+  for (const [name, sameNamed] of byName) {
+    for (const { where, isMatched } of sameNamed) {
+      if (!isMatched) writeLine(stderr, `note: ${where}: ${name}: no file has the new object`);
+    }
+  }
 }

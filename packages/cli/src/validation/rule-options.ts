@@ -1,33 +1,33 @@
+// Reads the flags that say how Gardener's validation rules are applied.
 import type { Vocabulary } from '@gardener-inplace/api';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
-import { nowOf } from '../run-options.js';
 import { Problem } from '../problem/problem.js';
+import { nowOf } from '../run-options.js';
 
-/** How the rules are to be applied, from the flags. */
+/**
+ * Builds the options of the validators.
+ *
+ * @throws Problem `USAGE` for an invalid `--feature-gates` or `--vocabulary`.
+ */
 export function ruleOptions(call: Call): JudgeShootOptions {
   return {
-    featureGates: { InPlaceNodeUpdates: inPlaceGate(call) },
+    featureGates: { InPlaceNodeUpdates: parseInPlaceGate(call) },
     vocabulary: parseVocabulary(call),
     now: nowOf(call),
     strict: call.flags.strict ?? false,
   };
 }
 
-/** Gardener leaves the gate off by default, but a user of this program is assumed to have it on. */
-function inPlaceGate(call: Call): boolean {
-  const text = call.flags['feature-gates'] ?? 'InPlaceNodeUpdates=true';
-  const [, value] = /^InPlaceNodeUpdates=(true|false)$/.exec(text) ?? [];
-  if (value === undefined) {
-    throw invalidFlagValue(
-      call,
-      'feature-gates',
-      text,
-      'InPlaceNodeUpdates=true or InPlaceNodeUpdates=false',
-    );
-  }
-  return value === 'true';
+function parseInPlaceGate(call: Call): boolean {
+  // Gardener leaves the gate off by default, but a user of this plugin is assumed to have it on.
+  const { 'feature-gates': gates = 'InPlaceNodeUpdates=true' } = call.flags;
+  if (gates === 'InPlaceNodeUpdates=true') return true;
+  if (gates === 'InPlaceNodeUpdates=false') return false;
+
+  const help = 'InPlaceNodeUpdates=true or InPlaceNodeUpdates=false';
+  throw invalidFlagValue(call, 'feature-gates', gates, help);
 }
 
 function parseVocabulary(call: Call): Vocabulary {
