@@ -11,7 +11,7 @@
  * @packageDocumentation
  */
 
-// Run a rollout. Most users need only one of these four functions.
+// Run a rollout
 export {
   type ControllerOptions,
   RivalControllerError,
@@ -22,10 +22,10 @@ export { runNodeRollout } from './node-pools/node-rollout.js';
 export type { NodeRolloutOptions } from './node-pools/node-rollout-options.js';
 export { type ConductorOptions, runConductor } from './node-pools/conductor.js';
 
-// Record Kubernetes Events about a rollout.
+// Record Kubernetes Events about a rollout
 export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
 
-// Configure and deploy the controller.
+// Configure and deploy the controller
 export {
   type ControllerConfig,
   controllerConfigSchema,
@@ -39,7 +39,7 @@ export {
 } from './manifests/controller-manifests.js';
 export type { Manifest } from '@gardener-inplace/kube-runtime';
 
-// Write the controller's RBAC roles yourself.
+// Write the controller's RBAC roles yourself
 export {
   agentSecretAccess,
   controlAccess,
@@ -50,7 +50,7 @@ export {
 } from './access.js';
 export { callSecretAccess } from './calls/policy.js';
 
-// Apply plans in a controller of your own.
+// Apply plans in a controller of your own
 export {
   type ClusterConnection,
   sendWrites,
@@ -66,7 +66,7 @@ export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memor
 export { poolKey } from './machines/caches.js';
 export { rivalLeases } from './machines/competing-controller.js';
 
-// Use Gardener's resources with `@kubernetes/client-node`.
+// Use the resources of Gardener with client-node
 export type {
   KubernetesObjectOf,
   V1alpha1Machine,
