@@ -1,24 +1,26 @@
+// The Prometheus metrics of rollouts. They are the same for every kind of pool.
 import type { Clock, Metrics, Timer } from '@gardener-inplace/kube-runtime';
 import { phases } from '@gardener-inplace/node-state';
 import type { Blocker, Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
 import type { Interruption } from './failing-reads.js';
-import { createPoolGauge, type Sample } from './pool-gauge.js';
+import { createPoolGauge, type PoolGauge, type Sample } from './pool-gauge.js';
 
-/** The metrics of rollouts. They are the same for every kind of pool. */
 export interface PoolMetrics {
   countDecision(decision: DecisionKind): void;
   countCall(pool: string, call: Call, isOk: boolean): void;
+  /** Replaces all gauges of the pool. */
   setStatus(pool: string, status: PoolStatus): void;
   /**
-   * For a pool that has no status. Once it needs manual action, only the numbers of nodes by phase
-   * stay as they were last seen.
+   * Shows why a pool has no status. Once it needs manual action, only the numbers of nodes by phase
+   * keep their last values.
    */
-  setInterrupted(pool: string, why: Interruption): void;
+  setInterrupted(pool: string, interruption: Interruption): void;
   /**
-   * For a pool that is gone, or that another replica reports. It counts as done for a while, and
-   * then its gauges are removed.
+   * Removes a pool that is gone, or that another replica reports. The pool counts as done for a
+   * while before its gauges disappear.
    */
   remove(pool: string): void;
+  /** Removes the gauges of all pools at once. */
   removeAll(): void;
 }
 
@@ -34,36 +36,17 @@ const poolStates: readonly PoolStatus['state'][] = [
 const nodeStates: readonly NodeStatus['state'][] = ['waiting', 'updating', 'failed', 'done'];
 
 /**
- * Alerts keep the last value of a pool that nothing reports. So Prometheus has to see once that a
- * pool's problem is over.
+ * How long a removed pool counts as done. Alerts keep the last value of a pool that is no longer
+ * reported, so Prometheus has to see once that the pool's problem is over.
  */
-const lingerMilliseconds = 3 * 60_000;
-const noNodes: PoolStatus = {
+const removalDelayMilliseconds = 3 * 60_000;
+const emptyStatus: PoolStatus = {
   state: 'done',
   blocker: undefined,
   needsPerson: undefined,
   counts: { nodes: 0, updated: 0, updating: 0, failed: 0 },
   nodes: [],
 };
-
-/** A gate of the caller's may return any text as its code. */
-const formatReasonLabel = (code: Blocker['code']): string =>
-  /^[A-Za-z]\w{0,62}$/.test(code) ? code : 'BLOCKED';
-
-function buildNodeSample({ name, state, reason, isIll }: NodeStatus): readonly Sample[] {
-  if (reason === undefined) return [];
-  const stateUnlessUnhealthy = state === 'failed' || state === 'updating' ? state : 'unavailable';
-  return [
-    [
-      1,
-      {
-        node: name,
-        state: isIll === true ? 'ill' : stateUnlessUnhealthy,
-        reason: formatReasonLabel(reason),
-      },
-    ],
-  ];
-}
 
 export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
   const decisions = metrics.counter(
@@ -76,9 +59,85 @@ export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
     'Calls of checks and hooks, by success or failure.',
     ['pool', 'kind', 'name', 'result'],
   );
-  const gauge = (name: string, help: string, ...labels: string[]) =>
+  const gauges = createGauges(metrics);
+  /** The pools that have gauges. */
+  const reportedPools = new Set<string>();
+  const removalTimers = new Map<string, Timer>();
+
+  function setStatus(pool: string, status: PoolStatus): void {
+    markAsReported(pool);
+    setGauges(pool, status);
+  }
+
+  function setInterrupted(pool: string, { blocker, needsPerson }: Interruption): void {
+    markAsReported(pool);
+    gauges.blocker.replace(pool, blockerSamples(blocker));
+    if (!needsPerson) return;
+
+    setStateGauges(pool, 'stopped', blocker);
+    gauges.progress.replace(pool, []);
+    gauges.nodes.replace(pool, []);
+  }
+
+  function remove(pool: string): void {
+    if (!reportedPools.has(pool) || removalTimers.has(pool)) return;
+
+    setGauges(pool, emptyStatus);
+    const timer = clock.startTimer(removalDelayMilliseconds, () => removeNow(pool));
+    removalTimers.set(pool, timer);
+  }
+
+  function setGauges(pool: string, { state, blocker, needsPerson, nodes }: PoolStatus): void {
+    gauges.phases.replace(pool, countByPhase(nodes));
+    gauges.progress.replace(pool, countByState(nodes));
+    gauges.nodes.replace(pool, nodes.flatMap(nodeReasonSamples));
+    setStateGauges(pool, state, needsPerson);
+    gauges.blocker.replace(pool, blockerSamples(blocker));
+  }
+
+  function setStateGauges(
+    pool: string,
+    state: PoolStatus['state'],
+    problem: PoolStatus['needsPerson'],
+  ): void {
+    gauges.state.replace(pool, stateSamples(state));
+    gauges.needsPerson.replace(pool, [{ value: problem === undefined ? 0 : 1, labels: {} }]);
+    gauges.problem.replace(pool, problemSamples(problem));
+  }
+
+  function markAsReported(pool: string): void {
+    cancelRemoval(pool);
+    reportedPools.add(pool);
+  }
+
+  function removeNow(pool: string): void {
+    cancelRemoval(pool);
+    reportedPools.delete(pool);
+    for (const gauge of Object.values(gauges)) gauge.replace(pool, []);
+  }
+
+  function cancelRemoval(pool: string): void {
+    removalTimers.get(pool)?.cancel();
+    removalTimers.delete(pool);
+  }
+
+  return {
+    countDecision: (decision) => decisions.add({ decision }),
+    countCall: (pool, { kind, name }, isOk) =>
+      calls.add({ pool, kind, name, result: isOk ? 'success' : 'failure' }),
+    setStatus,
+    setInterrupted,
+    remove,
+    removeAll() {
+      for (const pool of reportedPools) removeNow(pool);
+    },
+  };
+}
+
+function createGauges(metrics: Metrics) {
+  const gauge = (name: string, help: string, ...labels: string[]): PoolGauge =>
     createPoolGauge(metrics, name, help, labels);
-  const gauges = {
+  return {
     phases: gauge('gardener_inplace_nodes', 'Number of nodes in each phase of an update.', 'phase'),
     state: gauge(
       'gardener_inplace_rollout_state',
@@ -113,88 +172,49 @@ export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
       'reason',
     ),
   };
+}
 
-  function setState(
-    pool: string,
-    current: PoolStatus['state'],
-    problem: PoolStatus['needsPerson'],
-  ): void {
-    const states = poolStates.map((state): Sample => [Number(state === current), { state }]);
-    gauges.state.replace(pool, states);
-    gauges.needsPerson.replace(pool, [[Number(problem !== undefined), {}]]);
-    gauges.problem.replace(
-      pool,
-      problem === undefined
-        ? []
-        : [[1, { node: problem.node ?? '', reason: formatReasonLabel(problem.code) }]],
-    );
-  }
+function countByPhase(nodes: readonly NodeStatus[]): readonly Sample[] {
+  return phases.map((phase) => ({
+    value: nodes.filter((node) => node.phase === phase).length,
+    labels: { phase },
+  }));
+}
 
-  function setBlocker(pool: string, blocker: Blocker | undefined): void {
-    gauges.blocker.replace(
-      pool,
-      blocker === undefined
-        ? []
-        : [[1, { reason: formatReasonLabel(blocker.shownAs ?? blocker.code) }]],
-    );
-  }
+function countByState(nodes: readonly NodeStatus[]): readonly Sample[] {
+  return nodeStates.map((state) => ({
+    value: nodes.filter((node) => node.state === state).length,
+    labels: { state },
+  }));
+}
 
-  function show(pool: string, { state: current, blocker, needsPerson, nodes }: PoolStatus): void {
-    const byPhase = phases.map((phase): Sample => [
-      nodes.filter((node) => node.phase === phase).length,
-      { phase },
-    ]);
-    const byState = nodeStates.map((state): Sample => [
-      nodes.filter((node) => node.state === state).length,
-      { state },
-    ]);
-    gauges.phases.replace(pool, byPhase);
-    gauges.progress.replace(pool, byState);
-    gauges.nodes.replace(pool, nodes.flatMap(buildNodeSample));
-    setState(pool, current, needsPerson);
-    setBlocker(pool, blocker);
-  }
+function stateSamples(currentState: PoolStatus['state']): readonly Sample[] {
+  return poolStates.map((state) => ({ value: state === currentState ? 1 : 0, labels: { state } }));
+}
 
-  /** The pools that have gauges, each with the timer that removes them. */
-  const reported = new Map<string, Timer | undefined>();
+function problemSamples(problem: PoolStatus['needsPerson']): readonly Sample[] {
+  if (problem === undefined) return [];
+  return [{ value: 1, labels: { node: problem.node ?? '', reason: reasonLabel(problem.code) } }];
+}
 
-  function keep(pool: string): void {
-    reported.get(pool)?.cancel();
-    reported.set(pool, undefined);
-  }
+function blockerSamples(blocker: Blocker | undefined): readonly Sample[] {
+  if (blocker === undefined) return [];
+  return [{ value: 1, labels: { reason: reasonLabel(blocker.shownAs ?? blocker.code) } }];
+}
 
-  function forget(pool: string): void {
-    reported.get(pool)?.cancel();
-    reported.delete(pool);
-    for (const gauge of Object.values(gauges)) gauge.replace(pool, []);
-  }
+function nodeReasonSamples(node: NodeStatus): readonly Sample[] {
+  if (node.reason === undefined) return [];
+  const labels = { node: node.name, state: nodeStateLabel(node), reason: reasonLabel(node.reason) };
+  return [{ value: 1, labels }];
+}
 
-  return {
-    countDecision: (decision) => decisions.add({ decision }),
-    countCall: (pool, { kind, name }, isOk) =>
-      calls.add({ pool, kind, name, result: isOk ? 'success' : 'failure' }),
-    setStatus(pool, status) {
-      keep(pool);
-      show(pool, status);
-    },
-    setInterrupted(pool, { blocker, needsPerson }) {
-      keep(pool);
-      setBlocker(pool, blocker);
-      if (!needsPerson) return;
-      setState(pool, 'stopped', blocker);
-      gauges.progress.replace(pool, []);
-      gauges.nodes.replace(pool, []);
-    },
-    remove(pool) {
-      if (!reported.has(pool) || reported.get(pool) !== undefined) return;
-      show(pool, noNodes);
-      reported.set(
-        pool,
-        clock.startTimer(lingerMilliseconds, () => forget(pool)),
-      );
-    },
-    removeAll() {
-      for (const pool of reported.keys()) forget(pool);
-    },
-  };
+function nodeStateLabel({ state, isIll }: NodeStatus): string {
+  if (isIll === true) return 'ill';
+  return state === 'failed' || state === 'updating' ? state : 'unavailable';
+}
+
+/** Turns a code into a label value. A custom gate may return any string as its code. */
+function reasonLabel(code: Blocker['code']): string {
+  const isShortIdentifier = /^[A-Za-z]\w{0,62}$/.test(code);
+  return isShortIdentifier ? code : 'BLOCKED';
 }
