@@ -1,10 +1,40 @@
-// Finds nodes that cannot be written to, so that one of them does not stop its pool.
+// Tracks the nodes whose writes keep being refused. Plans skip such a node for a growing time, so
+// that it does not hold up the rest of its pool.
 import { resources } from '@gardener-inplace/api';
 import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
-import type { Decision, Write } from '@gardener-inplace/rollout';
+import type { DecisionKind, Write } from '@gardener-inplace/rollout';
 import type { Refusal } from './perform.js';
 
-/** One or two conflicts are routine: kubelets write too. */
+/** The faulty nodes of one pool. */
+export interface FaultyNodes {
+  /** Counts a refused write against the node that it patches, if any. */
+  refused(decision: DecisionKind, refusal: Refusal): void;
+  /** Forgets the faults that these accepted writes disprove. */
+  written(decision: DecisionKind, writes: readonly Write[]): void;
+  /** Returns whether the write retries a node whose fault is persistent. */
+  readonly isRetry: (write: Write) => boolean;
+  /** Returns the nodes to skip for now, each with the cause. */
+  unwritable(): Readonly<Record<string, string>>;
+  /** Returns the milliseconds until the first of these nodes may be retried. */
+  nextRetry(nodes: readonly string[]): number;
+}
+
+/** A series of refused writes to one node. Its times are those of the monotonic clock. */
+interface Fault {
+  readonly refusalCount: number;
+  readonly firstRefusedAt: number;
+  readonly lastRefusedAt: number;
+  readonly skippedUntil: number;
+  readonly cause: string;
+  /** Whether the refusals have lasted longer than a restart of the API server would explain. */
+  readonly isPersistent: boolean;
+  /** The decision that was denied. Undefined after a conflict. */
+  readonly deniedDecision: DecisionKind | undefined;
+  /** The resourceVersion that the last refused write expected. */
+  readonly expectedVersion: string | undefined;
+}
+
+/** One or two conflicts are routine, because the kubelet writes to its node too. */
 const toleratedRefusals = 2;
 const shortestSkipMilliseconds = 15_000;
 /**
@@ -14,106 +44,138 @@ const shortestSkipMilliseconds = 15_000;
 const longestSkipMilliseconds = 10 * 60_000;
 /** A restarting API server refuses writes too, but not for this long. */
 const persistentAfterMilliseconds = 90_000;
-/**
- * With these codes, the server is usually failing every request. A rollout continues soon after
- * such an outage, so their pause does not grow.
- */
+/** With these status codes, the server usually fails every request. 0 means no response. */
 const outageCodes: ReadonlySet<number | undefined> = new Set([0, 401, 429, 502, 503, 504]);
 
-interface Fault {
-  readonly refusals: number;
-  readonly since: number;
-  readonly last: number;
-  readonly until: number;
-  readonly cause: string;
-  readonly isPersistent: boolean;
-  /** The step that was denied; a policy may allow all others. Undefined after a conflict. */
-  readonly denied: Decision['kind'] | undefined;
-  /** The version of the node that the write expected. */
-  readonly version: string | undefined;
-}
-
-/** The node that a write changes. */
-export const patchedNodeOf = ({ resource, verb, object }: Write): string | undefined =>
-  resource.plural === resources.nodes.plural && verb === 'patch' ? object.name : undefined;
-
 /**
- * For one pool. Its state is safe to lose. `onPersistentFault` is called once, when a node's writes
- * have been refused for longer than a restart of the API server would explain.
+ * Creates the tracker for one pool. What it remembers is safe to lose.
+ *
+ * @param onPersistentFault called once when a node's fault becomes persistent
  */
 export function createFaultyNodes(
   clock: Pick<Clock, 'monotonic'>,
   onPersistentFault: (node: string, cause: string) => void,
-) {
-  const known = new Map<string, Fault>();
-  const skipped = () => [...known].filter(([, { until }]) => until > clock.monotonic());
-  /** A step that has not been tried again for so long is no longer needed. */
-  const recent = (node: string): Fault | undefined =>
-    clock.monotonic() > (known.get(node)?.until ?? 0) + longestSkipMilliseconds
-      ? undefined
-      : known.get(node);
-  return {
-    refused(kind: Decision['kind'], { write, isConflictOrGone, why, error }: Refusal): void {
+): FaultyNodes {
+  const faults = new Map<string, Fault>();
+
+  function refused(decision: DecisionKind, refusal: Refusal): void {
+    const node = patchedNodeOf(refusal.write);
+    if (node === undefined) return;
+
+    const now = clock.monotonic();
+    // A conflict is routine, so it does not continue a fault from long ago.
+    const previous = refusal.isConflictOrGone ? recentFault(node) : faults.get(node);
+    if (previous !== undefined && isCausedByStaleCache(refusal, previous, now)) return;
+
+    const fault = addRefusal(previous, decision, refusal, now);
+    faults.set(node, fault);
+    if (fault.isPersistent && !previous?.isPersistent) onPersistentFault(node, fault.cause);
+  }
+
+  function written(decision: DecisionKind, writes: readonly Write[]): void {
+    for (const write of writes) {
       const node = patchedNodeOf(write);
-      const now = clock.monotonic();
-      if (node === undefined) return;
-      const version =
-        'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;
-      // A conflict is routine, and does not continue old refusals.
-      const before = isConflictOrGone ? recent(node) : known.get(node);
-      // The cache is behind, which is not the node's fault.
-      if (
-        isConflictOrGone &&
-        before !== undefined &&
-        before.version === version &&
-        now - before.last < shortestSkipMilliseconds
-      ) {
-        return;
-      }
-      const { refusals = 0, since = now } = before ?? {};
-      const pause =
-        refusals < toleratedRefusals
-          ? 0
-          : shortestSkipMilliseconds * 2 ** (refusals - toleratedRefusals);
-      const cause = isConflictOrGone
-        ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
-        : `writes to the node fail with ${why}`;
-      const isPersistent = pause > 0 && now - since >= persistentAfterMilliseconds;
-      const isOutage = outageCodes.has(error?.code);
-      const until =
-        now + Math.min(pause, isOutage ? shortestSkipMilliseconds : longestSkipMilliseconds);
-      const denied = isConflictOrGone ? undefined : kind;
-      const counted = isOutage && pause > 0 ? refusals : refusals + 1;
-      known.set(node, {
-        refusals: counted,
-        since,
-        last: now,
-        until,
-        cause,
-        isPersistent,
-        denied,
-        version,
-      });
-      if (isPersistent && !before?.isPersistent) onPersistentFault(node, cause);
-    },
-    written(kind: Decision['kind'], writes: readonly Write[]): void {
-      for (const node of writes.flatMap((write) => patchedNodeOf(write) ?? [])) {
-        if ((recent(node)?.denied ?? kind) === kind) known.delete(node);
-      }
-    },
-    /** Whether the write tries a node again that has been refusing for long. */
-    isRetry: (write: Write): boolean => {
-      const fault = known.get(patchedNodeOf(write) ?? '');
-      return fault?.isPersistent === true && fault.until <= clock.monotonic();
-    },
-    /** The nodes to leave out for now, each with the reason. */
-    unwritable: (): Readonly<Record<string, string>> =>
-      Object.fromEntries(skipped().map(([node, { cause }]) => [node, cause])),
-    /** Milliseconds until one of these nodes is tried again. */
-    nextRetry: (nodes: readonly string[]): number =>
-      Math.max(
-        0,
-        Math.min(...nodes.map((node) => (known.get(node)?.until ?? Infinity) - clock.monotonic())),
-      ),
+      if (node === undefined) continue;
+
+      // An admission policy may deny one kind of decision and allow all others.
+      const deniedDecision = recentFault(node)?.deniedDecision;
+      if (deniedDecision === undefined || deniedDecision === decision) faults.delete(node);
+    }
+  }
+
+  /** Returns the node's fault, unless its write was not retried for long and so is obsolete. */
+  function recentFault(node: string): Fault | undefined {
+    const fault = faults.get(node);
+    if (fault === undefined) return undefined;
+    return clock.monotonic() > fault.skippedUntil + longestSkipMilliseconds ? undefined : fault;
+  }
+
+  function isRetry(write: Write): boolean {
+    const fault = faults.get(patchedNodeOf(write) ?? '');
+    return fault?.isPersistent === true && !isSkipped(fault);
+  }
+
+  function unwritable(): Readonly<Record<string, string>> {
+    const skipped = [...faults].filter(([, fault]) => isSkipped(fault));
+    return Object.fromEntries(skipped.map(([node, { cause }]) => [node, cause]));
+  }
+
+  function isSkipped({ skippedUntil }: Fault): boolean {
+    return skippedUntil > clock.monotonic();
+  }
+
+  function nextRetry(nodes: readonly string[]): number {
+    const retryTimes = nodes.map((node) => faults.get(node)?.skippedUntil ?? Infinity);
+    return Math.max(0, Math.min(...retryTimes) - clock.monotonic());
+  }
+
+  return { refused, written, isRetry, unwritable, nextRetry };
+}
+
+/**
+ * Returns whether a conflict merely repeats the last one. A write that soon expects the same
+ * version again was planned from a stale cache, which is not the node's fault.
+ */
+function isCausedByStaleCache(refusal: Refusal, previous: Fault, now: number): boolean {
+  const expectsSameVersion = expectedVersionOf(refusal.write) === previous.expectedVersion;
+  const isSoonAfter = now - previous.lastRefusedAt < shortestSkipMilliseconds;
+  return refusal.isConflictOrGone && expectsSameVersion && isSoonAfter;
+}
+
+/** Returns a node's fault after one more refusal. */
+function addRefusal(
+  previous: Fault | undefined,
+  decision: DecisionKind,
+  refusal: Refusal,
+  now: number,
+): Fault {
+  const earlierRefusals = previous?.refusalCount ?? 0;
+  const firstRefusedAt = previous?.firstRefusedAt ?? now;
+  const { refusalCount, skipMilliseconds } = backOff(earlierRefusals, refusal);
+  return {
+    refusalCount,
+    firstRefusedAt,
+    lastRefusedAt: now,
+    skippedUntil: now + skipMilliseconds,
+    cause: describeCause(refusal),
+    isPersistent: skipMilliseconds > 0 && now - firstRefusedAt >= persistentAfterMilliseconds,
+    deniedDecision: refusal.isConflictOrGone ? undefined : decision,
+    expectedVersion: expectedVersionOf(refusal.write),
   };
+}
+
+interface Backoff {
+  readonly refusalCount: number;
+  readonly skipMilliseconds: number;
+}
+
+/** Decides whether a refusal counts, and for how long the node is skipped after it. */
+function backOff(earlierRefusals: number, { error }: Refusal): Backoff {
+  if (earlierRefusals < toleratedRefusals) {
+    return { refusalCount: earlierRefusals + 1, skipMilliseconds: 0 };
+  }
+  // The time does not grow during an outage, so that the rollout continues soon afterwards.
+  if (outageCodes.has(error?.code)) {
+    return { refusalCount: earlierRefusals, skipMilliseconds: shortestSkipMilliseconds };
+  }
+  const exponentialSkip = shortestSkipMilliseconds * 2 ** (earlierRefusals - toleratedRefusals);
+  return {
+    refusalCount: earlierRefusals + 1,
+    skipMilliseconds: Math.min(exponentialSkip, longestSkipMilliseconds),
+  };
+}
+
+function describeCause({ isConflictOrGone, why }: Refusal): string {
+  return isConflictOrGone
+    ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
+    : `writes to the node fail with ${why}`;
+}
+
+function expectedVersionOf(write: Write): string | undefined {
+  return 'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;
+}
+
+/** Returns the name of the node that a write patches, or undefined for any other write. */
+export function patchedNodeOf({ resource, verb, object }: Write): string | undefined {
+  return resource.plural === resources.nodes.plural && verb === 'patch' ? object.name : undefined;
 }
