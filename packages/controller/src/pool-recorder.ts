@@ -1,3 +1,4 @@
+// An event recorder for a pool whose Machines and Nodes may be in two clusters.
 import {
   createEventRecorder,
   type EventRecorder,
@@ -33,20 +34,25 @@ export function createPoolRecorder({
   control,
   target = control,
   reportingController = 'inplace.gardener.cloud/controller',
-  ...more
+  ...recorderOptions
 }: PoolRecorderOptions): EventRecorder {
-  const ofMachines = createEventRecorder({ client: control, reportingController, ...more });
-  if (target === control) return ofMachines;
-  const ofNodes = createEventRecorder({ client: target, reportingController, ...more });
-  const both = async (ask: (recorder: EventRecorder) => Promise<void>): Promise<void> => {
-    await Promise.all([ask(ofMachines), ask(ofNodes)]);
-  };
+  const sharedOptions = { reportingController, ...recorderOptions };
+  const controlRecorder = createEventRecorder({ client: control, ...sharedOptions });
+  if (target === control) return controlRecorder;
+
+  const targetRecorder = createEventRecorder({ client: target, ...sharedOptions });
   return {
-    record: (occurrence) => {
+    record(occurrence) {
       const { apiVersion = '' } = occurrence.regarding;
-      (apiVersion.startsWith('machine.sapcloud.io/') ? ofMachines : ofNodes).record(occurrence);
+      const isInControlCluster = apiVersion.startsWith('machine.sapcloud.io/');
+      const recorder = isInControlCluster ? controlRecorder : targetRecorder;
+      recorder.record(occurrence);
     },
-    flush: () => both((recorder) => recorder.flush()),
-    stop: (signal) => both((recorder) => recorder.stop(signal)),
+    async flush() {
+      await Promise.all([controlRecorder.flush(), targetRecorder.flush()]);
+    },
+    async stop(signal) {
+      await Promise.all([controlRecorder.stop(signal), targetRecorder.stop(signal)]);
+    },
   };
 }

@@ -1,3 +1,4 @@
+// Trims nodes and pods before they are cached, so that a large cluster takes little memory.
 import type { Node, Pod } from '@gardener-inplace/api';
 import {
   registryFor,
@@ -10,47 +11,58 @@ import { createPodReader, readObject } from '@gardener-inplace/rollout/reading';
 /** Turns a pod from the API server into what the cache stores. */
 export type PodReader = (pod: Pod) => CheckedObject<Pod>;
 
-const isNeedy = (required: Requirement): boolean => required.ok && required.value.length > 0;
+// With the registry of a far future release and a scheduler of the distant past, every known
+// feature counts, and none is retired.
+const futureVersion = '1.999.0';
+const pastVersion = '1.0.0';
 
 /**
- * Keeps what plans read.
+ * Creates a reader that keeps the fields that plans read.
  *
- * @param schedulerVersion if given, a pod that needs declared features keeps what they are inferred
- *   from.
+ * @param schedulerVersion if given, a pod that needs declared features also keeps the fields that
+ *   they are inferred from.
  */
-export const createPlanPodReader = (schedulerVersion: string | undefined): PodReader =>
-  createPodReader({
-    needsFeatures: (pod) =>
-      schedulerVersion !== undefined && isNeedy(requiredForScheduling(pod, schedulerVersion)),
-  });
-
-/**
- * Also keeps what `checkDrain` reads, except what it needs to look for free capacity. The
- * scheduler's version may change, so every known feature counts, and none as retired.
- */
-export function createDrainCheckPodReader(): PodReader {
-  const newest = registryFor('1.999.0');
+export function createPlanPodReader(schedulerVersion: string | undefined): PodReader {
   return createPodReader({
-    keepsLocalVolumes: true,
-    keepsPlacement: false,
-    needsFeatures: (pod) => isNeedy(requiredForScheduling(pod, '1.0.0', newest)),
+    needsFeatures: (pod) =>
+      schedulerVersion !== undefined && hasFeatures(requiredForScheduling(pod, schedulerVersion)),
   });
 }
 
-/** Whether two versions of a cached pod differ in more than their version. */
-export const hasPodChanged = (before: CheckedObject<Pod>, after: CheckedObject<Pod>): boolean =>
-  serializeWithoutVersion(before) !== serializeWithoutVersion(after);
+/**
+ * Creates a reader that also keeps the fields that `checkDrain` reads, except those for finding
+ * free capacity. The scheduler's version may change, so it considers every known feature.
+ */
+export function createDrainCheckPodReader(): PodReader {
+  const allFeatures = registryFor(futureVersion);
+  return createPodReader({
+    keepsLocalVolumes: true,
+    keepsPlacement: false,
+    needsFeatures: (pod) => hasFeatures(requiredForScheduling(pod, pastVersion, allFeatures)),
+  });
+}
 
-const serializeWithoutVersion = ({ value, metadata }: CheckedObject<Pod>): string =>
-  JSON.stringify({ ...value, metadata: { ...metadata, resourceVersion: '' } });
+function hasFeatures(requirement: Requirement): boolean {
+  return requirement.ok && requirement.value.length > 0;
+}
+
+/** Returns whether two versions of a cached pod differ in more than their resourceVersion. */
+export function hasPodChanged(before: CheckedObject<Pod>, after: CheckedObject<Pod>): boolean {
+  return serializeWithoutVersion(before) !== serializeWithoutVersion(after);
+}
+
+function serializeWithoutVersion({ value, metadata }: CheckedObject<Pod>): string {
+  return JSON.stringify({ ...value, metadata: { ...metadata, resourceVersion: '' } });
+}
+
+/** The status as the API server sends it. Our type leaves out the images. */
+type StatusWithImages = NonNullable<Node['status']> & { readonly images?: unknown };
 
 /**
- * Drops the list of images, which is most of a node. The rest stays, because a custom `order` of
- * the policy may read it.
+ * Checks a node, and drops its list of images, which is most of its size. The other fields stay,
+ * because a custom `order` of the policy may read them.
  */
 export function readNode(node: Node): CheckedObject<Node> {
-  const { images, ...status } = (node.status ?? {}) as NonNullable<Node['status']> & {
-    readonly images?: unknown;
-  };
+  const { images, ...status }: StatusWithImages = node.status ?? {};
   return readObject('Node', images === undefined ? node : { ...node, status });
 }

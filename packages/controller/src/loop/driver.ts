@@ -1,5 +1,7 @@
+// The contract between the loop and a driver. The loop watches, queues and writes. A driver knows
+// one kind of pool: it says which objects belong to a pool, and makes the pool's plan.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import type { KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
+import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import type {
   Call,
@@ -14,140 +16,160 @@ import type { Interruption } from './failing-reads.js';
 import type { LiveRead } from './live-nodes.js';
 import type { Refusal } from './perform.js';
 
-/**
- * What one kind of pool adds to the loop: which objects belong to a pool, and how it is planned.
- */
 export interface LoopDriver {
-  /** The pools that a change of a node may affect. */
+  /** Returns the pools that a change of a node may affect. */
   poolsOfNode(node: CheckedObject<Node>): readonly string[];
   /**
-   * The pools that a change of a pod may affect. It is called for every pod in the cluster, so it
-   * must be cheap.
+   * Returns the pools that a change of a pod may affect. It is called for every pod in the cluster,
+   * so it must be cheap.
    */
   poolsOfPod(pod: CheckedObject<Pod>): readonly string[];
-  /** The pools that a change of a disruption budget may affect. */
+  /** Returns the pools that a change of a disruption budget may affect. */
   poolsOfBudget(budget: CheckedObject<PodDisruptionBudget>): readonly string[];
   /** Plans a pool. A rejection is retried with a backoff. */
   plan(pool: string, pass: Pass): Promise<Plan>;
-  /**
-   * For a pool that cannot be planned: the object that gets its Events, and the writes that say so.
-   * Undefined if the pool is gone.
-   */
-  interrupted(
-    pool: string,
-    why: Interruption,
-  ): { readonly regarding: KubeObject; readonly steps?: readonly Step[] } | undefined;
-  /** For the checks and hooks whose call has no target. */
+  /** Says how to report that a pool cannot be planned. Returns undefined if the pool is gone. */
+  interrupted(pool: string, interruption: Interruption): InterruptionReport | undefined;
+  /** Describes what the pool is updated to, for the checks and hooks whose call has no target. */
   describeTarget?(pool: string): Promise<string | undefined>;
-  /** Called after each step that was sent, unless the driver does without it. */
+  /** Called after a step was applied or refused, unless the step's `doesWithout` returns true. */
   onStep?(step: Step, refusal: Refusal | undefined): void;
   /**
-   * Called when a plan could not be made or applied, or a list or watch has failed. The loop
-   * retries either.
+   * Called when a plan could not be made or applied, or when a list or watch has failed. The loop
+   * retries in each case.
    */
   onFailure?(error: unknown, source: 'reconcile' | 'first-list' | 'watch'): void;
 }
 
-/** What the loop adds to one reconcile. */
-export interface Pass {
-  readonly signal: AbortSignal;
-  /** The first call takes them, and later ones return the same. */
-  readonly facts: () => Facts;
-  /** Reads the wanted replicas of the workloads that a record waits for. */
-  readonly replicas: (
-    holder: Parameters<typeof awaitedWorkloads>[0],
-  ) => ReturnType<typeof readReplicas>;
+interface InterruptionReport {
+  /** The object that gets the pool's Events. */
+  readonly regarding: KubeObject;
+  /** The steps that write the interruption to the pool's status. */
+  readonly steps?: readonly Step[];
 }
 
-/** The time, and the fields of every planner's snapshot that no object holds. */
+/** What the loop gives a driver for one reconcile. */
+export interface Pass {
+  readonly signal: AbortSignal;
+  /** Returns the facts. The first call collects them, and later calls return the same. */
+  readonly facts: () => Facts;
+  /** Reads the desired replicas, by UID, of the workloads that the pool's record waits for. */
+  readonly replicas: (
+    snapshot: Parameters<typeof awaitedWorkloads>[0],
+  ) => Promise<Readonly<Record<string, number>>>;
+}
+
+/** The time, and the fields of a planner's snapshot that the loop keeps in memory. */
 export interface Facts {
   readonly now: Date;
+  /** The responses to recent evictions, by pod UID. */
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
+  /** The results of checks and hooks. */
   readonly answers: Answers;
+  /** The nodes to skip because they refuse writes, each with the cause. */
   readonly unwritable: Readonly<Record<string, string>>;
+  /** Undefined while the pool is idle, or without the permission to list the kubelets' Leases. */
   readonly heartbeats: Heartbeats | undefined;
 }
 
-/** The names of a pool's nodes, and whether its rollout is running or starts with this plan. */
-export type Work = { readonly nodes: readonly string[]; readonly isRunning: boolean };
-
-/** What a driver wants to do with a pool now. */
+/**
+ * What a driver wants to do with a pool now. The loop calls `begin`, applies the steps, and then
+ * calls `calls` and `end`.
+ */
 export interface Plan {
-  /** The nodes that the plan trusts, and how to plan again with what the server says about them. */
-  readonly reliesOn?: { readonly nodes: readonly string[]; replan(live: LiveRead): Promise<Plan> };
+  /** If the plan relies on the health of some nodes, the loop has it made again from live reads. */
+  readonly reliesOn?: {
+    readonly nodes: readonly string[];
+    replan(live: LiveRead): Promise<Plan>;
+  };
   /**
-   * A plan that finds work is dropped if it was made without the Leases. Default: the same as in
-   * the last plan.
+   * Decides whether the pool needs the kubelets' heartbeats. A plan that needs them but was made
+   * without them is dropped and made again. Default: the same as in the last plan.
    */
   readonly work?: Work;
-  /** For Events and metrics. Default: they stay as they are. */
-  readonly view?: (() => PoolView) | 'gone' | undefined;
   /**
-   * The checks and hooks that are due. It is asked only once the record is stored. Undefined leaves
-   * the running ones alone.
+   * Computes the status for Events and metrics. `gone` removes the pool's metrics. Default: both
+   * stay as they are.
    */
-  calls?(): readonly Call[] | undefined;
-  /** Called once, and only on the plan that is applied. */
+  readonly view?: (() => PoolView) | 'gone' | undefined;
+  /** Returns the steps to apply. It is called once, and only on the plan that is applied. */
   begin(): readonly Step[];
   /**
-   * Called after the steps. Returns the milliseconds after which to plan again, which a backoff
-   * replaces if a step was refused.
+   * Returns the checks and hooks that are due, or undefined to leave the running ones alone. It is
+   * called only if the record is stored.
+   */
+  calls?(): readonly Call[] | undefined;
+  /**
+   * Returns the milliseconds after which to requeue the pool, if any. If a step was refused, the
+   * loop backs off instead.
    */
   end(outcome: Outcome): Promise<number | undefined> | number | undefined;
+}
+
+/** What the loop needs to know to tell a pool with work from an idle one. */
+export interface Work {
+  /** The names of all nodes of the pool. */
+  readonly nodes: readonly string[];
+  /** Whether the rollout is running, or starts with this plan. */
+  readonly isRunning: boolean;
 }
 
 /** A pool as one plan sees it. */
 export interface PoolView {
   readonly status: PoolStatus;
-  /** The object that gets the Events of the pool. */
+  /** The object that gets the pool's Events. */
   readonly regarding: KubeObject | undefined;
-  /**
-   * What the owner of the pool should know about its settings. Each is reported when it appears.
-   */
+  /** Warnings about the pool's settings. Each is reported when it appears. */
   readonly warnings?: readonly string[];
-  /**
-   * What the stored objects show to be reported already, so that a restart repeats few Events.
-   * `cause` is a condition's reason.
-   */
-  readonly stored: () => {
-    readonly isRunning?: boolean | undefined;
-    /** The nodes that are unavailable for their update. */
-    readonly away?: readonly string[] | undefined;
-    readonly cause?: string | undefined;
-    readonly areFailuresKnown?: boolean;
-  };
-  /**
-   * Whether another program returns the nodes to service, so that the plan has no decision for
-   * that.
-   */
+  /** Reads what was reported before this process began, so that a restart repeats few Events. */
+  readonly stored: () => StoredStatus;
+  /** Whether another program returns the nodes to service, so that no step of the plan does. */
   readonly isReleasedByOthers?: boolean;
 }
 
+/** What the stored objects show of a pool's last status. */
+interface StoredStatus {
+  /** Default: true if any node is in a phase other than `Idle`. */
+  readonly isRunning?: boolean | undefined;
+  /** The nodes that are unavailable for their update. */
+  readonly away?: readonly string[] | undefined;
+  /** Why the pool needs manual action, as the reason of a condition. */
+  readonly cause?: string | undefined;
+  /** Whether the nodes that have failed were reported already. */
+  readonly areFailuresKnown?: boolean;
+}
+
 interface Outcome {
+  /** The steps whose writes were all accepted. */
   readonly applied: readonly Step[];
+  /** Whether a step was refused, so that the loop backs off. */
   readonly isRefused: boolean;
 }
 
-/** Writes that are sent in order, up to the first refusal. */
+/** A decision of the planner. Its writes are sent in order, up to the first refusal. */
 export interface Step extends Omit<Decision, 'reliesOn'> {
   /** Whether a refusal drops the steps after this one. Default: they are independent of it. */
   readonly isRequired?: boolean;
-  /** Whether it stores the pool's record. Calls and the Events of the pool wait for that. */
+  /** Whether the step stores the pool's record. Checks, hooks and status Events wait for that. */
   readonly isRecord?: boolean;
-  /** The object of its Event, if that is not a node. */
+  /** Returns the object that gets the step's Event, if its subject is not a node. */
   readonly regarding?: () => KubeObject | undefined;
+  /** Called when all writes of the step were accepted. */
   onApplied?(): void;
-  /** Whether the next plans do without the step. Its refusal then does not count against a node. */
+  /**
+   * Returns whether later plans leave the step out after this refusal. The refusal then does not
+   * count against a node.
+   */
   doesWithout?(refusal: Refusal): boolean;
 }
 
-/** A plan without writes. */
+/** Builds a plan without steps. `requeueAfter` is in milliseconds. */
 export const nothingToDo = (requeueAfter?: number): Plan => ({
   begin: () => [],
   end: () => requeueAfter,
 });
 
-/** The plan for a pool that no longer exists. Its calls end and its alerts resolve. */
+/** Builds the plan for a deleted pool. Its checks and hooks end, and its alerts resolve. */
 export const poolIsGone = (requeueAfter?: number): Plan => ({
   ...nothingToDo(requeueAfter),
   view: 'gone',

@@ -1,6 +1,6 @@
-// A pool whose reads keep failing gets no plan, and so no status. Without a report from here, it
-// would go on showing its last one.
-import { type Clock, isKubeError } from '@gardener-inplace/kube-runtime';
+// Decides when the failing reads of a pool are reported. Such a pool gets no plan, and so no new
+// status. Without this report, it would go on showing its last one.
+import { type Clock, isKubeError, type KubeError } from '@gardener-inplace/kube-runtime';
 import { type Blocker, blockerCodes } from '@gardener-inplace/rollout';
 import { createOutage, outageMilliseconds } from './outage.js';
 
@@ -11,32 +11,42 @@ export interface Interruption {
   readonly needsPerson: boolean;
 }
 
-/** Single requests fail now and then, and the next try succeeds. */
-const quietMilliseconds = 60_000;
-const longestMessage = 300;
+interface FailingReads {
+  succeeded(): void;
+  /**
+   * Notes a failed read. Returns what to report, or undefined if there is nothing to report yet.
+   *
+   * @param attemptedRead completes "it cannot …", because the server's error need not name the read
+   */
+  failed(error: unknown, attemptedRead: string): Interruption | undefined;
+}
 
-/** The failures of one pool's reads. Its state is safe to lose. */
-export function createFailingReads(clock: Clock) {
+/** Shorter outages are not reported: single requests fail now and then, and a retry succeeds. */
+const reportAfterMilliseconds = 60_000;
+const maximumMessageLength = 300;
+
+/** Tracks the failed reads of one pool. What it remembers is safe to lose. */
+export function createFailingReads(clock: Clock): FailingReads {
   const outage = createOutage(clock);
   return {
-    succeeded: (): void => outage.end(),
-    /**
-     * Undefined while there is nothing to report.
-     *
-     * @param what what failed, which the message of a server's error need not say
-     */
-    failed(error: unknown, what: string): Interruption | undefined {
+    succeeded: () => outage.end(),
+    failed(error, attemptedRead) {
       if (!isKubeError(error)) return undefined;
-      const lasted = outage.failed();
-      if (lasted < quietMilliseconds) return undefined;
-      const cause = `the rollout is stalled because it cannot ${what} (${error.code || error.reason}): ${error.message.slice(0, longestMessage)}`;
-      const blocker = {
-        code: 'READ_FAILED',
-        cause,
-        help: blockerCodes.READ_FAILED.help,
-        detail: cause,
+
+      const duration = outage.failed();
+      if (duration < reportAfterMilliseconds) return undefined;
+      return {
+        blocker: buildBlocker(error, attemptedRead),
+        needsPerson: duration >= outageMilliseconds,
       };
-      return { blocker, needsPerson: lasted >= outageMilliseconds };
     },
   };
+}
+
+function buildBlocker(error: KubeError, attemptedRead: string): Blocker {
+  // The code is 0 if there was no response.
+  const status = error.code === 0 ? error.reason : error.code;
+  const message = error.message.slice(0, maximumMessageLength);
+  const cause = `the rollout is stalled because it cannot ${attemptedRead} (${status}): ${message}`;
+  return { code: 'READ_FAILED', cause, help: blockerCodes.READ_FAILED.help, detail: cause };
 }

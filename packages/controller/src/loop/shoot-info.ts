@@ -1,3 +1,5 @@
+// Reads the ConfigMap `kube-system/shoot-info`, in which Gardener publishes a Shoot's maintenance
+// window. Pools with `window: shoot` need it.
 import { resources } from '@gardener-inplace/api';
 import {
   type Clock,
@@ -15,33 +17,41 @@ interface ConfigMap extends KubeObject {
   readonly data?: ShootInfo;
 }
 
-const reference = { namespace: 'kube-system', name: 'shoot-info' };
-
-/** The data of the ConfigMap `kube-system/shoot-info`. Undefined if it does not exist. */
-export const readShootInfo = async (
-  target: Pick<KubeClient, 'get'>,
-  signal: AbortSignal,
-): Promise<ShootInfo> =>
-  (await find<ConfigMap>(target, resources.configMaps, reference, signal))?.data;
-
-/**
- * The same for many pools: cached, and undefined while it cannot be read, which keeps their windows
- * closed.
- */
+/** Returns the ConfigMap's data, or undefined while it cannot be read, which closes the window. */
 export type ShootInfoReader = (signal: AbortSignal) => Promise<ShootInfo>;
 
-const shootInfoCacheMilliseconds = 30_000;
+const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' };
+const cacheMilliseconds = 30_000;
 
+/** Reads the ConfigMap's data once. Returns undefined if the ConfigMap does not exist. */
+export async function readShootInfo(
+  target: Pick<KubeClient, 'get'>,
+  signal: AbortSignal,
+): Promise<ShootInfo> {
+  const configMap = await find<ConfigMap>(target, resources.configMaps, shootInfoName, signal);
+  return configMap?.data;
+}
+
+/** Creates a reader that many pools share. It caches the data, and warns once of API errors. */
 export function createShootInfoReader(
   target: Pick<KubeClient, 'get'>,
   log: Pick<Logger, 'warn'>,
   clock: Clock,
 ): ShootInfoReader {
-  let last: { readonly data: ShootInfo; readonly until: number } | undefined;
+  let cached: { readonly data: ShootInfo; readonly expiresAt: number } | undefined;
   let hasWarned = false;
-  const read: ShootInfoReader = async (signal) => {
+
+  async function readCached(signal: AbortSignal): Promise<ShootInfo> {
+    if (cached === undefined || clock.monotonic() >= cached.expiresAt) {
+      const data = await readOrWarn(signal);
+      cached = { data, expiresAt: clock.monotonic() + cacheMilliseconds };
+    }
+    return cached.data;
+  }
+
+  async function readOrWarn(signal: AbortSignal): Promise<ShootInfo> {
     try {
-      const { data } = await target.get<ConfigMap>(resources.configMaps, reference, { signal });
+      const { data } = await target.get<ConfigMap>(resources.configMaps, shootInfoName, { signal });
       hasWarned = false;
       return data;
     } catch (error) {
@@ -55,11 +65,7 @@ export function createShootInfoReader(
       hasWarned = true;
       return undefined;
     }
-  };
-  return async (signal) => {
-    if (last === undefined || clock.monotonic() >= last.until) {
-      last = { data: await read(signal), until: clock.monotonic() + shootInfoCacheMilliseconds };
-    }
-    return last.data;
-  };
+  }
+
+  return readCached;
 }

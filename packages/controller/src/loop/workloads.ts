@@ -1,5 +1,5 @@
-// The pods, budgets and volumes that the drains of some nodes depend on. The cost follows those
-// nodes, not the cluster.
+// Selects from the caches the pods, budgets and volumes that the drains of some nodes depend on.
+// The cost of a plan then grows with those nodes, not with the cluster.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
@@ -8,104 +8,132 @@ import type { NodeObjects, PoolPolicy } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import { awaitedNamespaces, evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-caches.js';
-import { slicesOn } from './optional-caches.js';
+import { type CachedSlice, slicesOn } from './optional-caches.js';
 
 /** The record of a pool, or the conductor's Lease. */
 export type StoredRollout = Parameters<typeof evictedWorkloads>[0];
 
-/** What a plan for these nodes reads, and the UIDs of the workloads that it follows. */
+type WorkloadObjects = Omit<Required<NodeObjects>, 'nodes'>;
+type PodFilter = (pod: CheckedObject<Pod>) => boolean;
+
+interface WorkloadsAround extends WorkloadObjects {
+  /** Undefined if ResourceSlices cannot be read. */
+  readonly resourceSlices: readonly CachedSlice[] | undefined;
+  /** The UIDs of the workloads that have pods on the nodes, or whose pods were evicted. */
+  readonly workloads: Set<string>;
+}
+
+/** Returns the objects that a plan for these nodes reads, and the workloads that it follows. */
 export function workloadsAround(
   caches: ClusterCaches,
   nodeNames: ReadonlySet<string>,
   stored: StoredRollout,
-) {
-  const own = [...nodeNames].flatMap((name) => podsOn(caches, name));
-  const workloads = new Set([...evictedWorkloads(stored), ...own.flatMap(workloadsOf)]);
-  const namespaces = awaitedNamespaces(stored);
-  const isRelated = (pod: CheckedObject<Pod>): boolean =>
-    belongsTo(workloads, pod) || namespaces.includes(namespaceOf(pod));
-  const objects = collectWorkloadObjects(
-    caches,
-    nodeNames,
-    own,
-    workloads.size + namespaces.length === 0 ? undefined : isRelated,
-  );
-  return { ...objects, resourceSlices: slicesOn(caches.slices, nodeNames), workloads };
+): WorkloadsAround {
+  const podsOnNodes = [...nodeNames].flatMap((name) => podsOn(caches, name));
+  const workloads = new Set([...evictedWorkloads(stored), ...podsOnNodes.flatMap(workloadsOf)]);
+  const isRelated = createRelatedPodFilter(workloads, awaitedNamespaces(stored));
+  return {
+    ...collectWorkloadObjects(caches, nodeNames, podsOnNodes, isRelated),
+    resourceSlices: slicesOn(caches.slices, nodeNames),
+    workloads,
+  };
+}
+
+/** Matches the pods of these workloads and namespaces. Returns undefined if no pod can match. */
+function createRelatedPodFilter(
+  workloads: ReadonlySet<string>,
+  namespaces: readonly string[],
+): PodFilter | undefined {
+  if (workloads.size === 0 && namespaces.length === 0) return undefined;
+  return (pod) => belongsTo(workloads, pod) || namespaces.includes(namespaceOf(pod));
 }
 
 /**
- * The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods
- * takes a scan.
+ * Collects the pods of some nodes, and the budgets and volumes of their namespaces.
+ *
+ * @param isRelated selects further pods on other nodes. That takes a scan of all pods, so pass
+ *   undefined if none can match.
  */
 export function collectWorkloadObjects(
   caches: ClusterCaches,
   nodeNames: ReadonlySet<string>,
-  own: readonly CheckedObject<Pod>[],
-  isRelated: ((pod: CheckedObject<Pod>) => boolean) | undefined,
-): Omit<Required<NodeObjects>, 'nodes'> {
-  const namespaces = new Set(own.map(namespaceOf));
+  podsOnNodes: readonly CheckedObject<Pod>[],
+  isRelated: PodFilter | undefined,
+): WorkloadObjects {
+  const namespaces = new Set(podsOnNodes.map(namespaceOf));
   const budgets = valuesOf(caches.budgets.list()).filter((budget) =>
     namespaces.has(namespaceOf(budget)),
   );
-  // The planner works out an outdated status from all pods that the budget covers.
-  const uncounted = new Set(budgets.filter(isOutdated).map(namespaceOf));
-  const isNeeded = (pod: CheckedObject<Pod>): boolean =>
-    !nodeNames.has(nodeNameOf(pod)) &&
-    (uncounted.has(namespaceOf(pod)) || isRelated?.(pod) === true);
-  const others =
-    uncounted.size === 0 && isRelated === undefined ? [] : caches.pods.list().filter(isNeeded);
+  const podsElsewhere = findPodsElsewhere(caches, nodeNames, budgets, isRelated);
   const volumes = caches.volumes
     .list()
     .filter(({ spec }) => namespaces.has(spec?.claimRef?.namespace ?? ''));
-  return {
-    pods: valuesOf([...new Set([...own, ...others, ...unplacedPods(caches, budgets)])]),
-    budgets,
-    volumes,
-  };
+
+  const pods = new Set([...podsOnNodes, ...podsElsewhere, ...unplacedPods(caches, budgets)]);
+  return { pods: valuesOf([...pods]), budgets, volumes };
 }
 
-/** Pods without a node whose budget allows nothing. They show that a drain lacks free capacity. */
+/** Finds the pods that a plan needs although they are not on these nodes. */
+function findPodsElsewhere(
+  caches: ClusterCaches,
+  nodeNames: ReadonlySet<string>,
+  budgets: readonly PodDisruptionBudget[],
+  isRelated: PodFilter | undefined,
+): readonly CheckedObject<Pod>[] {
+  // If a budget's status is outdated, the planner computes it from all pods that the budget covers.
+  const recountedNamespaces = new Set(budgets.filter(hasOutdatedStatus).map(namespaceOf));
+  if (recountedNamespaces.size === 0 && isRelated === undefined) return [];
+
+  return caches.pods.list().filter((pod) => {
+    if (nodeNames.has(nodeNameOf(pod))) return false;
+    return recountedNamespaces.has(namespaceOf(pod)) || isRelated?.(pod) === true;
+  });
+}
+
+function hasOutdatedStatus({ metadata, status }: PodDisruptionBudget): boolean {
+  if (status?.disruptionsAllowed === undefined) return true;
+  if (status.observedGeneration === undefined) return true;
+  return status.observedGeneration !== metadata?.generation;
+}
+
+/**
+ * Returns the pods without a node whose budget allows no disruption. They show that a drain lacks
+ * free capacity.
+ */
 export function unplacedPods(
   caches: ClusterCaches,
   budgets: readonly PodDisruptionBudget[],
 ): readonly CheckedObject<Pod>[] {
-  const closed = groupBy(
-    budgets.filter(({ status }) => status?.disruptionsAllowed === 0),
-    namespaceOf,
-  );
-  return podsOn(caches, '').filter((pod) =>
-    closed
-      .get(namespaceOf(pod))
-      ?.some(({ spec }) => matches(spec?.selector ?? {}, pod.metadata.labels ?? {})),
-  );
+  const exhaustedBudgets = budgets.filter(({ status }) => status?.disruptionsAllowed === 0);
+  const exhaustedByNamespace = groupBy(exhaustedBudgets, namespaceOf);
+  return podsOn(caches, '').filter((pod) => {
+    const candidates = exhaustedByNamespace.get(namespaceOf(pod)) ?? [];
+    return candidates.some(({ spec }) => matches(spec?.selector ?? {}, pod.metadata.labels ?? {}));
+  });
 }
 
 /**
- * The entries of `workloadNamespaces` that match no pod. A plan cannot tell, because it gets only
- * the pods around its pool.
+ * Returns warnings about the entries of `workloadNamespaces` that match no pod. A plan cannot find
+ * those, because it gets only the pods around its pool.
  */
 export function namespaceWarnings(
   { pods }: ClusterCaches,
   { workloadNamespaces = [] }: PoolPolicy,
 ): readonly string[] {
   if (workloadNamespaces.length === 0) return [];
+
   const podNamespaces = [...new Set(pods.list().map(namespaceOf))];
-  return policyWarnings({ workloadNamespaces }, 'machines', 'Auto', podNamespaces).map(
-    ({ detail, help }) => `${detail}; ${help}`,
-  );
+  const warnings = policyWarnings({ workloadNamespaces }, 'machines', 'Auto', podNamespaces);
+  return warnings.map(({ detail, help }) => `${detail}; ${help}`);
 }
 
 export const namespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';
 
-const isOutdated = ({ metadata, status }: PodDisruptionBudget): boolean =>
-  status?.disruptionsAllowed === undefined ||
-  status.observedGeneration === undefined ||
-  status.observedGeneration !== metadata?.generation;
-
-/** A drain leaves the pods of DaemonSets alone. */
+/** Returns the UIDs of a pod's owners, except DaemonSets, whose pods a drain leaves alone. */
 export const workloadsOf = ({ metadata }: CheckedObject<Pod>): readonly string[] =>
   (metadata.ownerReferences ?? []).filter(({ kind }) => kind !== 'DaemonSet').map(({ uid }) => uid);
 
+/** Returns whether one of the pod's owners has one of these UIDs. */
 export const belongsTo = (
   workloads: ReadonlySet<string>,
   { metadata }: CheckedObject<Pod>,
