@@ -1,6 +1,8 @@
+// The deprecated predecessor of `sendWrites`. It stays so that existing callers keep working.
 import { requireOptions } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import type { Decision } from '@gardener-inplace/rollout';
+import { isKubeClient } from './cluster-connection.js';
 import { sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';
 
 /** Where {@link applyDecision} writes to. */
@@ -32,8 +34,9 @@ export async function applyDecision(
 ): Promise<ApplyDecisionResult> {
   requireOptions('applyDecision: decision', decision, ['writes']);
   requireOptions('applyDecision', options, ['control']);
+
   const { control, target = control, evictions, signal } = options;
-  if (![control, target].every((client) => typeof client?.evict === 'function')) {
+  if (!isKubeClient(control) || !isKubeClient(target)) {
     throw new TypeError(
       'applyDecision: control and target must be clients from createKubeClient({ kubeconfig, userAgent })',
     );

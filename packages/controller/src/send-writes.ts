@@ -1,19 +1,12 @@
+// Sends the writes of a plan for a caller who runs the planner in a controller of their own.
 import { nearMisses } from '@gardener-inplace/api';
-import {
-  createKubeClient,
-  type KubeClient,
-  type KubeConfigShape,
-  type KubeFetch,
-} from '@gardener-inplace/kube-runtime';
+import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
+import { type ClusterConnection, resolveClient } from './cluster-connection.js';
 import { interpretEvictionOutcome, type EvictionMemory } from './loop/eviction-memory.js';
 import { type Performer, performWrites } from './loop/perform.js';
 
-/**
- * A `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x, a function that sends an HTTP request, or
- * a client from `createKubeClient`.
- */
-export type ClusterConnection = KubeConfigShape | KubeFetch | KubeClient;
+export type { ClusterConnection };
 
 /** Options of {@link sendWrites}. */
 export interface SendWritesOptions {
@@ -47,11 +40,12 @@ export type SendWritesResult =
       readonly retryAfterSeconds?: number | undefined;
     };
 
-const withoutCaches: Performer['ownWrites'] = {
-  remember: async (_plural, _key, write) => {
+/** `sendWrites` has no caches that could be behind, so it does not track its writes. */
+const untrackedWrites: Performer['ownWrites'] = {
+  trackWrite: async (_plural, _key, write) => {
     await write();
   },
-  forget: (_plural, _key, _uid, write) => write(),
+  trackDeletion: (_plural, _key, _uid, write) => write(),
 };
 
 /**
@@ -71,34 +65,22 @@ export async function sendWrites(
   cluster: ClusterConnection,
   options: SendWritesOptions = {},
 ): Promise<SendWritesResult> {
-  if (!Array.isArray(writes) || !writes.every((write) => typeof write?.verb === 'string')) {
-    throw new TypeError(
-      'sendWrites: the first argument must be the `writes` of a plan or of a decision',
-    );
-  }
-  const [misspelt] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
-  if (misspelt !== undefined) throw new TypeError(`sendWrites: ${misspelt}`);
+  checkArguments(writes, options);
   const { signal = new AbortController().signal } = options;
   const control = await resolveClient(cluster);
   const target = await resolveClient(options.target ?? cluster);
-  let refusedEviction: SendWritesResult | undefined;
-  const remember: EvictionMemory['remember'] = (uid, outcome) => {
-    options.evictions?.remember(uid, outcome);
-    const answer = interpretEvictionOutcome(outcome);
-    if (answer.outcome === 'accepted') return;
-    refusedEviction ??= {
-      applied: false,
-      reason: `eviction refused: ${answer.detail}`,
-      isConflict: false,
-      retryAfterSeconds: answer.seconds,
-    };
+
+  let firstRefusedEviction: SendWritesResult | undefined;
+  const evictions: Performer['evictions'] = {
+    remember(uid, outcome) {
+      options.evictions?.remember(uid, outcome);
+      firstRefusedEviction ??= describeRefusedEviction(outcome);
+    },
   };
-  const refusal = await performWrites(
-    { writes },
-    { control, target, ownWrites: withoutCaches, evictions: { remember } },
-    signal,
-  );
-  if (refusal === undefined) return refusedEviction ?? { applied: true };
+  const performer = { control, target, ownWrites: untrackedWrites, evictions };
+  const refusal = await performWrites({ writes }, performer, signal);
+
+  if (refusal === undefined) return firstRefusedEviction ?? { applied: true };
   return {
     applied: false,
     reason: refusal.why,
@@ -107,36 +89,25 @@ export async function sendWrites(
   };
 }
 
-const userAgent = 'gardener-inplace';
-
-/**
- * One client per KubeConfig, so that calls share its connections and its login. Idle connections do
- * not keep a process alive.
- */
-const opened = new WeakMap<
-  KubeConfigShape,
-  { readonly identity: string; readonly client: Promise<KubeClient> }
->();
-
-function resolveClient(connection: ClusterConnection): KubeClient | Promise<KubeClient> {
-  if (typeof connection === 'function') return createKubeClient({ fetch: connection, userAgent });
-  const methods: Partial<KubeClient & KubeConfigShape> | undefined = connection;
-  if (typeof methods?.evict === 'function') return connection as KubeClient;
-  if (typeof methods?.applyToHTTPSOptions !== 'function') {
+/** Throws a TypeError for the mistakes that a JavaScript caller can make. */
+function checkArguments(writes: readonly Write[], options: SendWritesOptions): void {
+  if (!Array.isArray(writes) || !writes.every((write) => typeof write?.verb === 'string')) {
     throw new TypeError(
-      'sendWrites: a cluster must be a KubeConfig, a function like fetch, or a client from createKubeClient',
+      'sendWrites: the first argument must be the `writes` of a plan or of a decision',
     );
   }
-  const kubeconfig = connection as KubeConfigShape;
-  // A client keeps the server and the login plugin of its start, but the caller may switch the
-  // context.
-  const identity = JSON.stringify([
-    kubeconfig.getCurrentCluster(),
-    kubeconfig.getCurrentUser()?.exec,
-  ]);
-  const known = opened.get(kubeconfig);
-  if (known?.identity === identity) return known.client;
-  const client = createKubeClient({ kubeconfig, userAgent });
-  opened.set(kubeconfig, { identity, client });
-  return client;
+  const [misspelling] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
+  if (misspelling !== undefined) throw new TypeError(`sendWrites: ${misspelling}`);
+}
+
+/** Returns the result for a refused eviction, or undefined if the eviction was accepted. */
+function describeRefusedEviction(result: EvictionOutcome): SendWritesResult | undefined {
+  const { outcome, detail, retryAfterSeconds } = interpretEvictionOutcome(result);
+  if (outcome === 'accepted') return undefined;
+  return {
+    applied: false,
+    reason: `eviction refused: ${detail}`,
+    isConflict: false,
+    retryAfterSeconds,
+  };
 }

@@ -1,3 +1,5 @@
+// The informer caches that every driver reads, their indexes, and the handlers that enqueue a pool
+// when one of its objects changes.
 import {
   marks,
   type Node,
@@ -16,126 +18,63 @@ import { hasRelevantChange } from '@gardener-inplace/rollout';
 import { readObject } from '@gardener-inplace/rollout/reading';
 import { hasPodChanged, type PodReader, readNode } from './cached-objects.js';
 import type { LoopDriver } from './driver.js';
-import { createOptionalCaches, type OptionalOptions } from './optional-caches.js';
+import { createOptionalCaches, type OptionalCaches } from './optional-caches.js';
+import type { OptionalInformerOptions } from './optional-informer.js';
 
-/**
- * What every driver reads, checked once on arrival. Nothing is decided before all of it has synced.
- */
-export interface ClusterCaches extends ReturnType<typeof createOptionalCaches> {
+/** Objects are checked once, on arrival. No pool is planned before all caches have synced. */
+export interface ClusterCaches extends OptionalCaches {
   readonly nodes: Informer<CheckedObject<Node>>;
   readonly pods: Informer<CheckedObject<Pod>>;
   readonly budgets: Informer<CheckedObject<PodDisruptionBudget>>;
 }
 
-type CacheOptions = Omit<OptionalOptions, 'serving'> & { readonly readPod: PodReader };
-
-/** The pool that a node's label names, as a list of one or none. */
-export const poolNamesOf = (node: KubeObject | undefined): readonly string[] => {
-  const name = node?.metadata?.labels?.[marks.pool];
-  return name === undefined ? [] : [name];
-};
-
-/** Whether anything has closed, cordoned, selected or claimed the node for an update. */
-export function isTaken(node: CheckedObject<Node>): boolean {
-  const { phase, marks: nodeMarks } = decodeNode(node);
-  // A drain of machine-controller-manager goes on by the condition, even without the labels.
-  const isDraining =
-    nodeMarks.reason === 'SelectedForUpdate' || nodeMarks.reason === 'DrainSuccessful';
-  const isClosed = node.value?.spec?.taints?.some(({ key }) => key === marks.closed) === true;
-  const isCordoned = nodeMarks.cordoned && nodeMarks.cordonOwner !== undefined;
-  return (
-    holdsSlot(phase) ||
-    isDraining ||
-    isCordoned ||
-    isClosed ||
-    nodeMarks.selected ||
-    node.metadata.annotations?.[marks.target] !== undefined
-  );
+interface CacheOptions extends Omit<OptionalInformerOptions, 'serving'> {
+  readonly readPod: PodReader;
 }
 
-export const nodeNameOf = ({ value }: CheckedObject<Pod>): string => value?.spec?.nodeName ?? '';
+/** Adds a pool to the work queue, at once or after some milliseconds. */
+export type Enqueue = (pool: string, milliseconds?: number) => void;
+
+/** The only key of the index `taken`. */
+const takenKey = '';
 
 /**
- * Creates the caches; `start` fills them. An informer has one type for what arrives and what it
- * stores: `transform` gets the raw object.
+ * How long changes of pods and budgets are collected. They change all the time, and planning after
+ * each change would keep the watches of a large cluster from being read.
  */
+const batchMilliseconds = 500;
+
+/** Creates the caches. They are empty until their informers are started. */
 export function createClusterCaches(
   target: KubeClient,
   { readPod, clock, onFailure, onRefused }: CacheOptions,
 ): ClusterCaches {
+  // An informer has one type for what arrives and what it stores. `transform` gets the raw object.
   const nodes = createInformer<CheckedObject<Node>>(target, resources.nodes, {
     onFailure,
     transform: readNode,
-    indexers: { pool: poolNamesOf, taken: (node) => (isTaken(node) ? [''] : []) },
+    indexers: { pool: poolNamesOf, taken: (node) => (isTaken(node) ? [takenKey] : []) },
   });
-  return {
-    nodes,
-    pods: createInformer<CheckedObject<Pod>>(target, resources.pods, {
-      onFailure,
-      transform: readPod,
-      indexers: { node: (pod) => [nodeNameOf(pod)] },
-    }),
-    budgets: createInformer<CheckedObject<PodDisruptionBudget>>(
-      target,
-      resources.podDisruptionBudgets,
-      {
-        onFailure,
-        transform: (raw) => readObject('PodDisruptionBudget', raw),
-      },
-    ),
-    ...createOptionalCaches(target, { serving: nodes.synced, clock, onFailure, onRefused }),
-  };
-}
-
-export const nodesOfPool = (
-  { nodes }: ClusterCaches,
-  pool: string,
-): readonly CheckedObject<Node>[] => nodes.byIndex('pool', pool);
-
-export const takenNodes = ({ nodes }: ClusterCaches): readonly CheckedObject<Node>[] =>
-  nodes.byIndex('taken', '');
-
-export const podsOn = ({ pods }: ClusterCaches, node: string): readonly CheckedObject<Pod>[] =>
-  pods.byIndex('node', node);
-
-export const valuesOf = <T>(objects: readonly CheckedObject<T>[]): readonly T[] =>
-  objects.map(({ value }) => value).filter((value) => value !== undefined);
-
-/** Queues a pool, at once or after some milliseconds. */
-export type Enqueue = (pool: string, milliseconds?: number) => void;
-
-/**
- * Pods and budgets change all the time. Planning after each change would keep the watches of a
- * large cluster from being read.
- */
-const gatherMilliseconds = 500;
-
-interface Following<T> {
-  readonly poolsOf: (object: T) => readonly string[];
-  /** Default: every change matters. */
-  readonly matters?: (before: T, after: T) => boolean;
-  /** In milliseconds. Default: 0. */
-  readonly delayOf?: (object: T) => number;
-}
-
-/** Enqueues the pools that a changed object belongs to, or has just left. */
-export function follow<T extends KubeObject>(
-  cache: Informer<T>,
-  enqueue: Enqueue,
-  { poolsOf, matters, delayOf }: Following<T>,
-): void {
-  const add = (object: T, pools = poolsOf(object)): void =>
-    pools.forEach((pool) => enqueue(pool, delayOf?.(object)));
-  cache.onChange({
-    added: (object) => add(object),
-    deleted: (object) => add(object),
-    updated(object, before) {
-      const pools = [...new Set([...poolsOf(before), ...poolsOf(object)])];
-      if (pools.length > 0 && (matters?.(before, object) ?? true)) add(object, pools);
-    },
+  const pods = createInformer<CheckedObject<Pod>>(target, resources.pods, {
+    onFailure,
+    transform: readPod,
+    indexers: { node: (pod) => [nodeNameOf(pod)] },
   });
+  const budgets = createInformer<CheckedObject<PodDisruptionBudget>>(
+    target,
+    resources.podDisruptionBudgets,
+    { onFailure, transform: (budget) => readObject('PodDisruptionBudget', budget) },
+  );
+  const { volumes, slices } = createOptionalCaches(target, {
+    serving: nodes.synced,
+    clock,
+    onFailure,
+    onRefused,
+  });
+  return { nodes, pods, budgets, volumes, slices };
 }
 
+/** Enqueues the affected pools whenever a node, pod, budget or ResourceSlice changes. */
 export function followCluster(
   { nodes, pods, budgets, slices }: ClusterCaches,
   driver: LoopDriver,
@@ -145,49 +84,93 @@ export function followCluster(
     poolsOf: (node) => driver.poolsOfNode(node),
     matters: hasRelevantChange,
   });
-  // A drain goes on as soon as a pod has left.
-  const delayOf = (pod: CheckedObject<Pod>): number =>
-    nodes.get(nodeNameOf(pod))?.value?.spec?.unschedulable ? 0 : gatherMilliseconds;
   follow(pods, enqueue, {
     poolsOf: (pod) => driver.poolsOfPod(pod),
     matters: hasPodChanged,
-    delayOf,
+    delayOf: (pod) => {
+      // A drain should continue as soon as a pod has left.
+      const isOnCordonedNode = nodes.get(nodeNameOf(pod))?.value?.spec?.unschedulable;
+      return isOnCordonedNode ? 0 : batchMilliseconds;
+    },
   });
   follow(budgets, enqueue, {
     poolsOf: (budget) => driver.poolsOfBudget(budget),
-    delayOf: () => gatherMilliseconds,
+    delayOf: () => batchMilliseconds,
   });
-  const poolsOn = (node: CheckedObject<Node> | undefined): readonly string[] =>
-    node === undefined ? [] : driver.poolsOfNode(node);
   follow(slices, enqueue, {
-    poolsOf: ({ spec }) => poolsOn(nodes.get(spec?.nodeName ?? '')),
-    delayOf: () => gatherMilliseconds,
+    poolsOf: ({ spec }) => {
+      const node = nodes.get(spec?.nodeName ?? '');
+      return node === undefined ? [] : driver.poolsOfNode(node);
+    },
+    delayOf: () => batchMilliseconds,
   });
 }
 
-/**
- * A watch that has not failed for this long is open. The first bookmark would show that only after
- * a minute.
- */
-const settledMilliseconds = 2000;
+interface FollowOptions<T> {
+  /** Maps an object to the pools that it affects. */
+  readonly poolsOf: (object: T) => readonly string[];
+  /** Filters updates. Default: every update matters. */
+  readonly matters?: (before: T, after: T) => boolean;
+  /** Returns the milliseconds after which to reconcile. Default: 0. */
+  readonly delayOf?: (object: T) => number;
+}
 
-/**
- * Returns a function that gives the informer's last failure while its watch cannot be reopened. One
- * broken watch is routine. Call the function after each failure too, so that it can tell when the
- * next attempt has begun.
- */
-export function createWatchCheck(informer: Pick<Informer<KubeObject>, 'health'>): () => unknown {
-  let last = { failures: 0, watches: 0, since: Infinity };
-  return () => {
-    const { consecutiveFailures, lastFailure, totals } = informer.health();
-    const { failures, watches } = totals;
-    if (failures !== last.failures) {
-      last = { failures, watches, since: Infinity };
-    } else if (watches > last.watches) {
-      last = { failures, watches, since: Math.min(last.since, performance.now()) };
-    }
-    return consecutiveFailures > 1 && performance.now() - last.since < settledMilliseconds
-      ? lastFailure
-      : undefined;
-  };
+/** Enqueues the pools that a changed object belongs to, or has just left. */
+export function follow<T extends KubeObject>(
+  cache: Informer<T>,
+  enqueue: Enqueue,
+  { poolsOf, matters = () => true, delayOf }: FollowOptions<T>,
+): void {
+  function enqueueAll(pools: Iterable<string>, object: T): void {
+    for (const pool of pools) enqueue(pool, delayOf?.(object));
+  }
+
+  cache.onChange({
+    added: (object) => enqueueAll(poolsOf(object), object),
+    deleted: (object) => enqueueAll(poolsOf(object), object),
+    updated(object, before) {
+      const pools = new Set([...poolsOf(before), ...poolsOf(object)]);
+      if (pools.size > 0 && matters(before, object)) enqueueAll(pools, object);
+    },
+  });
+}
+
+/** Returns the nodes whose label names this pool. */
+export const nodesOfPool = (
+  { nodes }: ClusterCaches,
+  pool: string,
+): readonly CheckedObject<Node>[] => nodes.byIndex('pool', pool);
+
+/** Returns the nodes of all pools for which {@link isTaken} holds. */
+export const takenNodes = ({ nodes }: ClusterCaches): readonly CheckedObject<Node>[] =>
+  nodes.byIndex('taken', takenKey);
+
+/** Returns the pods on a node. The empty name gives the pods that have no node. */
+export const podsOn = ({ pods }: ClusterCaches, node: string): readonly CheckedObject<Pod>[] =>
+  pods.byIndex('node', node);
+
+/** Unwraps cached objects, and leaves out those that have failed their check. */
+export const valuesOf = <T>(objects: readonly CheckedObject<T>[]): readonly T[] =>
+  objects.map(({ value }) => value).filter((value) => value !== undefined);
+
+export const nodeNameOf = ({ value }: CheckedObject<Pod>): string => value?.spec?.nodeName ?? '';
+
+/** Returns the pool that a node's label names, as a list of one or none. */
+export function poolNamesOf(node: KubeObject | undefined): readonly string[] {
+  const name = node?.metadata?.labels?.[marks.pool];
+  return name === undefined ? [] : [name];
+}
+
+/** Returns whether any program has closed, cordoned, selected or claimed the node for an update. */
+export function isTaken(node: CheckedObject<Node>): boolean {
+  const { phase, marks: nodeMarks } = decodeNode(node);
+  // machine-controller-manager continues a drain by the condition alone, even without the labels.
+  const isDraining =
+    nodeMarks.reason === 'SelectedForUpdate' || nodeMarks.reason === 'DrainSuccessful';
+  const isClosed = node.value?.spec?.taints?.some(({ key }) => key === marks.closed) === true;
+  const isCordoned = nodeMarks.cordoned && nodeMarks.cordonOwner !== undefined;
+  const hasTarget = node.metadata.annotations?.[marks.target] !== undefined;
+  return (
+    holdsSlot(phase) || isDraining || isCordoned || isClosed || nodeMarks.selected || hasTarget
+  );
 }

@@ -1,3 +1,5 @@
+// Remembers how the API server has answered recent evictions, so that plans know when to retry an
+// eviction and how often it was tried.
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
 import { isDenial } from '@gardener-inplace/node-state/internal';
 import type { EvictionAnswer } from '@gardener-inplace/rollout';
@@ -13,15 +15,28 @@ export interface EvictionMemory {
   answers(now?: Date): Readonly<Record<string, EvictionAnswer>>;
 }
 
-/** Delays after which an eviction is retried even if nothing has changed. */
+/** What the response to an eviction means for the drain. */
+interface EvictionResponse {
+  readonly outcome: EvictionAnswer['outcome'];
+  readonly detail: string;
+  /** The delay after which the eviction is retried, even if nothing has changed. */
+  readonly retryAfterSeconds: number;
+}
+
+interface StoredAnswer extends EvictionAnswer {
+  readonly attempts: number;
+  /** The time of the last counted attempt, in milliseconds. */
+  readonly countedAt: number;
+}
+
 const slowRetrySeconds = 30;
-const acceptedRetrySeconds = 5;
-const forgottenAfterMilliseconds = 60 * 60 * 1000;
+const quickRetrySeconds = 5;
+const forgottenAfterMilliseconds = 60 * 60_000;
 /**
  * A drain retries within seconds. After this long it has ended, and the next one counts its own
  * attempts.
  */
-const drainOverAfterMilliseconds = 5 * 60 * 1000;
+const drainOverAfterMilliseconds = 5 * 60_000;
 
 /**
  * Creates the memory that paces evictions. Pass it to `sendWrites`, and put its `answers()` in the
@@ -30,112 +45,130 @@ const drainOverAfterMilliseconds = 5 * 60 * 1000;
  * @param clock default: the system clock.
  */
 export function createEvictionMemory(clock: () => Date = () => new Date()): EvictionMemory {
-  const known = new Map<string, Remembered>();
+  const answersByPod = new Map<string, StoredAnswer>();
   return {
-    remember: (uid, outcome) => {
-      known.set(
-        uid,
-        remembered(interpretEvictionOutcome(outcome), clock().getTime(), known.get(uid)),
-      );
+    remember(uid, outcome) {
+      const response = interpretEvictionOutcome(outcome);
+      answersByPod.set(uid, nextAnswer(answersByPod.get(uid), response, clock().getTime()));
     },
-    answers: (now = clock()) => {
-      for (const [uid, answer] of known) {
-        const idle = now.getTime() - Date.parse(answer.retryAt);
-        if (idle >= forgottenAfterMilliseconds) known.delete(uid);
-        else if (idle >= drainOverAfterMilliseconds) known.set(uid, { ...answer, attempts: 0 });
+    answers(now = clock()) {
+      for (const [uid, answer] of answersByPod) {
+        const overdue = now.getTime() - Date.parse(answer.retryAt);
+        if (overdue >= forgottenAfterMilliseconds) {
+          answersByPod.delete(uid);
+        } else if (overdue >= drainOverAfterMilliseconds) {
+          answersByPod.set(uid, { ...answer, attempts: 0 });
+        }
       }
-      return Object.fromEntries(known);
+      return Object.fromEntries(answersByPod);
     },
   };
 }
 
-interface Remembered extends EvictionAnswer {
-  readonly attempts: number;
-  /** Time of the last counted attempt, in milliseconds. */
-  readonly countedAt: number;
-}
-
-/** Server errors do not count as attempts, and quick retries count as one. */
-function remembered(
-  { outcome, detail, seconds }: Answer,
+/** Returns what to store about a pod after another response. */
+function nextAnswer(
+  previous: StoredAnswer | undefined,
+  { outcome, detail, retryAfterSeconds }: EvictionResponse,
   now: number,
-  before: Remembered | undefined,
-): Remembered {
-  const { attempts = 0, countedAt = Number.NEGATIVE_INFINITY } = before ?? {};
-  const isAttempt =
-    (outcome === 'blocked' || outcome === 'accepted') &&
-    now - countedAt >= evictionIntervalMilliseconds;
-  const count = isAttempt ? { attempts: attempts + 1, countedAt: now } : { attempts, countedAt };
-  return { outcome, detail, retryAt: new Date(now + seconds * 1000).toISOString(), ...count };
+): StoredAnswer {
+  const { attempts = 0, countedAt = -Infinity } = previous ?? {};
+  const retryAt = new Date(now + retryAfterSeconds * 1000).toISOString();
+
+  // Server errors do not count as attempts, and quick retries count as one.
+  const isDecided = outcome === 'blocked' || outcome === 'accepted';
+  const isNewAttempt = isDecided && now - countedAt >= evictionIntervalMilliseconds;
+  if (isNewAttempt) return { outcome, detail, retryAt, attempts: attempts + 1, countedAt: now };
+  return { outcome, detail, retryAt, attempts, countedAt };
 }
 
-interface Answer {
-  readonly outcome: EvictionAnswer['outcome'];
-  readonly detail: string;
-  readonly seconds: number;
-}
+/** Translates the result of `evictPod` into the planner's terms, and chooses when to retry. */
+export function interpretEvictionOutcome(result: EvictionOutcome): EvictionResponse {
+  const message = messageOf(result);
+  if (isDenial(message)) return interpretDenial(result, message);
 
-const notPassedOn = 'the eviction was answered with 404; a proxy may not be passing it on';
-
-function readMessage(result: EvictionOutcome): string {
-  if ('error' in result) return result.error.message ?? '';
-  if ('message' in result) return result.message ?? '';
-  return '';
-}
-
-export function interpretEvictionOutcome(result: EvictionOutcome): Answer {
-  const message = readMessage(result);
-  // A webhook that migrates the pod itself must not be asked too often.
-  if (isDenial(message)) {
-    const outcome =
-      result.outcome === 'blocked' || result.outcome === 'throttled' ? result.outcome : 'error';
-    return {
-      outcome,
-      detail: message,
-      seconds: Math.max(
-        slowRetrySeconds,
-        'retryAfterSeconds' in result ? result.retryAfterSeconds : 0,
-      ),
-    };
-  }
   switch (result.outcome) {
+    case 'accepted':
+      return {
+        outcome: 'accepted',
+        detail: 'eviction accepted',
+        retryAfterSeconds: quickRetrySeconds,
+      };
     case 'gone':
     case 'replaced':
-      if (message !== '') {
-        return { outcome: 'error', detail: notPassedOn, seconds: acceptedRetrySeconds };
-      }
-      // A stale cache still shows the pod. Without a stored response, the eviction would be
-      // repeated without a pause.
-      return { outcome: 'accepted', detail: 'it is gone already', seconds: acceptedRetrySeconds };
-    case 'accepted':
-      return { outcome: 'accepted', detail: 'eviction accepted', seconds: acceptedRetrySeconds };
-    case 'blocked':
+      return interpretMissingPod(message);
+    case 'blocked': {
+      const budget =
+        result.budget === undefined ? 'a disruption budget' : `disruption budget ${result.budget}`;
       return {
         outcome: 'blocked',
-        detail: `${result.budget === undefined ? 'a disruption budget' : `disruption budget ${result.budget}`} does not allow it now`,
-        seconds: result.retryAfterSeconds,
+        detail: `${budget} does not allow it now`,
+        retryAfterSeconds: result.retryAfterSeconds,
       };
+    }
     case 'throttled':
       return {
         outcome: 'throttled',
         detail: message || 'the API server or an admission webhook asked to retry later',
-        seconds: Math.max(slowRetrySeconds, result.retryAfterSeconds),
+        retryAfterSeconds: Math.max(slowRetrySeconds, result.retryAfterSeconds),
       };
     case 'severalBudgets':
-      return { outcome: 'several-budgets', detail: result.message, seconds: slowRetrySeconds };
+      return {
+        outcome: 'several-budgets',
+        detail: result.message,
+        retryAfterSeconds: slowRetrySeconds,
+      };
     case 'namespaceTerminating':
       return {
         outcome: 'accepted',
         detail: 'its namespace is being deleted',
-        seconds: result.retryAfterSeconds,
+        retryAfterSeconds: result.retryAfterSeconds,
       };
     case 'forbidden':
       return {
         outcome: 'forbidden',
         detail: `the controller may not create pods/eviction: ${result.message}`,
-        seconds: slowRetrySeconds,
+        retryAfterSeconds: slowRetrySeconds,
       };
     case 'failed':
-      return { outcome: 'error', detail: result.error.message, seconds: acceptedRetrySeconds };
+      return {
+        outcome: 'error',
+        detail: result.error.message,
+        retryAfterSeconds: quickRetrySeconds,
+      };
   }
+}
+
+/** A denial is retried slowly, because a webhook that migrates the pod must not be asked often. */
+function interpretDenial(result: EvictionOutcome, message: string): EvictionResponse {
+  const { outcome } = result;
+  const requestedSeconds = 'retryAfterSeconds' in result ? result.retryAfterSeconds : 0;
+  return {
+    outcome: outcome === 'blocked' || outcome === 'throttled' ? outcome : 'error',
+    detail: message,
+    retryAfterSeconds: Math.max(slowRetrySeconds, requestedSeconds),
+  };
+}
+
+function interpretMissingPod(message: string): EvictionResponse {
+  // `evictPod` passes the message of a 404 on only if it names no object.
+  if (message !== '') {
+    return {
+      outcome: 'error',
+      detail: 'the eviction was answered with 404; a proxy may not be passing it on',
+      retryAfterSeconds: quickRetrySeconds,
+    };
+  }
+  // A stale cache still shows the pod. Without a stored response, the eviction would be repeated
+  // without a pause.
+  return {
+    outcome: 'accepted',
+    detail: 'it is gone already',
+    retryAfterSeconds: quickRetrySeconds,
+  };
+}
+
+function messageOf(result: EvictionOutcome): string {
+  if ('error' in result) return result.error.message ?? '';
+  if ('message' in result) return result.message ?? '';
+  return '';
 }

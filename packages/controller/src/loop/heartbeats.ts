@@ -1,117 +1,153 @@
-// The Leases of the kubelets. They are listed while a pool has work: a watch of 5,000 would deliver
-// 500 events a second.
-import { marks, resources } from '@gardener-inplace/api';
+// Reads the kubelets' heartbeats from their Leases. The Leases are listed while a pool has work,
+// and are not watched: a watch of 5,000 would deliver 500 events a second.
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import {
   type Clock,
   type KubeClient,
   type KubeObject,
   listAll,
 } from '@gardener-inplace/kube-runtime';
-import { decodeNode } from '@gardener-inplace/node-state';
+import { type CheckedObject, decodeNode } from '@gardener-inplace/node-state';
 import { type Heartbeats, observeLeases } from '@gardener-inplace/rollout';
 import { type ClusterCaches, isTaken } from './cluster-caches.js';
 import type { Work } from './driver.js';
-import { isRefusal, type OnRefused } from './optional-caches.js';
+import { isForbiddenOrNotFound, type OnRefused } from './optional-informer.js';
+
+export interface HeartbeatReader {
+  /**
+   * Returns recent heartbeats, or undefined without the permission to list Leases. Any other
+   * failure rejects.
+   */
+  read(signal: AbortSignal): Promise<Heartbeats | undefined>;
+  /** Returns whether the plans of a pool with this work need heartbeats. */
+  areNeeded(work: Work): boolean;
+  /**
+   * Returns the milliseconds after which to plan again, if the pool may be waiting for a heartbeat.
+   * No watch would report one.
+   */
+  requeueAfter(work: Work): number | undefined;
+}
+
+type KubeletLease = Parameters<typeof observeLeases>[0][number] & KubeObject;
+
+// The more Leases there are, the less often they are listed.
+const intervalPerLeaseMilliseconds = 2;
+const shortestIntervalMilliseconds = 2000;
+const longestIntervalMilliseconds = 15_000;
 
 /**
- * A restarting API server refuses requests too, but not for this long. The right is then tried
- * again at the same interval.
+ * After this long, a refusal means that the permission is missing: a restarting API server refuses
+ * requests too, but more briefly. The list is then retried at the same interval.
  */
 const refusalMilliseconds = 60_000;
 
-type KubeletLease = Parameters<typeof observeLeases>[0][number] & KubeObject;
-const trimLease = ({ metadata: { name = '' } = {}, spec = {} }: KubeletLease): KubeletLease => ({
-  metadata: { name },
-  spec,
-});
-
-export type HeartbeatReader = ReturnType<typeof createHeartbeatReader>;
-
-/** One for all pools. Its state is safe to lose. */
+/** Creates the reader that all pools share. What it remembers is safe to lose. */
 export function createHeartbeatReader(
   target: KubeClient,
   { nodes }: ClusterCaches,
   clock: Clock,
   onRefused: OnRefused,
-) {
+): HeartbeatReader {
   let heartbeats: Heartbeats | undefined;
-  let reading: Promise<void> | undefined;
-  let readAt = 0;
-  let lifetime = 0;
-  let interval = 2000;
+  let lastList = { startedAt: 0, validForMilliseconds: 0 };
+  let listInterval = shortestIntervalMilliseconds;
+  /** Pools that read at the same time share this request. */
+  let pendingRefresh: Promise<void> | undefined;
+  /** When the current series of refusals began. Infinity if the last list was not refused. */
   let refusedSince = Infinity;
-  let hasWarned = false;
+  let isRefusalReported = false;
 
-  async function list(signal: AbortSignal): Promise<void> {
-    // Taken first: a renewal that this list does not show has happened after this time.
-    const now = clock.now();
+  async function read(signal: AbortSignal): Promise<Heartbeats | undefined> {
+    // Unlike the monotonic clock, the wall clock also runs while a laptop sleeps. It can go back.
+    const age = clock.now() - lastList.startedAt;
+    const isFresh = age >= 0 && age < lastList.validForMilliseconds;
+    if (isFresh) return heartbeats;
+
+    pendingRefresh ??= refresh(signal).finally(() => {
+      pendingRefresh = undefined;
+    });
+    await pendingRefresh;
+    return heartbeats;
+  }
+
+  async function refresh(signal: AbortSignal): Promise<void> {
+    // The time is taken first, so any renewal that the list does not show has happened after it.
+    const startedAt = clock.now();
     try {
       const { items } = await listAll(target, resources.leases, {
         namespace: 'kube-node-lease',
         transform: trimLease,
         signal,
       });
-      heartbeats = observeLeases(items, nodes.list(), heartbeats, new Date(now));
-      interval = Math.min(Math.max(2 * items.length, 2000), 15_000);
-      readAt = now;
-      lifetime = interval;
-      refusedSince = Infinity;
-      hasWarned = false;
+      storeLeases(items, startedAt);
     } catch (error) {
-      refusedSince = isRefusal(error) ? Math.min(refusedSince, now) : Infinity;
-      if (
-        !isRefusal(error) ||
-        (heartbeats !== undefined && now - refusedSince < refusalMilliseconds)
-      ) {
-        throw error;
-      }
-      if (!hasWarned) {
-        onRefused(
-          'Leases in kube-node-lease',
-          'a stopped kubelet is noticed only when its node is not ready',
-          error,
-        );
-      }
-      heartbeats = undefined;
-      readAt = now;
-      lifetime = refusalMilliseconds;
-      hasWarned = true;
+      refusedSince = isForbiddenOrNotFound(error) ? Math.min(refusedSince, startedAt) : Infinity;
+      if (!isPermissionMissing(error, startedAt)) throw error;
+      continueWithoutLeases(error, startedAt);
     }
   }
 
-  const cached = ({ nodes: names }: Work) => names.flatMap((name) => nodes.get(name) ?? []);
+  function storeLeases(leases: readonly KubeletLease[], startedAt: number): void {
+    heartbeats = observeLeases(leases, nodes.list(), heartbeats, new Date(startedAt));
+    listInterval = listIntervalFor(leases.length);
+    lastList = { startedAt, validForMilliseconds: listInterval };
+    refusedSince = Infinity;
+    isRefusalReported = false;
+  }
+
+  /** If the list has worked until now, a refusal has to last before it is believed. */
+  function isPermissionMissing(error: unknown, now: number): boolean {
+    if (!isForbiddenOrNotFound(error)) return false;
+    return heartbeats === undefined || now - refusedSince >= refusalMilliseconds;
+  }
+
+  function continueWithoutLeases(error: unknown, startedAt: number): void {
+    if (!isRefusalReported) {
+      onRefused(
+        'Leases in kube-node-lease',
+        'a stopped kubelet is noticed only when its node is not ready',
+        error,
+      );
+    }
+    isRefusalReported = true;
+    heartbeats = undefined;
+    lastList = { startedAt, validForMilliseconds: refusalMilliseconds };
+  }
+
+  function cachedNodes(work: Work): readonly CheckedObject<Node>[] {
+    return work.nodes.map((name) => nodes.get(name)).filter((node) => node !== undefined);
+  }
+
   return {
-    /** Undefined without the right to list Leases. Any other failure rejects. */
-    async read(signal: AbortSignal): Promise<Heartbeats | undefined> {
-      // The wall clock also runs while a laptop sleeps.
-      const age = clock.now() - readAt;
-      if (age < 0 || age >= lifetime) {
-        reading ??= list(signal).finally(() => {
-          reading = undefined;
-        });
-        await reading;
-      }
-      return heartbeats;
-    },
-    areNeeded: (work: Work): boolean =>
-      work.isRunning ||
-      cached(work).some(
-        (node) => node.metadata.labels?.[marks.candidate] !== undefined || isTaken(node),
-      ),
-    /**
-     * Milliseconds after which to plan again, if the pool may be waiting for a renewal. No watch
-     * reports one.
-     */
-    requeueAfter(work: Work): number | undefined {
-      const isAnySilent = Object.values(heartbeats ?? {}).some(({ isSilent }) => isSilent);
-      const isWaitingToReboot = ({ metadata }: KubeObject): boolean =>
-        !['ask', 'agreed'].includes(metadata?.annotations?.[marks.reboot] ?? 'ask');
-      return isAnySilent ||
-        cached(work).some(
-          (node) => isWaitingToReboot(node) || decodeNode(node).phase === 'Succeeded',
-        )
-        ? interval
-        : undefined;
+    read,
+    areNeeded: (work) => work.isRunning || cachedNodes(work).some(isCandidateOrTaken),
+    requeueAfter(work) {
+      const isAnyKubeletSilent = Object.values(heartbeats ?? {}).some(({ isSilent }) => isSilent);
+      const mayBeWaiting = isAnyKubeletSilent || cachedNodes(work).some(mayWaitForHeartbeat);
+      return mayBeWaiting ? listInterval : undefined;
     },
   };
+}
+
+function trimLease({ metadata: { name = '' } = {}, spec = {} }: KubeletLease): KubeletLease {
+  return { metadata: { name }, spec };
+}
+
+function listIntervalFor(leaseCount: number): number {
+  const interval = leaseCount * intervalPerLeaseMilliseconds;
+  return Math.min(Math.max(interval, shortestIntervalMilliseconds), longestIntervalMilliseconds);
+}
+
+function isCandidateOrTaken(node: CheckedObject<Node>): boolean {
+  return node.metadata.labels?.[marks.candidate] !== undefined || isTaken(node);
+}
+
+function mayWaitForHeartbeat(node: CheckedObject<Node>): boolean {
+  return isWaitingToReboot(node) || decodeNode(node).phase === 'Succeeded';
+}
+
+/** The annotation goes from `ask` over `asked` and `seen TIME` to `agreed`; see `marks.reboot`. */
+function isWaitingToReboot({ metadata }: KubeObject): boolean {
+  const handshake = metadata?.annotations?.[marks.reboot] ?? 'ask';
+  return handshake !== 'ask' && handshake !== 'agreed';
 }

@@ -1,3 +1,5 @@
+// The loop that rolls out pools of every kind. Like a manager of controller-runtime, it owns the
+// caches and the work queue, and runs the reconcilers. A driver adds what is special to its pools.
 import { resources } from '@gardener-inplace/api';
 import {
   type Clock,
@@ -12,6 +14,7 @@ import {
   type Metrics,
   type ReconcileContext,
   type ReconcileReport,
+  type ReconcileResult,
   runController,
   silentLogger,
 } from '@gardener-inplace/kube-runtime';
@@ -20,7 +23,6 @@ import type { PodReader } from './cached-objects.js';
 import {
   type ClusterCaches,
   createClusterCaches,
-  createWatchCheck,
   type Enqueue,
   followCluster,
 } from './cluster-caches.js';
@@ -28,17 +30,18 @@ import type { LoopDriver } from './driver.js';
 import { createPoolEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
 import { createHeartbeatReader } from './heartbeats.js';
-import type { OnRefused } from './optional-caches.js';
+import type { OnRefused } from './optional-informer.js';
 import { createPoolWrites } from './own-writes.js';
 import { createPoolMetrics } from './pool-metrics.js';
-import { createReconciler } from './reconcile.js';
+import { createReconciler, type Reconciler } from './reconcile.js';
+import { createWatchCheck } from './watch-check.js';
 
 export interface LoopOptions {
-  /** Holds MachineDeployments, MachineSets and Machines. Default: `target`. */
+  /** The cluster with the MachineDeployments, MachineSets and Machines. Default: `target`. */
   readonly control?: KubeClient | undefined;
-  /** Holds Nodes, Pods and PodDisruptionBudgets. */
+  /** The cluster with the Nodes, Pods and PodDisruptionBudgets. */
   readonly target: KubeClient;
-  /** Reduces a pod to what is kept of it. */
+  /** Reduces a pod to the fields that the cache keeps. */
   readonly readPod: PodReader;
   readonly log: Logger;
   readonly clock: Clock;
@@ -47,20 +50,17 @@ export interface LoopOptions {
   /** Maximum number of pools reconciled at the same time. Default: 1. */
   readonly concurrency?: number | undefined;
   /**
-   * How long to collect changes before planning. Default: only those of budgets, and of pods on
-   * schedulable nodes, are collected.
+   * How long to collect changes before planning. Default: only frequent changes are collected, such
+   * as those of budgets, and of pods on schedulable nodes.
    */
   readonly settleMilliseconds?: number | undefined;
-  /** How long to wait for the caches. Default: that of `runController`. */
+  /** How long to wait for the caches to sync. Default: that of `runController`. */
   readonly syncTimeoutMilliseconds?: number | undefined;
-  /** Default: a warning in the log. */
+  /** Called when an optional permission is missing. Default: log a warning. */
   readonly onRefused?: OnRefused;
-  /** For checks and hooks. */
-  readonly calling?:
-    | (Pick<PoolCallOptions, 'allowCommands' | 'onAnswer' | 'ending'> & {
-        readonly describeTarget?: (() => Promise<string | undefined>) | undefined;
-      })
-    | undefined;
+  /** How to call checks and hooks. */
+  readonly calling?: CallingOptions | undefined;
+  /** Called after each reconcile, whether or not it has failed. */
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
   /**
    * Whether the last status says why the run has ended. It then stays in the metrics. Default: no.
@@ -70,95 +70,68 @@ export interface LoopOptions {
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
 }
 
-/** The loop that rolls out pools of any kind. A driver is built on it, and then passed to `run`. */
+interface CallingOptions extends Pick<PoolCallOptions, 'allowCommands' | 'onAnswer' | 'ending'> {
+  /** Describes the target of the update, if the driver has no `describeTarget`. */
+  readonly describeTarget?: (() => Promise<string | undefined>) | undefined;
+}
+
+/** Create the loop first, then build a driver on it, and pass the driver to `run`. */
 export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
   readonly caches: ClusterCaches;
   readonly enqueue: Enqueue;
   /**
-   * Whether the pool was enqueued since the last call. If not, it is reconciled only because its
-   * plan asked for that.
+   * Returns whether the pool was enqueued since the last call. If not, it is being reconciled only
+   * because it was requeued.
    */
   readonly takeChange: (pool: string) => boolean;
-  /** Pass it to the informers of `addCache`. */
+  /** The `onFailure` handler for the informers that are passed to `addCache`. */
   readonly onWatchFailure: (error: unknown) => void;
   /**
-   * Adds a cache of the driver's own, before `run`. The loop starts it, waits for it, and tracks
-   * writes to this resource in it.
+   * Adds a cache that the driver needs. Call it before `run`. The loop starts the cache, waits for
+   * it to sync, and after a write to the resource `plural` waits for the cache to show that write.
    */
   addCache<T extends KubeObject>(name: string, plural: string, cache: Informer<T>): Informer<T>;
   /**
-   * Resolves when all work has stopped. `signal` lets running reconciles finish; `cancelled` aborts
-   * them. Both abort calls.
+   * Runs the loop, and resolves when all work has stopped. `signal` lets running reconciles finish;
+   * `cancelled` aborts them. Both abort running checks and hooks.
    */
   run(driver: LoopDriver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void>;
 }
 
-/** A rollout continues soon after an outage, however long that was. */
+/** The backoff stays short, so that a rollout continues soon after even a long outage. */
 const longestReconcileBackoffMilliseconds = 10_000;
-/** Looking at a broken watch again costs no request, so it need not wait for the backoff. */
-const brokenMilliseconds = 1000;
+/** Checking a broken watch again costs no request, so it need not wait for the backoff. */
+const brokenWatchRequeueMilliseconds = 1000;
 
 export function createLoop(options: LoopOptions): Loop {
-  const {
-    target,
-    control = target,
-    readPod,
-    log,
-    clock,
-    metrics,
-    recorder,
-    settleMilliseconds = 0,
-  } = options;
+  const { target, control = target, readPod, log, clock, metrics, recorder } = options;
+  const { settleMilliseconds = 0, onRefused = warnOfMissingPermission } = options;
+  /** Undefined until `run` is called. */
+  let runningDriver: LoopDriver | undefined;
+
   const queue = createWorkQueue({
     clock,
     observer: metrics?.queue('pool'),
     maximumMilliseconds: longestReconcileBackoffMilliseconds,
   });
-  const changed = new Set<string>();
-  const takeChange = (pool: string): boolean => changed.delete(pool);
-  const enqueue: Enqueue = (pool, milliseconds = 0) => {
-    changed.add(pool);
-    queue.addAfter(pool, Math.max(milliseconds, settleMilliseconds));
-  };
-  let running: LoopDriver | undefined;
+  const changedPools = new Set<string>();
 
-  function onWatchFailure(error: unknown): void {
-    // Broken watches are routine and are resumed. A failure before the first list blocks all work,
-    // so it deserves a warning.
-    const isFilled = Object.values(informers).every((informer) => informer.hasSynced());
-    if (isFilled) {
-      log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn'](
-        { err: error },
-        'Watch interrupted',
-      );
-    } else {
-      log.warn({ err: error }, 'Caches could not be filled yet');
-    }
-    brokenWatch();
-    running?.onFailure?.(error, isFilled ? 'watch' : 'first-list');
-  }
-
-  const {
-    onRefused = (what, loss, err) =>
-      log.warn({ err, what, loss }, 'Optional RBAC permission is missing'),
-  } = options;
   const caches = createClusterCaches(target, {
     readPod,
     clock,
     onFailure: onWatchFailure,
     onRefused,
   });
-  const heartbeats = createHeartbeatReader(target, caches, clock, onRefused);
-  const watchChecks = [caches.nodes, caches.pods, caches.budgets].map(createWatchCheck);
-  const brokenWatch = (): unknown =>
-    watchChecks.map((check) => check()).find((failure) => failure !== undefined);
   const informers: Record<string, Informer<KubeObject>> = { ...caches };
-  const writtenTo: Record<string, Informer<KubeObject>> = {
+  /** The caches of the resources that plans write to, by the resource's plural. */
+  const writtenCaches: Record<string, Informer<KubeObject>> = {
     [resources.nodes.plural]: caches.nodes,
   };
+  const checkWatches = createWatchCheck([caches.nodes, caches.pods, caches.budgets]);
+
+  const heartbeats = createHeartbeatReader(target, caches, clock, onRefused);
   const evictions = createEvictionMemory(() => new Date(clock.now()));
-  const poolMetrics = metrics && createPoolMetrics(metrics, clock);
-  const isWatched = (metrics ?? recorder) !== undefined || log !== silentLogger;
+  const poolMetrics = metrics ? createPoolMetrics(metrics, clock) : undefined;
   const calls = createPoolCalls({
     ...options.calling,
     target,
@@ -166,67 +139,28 @@ export function createLoop(options: LoopOptions): Loop {
     log,
     enqueue,
     describeTarget: async (pool) =>
-      running?.describeTarget?.(pool) ?? options.calling?.describeTarget?.(),
-    onUndelivered: (pool, ...failure) =>
-      createPoolEvents(pool, { log, recorder }, caches).undelivered(...failure),
-    count: (...answer) => poolMetrics?.countCall(...answer),
+      runningDriver?.describeTarget?.(pool) ?? options.calling?.describeTarget?.(),
+    onUndelivered: (pool, call, detail) =>
+      createPoolEvents(pool, { log, recorder }, caches).undelivered(call, detail),
+    count: (pool, call, isOk) => poolMetrics?.countCall(pool, call, isOk),
   });
+  const reconcilers = new Map<string, Reconciler>();
 
   async function run(
     driver: LoopDriver,
     signal: AbortSignal,
     cancelled?: AbortSignal,
   ): Promise<void> {
-    running = driver;
+    runningDriver = driver;
     followCluster(caches, driver, enqueue);
+
     for (const [name, informer] of Object.entries(informers)) metrics?.informer(name, informer);
-    const watching = new AbortController();
-    const watches = Object.values(informers).map((informer) => informer.start(watching.signal));
+    const watchAbort = new AbortController();
+    const watches = Object.values(informers).map((informer) => informer.start(watchAbort.signal));
     options.onWatching?.(informerCheck(informers));
-    const trackWrites = createPoolWrites(writtenTo, clock);
-    const reconcilers = new Map<string, ReturnType<typeof createReconciler>>();
-    async function reconcile(pool: string, context: ReconcileContext) {
-      // The cache of a watch that stays broken would hide a canary whose pods crash.
-      const broken = brokenWatch();
-      if (broken !== undefined) {
-        enqueue(pool, brokenMilliseconds);
-        throw broken;
-      }
-      if (!reconcilers.has(pool)) {
-        const shared = {
-          control,
-          target,
-          readPod,
-          evictions,
-          heartbeats,
-          enqueue,
-          calls,
-          clock,
-          log,
-          metrics: poolMetrics,
-        };
-        const own = {
-          ownWrites: trackWrites(),
-          events: createPoolEvents(pool, { log, recorder }, caches),
-          isWatched,
-        };
-        reconcilers.set(
-          pool,
-          createReconciler(pool, driver, {
-            ...shared,
-            ...own,
-            onGone: () => reconcilers.delete(pool),
-          }),
-        );
-      }
-      return reconcilers.get(pool)!(context);
-    }
-    const stopCalls = (): void => {
-      void calls.stop();
-    };
-    for (const abortSignal of [signal, cancelled]) {
-      abortSignal?.addEventListener('abort', stopCalls);
-    }
+
+    signal.addEventListener('abort', stopCalls);
+    cancelled?.addEventListener('abort', stopCalls);
     try {
       await runController({
         name: 'pool',
@@ -237,34 +171,110 @@ export function createLoop(options: LoopOptions): Loop {
         clock,
         concurrency: options.concurrency,
         syncTimeoutMilliseconds: options.syncTimeoutMilliseconds,
-        reconcile,
-        onReconciled: (report) => {
-          const { key: pool, reconcileID, error } = report;
-          if (error !== undefined) {
-            if (error !== brokenWatch()) {
-              log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
-            }
-            driver.onFailure?.(error, 'reconcile');
-          }
-          metrics?.observeReconcile(report);
-          options.onReconciled?.(report);
-        },
+        reconcile: (pool, context) => reconcile(driver, pool, context),
+        onReconciled: (report) => reportReconcile(driver, report),
       });
     } finally {
       // Another process may lead from now on, and this one no longer knows the state of the pools.
       if (!options.isStatusFinal?.()) poolMetrics?.removeAll();
-      watching.abort();
-      for (const abortSignal of [signal, cancelled]) {
-        abortSignal?.removeEventListener('abort', stopCalls);
-      }
+      watchAbort.abort();
+      signal.removeEventListener('abort', stopCalls);
+      cancelled?.removeEventListener('abort', stopCalls);
       await Promise.all([...watches, calls.stop()]);
     }
   }
 
-  const addCache: Loop['addCache'] = (name, plural, cache) => {
-    writtenTo[plural] = cache;
-    informers[name] = cache;
-    return cache;
+  async function reconcile(
+    driver: LoopDriver,
+    pool: string,
+    context: ReconcileContext,
+  ): Promise<ReconcileResult> {
+    // The cache of a watch that stays broken would hide a canary whose pods crash.
+    const watchFailure = checkWatches();
+    if (watchFailure !== undefined) {
+      enqueue(pool, brokenWatchRequeueMilliseconds);
+      throw watchFailure;
+    }
+
+    const reconcilePool = reconcilers.get(pool) ?? addReconciler(driver, pool);
+    return reconcilePool(context);
+  }
+
+  function addReconciler(driver: LoopDriver, pool: string): Reconciler {
+    const reconciler = createReconciler(pool, driver, {
+      control,
+      target,
+      readPod,
+      evictions,
+      heartbeats,
+      enqueue,
+      calls,
+      clock,
+      log,
+      metrics: poolMetrics,
+      ownWrites: createPoolWrites(writtenCaches, clock),
+      events: createPoolEvents(pool, { log, recorder }, caches),
+      isStatusNeeded: metrics !== undefined || recorder !== undefined || log !== silentLogger,
+      onGone: () => reconcilers.delete(pool),
+    });
+    reconcilers.set(pool, reconciler);
+    return reconciler;
+  }
+
+  function reportReconcile(driver: LoopDriver, report: ReconcileReport): void {
+    const { key: pool, reconcileID, error } = report;
+    if (error !== undefined) {
+      // `onWatchFailure` has already logged the failure of a watch.
+      const isWatchFailure = error === checkWatches();
+      if (!isWatchFailure) log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
+      driver.onFailure?.(error, 'reconcile');
+    }
+    metrics?.observeReconcile(report);
+    options.onReconciled?.(report);
+  }
+
+  function onWatchFailure(error: unknown): void {
+    const haveCachesSynced = Object.values(informers).every((informer) => informer.hasSynced());
+    if (haveCachesSynced) {
+      // Code 0 means that there was no response. A lost connection is routine, and is resumed.
+      const level = isKubeError(error) && error.code === 0 ? 'debug' : 'warn';
+      log[level]({ err: error }, 'Watch interrupted');
+    } else {
+      // Any failure before the first list blocks all work, so it deserves a warning.
+      log.warn({ err: error }, 'Caches could not be filled yet');
+    }
+
+    // The check has to see every failure to tell when the next attempt begins.
+    checkWatches();
+    runningDriver?.onFailure?.(error, haveCachesSynced ? 'watch' : 'first-list');
+  }
+
+  function warnOfMissingPermission(what: string, loss: string, err: unknown): void {
+    log.warn({ err, what, loss }, 'Optional RBAC permission is missing');
+  }
+
+  function stopCalls(): void {
+    void calls.stop();
+  }
+
+  function enqueue(pool: string, milliseconds = 0): void {
+    changedPools.add(pool);
+    queue.addAfter(pool, Math.max(milliseconds, settleMilliseconds));
+  }
+
+  return {
+    target,
+    log,
+    clock,
+    caches,
+    enqueue,
+    takeChange: (pool) => changedPools.delete(pool),
+    onWatchFailure,
+    addCache(name, plural, cache) {
+      writtenCaches[plural] = cache;
+      informers[name] = cache;
+      return cache;
+    },
+    run,
   };
-  return { target, log, clock, caches, enqueue, takeChange, onWatchFailure, addCache, run };
 }

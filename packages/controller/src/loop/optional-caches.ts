@@ -1,236 +1,123 @@
-// The caches that the loop can do without: PersistentVolumes and ResourceSlices.
+// The caches that the loop can do without: PersistentVolumes and ResourceSlices. Both keep only the
+// fields that plans read, and are indexed by node.
 import { type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
+import type { Informer, KubeClient, KubeObject } from '@gardener-inplace/kube-runtime';
 import {
-  type Clock,
-  createInformer,
-  type Informer,
-  isKubeError,
-  type KubeClient,
-  type KubeError,
-  type KubeObject,
-  missingAccess,
-  type Resource,
-  sleep,
-} from '@gardener-inplace/kube-runtime';
+  createOptionalInformer,
+  type OptionalInformer,
+  type OptionalInformerOptions,
+  type OptionalResource,
+} from './optional-informer.js';
 
-interface Term {
-  readonly matchExpressions?: readonly { readonly values?: readonly string[] }[];
-  readonly matchFields?: Term['matchExpressions'];
+export interface OptionalCaches {
+  readonly volumes: OptionalInformer<CachedVolume>;
+  readonly slices: OptionalInformer<CachedSlice>;
 }
 
-/** What is kept of a PersistentVolume. The planner checks it. */
-export interface CachedVolume extends KubeObject {
+/** The cached fields of a PersistentVolume. The planner validates them. */
+interface CachedVolume extends KubeObject {
   readonly spec?: {
     readonly claimRef?: { readonly namespace?: string; readonly name?: string };
     readonly hostPath?: object;
     readonly nodeAffinity?: {
-      readonly required?: { readonly nodeSelectorTerms?: readonly Term[] };
+      readonly required?: { readonly nodeSelectorTerms?: readonly NodeSelectorTerm[] };
     };
   };
 }
 
-/** What is kept of a ResourceSlice. Plans only count its devices and read their taints. */
-export type CachedSlice = KubeObject & {
+interface NodeSelectorTerm {
+  readonly matchExpressions?: readonly NodeSelectorRequirement[];
+  readonly matchFields?: readonly NodeSelectorRequirement[];
+}
+
+interface NodeSelectorRequirement {
+  readonly values?: readonly string[];
+}
+
+/** The cached fields of a ResourceSlice. Plans only count its devices and read their taints. */
+export interface CachedSlice extends KubeObject {
   readonly spec?: {
     nodeName?: string;
     driver?: string;
     pool?: object;
     devices?: { taints?: unknown }[];
   };
+}
+
+const persistentVolumes: OptionalResource<CachedVolume> = {
+  resource: resources.persistentVolumes,
+  transform: trimVolume,
+  nodesOf: nodeAffinityValues,
+  loss: 'pods that are tied to their node are not noticed',
 };
 
-/** Reports once that something optional may not be listed, and what is lost by that. */
-export type OnRefused = (what: string, loss: string, error: unknown) => void;
-
-export type OptionalCache<T extends KubeObject> = Informer<T> & { isReadable(): boolean };
-
-export interface OptionalOptions {
-  /**
-   * Resolves once the server has answered another list. One that has just started refuses
-   * everything until it has loaded its roles.
-   */
-  readonly serving: Promise<boolean>;
-  readonly clock: Clock;
-  readonly onFailure: (error: unknown) => void;
-  readonly onRefused: OnRefused;
-}
-
-const trimVolume = ({
-  metadata: { name = '', uid = '', resourceVersion = '' } = {},
-  spec: { claimRef, nodeAffinity, hostPath } = {},
-}: CachedVolume): CachedVolume => ({
-  metadata: { name, uid, resourceVersion },
-  ...(claimRef && hostPath && { spec: { claimRef, hostPath } }),
-  ...(claimRef && nodeAffinity && { spec: { claimRef, nodeAffinity } }),
-});
-
-const affinityValues = ({ spec }: CachedVolume): readonly string[] =>
-  (spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [])
-    .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
-    .flatMap(({ values = [] }) => values);
-
-function trimSlice({
-  metadata: { name = '', uid = '', resourceVersion = '' } = {},
-  spec = {},
-}: CachedSlice): CachedSlice {
-  return {
-    metadata: { name, uid, resourceVersion },
-    spec: { ...spec, devices: spec.devices?.map(({ taints }) => (taints ? { taints } : {})) ?? [] },
-  };
-}
-
-export const createOptionalCaches = (target: KubeClient, options: OptionalOptions) => ({
-  volumes: createOptionalCache(
-    target,
-    resources.persistentVolumes,
-    trimVolume,
-    affinityValues,
-    options,
-  ),
-  slices: createOptionalCache(
-    target,
-    resources.resourceSlices,
-    trimSlice,
-    ({ spec }) => [spec?.nodeName ?? ''],
-    options,
-  ),
-});
-
-const unnoticed: Record<string, string> = {
-  PersistentVolume: 'pods that are tied to their node',
-  ResourceSlice: 'lost DRA devices',
+const resourceSlices: OptionalResource<CachedSlice> = {
+  resource: resources.resourceSlices,
+  transform: trimSlice,
+  nodesOf: ({ spec }) => [spec?.nodeName ?? ''],
+  loss: 'lost DRA devices are not noticed',
 };
-const reviewMilliseconds = 60_000;
-/** A resource that the cluster does not have comes only with an upgrade. */
-const absentMilliseconds = 5 * 60_000;
 
-export const isRefusal = (error: unknown): error is KubeError =>
-  isKubeError(error) && (error.code === 403 || error.code === 404);
-
-/**
- * A server that allows the review has loaded its roles, so another refusal has a cause that lasts.
- */
-async function mayList(
+export function createOptionalCaches(
   target: KubeClient,
-  resource: Resource,
-  signal: AbortSignal | undefined,
-): Promise<boolean> {
-  const access = [
-    { apiGroups: [resource.group], resources: [resource.plural], verbs: ['list', 'watch'] },
-  ];
-  try {
-    // A review that is itself refused for this long is not refused because of a restart.
-    if (
-      (await missingAccess(target, access, { patienceMilliseconds: reviewMilliseconds, signal }))
-        .length > 0
-    ) {
-      return false;
-    }
-    await target.list(resource, { limit: 1, signal });
-    return true;
-  } catch (error) {
-    if (isRefusal(error)) return false;
-    throw error;
-  }
-}
-
-/**
- * Older installations lack the right to read these resources, and older clusters lack
- * ResourceSlices. So a refused cache counts as synced and healthy. It keeps trying, and fills once
- * it can. A restarting server refuses too, so a refusal counts only once it is confirmed.
- */
-function createOptionalCache<T extends KubeObject>(
-  target: KubeClient,
-  resource: Resource,
-  transform: (object: T) => T,
-  nodesOf: (object: T) => readonly string[],
-  { serving, clock, onFailure, onRefused }: OptionalOptions,
-): OptionalCache<T> {
-  let refusal: KubeError | undefined;
-  let isCheckingAccess = false;
-  let stopped: AbortSignal | undefined;
-  let startedAt = Infinity;
-  let stopWaiting = (): void => undefined;
-  const refused = new Promise<boolean>((resolve) => {
-    stopWaiting = () => resolve(true);
-  });
-  const list: KubeClient['list'] = async (_, request) => {
-    if (refusal?.code === 404 && request?.continue === undefined) {
-      await sleep(clock, absentMilliseconds, stopped);
-    }
-    return target.list(resource, request);
-  };
-  const informer = createInformer<T>({ ...target, list }, resource, {
-    transform,
-    indexers: { node: nodesOf },
-    onFailure(error) {
-      if (!isRefusal(error)) onFailure(error);
-      else if (!isRefused() && !isCheckingAccess) void confirm(error);
-    },
-  });
-
-  function isRefused(): boolean {
-    if (informer.hasSynced() && informer.health().consecutiveFailures === 0) refusal = undefined;
-    return refusal !== undefined;
-  }
-
-  async function confirm(error: KubeError): Promise<void> {
-    isCheckingAccess = true;
-    try {
-      if (await mayList(target, resource, stopped)) return;
-      if (!informer.hasSynced() && error.code === 403) {
-        onRefused(`${resource.kind}s`, `${unnoticed[resource.kind]} are not noticed`, error);
-      }
-      refusal = error;
-      stopWaiting();
-    } catch (failure) {
-      if (stopped?.aborted !== true) onFailure(failure);
-    } finally {
-      isCheckingAccess = false;
-    }
-  }
-
+  options: OptionalInformerOptions,
+): OptionalCaches {
   return {
-    ...informer,
-    async start(signal) {
-      stopped = signal;
-      await serving;
-      startedAt = clock.monotonic();
-      await informer.start(signal);
-    },
-    synced: Promise.race([informer.synced, refused]),
-    hasSynced: () => isRefused() || informer.hasSynced(),
-    isReadable: () => !isRefused() && informer.hasSynced(),
-    health: () => ({
-      // Waiting for the other list is not a stall.
-      ...(!informer.hasSynced() && {
-        stalledMilliseconds: Math.max(0, clock.monotonic() - startedAt),
-      }),
-      ...informer.health(),
-      ...(isRefused() && { hasSynced: true, refusedMilliseconds: 0 }),
-    }),
+    volumes: createOptionalInformer(target, persistentVolumes, options),
+    slices: createOptionalInformer(target, resourceSlices, options),
   };
 }
 
-/**
- * Undefined if they cannot be read: an empty list would mean that the nodes have lost their
- * devices.
- */
-export const slicesOn = (
-  slices: OptionalCache<CachedSlice>,
-  nodeNames: Iterable<string>,
-): readonly CachedSlice[] | undefined =>
-  slices.isReadable() ? [...nodeNames].flatMap((name) => slices.byIndex('node', name)) : undefined;
-
-/** The volumes whose node affinity names one of these nodes. */
-export const volumesOn = (
+/** Returns the volumes whose node affinity has the name or hostname of one of these nodes. */
+export function volumesOn(
   volumes: Informer<CachedVolume>,
   nodes: readonly Pick<Node, 'metadata'>[],
-): readonly CachedVolume[] => [
-  ...new Set(
-    nodes
-      .flatMap((node) => [nameOf(node), node.metadata?.labels?.['kubernetes.io/hostname'] ?? ''])
-      .flatMap((host) => volumes.byIndex('node', host)),
-  ),
-];
+): readonly CachedVolume[] {
+  const names = nodes.flatMap((node) => [nameOf(node), hostnameOf(node)]);
+  return [...new Set(names.flatMap((name) => volumes.byIndex('node', name)))];
+}
+
+/**
+ * Returns the ResourceSlices of these nodes, or undefined if they cannot be read. An empty list
+ * would mean that the nodes have lost their devices.
+ */
+export function slicesOn(
+  slices: OptionalInformer<CachedSlice>,
+  nodeNames: Iterable<string>,
+): readonly CachedSlice[] | undefined {
+  if (!slices.isReadable()) return undefined;
+  return [...nodeNames].flatMap((name) => slices.byIndex('node', name));
+}
+
+/** Keeps the spec only of a claimed volume that can tie its pod to a node. */
+function trimVolume(volume: CachedVolume): CachedVolume {
+  const metadata = trimMetadata(volume);
+  const { spec = {} } = volume;
+  const { claimRef, nodeAffinity, hostPath } = spec;
+  if (claimRef && nodeAffinity) return { metadata, spec: { claimRef, nodeAffinity } };
+  if (claimRef && hostPath) return { metadata, spec: { claimRef, hostPath } };
+  return { metadata };
+}
+
+function trimSlice(slice: CachedSlice): CachedSlice {
+  const { spec = {} } = slice;
+  const devices = (spec.devices ?? []).map(({ taints }) => (taints ? { taints } : {}));
+  return { metadata: trimMetadata(slice), spec: { ...spec, devices } };
+}
+
+function trimMetadata({ metadata = {} }: KubeObject): NonNullable<KubeObject['metadata']> {
+  const { name = '', uid = '', resourceVersion = '' } = metadata;
+  return { name, uid, resourceVersion };
+}
+
+function nodeAffinityValues({ spec }: CachedVolume): readonly string[] {
+  const terms = spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [];
+  return terms
+    .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
+    .flatMap(({ values = [] }) => values);
+}
+
+function hostnameOf({ metadata }: Pick<Node, 'metadata'>): string {
+  return metadata?.labels?.['kubernetes.io/hostname'] ?? '';
+}

@@ -1,3 +1,5 @@
+// Tracks whether the caches show a pool's own writes yet, like the "expectations" of Kubernetes'
+// controllers. A plan from a cache that is behind would repeat those writes.
 import {
   type Clock,
   createOwnWrites,
@@ -5,72 +7,78 @@ import {
   type KubeObject,
 } from '@gardener-inplace/kube-runtime';
 
-/** What one pool's reconciles wrote, and whether the caches show it yet. */
+/** The writes of one pool. An object is given by the plural of its resource and its cache key. */
 export interface PoolWrites {
   /**
-   * Performs a write that carries the version which the cache shows now, and remembers the server's
-   * response.
+   * Performs a creation or a patch that is based on the cached version of the object, and expects
+   * the cache to show the server's response.
    */
-  remember<T extends KubeObject>(
+  trackWrite<T extends KubeObject>(
     plural: string,
     key: string,
     write: () => Promise<T>,
   ): Promise<void>;
-  /**
-   * Performs a deletion, and remembers it until the cache shows that the object goes or is gone.
-   */
-  forget(plural: string, key: string, uid: string, write: () => Promise<void>): Promise<void>;
-  /**
-   * Whether a cache has yet to see one of our writes. If so, the reconcile waits for that event.
-   */
+  /** Performs a deletion, and expects the cache to show that the object is terminating or gone. */
+  trackDeletion(
+    plural: string,
+    key: string,
+    uid: string,
+    write: () => Promise<void>,
+  ): Promise<void>;
+  /** Returns whether a cache has yet to show one of these writes. */
   isBehind(): boolean;
 }
 
-/** After this long, a cache is trusted again even if it has not shown the write. */
-const timeoutMilliseconds = 10_000;
+/** After this long, a cache is trusted again even if it has not shown a deletion. */
+const deletionTimeoutMilliseconds = 10_000;
 
 /**
- * One `PoolWrites` per pool over the same caches, which are given by the plural of their resource.
+ * Creates the tracker for one pool. Writes to resources without a cache are not tracked.
+ *
+ * @param caches by the plural of their resource
  */
 export function createPoolWrites(
-  tables: Readonly<Record<string, Informer<KubeObject>>>,
+  caches: Readonly<Record<string, Informer<KubeObject>>>,
   clock: Clock,
-): () => PoolWrites {
-  return () => {
-    const writes = new Map(
-      Object.entries(tables).map(([plural, cache]) => [
-        plural,
-        { cache, own: createOwnWrites(cache, { clock }) },
-      ]),
-    );
-    const noted = new Map<string, () => boolean>();
-    return {
-      remember: async (plural, key, write) => {
-        const table = writes.get(plural);
-        const before = table?.cache.get(key);
-        const written = await write();
-        if (table === undefined) return;
-        table.own.note(before, written);
-        noted.set(`${plural}/${key}`, () => table.own.isBehind(key));
-      },
-      forget: async (plural, key, uid, write) => {
-        await write();
-        const cache = tables[plural];
-        const until = clock.monotonic() + timeoutMilliseconds;
-        const isShownAlive = (): boolean => {
-          const { metadata } = cache?.get(key) ?? {};
-          return (
-            metadata?.uid === uid &&
-            metadata.deletionTimestamp === undefined &&
-            clock.monotonic() < until
-          );
-        };
-        noted.set(`${plural}/${key}`, isShownAlive);
-      },
-      isBehind: () => {
-        for (const [name, isBehind] of noted) if (!isBehind()) noted.delete(name);
-        return noted.size > 0;
-      },
-    };
+): PoolWrites {
+  const trackers = new Map(
+    Object.entries(caches).map(([plural, cache]) => [plural, createOwnWrites(cache, { clock })]),
+  );
+  /** For each written object, a function that says whether its cache is still behind. */
+  const expectations = new Map<string, () => boolean>();
+
+  return {
+    async trackWrite(plural, key, write) {
+      const cached = caches[plural]?.get(key);
+      const response = await write();
+
+      const tracker = trackers.get(plural);
+      if (tracker === undefined) return;
+      tracker.note(cached, response);
+      expectations.set(`${plural}/${key}`, () => tracker.isBehind(key));
+    },
+
+    async trackDeletion(plural, key, uid, write) {
+      await write();
+
+      const deadline = clock.monotonic() + deletionTimeoutMilliseconds;
+      expectations.set(
+        `${plural}/${key}`,
+        () => isAlive(caches[plural]?.get(key), uid) && clock.monotonic() < deadline,
+      );
+    },
+
+    isBehind() {
+      for (const [object, isCacheBehind] of expectations) {
+        if (!isCacheBehind()) expectations.delete(object);
+      }
+      return expectations.size > 0;
+    },
   };
+}
+
+/** Returns whether the object has this UID and is not terminating. */
+function isAlive(object: KubeObject | undefined, uid: string): boolean {
+  const metadata = object?.metadata;
+  return metadata?.uid === uid && metadata.deletionTimestamp === undefined;
 }

@@ -1,0 +1,179 @@
+// Applies the steps of a plan in order, and reports the outcome of each to the log, the metrics,
+// the Events and the driver.
+import { groupBy } from '@gardener-inplace/api/helpers';
+import { type Clock, KubeError, type Logger } from '@gardener-inplace/kube-runtime';
+import type { Write } from '@gardener-inplace/rollout';
+import type { LoopDriver, Step } from './driver.js';
+import type { PoolEvents } from './events.js';
+import { type FaultyNodes, patchedNodeOf } from './faulty-nodes.js';
+import { type Performer, performWrites, type Refusal } from './perform.js';
+import type { PoolMetrics } from './pool-metrics.js';
+
+export interface StepApplierOptions extends Performer {
+  readonly clock: Clock;
+  readonly log: Logger;
+  readonly metrics: PoolMetrics | undefined;
+  readonly events: PoolEvents;
+}
+
+type StepApplier = (steps: readonly Step[], options: ApplyOptions) => Promise<ApplyResult>;
+
+interface ApplyOptions {
+  readonly signal: AbortSignal;
+  /** The nodes that the plan has left out because they refuse writes. */
+  readonly skippedNodes: readonly string[];
+  /** Called as soon as the pool's record is stored, or at once if no step stores it. */
+  readonly onRecordStored?: () => void;
+}
+
+interface ApplyResult {
+  /** The steps whose writes were all accepted. */
+  readonly applied: readonly Step[];
+  /** The refusals for which the pool should back off. */
+  readonly refusals: readonly Refusal[];
+  /** False if the pool's record, or a required step, was not stored. */
+  readonly isRecordStored: boolean;
+}
+
+/** One attempt to apply a step. */
+interface StepAttempt {
+  readonly step: Step;
+  /**
+   * Whether the step writes only to skipped nodes, which a plan does only to free their slots. That
+   * is expected to fail, so a refusal neither counts against the node nor slows the pool down.
+   */
+  readonly freesSkippedSlot: boolean;
+  readonly signal: AbortSignal;
+}
+
+/** How often to try to free the unused slot of a node that refuses writes. */
+export const freeSlotIntervalMilliseconds = 60_000;
+
+/** Creates the function that applies the steps of one pool's plans. */
+export function createStepApplier(
+  pool: string,
+  driver: LoopDriver,
+  faultyNodes: FaultyNodes,
+  options: StepApplierOptions,
+): StepApplier {
+  const { clock, log, metrics, events } = options;
+  let lastFreeSlotAttempt = -Infinity;
+
+  async function applySteps(
+    steps: readonly Step[],
+    { signal, skippedNodes, onRecordStored }: ApplyOptions,
+  ): Promise<ApplyResult> {
+    const applied: Step[] = [];
+    const refusals: Refusal[] = [];
+    const mayFreeSlots = clock.monotonic() - lastFreeSlotAttempt >= freeSlotIntervalMilliseconds;
+    const pendingRecords = new Set(steps.filter(({ isRecord }) => isRecord));
+    if (pendingRecords.size === 0) onRecordStored?.();
+
+    for (const step of steps) {
+      const freesSkippedSlot = patchesOnly(step, skippedNodes);
+      if (freesSkippedSlot && !mayFreeSlots) continue;
+      if (freesSkippedSlot) lastFreeSlotAttempt = clock.monotonic();
+
+      const stepRefusals = await sendStep({ step, freesSkippedSlot, signal }, () => {
+        const wasPending = pendingRecords.delete(step);
+        if (wasPending && pendingRecords.size === 0) onRecordStored?.();
+      });
+      if (stepRefusals.length === 0) {
+        applied.push(step);
+        reportApplied(step);
+        continue;
+      }
+
+      if (!freesSkippedSlot) refusals.push(...stepRefusals);
+      if (step.isRequired) return { applied, refusals, isRecordStored: false };
+    }
+    return { applied, refusals, isRecordStored: pendingRecords.size === 0 };
+  }
+
+  /** Sends the writes of a step, and returns its refusals. */
+  async function sendStep(
+    attempt: StepAttempt,
+    onLeadingWritesStored: () => void,
+  ): Promise<readonly Refusal[]> {
+    const { leadingWrites, writesByNode } = splitWrites(attempt.step);
+    const leadingRefusal = await send(attempt, leadingWrites);
+    if (leadingRefusal !== undefined) return [leadingRefusal];
+    onLeadingWritesStored();
+
+    const refusals: Refusal[] = [];
+    for (const writes of writesByNode) {
+      const refusal = await send(attempt, writes);
+      if (refusal !== undefined) refusals.push(refusal);
+    }
+    return refusals;
+  }
+
+  /** Sends some writes of a step, up to the first refusal, which it reports and returns. */
+  async function send(
+    attempt: StepAttempt,
+    writes: readonly Write[],
+  ): Promise<Refusal | undefined> {
+    const { step, freesSkippedSlot, signal } = attempt;
+    const refusal = await performWrites({ writes }, options, signal).catch((error: unknown) => {
+      // The deadline may also pass between two requests. That fails like an aborted request.
+      const isAbortReason = signal.aborted && error === signal.reason;
+      throw isAbortReason ? createAbortError(step) : error;
+    });
+
+    if (refusal !== undefined) reportRefused(attempt, refusal);
+    else if (!freesSkippedSlot) faultyNodes.written(step.kind, writes);
+    return refusal;
+  }
+
+  function reportRefused({ step, freesSkippedSlot }: StepAttempt, refusal: Refusal): void {
+    const level = refusal.isConflictOrGone ? 'debug' : 'warn';
+    log[level](
+      { pool, decision: step.kind, subject: step.subject, refusal: refusal.why },
+      'Decision refused',
+    );
+    if (step.doesWithout?.(refusal)) return;
+
+    if (!freesSkippedSlot) faultyNodes.refused(step.kind, refusal);
+    driver.onStep?.(step, refusal);
+  }
+
+  function reportApplied(step: Step): void {
+    metrics?.countDecision(step.kind);
+    events.decided(step);
+    driver.onStep?.(step, undefined);
+    step.onApplied?.();
+  }
+
+  return applySteps;
+}
+
+function patchesOnly({ writes }: Step, nodes: readonly string[]): boolean {
+  return writes.every((write) => nodes.includes(patchedNodeOf(write) ?? ''));
+}
+
+interface SplitWrites {
+  /** The writes that all others depend on. */
+  readonly leadingWrites: readonly Write[];
+  /** The remaining writes, in one list for each node. The lists do not depend on each other. */
+  readonly writesByNode: readonly (readonly Write[])[];
+}
+
+/**
+ * Splits off the node patches at the end of a step that stores the record or selects nodes. Such
+ * claims depend only on the record, so a node that refuses its claim does not hold up the others.
+ */
+function splitWrites({ isRecord, kind, writes }: Step): SplitWrites {
+  if (!isRecord && kind !== 'select') return { leadingWrites: writes, writesByNode: [] };
+
+  const firstClaim = writes.findLastIndex((write) => patchedNodeOf(write) === undefined) + 1;
+  const claimsByNode = groupBy(writes.slice(firstClaim), ({ object }) => object.name);
+  return { leadingWrites: writes.slice(0, firstClaim), writesByNode: [...claimsByNode.values()] };
+}
+
+function createAbortError({ subject }: Step): KubeError {
+  return new KubeError({
+    code: 0,
+    reason: 'ClientAborted',
+    message: `the write to ${subject} was cancelled`,
+  });
+}

@@ -1,0 +1,26 @@
+import { afterEach, expect, it, jest } from '@jest/globals';
+import { createWatchCheck } from '../src/loop/watch-check.js';
+
+afterEach(() => {
+  jest.restoreAllMocks();
+});
+
+it.each([
+  { watch: 'has failed once', failures: 1, isReopened: false, after: 5000, isBroken: false },
+  { watch: 'has failed twice', failures: 2, isReopened: false, after: 5000, isBroken: true },
+  { watch: 'has just reopened', failures: 2, isReopened: true, after: 1999, isBroken: true },
+  { watch: 'has stayed open', failures: 2, isReopened: true, after: 2000, isBroken: false },
+])('a watch that $watch is broken: $isBroken', ({ failures, isReopened, after, isBroken }) => {
+  const now = jest.spyOn(performance, 'now').mockReturnValue(0);
+  const lastFailure = new Error('connection refused');
+  const totals = { failures, watches: failures };
+  const health = { consecutiveFailures: failures, lastFailure, totals };
+  const check = createWatchCheck([{ health: () => health as never }]);
+  check();
+
+  if (isReopened) totals.watches += 1;
+  check();
+  now.mockReturnValue(after);
+
+  expect(check()).toBe(isBroken ? lastFailure : undefined);
+});
