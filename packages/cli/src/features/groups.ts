@@ -1,32 +1,42 @@
+// Summarizes what the kubelets of a cluster declare: their features and their newest version.
 import { type Node, orderVersions } from '@gardener-inplace/api';
 import { groupBy, nameOf } from '@gardener-inplace/api/helpers';
 
-/** Nodes and the features they have, or lack, in common. */
+/** Nodes with the features that they all have, or all lack. */
 export interface Group {
   readonly features: readonly string[];
   readonly nodes: readonly string[];
 }
 
-/** Nodes that declare the same, largest group first. */
+/** Groups the nodes that declare the same features. The largest group comes first. */
 export function groupByFeatures(nodes: readonly Node[]): readonly Group[] {
-  const featuresOf = ({ status }: Node): readonly string[] =>
-    [...new Set(status?.declaredFeatures ?? [])].sort();
-  return [...groupBy(nodes, (node) => featuresOf(node).join()).values()]
-    .map((same) => ({ features: featuresOf(same[0]), nodes: same.map(nameOf) }))
-    .sort(
-      (a, b) => b.nodes.length - a.nodes.length || (a.features.join() < b.features.join() ? -1 : 1),
-    );
+  const nodesByFeatures = groupBy(nodes, (node) => featuresOf(node).join());
+  return [...nodesByFeatures.values()]
+    .map((group) => ({ features: featuresOf(group[0]), nodes: group.map(nameOf) }))
+    .sort(compareGroups);
 }
 
-/** The control plane is never older than the newest kubelet. */
-export const newestKubelet = (nodes: readonly Node[]): string | undefined =>
-  nodes
-    .map(({ status }) => status?.nodeInfo?.kubeletVersion)
-    .filter((version) => version !== undefined)
-    .reduce<string | undefined>(
-      (newest, version) => (newest === undefined || isLater(version, newest) ? version : newest),
-      undefined,
-    );
+const featuresOf = ({ status }: Node): readonly string[] =>
+  [...new Set(status?.declaredFeatures ?? [])].sort();
+
+function compareGroups(a: Group, b: Group): number {
+  if (a.nodes.length !== b.nodes.length) return b.nodes.length - a.nodes.length;
+  return a.features.join() < b.features.join() ? -1 : 1;
+}
+
+/**
+ * Finds the newest kubelet version. The control plane is never older, so callers use this version
+ * when they do not know that of the control plane.
+ */
+export function newestKubelet(nodes: readonly Node[]): string | undefined {
+  let newest: string | undefined;
+  for (const { status } of nodes) {
+    const version = status?.nodeInfo?.kubeletVersion;
+    if (version === undefined) continue;
+    if (newest === undefined || isLater(version, newest)) newest = version;
+  }
+  return newest;
+}
 
 function isLater(a: string, b: string): boolean {
   const order = orderVersions(a, b);

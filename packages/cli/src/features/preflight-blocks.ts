@@ -1,69 +1,64 @@
+// Formats the result of `features --kubelet-version` for a human reader.
+import { groupBy } from '@gardener-inplace/api/helpers';
 import type { Preflight } from '@gardener-inplace/declared-features';
-import { type Block, table } from '../output/block.js';
+import { type Block, type Table, table } from '../output/block.js';
 
-/** Describes, in human-readable form, what a change of the kubelet version does to pods. */
-export function preflightBlocks({
-  changes,
-  refused,
-  ignored,
-  stranded,
-  order,
-  blocked,
-  unreadable,
-}: Preflight): readonly Block[] {
-  const consequences = [
-    pods('Pods rejected when their kubelet restarts', refused),
-    pods('Pods that keep running without the feature', ignored),
-    pods('Pods that no node could run', stranded),
-    blocked.map(
-      ({ node, features, pods: victims }) =>
-        `Do not update ${node}: ${features.join(', ')} would be missing for ${victims.length} of its pods`,
-    ),
-    unreadable.map(
-      ({ namespace, name, detail }) => `Not checked: pod ${namespace}/${name}: ${detail}`,
-    ),
-  ].filter(({ length }) => length > 0);
-  // A newer kubelet may refuse what an older one passed over, though both declare the same.
-  if (changes.length === 0 && consequences.length === 0) return [nothingDeclared];
-  return [
-    changes.length === 0
-      ? nothingDeclared
-      : table(['COUNT', 'GAINS', 'LOSES', 'NODES'], alike(changes)),
+type Lines = readonly string[];
+
+const noChanges = ['No declared features would change.'];
+
+/** Describes how a new kubelet version changes the nodes' features, and what that does to pods. */
+export function preflightBlocks(preflight: Preflight): readonly Block[] {
+  const { changes, order } = preflight;
+
+  // There can be consequences without changes: a newer kubelet may reject a pod that an older one
+  // did not check, although both declare the same features.
+  const consequences = describeConsequences(preflight);
+  if (changes.length === 0 && consequences.length === 0) return [noChanges];
+
+  const blocks: Block[] = [
+    changes.length === 0 ? noChanges : changesTable(changes),
     ...consequences,
-    ...(order.length === 0 ? [] : [[`Safe update order: ${order.join(', ')}`]]),
   ];
+  if (order.length > 0) blocks.push([`Safe update order: ${order.join(', ')}`]);
+  return blocks;
 }
 
-const nothingDeclared = ['No declared features would change.'];
-
-/** Nodes that gain and lose the same share a row. */
-function alike(changes: Preflight['changes']): readonly (readonly (string | number)[])[] {
-  const rows = new Map<
-    string,
-    { readonly gains: string; readonly loses: string; readonly nodes: string[] }
-  >();
-  for (const { node, gained, lost } of changes) {
-    const gains = gained.join(',');
-    const loses = lost.join(',');
-    const row = rows.get(`${gains}/${loses}`) ?? { gains, loses, nodes: [] };
-    row.nodes.push(node);
-    rows.set(`${gains}/${loses}`, row);
-  }
-  return [...rows.values()].map(({ gains, loses, nodes }) => [
-    nodes.length,
-    gains,
-    loses,
-    nodes.join(','),
-  ]);
+/** Builds a table in which nodes that gain and lose the same features share a row. */
+function changesTable(changes: Preflight['changes']): Table {
+  const groups = groupBy(changes, ({ gained, lost }) => `${gained.join(',')}/${lost.join(',')}`);
+  const rows = [...groups.values()].map((group) => {
+    const [{ gained, lost }] = group;
+    const nodes = group.map(({ node }) => node);
+    return [nodes.length, gained.join(','), lost.join(','), nodes.join(',')];
+  });
+  return table(['COUNT', 'GAINS', 'LOSES', 'NODES'], rows);
 }
 
-const pods = (title: string, affected: Preflight['refused']): readonly string[] =>
-  affected.length === 0
-    ? []
-    : [
-        `${title}:`,
-        ...affected.map(
-          ({ namespace, name, node, missing }) =>
-            `  ${namespace}/${name} on ${node} needs ${missing.join(', ')}`,
-        ),
-      ];
+function describeConsequences(preflight: Preflight): readonly Lines[] {
+  const blockedNodes = preflight.blocked.map(
+    ({ node, features, pods }) =>
+      `Do not update ${node}: ${features.join(', ')} would be missing for ${pods.length} of its pods`,
+  );
+  const uncheckedPods = preflight.unreadable.map(
+    ({ namespace, name, detail }) => `Not checked: pod ${namespace}/${name}: ${detail}`,
+  );
+  return [
+    listPods('Pods rejected when their kubelet restarts', preflight.refused),
+    listPods('Pods that keep running without the feature', preflight.ignored),
+    listPods('Pods that no node could run', preflight.stranded),
+    blockedNodes,
+    uncheckedPods,
+  ].filter((lines) => lines.length > 0);
+}
+
+/** Lists pods under a title, each as `lab/web on gpu-1 needs VolumeBindMountOptions`. */
+function listPods(title: string, pods: Preflight['refused']): Lines {
+  if (pods.length === 0) return [];
+
+  const lines = pods.map(
+    ({ namespace, name, node, missing }) =>
+      `  ${namespace}/${name} on ${node} needs ${missing.join(', ')}`,
+  );
+  return [`${title}:`, ...lines];
+}

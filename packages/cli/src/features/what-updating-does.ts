@@ -1,26 +1,32 @@
-import { preflight, type Preflight } from '@gardener-inplace/declared-features';
+// Implements `features --kubelet-version`, which previews a kubelet update.
+import { preflight } from '@gardener-inplace/declared-features';
 import type { Call } from '../command-line/command.js';
 import { print } from '../output/print.js';
 import { nodesAndPods } from '../pools/pool-objects.js';
 import { preflightBlocks } from './preflight-blocks.js';
 
 /**
- * What another kubelet version on every node would do to pods; exit code 1 where it would strand
- * some.
+ * Prints what another kubelet version on every node would do to the pods.
+ *
+ * @returns the exit code, which is 1 if some pod would have no node left to run on
  */
 export async function whatUpdatingDoes(call: Call, kubeletVersion: string): Promise<number> {
-  const { nodes, pods } = await nodesAndPods(call, true);
-  const { 'kubernetes-version': controlPlaneVersion } = call.flags;
-  const answer: Preflight = preflight({
+  const wantsPods = true;
+  const { nodes, pods } = await nodesAndPods(call, wantsPods);
+  const controlPlaneVersion = call.flags['kubernetes-version'];
+  const result = preflight({
     nodes,
     pods,
     change: { kubeletVersion },
     ...(controlPlaneVersion !== undefined && { controlPlaneVersion }),
   });
+
   print(call, {
-    data: answer,
-    blocks: () => preflightBlocks(answer),
-    names: answer.order.map((name) => `node/${name}`),
+    data: result,
+    blocks: () => preflightBlocks(result),
+    names: result.order.map((name) => `node/${name}`),
   });
-  return answer.stranded.length + answer.blocked.length === 0 ? 0 : 1;
+
+  const isSafe = result.stranded.length === 0 && result.blocked.length === 0;
+  return isSafe ? 0 : 1;
 }
