@@ -18,7 +18,7 @@ import { shortCause } from '../output/failure.js';
 import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted } from '../output/summarize.js';
-import { wayBackText } from '../output/way-back.js';
+import { formatWayBack } from '../output/way-back.js';
 import { wrapWidth } from '../output/wrap.js';
 import { drainRisks } from '../pools/drain-risks.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
@@ -199,7 +199,7 @@ export class Reporter {
     if (!this.isNew('need', need?.code) || need === undefined) return;
     const cause = need.action?.workload === undefined ? shorten(need.cause) : shortCause(need);
     this.log(`pool ${this.pool} needs manual action (${need.code}): ${cause}`);
-    const wayBack = wayBackText(this.pool, poolStatus, advice.commands);
+    const wayBack = formatWayBack(this.pool, poolStatus, advice.commands);
     for (const line of wayBack.flatMap((block) => [...block, ''])) this.view.log(line);
   }
 

@@ -1,4 +1,5 @@
-// The libraries say what to do without naming a tool. This file chooses the commands.
+// Turns the help of blockers and warnings into advice with commands that can be pasted. The
+// libraries say what to do without naming a tool, so this file chooses the commands.
 import {
   type AgentProblem,
   type Blocker,
@@ -7,18 +8,19 @@ import {
   type NodeReport,
   type PoolWarning,
   type RolloutForecast,
+  type SetAside,
 } from '@gardener-inplace/rollout';
 import type { PoolKind } from '../command-line/command.js';
 import type { Commands } from './advised-commands.js';
 import { shorten } from './sanitize.js';
 
-/** What advice has to know of a pool. The functions are called only if a sentence needs them. */
+/** The facts about a pool that advice depends on. The functions are called only when needed. */
 export interface Advice {
   readonly commands: Commands;
   readonly pool: { readonly name: string; readonly kind: PoolKind | undefined };
-  /** The pool as an argument that means no other pool. */
+  /** Returns the pool as an unambiguous argument, such as `gpu` or `inplacepool/gpu`. */
   argument(): string;
-  /** The failed nodes, each with what its own line advises. */
+  /** Lists the failed nodes, each with the action that its own blocker advises. */
   failures(): readonly (BlockerAction & { readonly node: string })[];
   /** Whether `retry` knows the node. */
   isMember(node: string): boolean;
@@ -27,8 +29,8 @@ export interface Advice {
   /** Whether other pools select the node too. */
   isShared(node: string): boolean;
   /**
-   * The command that cancels the node's drain. Undefined if it would be refused, or if a hold has
-   * already canceled the drain.
+   * Returns the command that cancels the node's drain. Returns undefined if the command would be
+   * refused, or if a hold has already canceled the drain.
    */
   cancelDrain(node: string): string | undefined;
   /** Whether `roll` can select the pool's nodes. */
@@ -38,96 +40,178 @@ export interface Advice {
   /** Whether the pool needs manual action. */
   readonly needsPerson?: boolean;
   /**
-   * Set in an answer that ends with the way back if there is one, and so need not advise `explain`
-   * for it.
+   * Whether the way back is printed further down, or the pool has none. In both cases the advice
+   * does not refer to `explain` for it. Undefined if this output never includes the way back.
    */
   readonly wayBack?: 'below' | 'none';
-  /** Where the pods of a controller that is not active belong. */
+  /** The namespace in which to look for the pods of a controller that is not active. */
   readonly controllerNamespace?: string | undefined;
 }
 
-const poolFor = (name: string, advice: Advice): string | undefined =>
-  advice.isAmbiguous(name) ? advice.pool.name : undefined;
-const setAside = (name: string, as: 'gone' | 'repair' | 'accepted', advice: Advice): string =>
-  advice.commands.setAside(name, as, poolFor(name, advice));
-
 /**
- * By action. One that is about the whole pool gets no nodes. Undefined leaves the library's help as
- * it is.
+ * Formats a blocker's cause, followed by what to do about it.
+ *
+ * @param shownWith the nodes that the line is about
+ * @example 'disk full; fix the cause, then run kubectl inplace retry gpu-1'
  */
-export const requests: Readonly<
-  Record<BlockerAction['type'], (nodes: readonly string[], advice: Advice) => string | undefined>
-> = {
-  retry: (nodes, { commands }) => nodes[0] && `run ${commands.retry(nodes)}`,
-  resume: (_, advice) => `run ${advice.commands.resume(advice.argument())}`,
-  release: (nodes, { commands }) => nodes[0] && `run ${commands.release(nodes)}`,
-  select([node], advice) {
-    if (advice.isRollable()) return `run ${advice.commands.roll(advice.pool.name)}`;
-    return (
-      node &&
-      `run ${advice.commands.select(node, advice.isShared(node) ? advice.pool.name : undefined)}`
-    );
-  },
-  deselect: (nodes, { commands }) => nodes[0] && `run ${commands.deselect(nodes)}`,
-  'give-up': ([node], advice) => node && `run ${setAside(node, 'gone', advice)}`,
-  accept: ([name], advice) => name && `run ${setAside(name, 'accepted', advice)}`,
-  'undo-set-aside': ([name], advice) =>
-    name && `run ${advice.commands.undoSetAside(name, poolFor(name, advice))}`,
-  inspect: (nodes, { commands }) => nodes[0] && `see ${commands.describe(nodes)}`,
-  'check-drain': ([node], advice) => `run ${advice.commands.drainCheck(node ?? advice.argument())}`,
-};
-
-function wayBackHint(advice: Advice): string {
-  if (advice.wayBack === undefined) return ` (see ${advice.commands.explain(advice.argument())})`;
-  return advice.wayBack === 'below' ? ' (see below)' : '';
+export function formatBlocker(
+  blocker: Blocker,
+  advice: Advice,
+  shownWith: readonly string[] = [],
+): string {
+  // "Nothing to do" is true of an updated node, but could be mistaken for the state of its pool.
+  if (advice.needsPerson && blocker.help === blockerCodes.DONE.help) return blocker.cause;
+  return `${blocker.cause}; ${formatHelp(blocker, advice, shownWith)}`;
 }
 
-function describeAction(
+/**
+ * Formats a blocker like its `detail`, which leaves out help that is the same for every blocker
+ * with that code. A long cause is shortened.
+ */
+export function formatBlockerDetail(
+  blocker: Blocker,
+  advice: Advice,
+  shownWith: readonly string[] = [],
+): string {
+  const hasOwnHelp = blocker.detail !== blocker.cause;
+  const sentence = hasOwnHelp ? formatBlocker(blocker, advice, shownWith) : blocker.cause;
+  return shortSentence(sentence, blocker);
+}
+
+/**
+ * Shortens a blocker's sentence for text output. Only the cause is cut, so that an advised command
+ * stays whole.
+ */
+export function shortSentence(
+  sentence: string,
+  blocker: Pick<Blocker, 'cause'> | undefined,
+): string {
+  if (blocker === undefined || !sentence.startsWith(blocker.cause)) return shorten(sentence);
+  return shorten(blocker.cause) + sentence.slice(blocker.cause.length);
+}
+
+/**
+ * Formats what to do about a blocker, a warning or an agent's problem.
+ *
+ * @param shownWith the nodes that the line is about
+ * @example 'fix the cause, then run kubectl inplace retry gpu-1 gpu-2'
+ */
+export function formatHelp(
+  { code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>,
+  advice: Advice,
+  shownWith: readonly string[] = [],
+): string {
+  if (action === undefined) {
+    const isPlainWait = help === blockerCodes.START.help;
+    if (isPlainWait) return advice.wait ?? help;
+    return helpsByCode.get(code)?.(help, advice) ?? help;
+  }
+
+  const subjects = chooseSubjects(action, shownWith);
+  if (action.type === 'retry') return describeRetry(action, subjects, advice) ?? help;
+  return describeAction(action, subjects, advice) ?? help;
+}
+
+/** Chooses the nodes, or the workload, that the command for an action names. */
+function chooseSubjects(action: BlockerAction, shownWith: readonly string[]): readonly string[] {
+  const subject = action.workload ?? action.node;
+  if (subject !== undefined) return shownWith.includes(subject) ? shownWith : [subject];
+
+  // A retry without a subject is about the failed nodes, and not about the nodes that wait.
+  return action.type === 'retry' ? [] : shownWith;
+}
+
+/**
+ * Describes a retry of the given nodes, or of all failed nodes if none are given. A pool's blocker
+ * asks for a retry even if those nodes are gone, so their own blockers decide what can help.
+ */
+function describeRetry(
   action: BlockerAction,
   nodes: readonly string[],
   advice: Advice,
 ): string | undefined {
-  const request = requests[action.type](nodes, advice);
-  const intro = action.intro?.replace(" (see the kubectl plugin's explain)", () =>
-    wayBackHint(advice),
-  );
-  return request && (intro === undefined ? request : `${intro} ${request}`);
-}
-
-/**
- * A blocker of the pool asks for a retry whatever has become of the failed nodes. Their own lines
- * know whether one can help.
- */
-function retryRequest(
-  action: BlockerAction,
-  named: readonly string[],
-  advice: Advice,
-): string | undefined {
   const failures = advice
     .failures()
-    .filter(({ node }) => named.length === 0 || named.includes(node));
-  const retried = failures
+    .filter(({ node }) => nodes.length === 0 || nodes.includes(node));
+  const [failure] = failures;
+  if (failure === undefined) return describeAction(action, nodes, advice);
+
+  const retriable = failures
     .filter(({ type, node }) => type === 'retry' && advice.isMember(node))
     .map(({ node }) => node);
-  const [first] = failures;
-  if (first === undefined || retried.length > 0) {
-    return describeAction(action, first === undefined ? named : retried, advice);
+  if (retriable.length > 0) return describeAction(action, retriable, advice);
+
+  if (failure.type !== 'retry') {
+    return describeAction(failure, [failure.workload ?? failure.node], advice);
   }
-  if (first.type !== 'retry') return describeAction(first, [first.workload ?? first.node], advice);
-  const command = setAside(first.node, 'repair', advice);
-  return `${first.node} has left the pool, so restore its labels and retry it; to go on without it, run ${command}`;
+  const command = setAsideCommand(failure.node, 'repair', advice);
+  return `${failure.node} has left the pool, so restore its labels and retry it; to go on without it, run ${command}`;
 }
 
-const undoHelp = (help: string, advice: Advice): string =>
-  help.replace(
-    /undo the decision about (\S+)/,
-    (_, name: string) => requests['undo-set-aside']([name], advice) ?? '',
-  );
+/** The planner refers to the way back with these words, because it cannot name a command. */
+const wayBackReference = " (see the kubectl plugin's explain)";
 
-/**
- * Help that depends on this program, for blockers without an action, warnings and an agent's
- * problems.
- */
+/** Joins the action's introduction, such as "fix the cause, then", with its command. */
+function describeAction(
+  action: BlockerAction,
+  subjects: readonly string[],
+  advice: Advice,
+): string | undefined {
+  const request = requests[action.type](subjects, advice);
+  const intro = action.intro?.replace(wayBackReference, () => referToWayBack(advice));
+  if (!request || intro === undefined) return request;
+  return `${intro} ${request}`;
+}
+
+function referToWayBack(advice: Advice): string {
+  if (advice.wayBack === undefined) return ` (see ${advice.commands.explain(advice.argument())})`;
+  return advice.wayBack === 'below' ? ' (see below)' : '';
+}
+
+/** Asks the user to run a command. Returns undefined to keep the library's help. */
+type Request = (subjects: readonly string[], advice: Advice) => string | undefined;
+
+/** The request for each type of action. An action about the whole pool has no subjects. */
+export const requests: Readonly<Record<BlockerAction['type'], Request>> = {
+  retry: ifNamed((nodes, { commands }) => `run ${commands.retry(nodes)}`),
+  resume: (_, advice) => `run ${advice.commands.resume(advice.argument())}`,
+  release: ifNamed((nodes, { commands }) => `run ${commands.release(nodes)}`),
+  select(nodes, advice) {
+    if (advice.isRollable()) return `run ${advice.commands.roll(advice.pool.name)}`;
+    return requestSelection(nodes, advice);
+  },
+  deselect: ifNamed((nodes, { commands }) => `run ${commands.deselect(nodes)}`),
+  'give-up': ifNamed(([node], advice) => `run ${setAsideCommand(node, 'gone', advice)}`),
+  accept: ifNamed(([name], advice) => `run ${setAsideCommand(name, 'accepted', advice)}`),
+  'undo-set-aside': ifNamed(
+    ([name], advice) => `run ${advice.commands.undoSetAside(name, poolIfAmbiguous(name, advice))}`,
+  ),
+  inspect: ifNamed((nodes, { commands }) => `see ${commands.describe(nodes)}`),
+  'check-drain': ([node], advice) => `run ${advice.commands.drainCheck(node ?? advice.argument())}`,
+};
+
+const requestSelection = ifNamed(([node], advice) => {
+  const pool = advice.isShared(node) ? advice.pool.name : undefined;
+  return `run ${advice.commands.select(node, pool)}`;
+});
+
+/** Builds a request whose command is only advised if there is a node or workload to name. */
+function ifNamed(
+  describe: (subjects: readonly [string, ...string[]], advice: Advice) => string,
+): Request {
+  return ([first, ...others], advice) => (first ? describe([first, ...others], advice) : first);
+}
+
+const setAsideCommand = (name: string, reason: SetAside['as'], advice: Advice): string =>
+  advice.commands.setAside(name, reason, poolIfAmbiguous(name, advice));
+
+const poolIfAmbiguous = (name: string, advice: Advice): string | undefined =>
+  advice.isAmbiguous(name) ? advice.pool.name : undefined;
+
+/** Matches the end of "to stop the rollout again, undo the decision about apps/shop". */
+const undoDecision = /undo the decision about (\S+)/;
+
+/** Adapts help that has no action to this plugin, by the code of its blocker or warning. */
 const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
   ['UNREADABLE', (help) => `${help} in -o yaml`],
   [
@@ -137,13 +221,20 @@ const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
         ? `it is the annotation inplace.gardener.cloud/nodes-record of the pool's Lease; ${help}`
         : help,
   ],
-  ['SET_ASIDE', undoHelp],
+  [
+    'SET_ASIDE',
+    (help, advice) =>
+      help.replace(
+        undoDecision,
+        (_, name: string) => requests['undo-set-aside']([name], advice) ?? '',
+      ),
+  ],
   ['POLICY_UNKNOWN', (help) => `${help} with --policy`],
   ['CHECK_MISSING', () => 'pass the file that defines it to roll with --policy'],
   [
     'NOBODY_LEADS',
-    (help, { commands, controllerNamespace: where }) =>
-      where ? `${help}, starting with ${commands.pods(where)}` : help,
+    (help, { commands, controllerNamespace }) =>
+      controllerNamespace ? `${help}, starting with ${commands.pods(controllerNamespace)}` : help,
   ],
   [
     'ACCESS_MISSING',
@@ -154,115 +245,55 @@ const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
   ],
 ]);
 
-/**
- * What to do.
- *
- * @param shownWith the nodes whose line this is
- */
-export function formatHelp(
-  { code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>,
-  advice: Advice,
-  shownWith: readonly string[] = [],
-): string {
-  if (action === undefined && help === blockerCodes.START.help) return advice.wait ?? help;
-  if (action === undefined) return helpsByCode.get(code)?.(help, advice) ?? help;
-  const subject = action.workload ?? action.node;
-  const subjects = subject === undefined ? [] : [subject];
-  const isSubjectShown = subject !== undefined && shownWith.includes(subject);
-  const named = isSubjectShown ? shownWith : subjects;
-  if (action.type === 'retry') return retryRequest(action, named, advice) ?? help;
-  return describeAction(action, subject === undefined ? shownWith : named, advice) ?? help;
-}
-
-/** The cause, and what to do about it. */
-export function formatBlocker(
-  blocker: Blocker,
-  advice: Advice,
-  shownWith: readonly string[] = [],
-): string {
-  // It is true of the node, but must not pass for the state of the pool.
-  if (advice.needsPerson && blocker.help === blockerCodes.DONE.help) return blocker.cause;
-  return `${blocker.cause}; ${formatHelp(blocker, advice, shownWith)}`;
-}
-
-/**
- * A blocker's sentence for text output. Only its cause is shortened, so that an advised command
- * stays whole.
- */
-export const shortSentence = (
-  sentence: string,
-  blocker: Pick<Blocker, 'cause'> | undefined,
-): string =>
-  blocker !== undefined && sentence.startsWith(blocker.cause)
-    ? shorten(blocker.cause) + sentence.slice(blocker.cause.length)
-    : shorten(sentence);
-
-/** The same for nodes that one sentence can be about. */
+/** Returns a key that is equal for nodes whose blockers one sentence can describe. */
 export function sentenceKey({
   node,
   missingNode = node,
   blocker: { cause, help, action },
 }: NodeReport): string {
-  const subject = action?.node === missingNode ? undefined : action?.node;
-  return JSON.stringify([cause, help, action?.type, subject]);
+  const otherNode = action?.node === missingNode ? undefined : action?.node;
+  return JSON.stringify([cause, help, action?.type, otherNode]);
 }
 
-/**
- * The blocker's `detail` for text output, which leaves out help that is the same for every blocker
- * with its code.
- */
-export const formatBlockerDetail = (
-  blocker: Blocker,
-  advice: Advice,
-  shownWith: readonly string[] = [],
-): string =>
-  shortSentence(
-    blocker.detail === blocker.cause ? blocker.cause : formatBlocker(blocker, advice, shownWith),
-    blocker,
-  );
+interface NodesAndWarnings {
+  readonly nodes: readonly NodeReport[];
+  readonly warnings: readonly PoolWarning[];
+}
 
-const withHelp = <Found extends PoolWarning | AgentProblem>(
-  problem: Found,
-  advice: Advice,
-): Found => ({
-  ...problem,
-  help: formatHelp(problem, advice),
-});
-
-/** The report of a pool, with commands in its sentences. */
-export const advisedReport = <
-  Report extends {
-    readonly nodes: readonly NodeReport[];
-    readonly warnings: readonly PoolWarning[];
-  },
->(
+/** Adds commands to the sentences of a pool's report. */
+export function advisedReport<Report extends NodesAndWarnings>(
   report: Report,
   advice: Advice,
-): Report => ({
-  ...report,
-  warnings: report.warnings.map((each) => withHelp(each, advice)),
-  nodes: report.nodes.map((node) => ({
-    ...node,
-    detail: formatBlocker(node.blocker, advice, [node.missingNode ?? node.node]),
-    ...(node.agentProblems && {
-      agentProblems: node.agentProblems.map((each) => withHelp(each, advice)),
-    }),
-  })),
-});
+): Report {
+  return {
+    ...report,
+    warnings: report.warnings.map((warning) => advisedProblem(warning, advice)),
+    nodes: report.nodes.map((node) => advisedNode(node, advice)),
+  };
+}
 
-/**
- * The forecast, with commands in its reasons. Nodes with the same reason keep the same sentence.
- */
+function advisedNode(node: NodeReport, advice: Advice): NodeReport {
+  const detail = formatBlocker(node.blocker, advice, [node.missingNode ?? node.node]);
+  if (node.agentProblems === undefined) return { ...node, detail };
+
+  const agentProblems = node.agentProblems.map((problem) => advisedProblem(problem, advice));
+  return { ...node, detail, agentProblems };
+}
+
+function advisedProblem<T extends PoolWarning | AgentProblem>(problem: T, advice: Advice): T {
+  return { ...problem, help: formatHelp(problem, advice) };
+}
+
+/** Adds commands to the reasons of a forecast. Nodes with the same reason get the same sentence. */
 export function advisedForecast(rollout: RolloutForecast, advice: Advice): RolloutForecast {
   const unselected = rollout.nodes
     .filter(({ blocker }) => blocker?.action?.type === 'select')
     .map(({ name }) => name);
-  const describeReason = (blocker: Blocker): string =>
-    formatBlocker(blocker, advice, blocker.action?.type === 'select' ? unselected : []);
-  return {
-    ...rollout,
-    nodes: rollout.nodes.map((node) =>
-      node.blocker ? { ...node, reason: describeReason(node.blocker) } : node,
-    ),
-  };
+
+  const nodes = rollout.nodes.map((node) => {
+    if (node.blocker === undefined) return node;
+    const shownWith = node.blocker.action?.type === 'select' ? unselected : [];
+    return { ...node, reason: formatBlocker(node.blocker, advice, shownWith) };
+  });
+  return { ...rollout, nodes };
 }

@@ -1,89 +1,58 @@
-// Every command that a message advises. Each repeats the flags that say which cluster or files are
-// meant, so that it can be pasted.
+// Builds every command that a message advises. Each command repeats the flags that say which
+// cluster or files are meant, so that it can be pasted.
 import { marks } from '@gardener-inplace/api';
 import type { Hold, SetAside } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
+import { chunked } from './summarize.js';
 
 type Words = readonly string[];
 
-/** Keeps a line short in a large pool. The next report names the rest. */
-const mostNodesInCommand = 10;
+type Flags = Call['flags'];
 
-/** Names may come from files, and paths may have spaces. */
-const quoted = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
-const formatCommand = (...words: Words): string => words.map(quoted).join(' ');
-const flag = (name: string, value: string | undefined): Words => (value ? [name, value] : []);
+export type Commands = ReturnType<typeof commandsFor>;
 
 /**
- * After ten requests, kubectl sends only five a second. So short commands end several times sooner
- * than one long one.
+ * Creates the builders of advised commands for a call of the plugin.
+ *
+ * @param namespace the namespace of the pool that the advice is about, or an empty string if the
+ *   pool has none. Default: the namespace flags of the call.
+ * @example
+ * commandsFor({ flags: { context: 'prod' } }).retry(['gpu-1']);
+ * // 'kubectl inplace retry gpu-1 --context prod'
  */
-const namesPerCommand = 10;
-
-function inParts(names: Words): readonly Words[] {
-  const length = Math.ceil(names.length / namesPerCommand);
-  return Array.from({ length }, (_, index) =>
-    names.slice(index * namesPerCommand, (index + 1) * namesPerCommand),
-  );
-}
-
-function namespaceFlags({ flags }: Pick<Call, 'flags'>, ofPool: string | undefined): Words {
-  if (ofPool === undefined) return flags['all-namespaces'] ? ['-A'] : flag('-n', flags.namespace);
-  const isOfContext =
-    flags.namespace === undefined && !flags['all-namespaces'] && flags.filename === undefined;
-  return isOfContext ? [] : flag('-n', ofPool);
-}
-
-/**
- * @param namespace of the pool that the advice is about, which is empty if it has none. Default: as
- *   in the call.
- */
-export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
-  const {
-    kubeconfig,
-    context,
-    'target-kubeconfig': target,
-    filename,
-    recursive,
-    policy,
-  } = call.flags;
-  const control = [...flag('--kubeconfig', kubeconfig), ...flag('--context', context)];
-  const cluster = [
-    ...namespaceFlags(call, namespace),
-    ...control,
-    ...flag('--target-kubeconfig', target),
+export function commandsFor({ flags }: Pick<Call, 'flags'>, namespace?: string) {
+  const targetKubeconfig = flags['target-kubeconfig'];
+  const controlFlags = [
+    ...flag('--kubeconfig', flags.kubeconfig),
+    ...flag('--context', flags.context),
   ];
-  // What came through stdin cannot be read again.
-  const files = filename?.some((paths) => paths.split(',').includes('-')) ? undefined : filename;
-  const recursiveFlag = recursive ? ['-R'] : [];
-  const source =
-    files === undefined ? cluster : [...files.flatMap((path) => ['-f', path]), ...recursiveFlag];
+  const clusterFlags = [
+    ...namespaceFlags(flags, namespace),
+    ...controlFlags,
+    ...flag('--target-kubeconfig', targetKubeconfig),
+  ];
+  const sourceFlags = fileFlags(flags) ?? clusterFlags;
+  const policyFlags = flags.policy === stdin ? [] : flag('--policy', flags.policy);
+  const kubectlFlags = targetKubeconfig ? ['--kubeconfig', targetKubeconfig] : controlFlags;
 
-  const inCluster = (...words: Words): string =>
-    formatCommand('kubectl', 'inplace', ...words, ...cluster);
-  const reading = (...words: Words): string =>
-    formatCommand(
-      'kubectl',
-      'inplace',
-      ...words,
-      ...source,
-      ...flag('--policy', policy === '-' ? undefined : policy),
-    );
-  const kubectl = (...words: Words): string =>
-    formatCommand('kubectl', ...words, ...(target ? ['--kubeconfig', target] : control));
-  const some = (nodes: Words): Words => nodes.slice(0, mostNodesInCommand);
+  /** Formats a command of the plugin that needs a cluster. */
+  const inCluster = (...words: Words): string => pluginCommand(...words, ...clusterFlags);
+  /** Formats a command of the plugin that reads the same files or cluster as this call. */
+  const fromSource = (...words: Words): string =>
+    pluginCommand(...words, ...sourceFlags, ...policyFlags);
+  /** Formats a command of kubectl itself, for the cluster that has the nodes. */
+  const kubectl = (...words: Words): string => shellCommand('kubectl', ...words, ...kubectlFlags);
+
   return {
-    status: (pool?: string) => reading('status', ...(pool === undefined ? [] : [pool])),
+    status: (pool?: string) => fromSource('status', ...(pool === undefined ? [] : [pool])),
     watch: (pool: string) => inCluster('status', pool, '--watch'),
-    explain: (name: string) => reading('explain', name),
-    drainCheck: (name: string) => reading('drain-check', name),
+    explain: (name: string) => fromSource('explain', name),
+    drainCheck: (name: string) => fromSource('drain-check', name),
     features: (version: string) =>
-      formatCommand('kubectl', 'inplace', 'features', '--kubelet-version', version, ...source),
-    agentRoles: (pool: string) =>
-      formatCommand('kubectl', 'inplace', 'manifests', 'agent', '--pools', pool),
-    retry: (nodes: Words) => inCluster('retry', ...some(nodes)),
-    // The command replaces a hold, so it repeats the one that the node has.
+      pluginCommand('features', '--kubelet-version', version, ...sourceFlags),
+    agentRoles: (pool: string) => pluginCommand('manifests', 'agent', '--pools', pool),
+    retry: (nodes: Words) => inCluster('retry', ...firstNodes(nodes)),
+    // The command replaces the node's hold, so it repeats the end and the reason of that hold.
     cancelDrain: (node: string, { until, reason }: Hold = {}) =>
       inCluster(
         'hold',
@@ -92,7 +61,7 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
         ...flag('--until', until),
         ...(reason ? [`--reason=${reason}`] : []),
       ),
-    release: (nodes: Words) => inCluster('release', ...some(nodes)),
+    release: (nodes: Words) => inCluster('release', ...firstNodes(nodes)),
     releaseFailed: (node: string) => inCluster('release', node, '--failed'),
     pause: (pools: Words) => inCluster('pause', ...pools),
     resume: (pool: string) => inCluster('resume', pool),
@@ -102,26 +71,82 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
       inCluster('set-aside', name, '--because', as, ...flag('--pool', pool)),
     undoSetAside: (name: string, pool?: string) =>
       inCluster('set-aside', name, '--undo', ...flag('--pool', pool)),
-    deselect: (nodes: Words) => kubectl('label', 'node', ...some(nodes), `${marks.selected}-`),
-    describe: (nodes: Words) => kubectl('describe', 'node', ...some(nodes)),
-    pods: (where: string) => kubectl('get', 'pods', '-n', where),
-    // The owner changes first. Otherwise a controller could remove the new cordon, or lose one that
-    // it sets right after the uncordon.
+    deselect: (nodes: Words) =>
+      kubectl('label', 'node', ...firstNodes(nodes), `${marks.selected}-`),
+    describe: (nodes: Words) => kubectl('describe', 'node', ...firstNodes(nodes)),
+    pods: (podNamespace: string) => kubectl('get', 'pods', '-n', podNamespace),
+    // Both change the cordon's owner first. Otherwise a controller could remove the new cordon, or
+    // lose a cordon that it sets right after the uncordon.
     cordon: (nodes: Words, owner: string) =>
-      inParts(nodes).flatMap((part) => [
-        kubectl('annotate', 'node', ...part, `${marks.cordonOwner}=${owner}`, '--overwrite'),
-        kubectl('cordon', ...part),
+      chunked(nodes, namesPerCommand).flatMap((chunk) => [
+        kubectl('annotate', 'node', ...chunk, `${marks.cordonOwner}=${owner}`, '--overwrite'),
+        kubectl('cordon', ...chunk),
       ]),
     uncordon: (nodes: Words) =>
-      inParts(nodes).flatMap((part) => [
-        kubectl('annotate', 'node', ...part, `${marks.cordonOwner}-`),
-        kubectl('uncordon', ...part),
+      chunked(nodes, namesPerCommand).flatMap((chunk) => [
+        kubectl('annotate', 'node', ...chunk, `${marks.cordonOwner}-`),
+        kubectl('uncordon', ...chunk),
       ]),
-    deletePods: (where: string, pods: Words) =>
-      inParts(pods).map((part) =>
-        kubectl('delete', 'pod', '-n', where, ...part, '--ignore-not-found', '--wait=false'),
+    deletePods: (podNamespace: string, pods: Words) =>
+      chunked(pods, namesPerCommand).map((chunk) =>
+        kubectl(
+          'delete',
+          'pod',
+          '-n',
+          podNamespace,
+          ...chunk,
+          '--ignore-not-found',
+          '--wait=false',
+        ),
       ),
   };
 }
 
-export type Commands = ReturnType<typeof commandsFor>;
+/**
+ * After ten requests, kubectl sends only five a second. Several short commands therefore finish
+ * much sooner than one long command.
+ */
+const namesPerCommand = 10;
+
+/** The limit keeps a line short in a large pool. The next report names the remaining nodes. */
+const maxNodesInCommand = 10;
+
+const firstNodes = (nodes: Words): Words => nodes.slice(0, maxNodesInCommand);
+
+function namespaceFlags(flags: Flags, poolNamespace: string | undefined): Words {
+  if (poolNamespace === undefined) {
+    return flags['all-namespaces'] ? ['-A'] : flag('-n', flags.namespace);
+  }
+
+  // If the pool was found in the namespace of the kubeconfig's context, it will be found again.
+  const usesContextNamespace =
+    flags.namespace === undefined && !flags['all-namespaces'] && flags.filename === undefined;
+  return usesContextNamespace ? [] : flag('-n', poolNamespace);
+}
+
+/** The file name that means standard input, which an advised command cannot read again. */
+const stdin = '-';
+
+/** Returns the flags that read the same files again, or undefined if there are no such files. */
+function fileFlags({ filename, recursive }: Flags): Words | undefined {
+  if (filename === undefined) return undefined;
+  if (filename.some((paths) => paths.split(',').includes(stdin))) return undefined;
+
+  const files = filename.flatMap((path) => ['-f', path]);
+  return recursive ? [...files, '-R'] : files;
+}
+
+const flag = (name: string, value: string | undefined): Words => (value ? [name, value] : []);
+
+const pluginCommand = (...words: Words): string => shellCommand('kubectl', 'inplace', ...words);
+
+const shellCommand = (...words: Words): string => words.map(quoteForShell).join(' ');
+
+const shellSafeWord = /^[\w@%+=:,./-]+$/;
+
+/** Quotes a word if it needs that. Names may come from files, and paths may contain spaces. */
+function quoteForShell(word: string): string {
+  if (shellSafeWord.test(word)) return word;
+  const escaped = word.replaceAll("'", String.raw`'\''`);
+  return `'${escaped}'`;
+}

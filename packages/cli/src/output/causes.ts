@@ -1,19 +1,45 @@
-// How an answer gives its causes and remedies: each cause once, and several remedies as a list.
+// Formats the causes and remedies of blockers. Each cause appears once in a command's output, and
+// several remedies become a list.
 import type { Blocker } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { splitIntoClauses, textWidth } from './wrap.js';
 
-/**
- * One item for each remedy. Undefined if the help is short, or has only one remedy, and so reads
- * well as a sentence.
- */
-export function remedyList(help: string): readonly string[] | undefined {
-  const remedies = splitIntoClauses(help);
-  const isLong = remedies.length > 1 && help.length > textWidth;
-  return isLong ? remedies.map((remedy) => `- ${remedy}`) : undefined;
+type Cause = Pick<Blocker, 'code' | 'cause'>;
+
+/** Formats the reasons in one command's output, and leaves out what an earlier reason has said. */
+export class ReasonWriter {
+  private readonly shownCauses = new ShownCauses();
+  private readonly shownHelps = new Set<string>();
+
+  /**
+   * Formats one reason as `title: cause; help`, without the parts that were shown before.
+   *
+   * @param title the start of the line, such as the code and its nodes
+   * @param sentence the blocker's cause, followed by what to do
+   * @param refersBack whether a line without a new cause says "same cause as" an earlier title
+   */
+  lines(title: string, blocker: Cause, sentence: string, refersBack = true): readonly string[] {
+    const newCause = this.shownCauses.findNewPart(blocker);
+    const earlierTitle = this.shownCauses.findTitle(blocker.cause);
+    const help = sentence.slice(`${blocker.cause}; `.length);
+
+    // Help such as "check its kubelet" is about other nodes in each line. It is a repetition only
+    // if it has a command, which names its nodes, or if it follows from the same cause.
+    const hasSameSubject = help.includes('kubectl ') || earlierTitle !== undefined;
+    const newHelp = hasSameSubject && this.shownHelps.has(help) ? '' : help;
+
+    this.shownCauses.add(title, blocker.cause);
+    this.shownHelps.add(help);
+
+    if (newCause !== '') return withRemedies(`${title}: ${newCause}`, newHelp);
+    if (refersBack && earlierTitle !== undefined) {
+      return withRemedies(`${title}: same cause as ${earlierTitle}`, newHelp);
+    }
+    return withRemedies(title, newHelp);
+  }
 }
 
-/** A line that ends with the help, or is followed by the help as a list. */
+/** Appends the help to a line, or lists its remedies below the line. */
 function withRemedies(line: string, help: string): readonly string[] {
   if (help === '') return [line];
   const list = remedyList(help);
@@ -21,83 +47,70 @@ function withRemedies(line: string, help: string): readonly string[] {
 }
 
 /**
- * It is easier to read a clause as short as "waiting for the node agent" again than to look for it.
+ * Splits help into one list item for each remedy. Returns undefined if the help reads well as a
+ * sentence, because it is short or has only one remedy.
+ */
+export function remedyList(help: string): readonly string[] | undefined {
+  const remedies = splitIntoClauses(help);
+  const needsList = remedies.length > 1 && help.length > textWidth;
+  return needsList ? remedies.map((remedy) => `- ${remedy}`) : undefined;
+}
+
+/**
+ * Clauses up to this length are repeated. It is easier to read "waiting for the node agent" again
+ * than to look for it.
  */
 const longestRepeatedClause = 40;
 
-/**
- * The pool's blocker may be the reason of one of its nodes, with "canary" or "on NODE," in front.
- */
-const withoutPrefix = (text: string): string => text.replace(/^(?:canary|on \S+,) /, '');
+/** Matches "canary " or "on gpu-1, ", which a pool's blocker puts before the cause of a node. */
+const nodePrefix = /^(?:canary|on \S+,) /;
 
-/** The causes that an answer has shown. */
+/** Matches "CAUSE OF THE POOL (CAUSE OF A NODE)", and captures both causes. */
+const causeWithQuote = /^([^(]*) \((.*)\)$/s;
+
+const withoutNodePrefix = (cause: string): string => cause.replace(nodePrefix, '');
+
+/** Remembers the causes that a command's output has shown. */
 export class ShownCauses {
-  /** The title under which each cause, and each of its longer clauses, was shown. */
+  /** The title under which each cause, and each of its longer clauses, was first shown. */
   private readonly titles = new Map<string, string>();
 
   add(title: string, cause: string): void {
     const longClauses = splitIntoClauses(shorten(cause)).filter(
-      ({ length }) => length > longestRepeatedClause,
+      (clause) => clause.length > longestRepeatedClause,
     );
-    for (const text of [cause, ...longClauses].map(withoutPrefix)) {
+    for (const text of [cause, ...longClauses].map(withoutNodePrefix)) {
       if (!this.titles.has(text)) this.titles.set(text, title);
     }
   }
 
-  /** Where the cause, or else its main clause, was shown. */
+  /** Finds the title under which the cause, or else its first clause, was shown. */
   findTitle(cause: string): string | undefined {
     const [mainClause = cause] = splitIntoClauses(shorten(cause));
-    return this.titles.get(withoutPrefix(cause)) ?? this.titles.get(withoutPrefix(mainClause));
+    return (
+      this.titles.get(withoutNodePrefix(cause)) ?? this.titles.get(withoutNodePrefix(mainClause))
+    );
   }
 
-  /** What a blocker's cause adds. Empty if it adds nothing. */
-  findNews({ code, cause }: Pick<Blocker, 'code' | 'cause'>): string {
-    if (this.titles.has(withoutPrefix(cause))) return '';
-    // An agent's message is shown whole, even if a part of it is that of another node.
+  /** Returns the clauses of a cause that were not shown yet, or an empty string. */
+  findNewPart({ code, cause }: Cause): string {
+    if (this.wasShown(cause)) return '';
+
+    // An agent's message is shown whole, even if another node's message has the same clause.
     if (code === 'FAILED') return shorten(cause);
-    const isNew = (clause: string): boolean => !this.titles.has(withoutPrefix(clause));
-    return splitIntoClauses(shorten(this.withoutQuote(cause)))
-      .filter(isNew)
-      .join('; ');
+
+    const clauses = splitIntoClauses(shorten(this.withoutShownQuote(cause)));
+    return clauses.filter((clause) => !this.wasShown(clause)).join('; ');
   }
 
-  /** The cause of a pool may end with that of one of its nodes, in parentheses. */
-  private withoutQuote(cause: string): string {
-    const [, rest = cause, quote = ''] = /^([^(]*) \((.*)\)$/s.exec(cause) ?? [];
-    return quote.length > longestRepeatedClause && this.titles.has(quote) ? rest : cause;
+  private wasShown(text: string): boolean {
+    return this.titles.has(withoutNodePrefix(text));
   }
-}
 
-/** Writes the reasons of one answer, and leaves out what an earlier one has said. */
-export class ReasonWriter {
-  private readonly shown = new ShownCauses();
-  private readonly helps = new Set<string>();
-
-  /**
-   * @param title such as the code and its nodes
-   * @param sentence the blocker's cause, followed by what to do
-   * @param refersBack whether a line without a new cause says where its cause is
-   */
-  lines(
-    title: string,
-    blocker: Pick<Blocker, 'code' | 'cause'>,
-    sentence: string,
-    refersBack = true,
-  ): readonly string[] {
-    const news = this.shown.findNews(blocker);
-    const earlierTitle = this.shown.findTitle(blocker.cause);
-    const help = sentence.slice(`${blocker.cause}; `.length);
-    // Advice such as "check its kubelet" means other nodes in each line, unless it has a command or
-    // follows from the same cause.
-    const hasSameSubject = help.includes('kubectl ') || earlierTitle !== undefined;
-    const newHelp = hasSameSubject && this.helps.has(help) ? '' : help;
-    this.shown.add(title, blocker.cause);
-    this.helps.add(help);
-
-    const reference =
-      refersBack && earlierTitle !== undefined && news === ''
-        ? `same cause as ${earlierTitle}`
-        : news;
-    return withRemedies(reference === '' ? title : `${title}: ${reference}`, newHelp);
+  /** Removes the cause of a node from the end of a pool's cause, if it is long and was shown. */
+  private withoutShownQuote(cause: string): string {
+    const [, poolCause = cause, nodeCause = ''] = causeWithQuote.exec(cause) ?? [];
+    const isRepeated = nodeCause.length > longestRepeatedClause && this.titles.has(nodeCause);
+    return isRepeated ? poolCause : cause;
   }
 }

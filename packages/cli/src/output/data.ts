@@ -1,32 +1,39 @@
+// Formats data as JSON or YAML. Control characters are escaped, so that the output is safe for a
+// terminal and still parses to the same value.
 import { isRecord } from '@gardener-inplace/api';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
-import { escapedInQuotes } from './sanitize.js';
+import { escapeInQuotedStrings } from './sanitize.js';
+import { chunked } from './summarize.js';
 
-/** JSON that a terminal can show; parsed it is the same value. */
 export const formatJson = (data: unknown): string =>
-  `${escapedInQuotes(JSON.stringify(data, undefined, 2))}\n`;
+  `${escapeInQuotedStrings(JSON.stringify(data, undefined, 2))}\n`;
 
-/** YAML likewise, which kubectl reads back as the same value. */
+/** Formats a manifest as one document of a YAML stream. */
+export const formatYamlDocument = (object: object): string => `---\n${formatYaml(object)}`;
+
+/** Formats YAML that kubectl reads back as the same value. */
 export function formatYaml(data: unknown): string {
   const fields = isRecord(data)
     ? Object.entries(data).filter(([, value]) => value !== undefined)
     : [];
-  return escapedInQuotes(
-    fields.length === 0
-      ? stringifyYaml(data)
-      : fields.map(([name, value]) => formatYamlField(name, value)).join(''),
-  );
+  if (fields.length === 0) return escapeInQuotedStrings(stringifyYaml(data));
+
+  const yaml = fields.map(([name, value]) => formatYamlField(name, value)).join('');
+  return escapeInQuotedStrings(yaml);
 }
 
-/** Writing takes twenty times the memory of its result, so a long list is written in parts. */
+/** Writing YAML takes twenty times the memory of its result, so long lists go in chunks. */
+const itemsPerChunk = 500;
+
 function formatYamlField(name: string, value: unknown): string {
-  const most = 500;
-  if (!Array.isArray(value) || value.length <= most) return stringifyYaml({ [name]: value });
-  return Array.from({ length: Math.ceil(value.length / most) }, (_, index) => {
-    const part = stringifyYaml({ [name]: value.slice(index * most, (index + 1) * most) });
-    return index === 0 ? part : part.slice(part.indexOf('\n') + 1);
-  }).join('');
+  const isLongList = Array.isArray(value) && value.length > itemsPerChunk;
+  if (!isLongList) return stringifyYaml({ [name]: value });
+
+  // Each chunk starts with a line that has the field's name. Only the first chunk keeps that line.
+  return chunked(value, itemsPerChunk)
+    .map((items) => stringifyYaml({ [name]: items }))
+    .map((yaml, index) => (index === 0 ? yaml : withoutFirstLine(yaml)))
+    .join('');
 }
 
-/** A manifest to apply. */
-export const formatYamlDocument = (object: object): string => `---\n${formatYaml(object)}`;
+const withoutFirstLine = (text: string): string => text.slice(text.indexOf('\n') + 1);

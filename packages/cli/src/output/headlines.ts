@@ -1,5 +1,5 @@
-// The first lines of `status`: the state and the cause of each pool that is not complete, in one
-// sentence.
+// Writes the first lines of `status`: one sentence for each unfinished pool, with its state and the
+// cause. Some facts are read from the planner's sentences, as in failure.ts.
 import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import {
@@ -10,13 +10,14 @@ import {
 } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import type { Block } from './block.js';
-import { cutShort, findFailure, isBeingResolved, shortCause } from './failure.js';
-import { poolTitles, reasonCodeOf } from './pool-report.js';
-import { displayName } from './reasons.js';
+import { cutShort, findFailure, isBeingResolved, shortCause, wordSeparator } from './failure.js';
+import { reasonCodeOf } from './pool-report.js';
+import { poolTitles } from './pool-titles.js';
+import { displayName, nodeNameOf } from './reasons.js';
 import { isStuck } from './stuck-drains.js';
 import { counted } from './summarize.js';
 
-/** The most urgent comes first. */
+/** The states of a pool, in the order in which they are printed: the most urgent comes first. */
 const states = ['stopped', 'waiting', 'paused', 'updating'] as const;
 
 interface Headline {
@@ -24,14 +25,17 @@ interface Headline {
   readonly cause: string;
 }
 
-/** @example 'reboot: stopped. Deployment default/web crashes on updated node metal-1.' */
+const maxNamesInHeadline = 3;
+
+/**
+ * Formats a headline for each unfinished pool.
+ *
+ * @example 'reboot: stopped. Deployment default/web crashes on updated node metal-1.'
+ */
 export function headlineBlocks(pools: readonly ReportedPool[]): readonly Block[] {
   const titleOf = poolTitles(pools);
-  const unfinished = pools.filter(
-    ({ report }) =>
-      !report.isComplete && (report.isRolling === true || report.poolStatus.state !== 'done'),
-  );
-  const lines = unfinished
+  const lines = pools
+    .filter(isUnfinished)
     .map((pool) => ({ pool, ...describePool(pool) }))
     .toSorted((a, b) => states.indexOf(a.state) - states.indexOf(b.state))
     .map(({ pool, state, cause }) => `${titleOf(pool)}: ${state}. ${asSentence(cause, pool)}`);
@@ -39,36 +43,55 @@ export function headlineBlocks(pools: readonly ReportedPool[]): readonly Block[]
 }
 
 /**
- * Whether the rollout cannot go on because of a confirmed failure, or of something else that needs
- * manual action.
+ * Whether the rollout cannot continue because of a confirmed failure, or because of something else
+ * that needs manual action.
  */
 export const isStopped = (pool: ReportedPool): boolean => describePool(pool).state === 'stopped';
 
+function isUnfinished({ report }: ReportedPool): boolean {
+  if (report.isComplete) return false;
+  return report.isRolling === true || report.poolStatus.state !== 'done';
+}
+
+/** Chooses the most important fact about a pool. The cases are in order of priority. */
 function describePool(pool: ReportedPool): Headline {
   const { poolStatus } = pool.report;
-  const { state, blocker, needsPerson } = poolStatus;
-  const failure = findFailure(poolStatus, (name) => reportOfNode(pool, name)?.blocker);
-  if (failure !== undefined && !isLeftToGardener(pool)) return describeFailure(pool, failure);
+  const { blocker, needsPerson } = poolStatus;
+  const isMoving = poolStatus.state === 'rolling';
 
-  const isMoving = state === 'rolling';
+  const failure = findFailure(poolStatus, (name) => findNode(pool, name)?.blocker);
+  if (failure !== undefined && stopsForFailures(pool)) return describeFailure(pool, failure);
+
   if (needsPerson !== undefined) {
-    const cause = describeNeed(pool, needsPerson);
-    return isMoving
-      ? { state: 'updating', cause: `${cause}, which needs manual action` }
-      : { state: 'stopped', cause };
+    const cause = describeManualAction(pool, needsPerson);
+    if (isMoving) return { state: 'updating', cause: `${cause}, which needs manual action` };
+    return { state: 'stopped', cause };
   }
+
   if (failure !== undefined) {
     return { state: isMoving ? 'updating' : 'waiting', cause: shortCause(failure) };
   }
-  if (blocker?.code === 'PAUSED') return { state: 'paused', cause: progress(pool) };
+  if (blocker?.code === 'PAUSED') return { state: 'paused', cause: describeProgress(pool) };
   if (pool.absence !== undefined) return { state: 'waiting', cause: pool.absence.summary };
-  return isMoving ? describeMovingPool(pool) : { state: 'waiting', cause: describePoolWait(pool) };
+  if (isMoving) return describeMovingPool(pool);
+  return { state: 'waiting', cause: describeWait(pool) };
 }
 
-/** A pool stays stopped until a fix is on its way. */
+/**
+ * Whether an unhealthy node stops the pool. Only `roll` and this project's controller stop for one,
+ * while Gardener's machine-controller-manager continues.
+ */
+function stopsForFailures({ orchestration, report, unseenProgram }: ReportedPool): boolean {
+  const hasOurController =
+    orchestration !== 'Unknown' && report.leader !== 'machine-controller-manager';
+  return hasOurController || unseenProgram === 'roll';
+}
+
+/** Describes a pool with a confirmed failure. It counts as stopped until a fix is under way. */
 function describeFailure(pool: ReportedPool, failure: Blocker): Headline {
   const { poolStatus } = pool.report;
   const cause = shortCause(failure);
+
   const blocked = findBlockedFix(pool, failure);
   if (blocked !== undefined) {
     return {
@@ -77,71 +100,68 @@ function describeFailure(pool: ReportedPool, failure: Blocker): Headline {
     };
   }
   if (!isBeingResolved(poolStatus, failure)) return { state: 'stopped', cause };
+
   const state = poolStatus.state === 'rolling' ? 'updating' : 'waiting';
   const workload = failure.action?.workload;
-  return {
-    state,
-    cause:
-      workload === undefined
-        ? cause
-        : `the other nodes follow once ${workload} runs on an updated node again`,
-  };
+  if (workload === undefined) return { state, cause };
+  return { state, cause: `the other nodes follow once ${workload} runs on an updated node again` };
 }
 
 /**
- * The node that is to end the stop, if its drain is refused or it has a reason of its own not to
- * start.
+ * Finds a node whose update could end the stop, but is blocked. That is the node on which the
+ * workload failed, if it has its own reason not to start, or else a node whose drain is stuck.
  */
-function findBlockedFix(pool: ReportedPool, failure: Blocker): NodeReport | undefined {
-  const refused = pool.report.nodes.find((node) => isUnderWay(node) && isStuck(node));
-  const unhealthy =
-    failure.action?.workload === undefined ? undefined : reportOfNode(pool, failure.action.node);
-  const hasOwnReason =
-    unhealthy?.phase === 'Candidate' &&
-    ![failure.code, 'SET_ASIDE', 'SLOT'].includes(unhealthy.waitsFor);
-  return hasOwnReason ? unhealthy : refused;
+function findBlockedFix(pool: ReportedPool, { code, action }: Blocker): NodeReport | undefined {
+  if (action?.workload !== undefined) {
+    const affected = findNode(pool, action.node);
+    const expectedWaits = [code, 'SET_ASIDE', 'SLOT'];
+    if (affected?.phase === 'Candidate' && !expectedWaits.includes(affected.waitsFor)) {
+      return affected;
+    }
+  }
+  return pool.report.nodes.find((node) => isUnderWay(node) && isStuck(node));
 }
 
-/**
- * The blocker of a pool only counts or names its failed updates. Their nodes say what went wrong.
- */
-function describeNeed(
+/** Says why the pool needs manual action. */
+function describeManualAction(
   { report }: ReportedPool,
   need: NonNullable<PoolStatus['needsPerson']>,
 ): string {
+  // The pool's blocker only counts or names its failed updates. Their nodes say what went wrong.
   const failed = report.poolStatus.nodes.filter(
     ({ reason }) => reason === 'FAILED' || reason === 'OVERDUE',
   );
-  if (failed.length === 0 || need.action?.type !== 'retry') {
-    const cause = shortCause(need);
-    return need.node === undefined || cause.includes(need.node)
-      ? cause
-      : `on ${need.node}, ${cause}`;
-  }
+  if (failed.length > 0 && need.action?.type === 'retry') return describeFailedUpdates(failed);
+
+  const cause = shortCause(need);
+  if (need.node === undefined || cause.includes(need.node)) return cause;
+  return `on ${need.node}, ${cause}`;
+}
+
+/**
+ * Names the failed nodes, with the agent's message if they all have the same one.
+ *
+ * @example 'the update of os-1 failed: disk full'
+ */
+function describeFailedUpdates(failed: PoolStatus['nodes']): string {
   const names = failed.map(({ name }) => name);
-  const [message = '', ...otherMessages] = new Set(failed.map(({ detail }) => detail?.trim()));
-  const failure = `the update of ${listed(names, 3)} failed`;
-  return message === '' || otherMessages.length > 0 ? failure : `${failure}: ${cutShort(message)}`;
+  const summary = `the update of ${listed(names, maxNamesInHeadline)} failed`;
+
+  const messages = new Set(failed.map(({ detail }) => detail?.trim()));
+  const [message] = messages;
+  return message && messages.size === 1 ? `${summary}: ${cutShort(message)}` : summary;
 }
 
-/** The soak goes on until a failure on the canary is confirmed. */
-function describeSoak({ report }: ReportedPool, soak: Blocker): string {
-  const cause = shortCause(soak);
-  const words = cause.split(/[ ,]/);
-  const [problem] = report.nodes
-    .filter(({ node }) => words.includes(node))
-    .flatMap(({ podProblems = [] }) => podProblems);
-  return problem === undefined || cause.includes(problem)
-    ? cause
-    : `${cause}, and ${problem} there`;
-}
-
-/** A node counts as being updated while its drain is refused, and while its health is in doubt. */
+/**
+ * Describes a pool that the planner calls rolling. The planner also does so while a drain is
+ * refused or a node's health is in doubt, which the headline calls waiting.
+ */
 function describeMovingPool(pool: ReportedPool): Headline {
-  const { blocker } = pool.report.poolStatus;
   const underWay = pool.report.nodes.filter(isUnderWay);
-  const podProblem = findAwaitedPod(pool, underWay);
-  if (podProblem !== undefined) return { state: 'waiting', cause: podProblem };
+
+  const awaitedPod = describeAwaitedPod(pool, underWay);
+  if (awaitedPod !== undefined) return { state: 'waiting', cause: awaitedPod };
+
   const [first] = underWay;
   if (first !== undefined && underWay.every(isStuck)) {
     return {
@@ -149,101 +169,150 @@ function describeMovingPool(pool: ReportedPool): Headline {
       cause: `the drain of ${first.node} is held up by ${shortCause(first.blocker)}`,
     };
   }
-  if (blocker !== undefined && isAboutHealth(blocker) && !isLeftToGardener(pool)) {
+
+  const { blocker } = pool.report.poolStatus;
+  const waitsForHealth = blocker !== undefined && isAboutHealth(blocker);
+  if (waitsForHealth && stopsForFailures(pool)) {
     return { state: 'waiting', cause: shortCause(blocker) };
   }
-  return { state: 'updating', cause: progress(pool) };
+  return { state: 'updating', cause: describeProgress(pool) };
 }
 
 /**
- * A pod that fails on an updated node, and so keeps a PodDisruptionBudget from allowing the next
- * drain.
+ * Describes a pod that fails on an updated node, and so keeps a PodDisruptionBudget from allowing
+ * the next drain.
+ *
+ * @example 'on updated node a, pod lab/web-a is crash-looping'
  */
-function findAwaitedPod(
+function describeAwaitedPod(
   { report }: ReportedPool,
   underWay: readonly NodeReport[],
 ): string | undefined {
   for (const { node, isUpdated, podProblems = [] } of report.nodes) {
     if (!isUpdated) continue;
-    for (const problem of podProblems) {
-      const [, pod] = problem.split(' ');
-      if (underWay.some(({ blocker }) => blocker.cause.includes(` ${pod} (`))) {
-        return `on updated node ${node}, ${problem}`;
-      }
-    }
+
+    const problem = podProblems.find((podProblem) =>
+      underWay.some(({ blocker }) => waitsForPod(blocker, podProblem)),
+    );
+    if (problem !== undefined) return `on updated node ${node}, ${problem}`;
   }
   return undefined;
 }
 
-/** Only `roll` and this project's controller stop for an unhealthy node. */
-function isLeftToGardener({ orchestration, report, unseenProgram }: ReportedPool): boolean {
-  const hasOurController =
-    orchestration !== 'Unknown' && report.leader !== 'machine-controller-manager';
-  return !hasOurController && unseenProgram !== 'roll';
+/**
+ * Whether a drain's blocker names the pod that has a problem. The problem reads "pod lab/web-a is
+ * crash-looping", and the blocker's cause lists that pod as "lab/web-a (not ready on a)".
+ */
+function waitsForPod({ cause }: Blocker, podProblem: string): boolean {
+  const [, podName] = podProblem.split(' ');
+  return cause.includes(` ${podName} (`);
 }
 
-const codes: Readonly<Record<string, (typeof blockerCodes)[keyof typeof blockerCodes]>> =
+/** A blocker's code may be unknown here, so the table is read with any string. */
+const knownCodes: Readonly<Record<string, (typeof blockerCodes)[keyof typeof blockerCodes]>> =
   blockerCodes;
 
+/** Whether the pool waits for its updated nodes to prove healthy. */
 const isAboutHealth = ({ code }: Blocker): boolean =>
-  code === 'CANARY_TRIAL' || codes[code]?.traits?.includes('proof') === true;
+  code === 'CANARY_TRIAL' || knownCodes[code]?.traits?.includes('proof') === true;
 
-const isUnderWay = ({ phase }: NodeReport): boolean =>
-  phase === 'Selected' || (holdsSlot(phase) && phase !== 'Failed');
-
-const reportOfNode = ({ report }: ReportedPool, name: string | undefined): NodeReport | undefined =>
-  report.nodes.find(({ node, missingNode = node }) => missingNode === name);
-
-function progress({ report, total }: ReportedPool): string {
-  const updated = `${report.updated} of ${counted(total, 'node')} ${report.updated === 1 ? 'is' : 'are'} updated`;
-  const underWay = report.nodes.filter((node) => isUnderWay(node) && node.waitsFor !== 'SET_ASIDE');
-  const setAside = report.nodes.filter(({ waitsFor }) => waitsFor === 'SET_ASIDE');
-  if (underWay.length > 0) return `${updated}, and ${nodesAre(underWay)} being updated`;
-  return setAside.length > 0 ? `${updated}, and ${nodesAre(setAside)} set aside` : updated;
-}
-
-const listNodeNames = (nodes: readonly NodeReport[]): string => listed(nodes.map(displayName), 3);
-
-const nodesAre = (nodes: readonly NodeReport[]): string =>
-  `${listNodeNames(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
-
-/** The causes of these codes are no sentence without their nodes. */
-const phrases: Readonly<Record<string, string>> = {
+/** The causes of these codes make no sense without their nodes, so the headline rewords them. */
+const phrasesByCode: Readonly<Record<string, string>> = {
   MANUAL: 'not selected yet',
   SELECTION: 'not selected yet',
   HELD: 'held',
   START: 'about to be marked for the update',
 };
 
+/** Matches a cause about a node that it does not name: "the node is unreachable, and ...". */
+const unnamedNode = /\b(the|its) (node|agent|kubelet)\b/;
+
 /**
- * If nothing blocks the pool as a whole, its blocker is the reason of the first node that waits.
+ * Says what a pool waits for. If nothing blocks the pool as a whole, its blocker is that of the
+ * first waiting node, so the headline adds the nodes to which the blocker applies.
+ *
+ * @example 'gpu-1, gpu-2 are not selected yet'
  */
-function describePoolWait(pool: ReportedPool): string {
-  const { report } = pool;
+function describeWait(pool: ReportedPool): string {
+  const { nodes, poolStatus } = pool.report;
+
   // A pool whose strategy is unknown has no blocker while its nodes wait to be selected.
   const blocker =
-    report.poolStatus.blocker ??
-    report.nodes.find(({ waitsFor }) => waitsFor === 'SELECTION')?.blocker;
-  if (blocker === undefined) return progress(pool);
+    poolStatus.blocker ?? nodes.find(({ waitsFor }) => waitsFor === 'SELECTION')?.blocker;
+  if (blocker === undefined) return describeProgress(pool);
   if (blocker.code === 'SOAKING') return describeSoak(pool, blocker);
+
   const cause = shortCause(blocker);
-  const waiting = report.nodes.filter(({ isUpdated }) => !isUpdated);
+  const waiting = nodes.filter(({ isUpdated }) => !isUpdated);
   const affected = waiting.filter((node) => shortCause(node.blocker) === cause);
   const [first] = affected;
   if (first === undefined) return cause;
-  const phrase = phrases[blocker.code];
+
+  const phrase = phrasesByCode[blocker.code];
   if (phrase !== undefined) return `${nodesAre(affected)} ${phrase}`;
-  const isAboutSomeNodes =
-    affected.length < waiting.length || /\b(the|its) (node|agent|kubelet)\b/.test(cause);
-  return isAboutSomeNodes && !cause.includes(displayName(first))
-    ? `${cause} (${listNodeNames(affected)})`
-    : cause;
+
+  const isAboutSomeNodes = affected.length < waiting.length || unnamedNode.test(cause);
+  const needsNames = isAboutSomeNodes && !cause.includes(displayName(first));
+  return needsNames ? `${cause} (${listNodeNames(affected)})` : cause;
 }
 
-/** The name of a node or a field keeps its case. */
+/** Separates the names of the canaries in "the soak of a, b lasts until ...". */
+const canarySeparator = /[ ,]/;
+
+/**
+ * Describes a soak, and the first pod problem on its canaries. The soak continues until a failure
+ * is confirmed, so its own cause may not mention the problem.
+ */
+function describeSoak({ report }: ReportedPool, soak: Blocker): string {
+  const cause = shortCause(soak);
+  const words = cause.split(canarySeparator);
+  const canaries = report.nodes.filter(({ node }) => words.includes(node));
+
+  const [problem] = canaries.flatMap(({ podProblems = [] }) => podProblems);
+  if (problem === undefined || cause.includes(problem)) return cause;
+  return `${cause}, and ${problem} there`;
+}
+
+/**
+ * Counts the updated nodes, and names those that are being updated or set aside.
+ *
+ * @example '0 of 3 nodes are updated, and os-1 is being updated'
+ */
+function describeProgress({ report, total }: ReportedPool): string {
+  const updated = `${report.updated} of ${counted(total, 'node')} ${isOrAre(report.updated)} updated`;
+
+  const underWay = report.nodes.filter((node) => isUnderWay(node) && node.waitsFor !== 'SET_ASIDE');
+  if (underWay.length > 0) return `${updated}, and ${nodesAre(underWay)} being updated`;
+
+  const setAside = report.nodes.filter(({ waitsFor }) => waitsFor === 'SET_ASIDE');
+  if (setAside.length > 0) return `${updated}, and ${nodesAre(setAside)} set aside`;
+  return updated;
+}
+
+/** Matches "the" in "the update of os-1 failed", but not "os-1" or "maxUnavailable". */
+const lowerCaseWord = /^[a-z]+$/;
+
+/** Adds a capital letter and a period. The name of a node or a field keeps its case. */
 function asSentence(cause: string, pool: ReportedPool): string {
-  const [firstWord = ''] = cause.split(/[ ,:]/);
-  const isOrdinaryWord = /^[a-z]+$/.test(firstWord) && reportOfNode(pool, firstWord) === undefined;
+  const [firstWord = ''] = cause.split(wordSeparator);
+  const isOrdinaryWord = lowerCaseWord.test(firstWord) && findNode(pool, firstWord) === undefined;
   const sentence = isOrdinaryWord ? cause.charAt(0).toUpperCase() + cause.slice(1) : cause;
   return sentence.endsWith('.') ? sentence : `${sentence}.`;
 }
+
+/** Whether the node's update has begun and has not failed. */
+function isUnderWay({ phase }: NodeReport): boolean {
+  if (phase === 'Failed') return false;
+  return phase === 'Selected' || holdsSlot(phase);
+}
+
+const findNode = ({ report }: ReportedPool, name: string | undefined): NodeReport | undefined =>
+  report.nodes.find((node) => nodeNameOf(node) === name);
+
+const nodesAre = (nodes: readonly NodeReport[]): string =>
+  `${listNodeNames(nodes)} ${isOrAre(nodes.length)}`;
+
+const listNodeNames = (nodes: readonly NodeReport[]): string =>
+  listed(nodes.map(displayName), maxNamesInHeadline);
+
+const isOrAre = (count: number): string => (count === 1 ? 'is' : 'are');

@@ -1,7 +1,8 @@
-import { type Block, isTable, shownLines, shownRows, type Table } from './block.js';
+// Renders blocks as HTML for `-o html`.
+import { type Block, formatCells, formatLines, isTable, type Table } from './block.js';
 import { sanitize } from './sanitize.js';
 
-/** Blocks as one page that needs nothing else, to be attached to a change or a ticket. */
+/** Renders blocks as a self-contained page, which can be attached to a change or a ticket. */
 export const renderHtmlPage = (title: string, blocks: readonly Block[]): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -12,15 +13,12 @@ ${pageStyle}</style>
 ${blocksHtml(blocks)}</html>
 `;
 
+/** Renders blocks as HTML elements, without a page around them. */
 export const blocksHtml = (blocks: readonly Block[]): string =>
-  blocks
-    .map((block) =>
-      isTable(block) ? tableHtml(block) : `<pre>${escaped(shownLines(block))}</pre>\n`,
-    )
-    .join('');
+  blocks.map((block) => (isTable(block) ? tableHtml(block) : linesHtml(block))).join('');
 
-/** One line of untrusted text, safe in an element or a quoted attribute. */
-export const htmlText = (text: string): string => escaped(sanitize(text));
+/** Makes one line of untrusted text safe for an element or a quoted attribute. */
+export const htmlText = (text: string): string => escapeHtml(sanitize(text));
 
 const pageStyle = `:root { color-scheme: light dark; font-family: system-ui, sans-serif; }
 h1 { font-size: 1.2rem; }
@@ -29,25 +27,37 @@ th, td { padding: 0.3rem 0.8rem; text-align: start; vertical-align: top; border-
 pre { white-space: pre-wrap; }
 `;
 
-const tableHtml = (table: Table): string =>
-  [
+const linesHtml = (lines: readonly string[]): string =>
+  `<pre>${escapeHtml(formatLines(lines))}</pre>\n`;
+
+function tableHtml(table: Table): string {
+  const titles = table.titles.map((title) => `<th scope="col">${cellText(title)}</th>`);
+  return [
     '<table>',
-    `<thead>${row(table.titles, 'th scope="col"', 'th')}</thead>`,
+    `<thead><tr>${titles.join('')}</tr></thead>`,
     '<tbody>',
-    ...shownRows(table).map((cells) => row(cells, 'td', 'td')),
+    ...formatCells(table).map(rowHtml),
     '</tbody>',
     '</table>\n',
   ].join('\n');
+}
 
-const row = (cells: readonly string[], open: string, close: string): string =>
-  `<tr>${cells.map((cell) => `<${open}>${cellText(cell)}</${close}>`).join('')}</tr>`;
+function rowHtml(row: readonly string[]): string {
+  const cells = row.map((cell) => `<td>${cellText(cell)}</td>`);
+  return `<tr>${cells.join('')}</tr>`;
+}
+
+/** Matches text that a spreadsheet would evaluate, such as `=A1` or `-1+2`. */
+const formulaStart = /^\s*[=+@-]./u;
 
 /**
- * An invisible word joiner keeps a cell from becoming a formula when the table is pasted into a
- * spreadsheet.
+ * Escapes the text of a cell. An invisible word joiner keeps the cell from becoming a formula when
+ * the table is pasted into a spreadsheet.
  */
-const cellText = (text: string): string =>
-  (/^\s*[=+@-]./u.test(text) ? '&NoBreak;' : '') + escaped(text);
+function cellText(text: string): string {
+  const wordJoiner = formulaStart.test(text) ? '&NoBreak;' : '';
+  return wordJoiner + escapeHtml(text);
+}
 
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -57,6 +67,6 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Names come from clusters and files: none of them may become markup. */
-const escaped = (text: string): string =>
+/** Escapes markup. Names come from clusters and files, so they may contain any character. */
+const escapeHtml = (text: string): string =>
   text.replaceAll(/[&<>"']/g, (character) => entities[character] ?? character);

@@ -1,8 +1,8 @@
+// Shows progress that is redrawn in place on a terminal, and appended to any other output.
 import type { Output } from '../run-options.js';
 import { sanitize, writeLine } from './sanitize.js';
 import { joined, wrapWidth } from './wrap.js';
 
-/** Progress that is redrawn in place on a terminal, and appended anywhere else. */
 export interface LiveView {
   /** Shows these lines instead of the previous ones. Does nothing if they are the same. */
   update(text: string): void;
@@ -10,69 +10,105 @@ export interface LiveView {
   log(line: string, to?: Output): void;
 }
 
-/**
- * Lines available to a view. The last line of the terminal holds the cursor. A terminal of unknown
- * size reports 0.
- */
-export const heightOf = ({ rows }: Output): number => Math.max(1, (rows || 24) - 1);
-
-const csi = '\u001B[';
+// ANSI escape sequences.
+const eraseBelowCursor = '\u001B[J';
+const enableWrapping = '\u001B[?7h';
+const disableWrapping = '\u001B[?7l';
+const moveCursorUp = (rows: number): string => `\u001B[${rows}F`;
 
 /**
- * Every write leaves the terminal in its normal mode, so nothing has to be restored when the
- * process is killed.
+ * Creates an empty view. Every write leaves the terminal in its normal mode, so nothing has to be
+ * restored when the process is killed.
  */
 export function createLiveView(output: Output): LiveView {
-  let shown: readonly string[] = [];
-  const erase = (): string =>
-    shown.length === 0 ? '' : `${csi}${countTerminalRows(shown, output)}F${csi}J`;
-  // With wrapping off, double-width characters cannot spill onto a line that `erase` does not know
-  // about. Only commands may be longer.
-  const draw = (lines: readonly string[]): string => {
-    const drawn = lines.map((line) =>
-      line.length > wrapWidth(output) ? `${csi}?7h${line}${csi}?7l` : line,
-    );
-    return `${csi}?7l${joined(drawn)}${csi}?7h`;
-  };
+  let current: readonly string[] = [];
   return {
     update(text) {
-      const all = text === '' ? [] : text.replace(/\n$/, '').split('\n').map(sanitize);
-      const lines = output.isTTY ? clipped(all, output) : all;
-      if (joined(lines) === joined(shown)) return;
-      const separator = shown.length > 1 ? '\n' : '';
-      output.write(output.isTTY ? erase() + draw(lines) : `${separator}${joined(lines)}`);
-      shown = lines;
+      const allLines = splitIntoLines(text).map(sanitize);
+      const lines = output.isTTY ? fitToScreen(allLines, output) : allLines;
+      if (joined(lines) === joined(current)) return;
+
+      if (output.isTTY) {
+        output.write(erase(current, output) + draw(lines, output));
+      } else {
+        const separator = current.length > 1 ? '\n' : '';
+        output.write(separator + joined(lines));
+      }
+      current = lines;
     },
+
     log(line, to = output) {
-      if (output.isTTY) output.write(erase());
+      if (output.isTTY) output.write(erase(current, output));
       writeLine(to, line);
-      if (output.isTTY) output.write(draw(shown));
+      if (output.isTTY) output.write(draw(current, output));
     },
   };
 }
 
-const countTerminalRows = (lines: readonly string[], output: Output): number =>
-  lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / wrapWidth(output))), 0);
+const splitIntoLines = (text: string): readonly string[] =>
+  text === '' ? [] : text.replace(/\n$/, '').split('\n');
 
-/**
- * The terminal wraps such a line, so that it is copied in one piece. Its rows can be counted only
- * if it is ASCII.
- */
-const hasCommand = (line: string): boolean => line.includes('kubectl ') && /^[ -~]*$/.test(line);
-
-/** The cursor cannot return to lines that have scrolled off the screen. */
-function clipped(lines: readonly string[], output: Output): readonly string[] {
-  const height = heightOf(output);
-  const width = wrapWidth(output);
-  const cut = (line: string): string =>
-    line.length <= width || hasCommand(line) ? line : `${line.slice(0, width - 1)}…`;
-  const visible = lines.slice(0, height + 1).map(cut);
-  if (countTerminalRows(visible, output) <= height) return visible;
-  while (countTerminalRows(visible, output) >= height) visible.pop();
-  return [...visible, cut(`… ${lines.length - visible.length} more lines`)];
+/** Returns the escape sequences that remove these lines from above the cursor. */
+function erase(lines: readonly string[], output: Output): string {
+  if (lines.length === 0) return '';
+  return moveCursorUp(countTerminalRows(lines, output)) + eraseBelowCursor;
 }
 
-/** @example progressBar(1, 4) // '[#####---------------]' */
+/**
+ * Returns the lines with the terminal's wrapping turned off. Otherwise double-width characters
+ * could spill onto a row that `erase` does not count. Only a line with a command can be wider than
+ * the terminal, and wrapping is turned on for it.
+ */
+function draw(lines: readonly string[], output: Output): string {
+  const width = wrapWidth(output);
+  const drawn = lines.map((line) =>
+    line.length > width ? enableWrapping + line + disableWrapping : line,
+  );
+  return disableWrapping + joined(drawn) + enableWrapping;
+}
+
+/** Cuts a view to the terminal's size. The cursor cannot return to lines that have scrolled off. */
+function fitToScreen(lines: readonly string[], output: Output): readonly string[] {
+  const height = heightOf(output);
+  const width = wrapWidth(output);
+
+  // One line more than fits is enough to notice that the view is too tall.
+  const visible = lines.slice(0, height + 1).map((line) => fitToWidth(line, width));
+  if (countTerminalRows(visible, output) <= height) return visible;
+
+  // One row has to stay free for the count of the hidden lines.
+  while (countTerminalRows(visible, output) >= height) visible.pop();
+  return [...visible, fitToWidth(`… ${lines.length - visible.length} more lines`, width)];
+}
+
+const printableAscii = /^[ -~]*$/;
+
+/**
+ * Cuts a long line. A line with a command is left for the terminal to wrap, so that it is copied in
+ * one piece. That requires ASCII, because the rows of other text cannot be counted.
+ */
+function fitToWidth(line: string, width: number): string {
+  if (line.length <= width) return line;
+  const mayWrap = line.includes('kubectl ') && printableAscii.test(line);
+  return mayWrap ? line : `${line.slice(0, width - 1)}…`;
+}
+
+function countTerminalRows(lines: readonly string[], output: Output): number {
+  const width = wrapWidth(output);
+  return lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / width)), 0);
+}
+
+/** The height that is assumed for a terminal of unknown size, which reports 0 rows. */
+const defaultRows = 24;
+
+/** Returns the number of rows that a view may use. The terminal's last row holds the cursor. */
+export const heightOf = ({ rows }: Output): number => Math.max(1, (rows || defaultRows) - 1);
+
+/**
+ * Draws a bar that is full only when everything is done.
+ *
+ * @example progressBar(1, 4) // '[#####---------------]'
+ */
 export function progressBar(done: number, total: number, width = 20): string {
   const filled = done >= total ? width : Math.floor((width * done) / total);
   return `[${'#'.repeat(filled).padEnd(width, '-')}]`;

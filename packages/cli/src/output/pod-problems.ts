@@ -1,5 +1,5 @@
-// What `explain` says about pods that crash or cannot start. Most of them do not stop the rollout,
-// so `status` leaves them out.
+// Formats what `explain` says about pods that crash or cannot start. Most such pods do not stop the
+// rollout, so `status` leaves them out.
 import { blockerCodes, type NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { formatBlocker } from './advice.js';
@@ -8,47 +8,58 @@ import { counted } from './summarize.js';
 
 const help = "check the pod's events and logs";
 
-/** The pool, in which no node with such a pod has "nothing to do". */
+/** Rewords the reason of each node that has "nothing to do" although one of its pods fails. */
 export const withPodProblems = (pool: ReportedPool): ReportedPool => ({
   ...pool,
-  report: { ...pool.report, nodes: pool.report.nodes.map(namingFirstPod) },
+  report: { ...pool.report, nodes: pool.report.nodes.map(withFirstPodProblem) },
 });
 
-function namingFirstPod(report: NodeReport): NodeReport {
-  const { blocker, podProblems: [first, ...others] = [] } = report;
-  if (first === undefined || blocker.help !== blockerCodes.DONE.help) return report;
+/**
+ * Adds the node's first pod problem to its cause.
+ *
+ * @example 'up to date, but pod lab/web-a is crash-looping (and 2 more pods)'
+ */
+function withFirstPodProblem(node: NodeReport): NodeReport {
+  const { blocker, podProblems = [] } = node;
+  const [first, ...others] = podProblems;
+  const hasNothingToDo = blocker.help === blockerCodes.DONE.help;
+  if (first === undefined || !hasNothingToDo) return node;
+
   const more = others.length === 0 ? '' : ` (and ${counted(others.length, 'more pod')})`;
   const cause = `${blocker.cause}, but ${first}${more}`;
   const detail = `${cause}; ${help}`;
-  return { ...report, detail, blocker: { ...blocker, cause, help, detail } };
+  return { ...node, detail, blocker: { ...blocker, cause, help, detail } };
 }
 
 /**
- * The pods that the node's reason does not name, and what the pool does if it waits for one of the
- * node's pods.
+ * Warns of the pods that the node's reason does not name. If the pool waits for one of the node's
+ * pods, a further line says so.
+ *
+ * @example "warning: pod lab/web-a is crash-looping; check the pod's events and logs"
  */
 export function podProblemLines(
+  pool: ReportedPool,
+  node: NodeReport,
+  writer: ReasonWriter,
+): readonly string[] {
+  const warnings = (node.podProblems ?? [])
+    .filter((problem) => !node.blocker.cause.includes(problem))
+    .map((problem) => `warning: ${problem}; ${help}`);
+  return [...warnings, ...poolWaitLines(pool, node, writer)];
+}
+
+function poolWaitLines(
   { report, advice }: ReportedPool,
-  { podProblems = [], blocker: own }: NodeReport,
+  node: NodeReport,
   writer: ReasonWriter,
 ): readonly string[] {
   const { blocker, needsPerson } = report.poolStatus;
-  const unnamed = podProblems.filter((problem) => !own.cause.includes(problem));
-  const lines = unnamed.map((problem) => `warning: ${problem}; ${help}`);
-  const isSaid = needsPerson !== undefined || blocker?.cause === own.cause;
-  if (
-    blocker === undefined ||
-    isSaid ||
-    !podProblems.some((problem) => blocker.cause.includes(problem))
-  ) {
-    return lines;
-  }
-  return [
-    ...lines,
-    ...writer.lines(
-      `its pool waits (${blocker.shownAs ?? blocker.code})`,
-      blocker,
-      formatBlocker(blocker, advice),
-    ),
-  ];
+  if (blocker === undefined) return [];
+
+  const isExplainedElsewhere = needsPerson !== undefined || blocker.cause === node.blocker.cause;
+  const waitsForPod = node.podProblems?.some((problem) => blocker.cause.includes(problem));
+  if (isExplainedElsewhere || !waitsForPod) return [];
+
+  const title = `its pool waits (${blocker.shownAs ?? blocker.code})`;
+  return writer.lines(title, blocker, formatBlocker(blocker, advice));
 }

@@ -1,3 +1,5 @@
+// Builds the report of each pool, with commands in its advice, and formats the lines about a whole
+// pool that several commands print.
 import type {
   NodeReport,
   NodesPlan,
@@ -16,14 +18,7 @@ import { findFailure } from './failure.js';
 import { shorten } from './sanitize.js';
 import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
 
-const rankWarning = (warning: PoolWarning): number =>
-  isAboutProgram(warning) ? 2 : Number(warning.code === 'DELETES_PROTECTED_PODS');
-
-function describeOrchestration({ isAuto }: Pool): ReportedPool['orchestration'] {
-  if (isAuto === undefined) return 'Unknown';
-  return isAuto ? 'Auto' : 'Manual';
-}
-
+/** Builds the report of each loaded pool. */
 export const reportPools = (
   call: Pick<Call, 'flags' | 'now'>,
   loaded: LoadedPools,
@@ -31,42 +26,38 @@ export const reportPools = (
   now: string,
 ): readonly ReportedPool[] =>
   loaded.pools.map((pool) => {
-    const { namespace, name } = pool;
     const figures = pool.report(policy, now);
-    const { report, absence } = figures;
-    const known = adviceFor(call, loaded, pool, () => report);
-    const needsPerson = report.poolStatus.needsPerson !== undefined;
-    const advice = {
-      ...known,
-      wait: describeWaitCondition(figures, known),
-      needsPerson,
-      controllerNamespace: absence?.namespace,
-    };
-    const orchestration = describeOrchestration(pool);
-    const unmatched = namespaceWarnings(pool.policy(policy), loaded.objects);
-    // Some views show only the first warnings.
-    const warnings = [...report.warnings, ...unmatched].toSorted(
-      (a, b) => rankWarning(b) - rankWarning(a),
-    );
+    const { report } = figures;
+    const basicAdvice = adviceFor(call, loaded, pool, () => report);
+    const advice = withPoolState(basicAdvice, figures);
+
+    // Some views show only the first warnings, so the most important ones come first.
+    const warnings = [
+      ...report.warnings,
+      ...namespaceWarnings(pool.policy(policy), loaded.objects),
+    ].toSorted((a, b) => rankWarning(b) - rankWarning(a));
+
     return {
       ...figures,
-      namespace,
-      pool: name,
-      orchestration,
+      namespace: pool.namespace,
+      pool: pool.name,
+      orchestration: describeOrchestration(pool),
       advice,
       report: advisedReport({ ...report, warnings }, advice),
     };
   });
 
-/** The code of a node in text output. */
-export const reasonCodeOf = ({ blocker, waitsFor }: NodeReport): string =>
-  blocker.shownAs ?? waitsFor;
-
-export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
+/** Adds the parts of the advice that depend on the pool's current state. */
+const withPoolState = (advice: Advice, figures: PoolFigures): Advice => ({
+  ...advice,
+  wait: describeWaitCondition(figures, advice),
+  needsPerson: figures.report.poolStatus.needsPerson !== undefined,
+  controllerNamespace: figures.absence?.namespace,
+});
 
 /**
- * A wait ends by itself only while the pool's program runs, and may not in a pool that needs manual
- * action.
+ * Returns the words that replace "no action needed", if any. A wait ends by itself only while the
+ * pool's program runs, and it may never end in a pool that needs manual action.
  */
 function describeWaitCondition(
   { report, absence, doubt, unseenProgram }: PoolFigures,
@@ -79,150 +70,185 @@ function describeWaitCondition(
   }
   if (doubt?.isStale) return 'provided that a controller runs';
   if (unseenProgram === 'roll') return `if roll has stopped, run ${commands.roll(pool.name)}`;
-  return unseenProgram && `the rollout goes on while ${unseenProgram} runs`;
+  if (unseenProgram !== undefined) return `the rollout goes on while ${unseenProgram} runs`;
+  return undefined;
 }
 
-/** A wait that needs manual action has lasted too long. */
+/** Ranks a warning. A higher number is more important. */
+function rankWarning(warning: PoolWarning): number {
+  if (isAboutProgram(warning)) return 2;
+  return warning.code === 'DELETES_PROTECTED_PODS' ? 1 : 0;
+}
+
+/** Whether the warning says that the program which updates the pool may not be running. */
+export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
+
+function describeOrchestration({ isAuto }: Pool): ReportedPool['orchestration'] {
+  if (isAuto === undefined) return 'Unknown';
+  return isAuto ? 'Auto' : 'Manual';
+}
+
+/** Returns the code that text output shows for a node. */
+export const reasonCodeOf = ({ blocker, waitsFor }: NodeReport): string =>
+  blocker.shownAs ?? waitsFor;
+
+/**
+ * Says why the pool needs manual action, and what to do. Returns no lines if it needs none, or if
+ * the failure of one of the `shownNodes` already says so.
+ *
+ * @param writer the writer of the other reasons in the same output, which are not repeated
+ * @param subject the words in front of "needs manual action"
+ * @example 'needs manual action (FAILED): on m1, the disk is full; fix the cause, then run ...'
+ */
+export function needLines(
+  { report, advice }: ReportedPool,
+  shownNodes: readonly NodeReport[] = [],
+  writer = new ReasonWriter(),
+  subject = '',
+): readonly string[] {
+  const need = report.poolStatus.needsPerson;
+  if (need === undefined) return [];
+
+  const isShownByNode = shownNodes.some(
+    ({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code,
+  );
+  if (isShownByNode) return [];
+
+  const title = `${subject}needs manual action (${need.code})`;
+  const sentence = formatBlocker(need, adviceForNeed(advice));
+  const refersBack = false;
+  return writer.lines(title, need, sentence, refersBack);
+}
+
+/** Does the same as `needLines`, and starts with the pool's name. */
+export const needLinesWithName = (
+  pool: ReportedPool,
+  shownNodes?: readonly NodeReport[],
+): readonly string[] => needLines(pool, shownNodes, new ReasonWriter(), `pool ${pool.pool} `);
+
+/** Says which of the pools need manual action, and why. */
+export const listManualActions = (pools: readonly ReportedPool[]): readonly string[] =>
+  pools.flatMap((pool) => needLinesWithName(pool));
+
+/** Adapts the advice to a wait that has lasted so long that it needs manual action. */
 export const adviceForNeed = (advice: Advice): Advice => ({
   ...advice,
   wait: 'find out why this does not end',
 });
 
 /**
- * Why the pool needs manual action, and what to do. Empty if it needs none, or if one of the
- * `shown` nodes says so by its failure.
+ * Says why the pool is not complete although none of its nodes waits for anything. Such a pool may
+ * have no nodes at all.
  *
- * @param writer has written the other reasons of the same answer, which are not repeated
- * @param subject the words in front of "needs manual action"
+ * @example 'waits (CODE): CAUSE; HELP'
  */
-export function needLines(
-  { report: { poolStatus }, advice }: ReportedPool,
-  shown: readonly NodeReport[] = [],
-  writer = new ReasonWriter(),
-  subject = '',
-): readonly string[] {
-  const { needsPerson: need } = poolStatus;
-  if (
-    need === undefined ||
-    shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)
-  ) {
-    return [];
-  }
-  return writer.lines(
-    `${subject}needs manual action (${need.code})`,
-    need,
-    formatBlocker(need, adviceForNeed(advice)),
-    false,
+export function waitLines({ report, advice }: ReportedPool): readonly string[] {
+  const { blocker, needsPerson } = report.poolStatus;
+  if (blocker === undefined) return [];
+
+  const hasWaitingNode = report.nodes.some(
+    ({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE',
   );
+  if (needsPerson !== undefined || hasWaitingNode) return [];
+
+  const sentence = shortSentence(formatBlocker(blocker, advice), blocker);
+  return [`waits (${blocker.shownAs ?? blocker.code}): ${sentence}`];
 }
 
-export const needLinesWithName = (
-  pool: ReportedPool,
-  shown?: readonly NodeReport[],
-): readonly string[] => needLines(pool, shown, new ReasonWriter(), `pool ${pool.pool} `);
-
-/** The same for several pools, each by its name. */
-export const listManualActions = (pools: readonly ReportedPool[]): readonly string[] =>
-  pools.flatMap((pool) => needLinesWithName(pool));
-
-/**
- * Why the pool is not complete, if none of its nodes waits for anything. It may have no nodes at
- * all.
- */
-export function waitLines({
-  report: { poolStatus, nodes },
-  advice,
-}: ReportedPool): readonly string[] {
-  const { blocker, needsPerson } = poolStatus;
-  const isSaid =
-    needsPerson !== undefined ||
-    nodes.some(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
-  if (blocker === undefined || isSaid) return [];
-  return [
-    `waits (${blocker.shownAs ?? blocker.code}): ${shortSentence(formatBlocker(blocker, advice), blocker)}`,
-  ];
-}
-
-/** A plan for nodes without Machines, in the form of the report of a pool with Machines. */
+/** Converts the plan for a pool without Machines into the report that other pools have. */
 export function summarizePlan(
   { poolStatus, warnings, nodes, decisions }: Omit<NodesPlan, 'record'>,
   doubt: Doubt | undefined,
 ) {
   const { state, counts, blocker } = poolStatus;
+  const doubtWarnings = doubt
+    ? [{ code: 'NOBODY_LEADS' as const, detail: doubt.detail, help: doubt.help }]
+    : [];
+
   return {
     updated: counts.updated,
     failed: counts.failed,
     isComplete: state === 'done',
     poolStatus,
     selection: state === 'done' ? 'NOTHING_TO_SELECT' : blocker?.code,
-    warnings: [
-      ...(doubt ? [{ code: 'NOBODY_LEADS' as const, detail: doubt.detail, help: doubt.help }] : []),
-      ...warnings,
-    ],
+    warnings: [...doubtWarnings, ...warnings],
     nodes,
     next: decisions.map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
     unreadable: [],
   };
 }
 
-/** A pool as JSON shows it. */
-export const buildPoolData = (reported: ReportedPool): object => {
+/** Builds the data of a pool for `-o json` and `-o yaml`. */
+export function buildPoolData(reported: ReportedPool): object {
   const { namespace, pool, orchestration, report } = reported;
   return { namespace, pool, orchestration, report, ...reported.moreData?.() };
-};
-
-/** The lines of `explain` about the limit, for a pool whose report has a budget. */
-export function limitLines(
-  { budget, leader, nodes }: ReportedPool['report'] & Pick<PoolReport, 'budget'>,
-  limit: number | string,
-) {
-  const { selected, down } = budget;
-  // A failed node keeps its slot.
-  const failed = Math.min(
-    selected,
-    nodes.filter(({ phase, waitsFor }) => phase === 'Failed' && waitsFor !== 'SET_ASIDE').length,
-  );
-  const parts = [
-    `${selected - failed} selected`,
-    ...(failed > 0 ? [`${failed} failed`] : []),
-    `${down} down`,
-  ];
-  const unavailable = selected + down === 0 ? '0' : `${selected + down} (${parts.join(', ')})`;
-  return [
-    ...(leader === undefined || leader === 'nobody' ? [] : [`led by ${leader}`]),
-    `limit: ${limit === '' ? 'none' : limit}; unavailable: ${unavailable}`,
-  ];
 }
 
-/** `target v1.34.3`, if the pool names one. */
+type ReportWithBudget = ReportedPool['report'] & Pick<PoolReport, 'budget'>;
+
+/**
+ * Formats the lines of `explain` about the pool's leader and its limit.
+ *
+ * @example 'limit: 2; unavailable: 2 (1 selected, 1 failed, 0 down)'
+ */
+export function limitLines(report: ReportWithBudget, limit: number | string): string[] {
+  const limitText = limit === '' ? 'none' : limit;
+  const line = `limit: ${limitText}; unavailable: ${describeUnavailable(report)}`;
+
+  const leader = activeLeaderOf(report);
+  return leader === undefined ? [line] : [`led by ${leader}`, line];
+}
+
+function describeUnavailable({ budget: { selected, down }, nodes }: ReportWithBudget): string {
+  if (selected + down === 0) return '0';
+
+  // A failed node keeps its slot, so `selected` includes it.
+  const failedNodes = nodes.filter(
+    ({ phase, waitsFor }) => phase === 'Failed' && waitsFor !== 'SET_ASIDE',
+  );
+  const failed = Math.min(selected, failedNodes.length);
+
+  const parts = [`${selected - failed} selected`];
+  if (failed > 0) parts.push(`${failed} failed`);
+  parts.push(`${down} down`);
+  return `${selected + down} (${parts.join(', ')})`;
+}
+
+/** Returns the program that leads the pool, or undefined if there is none or it is unknown. */
+export const activeLeaderOf = ({ leader }: ReportedPool['report']): string | undefined =>
+  leader === 'nobody' ? undefined : leader;
+
+/** Returns a phrase such as `target v1.34.3`, if the pool names a target. */
 export const targetPhrases = (pool: ReportedPool | undefined): readonly string[] =>
   pool?.target ? [`target ${shorten(pool.target)}`] : [];
 
 /**
- * The versions of a pool in one line. In Gardener's pools, the version of the operating system says
- * which kernel runs.
+ * Formats the versions of a pool as one line.
+ *
+ * @example 'kubelet 1.35.4 -> 1.36.2; OS Garden Linux 1592.1 -> 1592.4'
  */
 export function statusVersions(pool: ReportedPool): string {
-  const kernels = pool.target === undefined ? undefined : kernelsText(pool.report.nodes);
-  const versions = versionPhrases((part) => poolVersionText(pool, part));
-  return [
+  const phrases = [
     ...targetPhrases(pool),
-    ...versions,
-    ...(kernels === undefined ? [] : [`kernel ${kernels}`]),
-  ].join('; ');
+    ...versionPhrases((component) => poolVersionText(pool, component)),
+  ];
+  const kernels = describeKernels(pool);
+  if (kernels !== undefined) phrases.push(`kernel ${kernels}`);
+  return phrases.join('; ');
 }
 
-/** InPlacePools have no namespace. */
-export const spansNamespaces = (pools: readonly ReportedPool[]): boolean =>
-  new Set(pools.flatMap(({ namespace }) => namespace || [])).size > 1;
+/**
+ * Lists the kernels of a pool that names its own target. Gardener's pools need no such list,
+ * because there the version of the operating system says which kernel runs.
+ */
+export const describeKernels = ({ target, report }: ReportedPool): string | undefined =>
+  target === undefined ? undefined : kernelsText(report.nodes);
 
-/** Names each of these pools, with its namespace if there are several. */
-export function poolTitles(pools: readonly ReportedPool[]): (pool: ReportedPool) => string {
-  const isMixed = spansNamespaces(pools);
-  return ({ namespace, pool }) => (isMixed && namespace ? `${namespace}/${pool}` : pool);
-}
-
-/** The stored result of each check. */
+/**
+ * Formats the stored result of each check.
+ *
+ * @example '  check alerts after gpu-1: passing since 2026-11-30T12:00:00Z'
+ */
 export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonly string[] =>
   checks.map(({ name, when, isOk, detail, node = 'nodes', since }) => {
     const check = `  check ${name} ${when} ${node}`;
@@ -231,7 +257,7 @@ export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonl
     return `${check}: failing since ${since} (${detail})`;
   });
 
-/** The report in one word. */
+/** Returns the pool's state in one word, as the column STATE shows it. */
 export function summarizeState({ report }: ReportedPool): string {
   const { state, counts, needsPerson, blocker } = report.poolStatus;
   if (report.isComplete) return 'Complete';

@@ -1,48 +1,68 @@
+// Builds the compact view of `status`, for when its tables are too large for the screen. The length
+// of this view does not depend on the number of nodes.
 import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
-import { poolTitles, summarizeState, statusVersions } from './pool-report.js';
+import { statusVersions, summarizeState } from './pool-report.js';
+import { poolTitles } from './pool-titles.js';
 import { requestLines, warningLines } from './pool-warnings.js';
 import { poolReasonLines } from './reasons.js';
 import { describePoolStaging } from './staging.js';
 
-const mostOfOneKindInSummary = 2;
+const maxLinesOfOneKind = 2;
+const barWidth = 16;
+const stateWidth = 'Complete'.length;
+
+/** Shows a progress bar for each pool, then the warnings, then the reasons of each pool's nodes. */
+export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] {
+  const bars = progressLines(pools);
+  const reasons = reasonBlocks(pools);
+
+  const nodes = pools.flatMap(({ report }) => report.nodes);
+  const notes = [
+    ...warningLines(pools, reasons.flat(), maxLinesOfOneKind),
+    ...describePoolStaging(nodes),
+    ...agentWarnings(nodes, maxLinesOfOneKind),
+  ];
+  return [bars, notes, ...reasons].filter((lines) => lines.length > 0);
+}
 
 /**
- * A progress bar and the versions per pool, then the reasons of its nodes. Its length does not
- * depend on the number of nodes.
+ * Formats a line for each pool, with its versions below it.
+ *
+ * @example 'gpu  Failed   [########--------] 2500/5000 updated, 1 failed, 1 unavailable'
  */
-export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] {
+function progressLines(pools: readonly ReportedPool[]): readonly string[] {
   const titleOf = poolTitles(pools);
   const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));
-  const bars = pools.flatMap((pool) => {
+
+  return pools.flatMap((pool) => {
     const { total, away } = pool;
     const { updated, failed } = pool.report;
-    const progress = `${progressBar(updated, total, 16)} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
+    const title = titleOf(pool).padEnd(titleWidth);
+    const state = summarizeState(pool).padEnd(stateWidth);
+    const bar = progressBar(updated, total, barWidth);
+    const line = `${title}  ${state} ${bar} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
+
     const versions = statusVersions(pool);
-    const below = versions === '' ? [] : [`  ${versions}`];
-    return [
-      `${titleOf(pool).padEnd(titleWidth)}  ${summarizeState(pool).padEnd(8)} ${progress}`,
-      ...below,
-    ];
+    return versions === '' ? [line] : [line, `  ${versions}`];
   });
-  // A terminal that is too small loses the last lines.
+}
+
+function reasonBlocks(pools: readonly ReportedPool[]): readonly (readonly string[])[] {
+  const titleOf = poolTitles(pools);
+
+  // A small terminal loses the last lines, so the pools that need manual action come first.
   const urgentFirst = pools.toSorted(
     (a, b) => Number(b.advice.needsPerson) - Number(a.advice.needsPerson),
   );
-  const reasons = urgentFirst.map((pool) => {
+  return urgentFirst.map((pool) => {
     const lines = [
-      ...poolReasonLines(pool, mostOfOneKindInSummary),
-      ...requestLines(pool, mostOfOneKindInSummary),
+      ...poolReasonLines(pool, maxLinesOfOneKind),
+      ...requestLines(pool, maxLinesOfOneKind),
     ];
-    return pools.length > 1 && lines.length > 0 ? [`pool ${titleOf(pool)}:`, ...lines] : lines;
+    const needsHeading = pools.length > 1 && lines.length > 0;
+    return needsHeading ? [`pool ${titleOf(pool)}:`, ...lines] : lines;
   });
-  const nodes = pools.flatMap(({ report }) => report.nodes);
-  const notes = [
-    ...warningLines(pools, reasons.flat(), mostOfOneKindInSummary),
-    ...describePoolStaging(nodes),
-    ...agentWarnings(nodes, mostOfOneKindInSummary),
-  ];
-  return [bars, notes, ...reasons].filter((lines) => lines.length > 0);
 }

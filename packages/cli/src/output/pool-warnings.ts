@@ -1,74 +1,109 @@
-// The warnings and update requests of pools. What several nodes or pools share is printed once.
+// Formats the warnings and update requests of pools. A warning that several nodes or pools share is
+// printed once.
 import { listed } from '@gardener-inplace/api/helpers';
 import type { PoolWarning } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { atMost, grouped, withoutNodeName } from './summarize.js';
 
+interface NamedWarning extends PoolWarning {
+  readonly pool: string;
+}
+
+/**
+ * Formats the warnings of pools, except their update requests.
+ *
+ * @param linesAbove the output before the warnings, whose commands are not advised again
+ * @example 'warning: pools cpu, gpu: DETAIL; HELP'
+ */
+export function warningLines(
+  pools: readonly ReportedPool[],
+  linesAbove: readonly string[],
+  maxLinesPerCode: number,
+): readonly string[] {
+  const warnings = pools.flatMap(listWarnings);
+  return grouped(warnings, ({ code }) => code).flatMap((sameCode) => {
+    const lines = grouped(sameCode, formatWarning).map((sameText) => {
+      const [warning] = sameText;
+      const noun = sameText.length === 1 ? 'pool' : 'pools';
+      const names = listed(sameText.map(({ pool }) => pool));
+      const text = isAdvisedIn(linesAbove, warning) ? warning.detail : formatWarning(warning);
+      return `warning: ${noun} ${names}: ${text}`;
+    });
+    return atMost(lines, maxLinesPerCode);
+  });
+}
+
+function listWarnings({ pool, report }: ReportedPool): readonly NamedWarning[] {
+  const warnings = report.warnings.filter((warning) => !isRequest(warning));
+  return joinedWarnings(warnings).map((warning) => ({ ...warning, pool }));
+}
+
+/** Matches from the first command in a warning's help to the end of the help. */
+const trailingCommand = /kubectl .*/;
+
+/** Whether one of the lines ends with the command that the warning advises. */
+function isAdvisedIn(lines: readonly string[], { help }: PoolWarning): boolean {
+  const command = trailingCommand.exec(help)?.[0];
+  return command !== undefined && lines.some((line) => line.endsWith(command));
+}
+
+/** Whether the warning only reports that the update of a node was requested. */
 export const isRequest = ({ code }: PoolWarning): boolean => code === 'UPDATE_REQUESTED';
 
-/** A warning about one node, reworded for other nodes. */
-function about(warning: PoolWarning, subject: string): PoolWarning {
-  const [node, other] = warning.nodes ?? [];
-  if (node === undefined || other !== undefined) return warning;
-  const at = warning.detail.indexOf(` ${node} `);
-  if (at < 0) return warning;
-  const rest = withoutNodeName(warning.detail.slice(at + node.length + 1), node);
+/**
+ * Formats the update requests of a pool. A line says what its request waits for only if the node's
+ * own reason does not.
+ *
+ * @example 'pool os: an update of os-1, os-2 is requested (reboot)'
+ */
+export function requestLines({ pool, report }: ReportedPool, maxLines: number): readonly string[] {
+  const causesByNode = new Map(report.nodes.map(({ node, blocker }) => [node, blocker.cause]));
+  const requests = report.warnings.filter(isRequest).map((request) => {
+    const cause = causesByNode.get(request.nodes?.[0] ?? '');
+    const repeatsCause = cause !== undefined && request.help.endsWith(`: ${cause}`);
+    return repeatsCause ? { ...request, help: '' } : request;
+  });
+
+  const lines = joinedWarnings(requests).map(
+    (request) => `pool ${pool}: ${formatWarning(request)}`,
+  );
+  return atMost(lines, maxLines);
+}
+
+/** Joins the warnings that differ only in their node. */
+export function joinedWarnings(
+  warnings: readonly PoolWarning[],
+  maxNames?: number,
+): readonly PoolWarning[] {
+  const groups = grouped(warnings, (warning) => formatWarning(replaceNodeName(warning, '')));
+  return groups.map((group) => {
+    const [first] = group;
+    if (group.length === 1) return first;
+
+    const nodes = group.flatMap((warning) => warning.nodes ?? []);
+    return { ...replaceNodeName(first, listed(nodes, maxNames)), nodes };
+  });
+}
+
+/**
+ * Rewords a warning about a single node. The first mention of the node becomes `replacement`, and
+ * later mentions become "the node". Any other warning is returned unchanged.
+ */
+function replaceNodeName(warning: PoolWarning, replacement: string): PoolWarning {
+  const [node, secondNode] = warning.nodes ?? [];
+  if (node === undefined || secondNode !== undefined) return warning;
+
+  const index = warning.detail.indexOf(` ${node} `);
+  if (index < 0) return warning;
+
+  const before = warning.detail.slice(0, index);
+  const after = warning.detail.slice(index + ` ${node}`.length);
   return {
     ...warning,
-    detail: `${warning.detail.slice(0, at)} ${subject}${rest}`,
+    detail: `${before} ${replacement}${withoutNodeName(after, node)}`,
     help: withoutNodeName(warning.help, node),
   };
 }
 
-/** Joins the warnings that differ only in their node. */
-export const joinedWarnings = (
-  warnings: readonly PoolWarning[],
-  mostNames?: number,
-): readonly PoolWarning[] =>
-  grouped(warnings, (warning) => formatWarning(about(warning, ''))).map((same) => {
-    const nodes = same.flatMap((warning) => warning.nodes ?? []);
-    return same.length === 1 ? same[0] : { ...about(same[0], listed(nodes, mostNames)), nodes };
-  });
-
 const formatWarning = ({ detail, help }: PoolWarning): string =>
   help === '' ? detail : `${detail}; ${help}`;
-
-/** Says what a request waits for only if the reason of its node does not. */
-export function requestLines({ pool, report }: ReportedPool, most: number): readonly string[] {
-  const causes = new Map(report.nodes.map(({ node, blocker }) => [node, blocker.cause]));
-  const requests = report.warnings.filter(isRequest).map((request) => {
-    const cause = causes.get(request.nodes?.[0] ?? '');
-    return cause !== undefined && request.help.endsWith(`: ${cause}`)
-      ? { ...request, help: '' }
-      : request;
-  });
-  const lines = joinedWarnings(requests).map(
-    (request) => `pool ${pool}: ${formatWarning(request)}`,
-  );
-  return atMost(lines, most);
-}
-
-/** @param said the lines above the warnings, whose commands are not advised again */
-export function warningLines(
-  pools: readonly ReportedPool[],
-  said: readonly string[],
-  mostOfOneCode: number,
-): readonly string[] {
-  function isAdvised({ help }: PoolWarning): boolean {
-    const [command] = /kubectl .*/.exec(help) ?? [];
-    return command !== undefined && said.some((line) => line.endsWith(command));
-  }
-  const all = pools.flatMap(({ pool, report }) =>
-    joinedWarnings(report.warnings.filter((warning) => !isRequest(warning))).map((warning) => ({
-      ...warning,
-      pool,
-    })),
-  );
-  return grouped(all, ({ code }) => code).flatMap((sameCode) => {
-    const lines = grouped(sameCode, formatWarning).map((same) => {
-      const subject = `${same.length === 1 ? 'pool' : 'pools'} ${listed(same.map(({ pool }) => pool))}`;
-      return `warning: ${subject}: ${isAdvised(same[0]) ? same[0].detail : formatWarning(same[0])}`;
-    });
-    return atMost(lines, mostOfOneCode);
-  });
-}

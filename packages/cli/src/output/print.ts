@@ -1,3 +1,4 @@
+// Prints the result of a command in the format that `-o` asks for.
 import type { Call } from '../command-line/command.js';
 import { formats } from '../command-line/flags.js';
 import { Problem } from '../problem/problem.js';
@@ -8,33 +9,21 @@ import { renderHtmlPage } from './html.js';
 import { writeBlocks } from './text.js';
 import { joined } from './wrap.js';
 
-/** One answer in every form that can be asked for. */
+/** The result of a command, in every form that `-o` can ask for. */
 export interface Answer {
-  /** For programs; stable. */
+  /** The value for `-o json` and `-o yaml`. Programs read it, so its shape is stable. */
   readonly data: unknown;
-  /** The human-readable form. */
+  /** Builds the human-readable form. */
   readonly blocks: (options: { readonly isWide: boolean }) => readonly Block[];
-  /** What `-o name` prints; absent where the answer names nothing. */
+  /** The lines for `-o name`. A command without them does not support that format. */
   readonly names?: readonly string[];
-  /** A page of its own for `-o html`. Default: the blocks as a page. */
+  /** Renders a custom page for `-o html`. Default: the blocks as a page. */
   readonly html?: () => string;
 }
 
 type Format = (typeof formats)[number];
 
-/** The format asked for, checked before any work starts. */
-export function requireOutputFormat({ flags, command }: Pick<Call, 'flags' | 'command'>): Format {
-  const { output = 'table' } = flags;
-  const format = formats.find((name) => name === output);
-  if (format !== undefined) return format;
-  throw new Problem('USAGE', {
-    where: `kubectl inplace ${command} -o`,
-    detail: `${JSON.stringify(output)} is not an output format`,
-    help: `one of ${formats.join(', ')}`,
-  });
-}
-
-/** Prints an answer in the form that was asked for. */
+/** Prints an answer to stdout. */
 export function print(call: Call, { data, blocks, names, html }: Answer): void {
   const format = requireOutputFormat(call);
   if (format === 'json') {
@@ -42,22 +31,40 @@ export function print(call: Call, { data, blocks, names, html }: Answer): void {
   } else if (format === 'yaml') {
     call.stdout.write(formatYaml(data));
   } else if (format === 'name') {
-    call.stdout.write(joined((names ?? noNames(call)).map(sanitize)));
+    if (names === undefined) throw namesNotSupported(call);
+    call.stdout.write(joined(names.map(sanitize)));
   } else if (format === 'html') {
-    call.stdout.write(html?.() ?? renderHtmlPage(commandTitle(call), blocks({ isWide: true })));
+    const page = html ? html() : renderHtmlPage(pageTitle(call), blocks({ isWide: true }));
+    call.stdout.write(page);
   } else {
     writeBlocks(call.stdout, blocks({ isWide: format === 'wide' }));
   }
 }
 
-/** What was asked, as it heads a page. */
-const commandTitle = ({ command, positionals }: Call): string =>
+/**
+ * Returns the format that `-o` asks for. It is also checked before any work starts.
+ *
+ * @throws Problem `USAGE` if the format is unknown
+ */
+export function requireOutputFormat({ flags, command }: Pick<Call, 'flags' | 'command'>): Format {
+  const { output = 'table' } = flags;
+  const format = formats.find((name) => name === output);
+  if (format !== undefined) return format;
+
+  throw new Problem('USAGE', {
+    where: `kubectl inplace ${command} -o`,
+    detail: `${JSON.stringify(output)} is not an output format`,
+    help: `one of ${formats.join(', ')}`,
+  });
+}
+
+/** Returns the command and its arguments, without flags. */
+const pageTitle = ({ command, positionals }: Call): string =>
   ['kubectl inplace', command, ...positionals].join(' ');
 
-function noNames({ command }: Call): never {
-  throw new Problem('USAGE', {
+const namesNotSupported = ({ command }: Call): Problem =>
+  new Problem('USAGE', {
     where: `kubectl inplace ${command} -o name`,
     detail: 'this command does not support -o name',
     help: 'use table, json or yaml',
   });
-}

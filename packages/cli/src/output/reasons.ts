@@ -1,8 +1,8 @@
-// Why the nodes of a pool wait: each cause once with its nodes, and each piece of advice once,
-// after its causes.
+// Says why the nodes of a pool wait. Each cause is printed once with its nodes, and each piece of
+// advice is printed once after its causes.
 import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
-import type { Blocker, NodeReport } from '@gardener-inplace/rollout';
+import type { Blocker, BlockerAction, NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { formatHelp, sentenceKey } from './advice.js';
 import { remedyList, ShownCauses } from './causes.js';
@@ -11,160 +11,233 @@ import { shorten } from './sanitize.js';
 import { counted, grouped, withoutNodeName } from './summarize.js';
 import { textWidth } from './wrap.js';
 
+/** A cause that some nodes share, and what to do about it. */
 interface Reason {
   readonly names: readonly string[];
   readonly cause: string;
   readonly help: string;
 }
 
-type Nodes = readonly [NodeReport, ...NodeReport[]];
+/** The output for the nodes that have one code. */
+interface Section {
+  readonly heading: string;
+  readonly reasons: readonly Reason[];
+  /** The number of nodes whose causes were left out. */
+  readonly omittedNodes: number;
+}
 
-export const displayName = ({ node, machine }: NodeReport): string => node || machine;
-
-const reportedNodeName = ({ node, missingNode = node }: NodeReport): string => missingNode;
-const nodeOrMachineNames = (nodes: readonly NodeReport[]): readonly string[] =>
-  nodes.map((node) => reportedNodeName(node) || node.machine);
-
-const rankNode = ({ phase, waitsFor }: NodeReport): number =>
-  phase === 'Failed' || waitsFor === 'OVERDUE'
-    ? 2
-    : Number(phase === 'Selected' || holdsSlot(phase));
-
-/** A node that is up to date may have more to say, such as that it is held. */
-const isSaidByCode = ({ waitsFor, blocker }: NodeReport): boolean =>
-  waitsFor === 'IDLE' || (waitsFor === 'DONE' && ['up to date', 'updated'].includes(blocker.cause));
+type NodeGroup = readonly [NodeReport, ...NodeReport[]];
 
 /**
- * What the pool needs, then its nodes by their code, the most urgent first.
+ * Formats what the pool needs, and then its nodes by their code, the most urgent first.
  *
- * @param mostCauses for each code and at least 2, so that the length does not depend on the number
- *   of nodes
+ * @param maxCauses the limit for each code, which keeps the length independent of the number of
+ *   nodes. It must be at least 2.
+ * @example
+ * pool gpu needs manual action (FAILED)
+ * FAILED: gpu-2
+ *   disk full; fix the cause, then run kubectl inplace retry gpu-2
  */
-export function poolReasonLines(pool: ReportedPool, mostCauses: number): readonly string[] {
-  const open = pool.report.nodes.filter((node) => !isSaidByCode(node));
-  const byCode = grouped(open, reasonCodeOf).toSorted(
-    (a, b) => rankNode(b[0]) - rankNode(a[0]) || a.length - b.length,
-  );
-  const sections = byCode.map((nodes) => {
-    const groups = byCause(nodes);
-    const reasons = joinEqual(groups.slice(0, mostCauses).map((same) => reasonFor(same, pool)));
-    return { heading: formatHeading(nodes), reasons, left: groups.slice(mostCauses).flat().length };
-  });
-  // Codes with the same single reason share it, as a lost node does with the nodes that wait for
-  // it.
-  const joined = grouped(sections, ({ heading, reasons: [first, second] }) =>
-    second ? heading : `${first?.cause}; ${first?.help}`,
-  );
-  const shown: Reason[] = [];
-  const lines: string[] = [];
-  for (const same of joined) {
-    const [{ reasons, left }] = same;
-    lines.push(...same.map(({ heading }) => heading), ...causeLines(reasons, shown));
-    if (left > 0) lines.push(`  for the causes of ${counted(left, 'more node')}, use -o wide`);
-    shown.push(...reasons);
+export function poolReasonLines(pool: ReportedPool, maxCauses: number): readonly string[] {
+  const nodes = pool.report.nodes.filter(needsExplanation);
+  const sections = groupByCode(nodes).map((group) => buildSection(group, pool, maxCauses));
+
+  const shownReasons: Reason[] = [];
+  const nodeLines: string[] = [];
+  for (const group of grouped(sections, sectionKey)) {
+    const [{ reasons, omittedNodes }] = group;
+    nodeLines.push(...group.map(({ heading }) => heading), ...causeLines(reasons, shownReasons));
+    if (omittedNodes > 0) {
+      nodeLines.push(`  for the causes of ${counted(omittedNodes, 'more node')}, use -o wide`);
+    }
+    shownReasons.push(...reasons);
   }
+
   return [
-    ...describeManualAction(pool, shown),
+    ...manualActionLines(pool, shownReasons),
     ...waitLines(pool).map((line) => `pool ${pool.pool} ${line}`),
-    ...lines,
+    ...nodeLines,
   ];
 }
 
-/**
- * The largest group comes first. Causes that differ only in the name of their own node count as
- * one, unless each has a command.
- */
-function byCause(nodes: Nodes): readonly Nodes[] {
-  function causeKey([node]: Nodes): string {
-    const { action, cause, help } = node.blocker;
-    return action === undefined
-      ? `${withoutNodeName(cause, reportedNodeName(node))}; ${help}`
-      : sentenceKey(node);
-  }
-  const joined = grouped(grouped(nodes, sentenceKey), causeKey).map(([first, ...others]): Nodes => [
-    ...first,
-    ...others.flat(),
-  ]);
-  return joined.toSorted((a, b) => b.length - a.length);
+/** The causes of an updated node that add nothing to its code `DONE`. */
+const plainCausesOfDone = ['up to date', 'updated'];
+
+/** Whether the node's cause says more than its code. An updated node may be held, for example. */
+function needsExplanation({ waitsFor, blocker }: NodeReport): boolean {
+  if (waitsFor === 'DONE') return !plainCausesOfDone.includes(blocker.cause);
+  return waitsFor !== 'IDLE';
 }
 
-/** An unhealthy node can have the same reason as the nodes that wait for it. */
-const joinEqual = (reasons: readonly Reason[]): readonly Reason[] =>
-  grouped(reasons, ({ cause, help }) => `${cause}; ${help}`).map((same) => ({
-    ...same[0],
-    names: same.flatMap(({ names }) => names),
+/** Groups nodes by their code. Urgent groups come first, and among those the small ones. */
+const groupByCode = (nodes: readonly NodeReport[]): readonly NodeGroup[] =>
+  grouped(nodes, reasonCodeOf).toSorted(
+    (a, b) => rankUrgency(b[0]) - rankUrgency(a[0]) || a.length - b.length,
+  );
+
+/** Ranks failed nodes highest, followed by the nodes that are being updated. */
+function rankUrgency({ phase, waitsFor }: NodeReport): number {
+  if (phase === 'Failed' || waitsFor === 'OVERDUE') return 2;
+  return phase === 'Selected' || holdsSlot(phase) ? 1 : 0;
+}
+
+function buildSection(nodes: NodeGroup, pool: ReportedPool, maxCauses: number): Section {
+  const groups = groupByCause(nodes);
+  const reasons = groups.slice(0, maxCauses).map((group) => buildReason(group, pool));
+  return {
+    heading: formatHeading(nodes),
+    reasons: joinEqualReasons(reasons),
+    omittedNodes: groups.slice(maxCauses).flat().length,
+  };
+}
+
+/**
+ * Returns a key that is equal for sections with the same single reason. They print that reason
+ * once, as a lost node does with the nodes that wait for it.
+ */
+function sectionKey({ heading, reasons }: Section): string {
+  const [reason] = reasons;
+  return reason !== undefined && reasons.length === 1 ? reasonKey(reason) : heading;
+}
+
+const reasonKey = ({ cause, help }: Reason): string => `${cause}; ${help}`;
+
+/** Groups nodes by their cause. The largest group comes first. */
+function groupByCause(nodes: NodeGroup): readonly NodeGroup[] {
+  const sameSentence = grouped(nodes, sentenceKey);
+  const sameCause = grouped(sameSentence, ([node]) => causeKey(node));
+  return sameCause
+    .map(([first, ...others]): NodeGroup => [...first, ...others.flat()])
+    .toSorted((a, b) => b.length - a.length);
+}
+
+/**
+ * Returns a key that is equal for causes that differ only in the name of their own node. Such
+ * causes stay apart if they have an action, because each then has its own command.
+ */
+function causeKey(node: NodeReport): string {
+  const { action, cause, help } = node.blocker;
+  if (action !== undefined) return sentenceKey(node);
+  return `${withoutNodeName(cause, nodeNameOf(node))}; ${help}`;
+}
+
+function buildReason(nodes: NodeGroup, pool: ReportedPool): Reason {
+  const [first] = nodes;
+  const { blocker } = first;
+  const isSameForAll = nodes.every((node) => node.blocker.cause === blocker.cause);
+  return {
+    names: nodeOrMachineNames(nodes),
+    cause: isSameForAll ? blocker.cause : withoutNodeName(blocker.cause, nodeNameOf(first)),
+    help: formatSharedHelp(blocker, nodes, pool),
+  };
+}
+
+/** Joins equal reasons. An unhealthy node can have the same one as the nodes that wait for it. */
+const joinEqualReasons = (reasons: readonly Reason[]): readonly Reason[] =>
+  grouped(reasons, reasonKey).map((group) => ({
+    ...group[0],
+    names: group.flatMap(({ names }) => names),
   }));
 
-const narrowTerminal = 80;
-
-function formatHeading(nodes: Nodes): string {
-  const names = nodeOrMachineNames(nodes);
-  const headings = [8, 5, 3, 2, 1].map(
-    (count) => `${reasonCodeOf(nodes[0])}: ${listed(names, count)}`,
-  );
-  return headings.find(({ length }) => length <= narrowTerminal) ?? headings.at(-1)!;
-}
-
-function reasonFor(nodes: Nodes, pool: ReportedPool): Reason {
-  const [{ blocker }] = nodes;
-  const isSame = nodes.every((node) => node.blocker.cause === blocker.cause);
-  const cause = isSame ? blocker.cause : withoutNodeName(blocker.cause, reportedNodeName(nodes[0]));
-  return { names: nodeOrMachineNames(nodes), cause, help: sharedHelp(blocker, nodes, pool) };
-}
-
-/** Failed nodes get one command to retry them, even if their causes differ. */
-function sharedHelp(
+/** Formats the help for nodes that share a blocker. */
+function formatSharedHelp(
   blocker: Blocker,
   nodes: readonly NodeReport[],
   { report, advice }: ReportedPool,
 ): string {
   const { action, cause } = blocker;
-  const isNeed = cause === report.poolStatus.needsPerson?.cause;
-  if (action?.node === undefined || action.type !== 'retry') {
-    return formatHelp(
-      blocker,
-      isNeed ? adviceForNeed(advice) : advice,
-      nodes.map(reportedNodeName),
-    );
+
+  // Failed nodes get one command that retries them all, even if their causes differ.
+  if (action?.type === 'retry' && action.node !== undefined) {
+    const retriable = report.nodes.filter((node) => asksForSameAction(node, action));
+    return formatHelp(blocker, advice, retriable.map(nodeNameOf));
   }
-  const alike = report.nodes.filter((node) => {
-    const own = node.blocker.action;
-    return (
-      own?.node === reportedNodeName(node) && own.type === action.type && own.intro === action.intro
-    );
-  });
-  return formatHelp(blocker, advice, alike.map(reportedNodeName));
+
+  const needsManualAction = cause === report.poolStatus.needsPerson?.cause;
+  const fittingAdvice = needsManualAction ? adviceForNeed(advice) : advice;
+  return formatHelp(blocker, fittingAdvice, nodes.map(nodeNameOf));
 }
 
-function causeLines(reasons: readonly Reason[], earlier: readonly Reason[]): readonly string[] {
-  return grouped(reasons, ({ help }) => help).flatMap((same) => {
-    const [{ help }] = same;
-    const causes = same.map(
-      ({ names, cause }) => `  ${reasons.length > 1 ? `${listed(names)}: ` : ''}${shorten(cause)}`,
-    );
-    // A command names its subject. Advice such as "check its kubelet" means other nodes under each
-    // code.
-    if (help.includes('kubectl ') && earlier.some((reason) => reason.help === help)) return causes;
-    const list = remedyList(help);
-    if (list !== undefined) return [...causes, ...list.map((item) => `  ${item}`)];
-    const sentence = `${causes[0]}; ${help}`;
-    return causes.length === 1 && sentence.length <= textWidth
-      ? [sentence]
-      : [...causes, `  ${help}`];
+/** Whether the node's blocker asks for the same action on that node itself, in the same words. */
+function asksForSameAction(node: NodeReport, { type, intro }: BlockerAction): boolean {
+  const { action } = node.blocker;
+  if (action?.node !== nodeNameOf(node)) return false;
+  return action.type === type && action.intro === intro;
+}
+
+const narrowTerminalWidth = 80;
+
+/**
+ * Formats a code with as many of its nodes as fit on a narrow terminal, but at least one.
+ *
+ * @example 'SELECTION: gpu-2500, gpu-2501, gpu-2502, gpu-2503, gpu-2504 and 2494 more'
+ */
+function formatHeading(nodes: NodeGroup): string {
+  const code = reasonCodeOf(nodes[0]);
+  const names = nodeOrMachineNames(nodes);
+  for (const maxNames of [8, 5, 3, 2]) {
+    const heading = `${code}: ${listed(names, maxNames)}`;
+    if (heading.length <= narrowTerminalWidth) return heading;
+  }
+  return `${code}: ${listed(names, 1)}`;
+}
+
+/** Formats the reasons under one heading. Causes with the same help are followed by it once. */
+function causeLines(
+  reasons: readonly Reason[],
+  shownReasons: readonly Reason[],
+): readonly string[] {
+  // The heading already names the nodes of a single reason.
+  const formatCause = ({ names, cause }: Reason): string =>
+    reasons.length > 1 ? `  ${listed(names)}: ${shorten(cause)}` : `  ${shorten(cause)}`;
+
+  return grouped(reasons, ({ help }) => help).flatMap((group) => {
+    const [{ help }] = group;
+    const causes = group.map(formatCause);
+
+    // A command names its nodes, so it is printed once. Help such as "check its kubelet" is about
+    // other nodes under each code, so it is repeated.
+    const isRepeatedCommand =
+      help.includes('kubectl ') && shownReasons.some((reason) => reason.help === help);
+    return isRepeatedCommand ? causes : appendHelp(causes, help);
   });
 }
 
-/** Leaves out what the lines of the nodes say. */
-function describeManualAction(pool: ReportedPool, shown: readonly Reason[]): readonly string[] {
+/** Puts the help on the line of a single cause if it fits there, and otherwise below the causes. */
+function appendHelp(causes: readonly string[], help: string): readonly string[] {
+  const remedies = remedyList(help);
+  if (remedies !== undefined) return [...causes, ...remedies.map((remedy) => `  ${remedy}`)];
+
+  const sentence = `${causes[0]}; ${help}`;
+  const fitsOnOneLine = causes.length === 1 && sentence.length <= textWidth;
+  return fitsOnOneLine ? [sentence] : [...causes, `  ${help}`];
+}
+
+/** Says that the pool needs manual action, without repeating what the lines of its nodes say. */
+function manualActionLines(pool: ReportedPool, shownReasons: readonly Reason[]): readonly string[] {
   const need = pool.report.poolStatus.needsPerson;
   if (need === undefined) return [];
+
   const title = `pool ${pool.pool} needs manual action (${need.code})`;
-  const whole = needLinesWithName(pool, pool.report.nodes);
-  if (whole.length === 0) return [title];
-  const help = sharedHelp(need, [], pool);
-  if (!shown.some((reason) => reason.help === help)) return whole;
+  const fullLines = needLinesWithName(pool, pool.report.nodes);
+  const isShownByFailedNode = fullLines.length === 0;
+  if (isShownByFailedNode) return [title];
+
+  const help = formatSharedHelp(need, [], pool);
+  const isHelpShown = shownReasons.some((reason) => reason.help === help);
+  if (!isHelpShown) return fullLines;
+
   const shownCauses = new ShownCauses();
-  for (const { cause } of shown) shownCauses.add('', cause);
-  const rest = shownCauses.findNews(need);
-  return [rest === '' ? title : `${title}: ${rest}`];
+  for (const { cause } of shownReasons) shownCauses.add('', cause);
+  const newCause = shownCauses.findNewPart(need);
+  return [newCause === '' ? title : `${title}: ${newCause}`];
 }
+
+/** Returns the name of the Node object, or that of the Machine if there is no Node. */
+export const displayName = ({ node, machine }: NodeReport): string => node || machine;
+
+/** Returns the node's name, even if only its Machine still has that name. */
+export const nodeNameOf = ({ node, missingNode }: NodeReport): string => missingNode ?? node;
+
+const nodeOrMachineNames = (nodes: readonly NodeReport[]): readonly string[] =>
+  nodes.map((node) => nodeNameOf(node) || node.machine);

@@ -1,30 +1,46 @@
+// Makes untrusted text from clusters, files and agents safe to print.
 import type { Output } from '../run-options.js';
 import { joined, wrapWidth, wrapLines } from './wrap.js';
 
-/**
- * C0 and C1 control characters, line separators, and bidirectional controls, which reorder text.
- */
+/** Writes one human-readable line, which may contain untrusted text. A terminal gets it wrapped. */
+export function writeLine(output: Output, line: string): void {
+  output.write(joined(wrapLines([sanitize(line)], wrapWidth(output))));
+}
+
+/** Matches C0 and C1 controls, line separators, and bidirectional controls, which reorder text. */
 const unsafeCharacters = /[\p{Cc}\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu;
-
-const codeOf = (character: string): number => character.codePointAt(0) ?? 0;
-
-const visible = (character: string): string => {
-  const code = codeOf(character);
-  return code < 0x1_00
-    ? `\\x${code.toString(16).padStart(2, '0')}`
-    : `\\u${code.toString(16).padStart(4, '0')}`;
-};
 
 /**
  * Makes untrusted text from a cluster or a file safe to print as one line: it cannot move the
- * cursor, set a title or reorder text. Line breaks and tabs become spaces, other control characters
- * visible escapes.
+ * cursor, set a title or reorder text. Line breaks and tabs become spaces, and other control
+ * characters become visible escapes.
  *
  * @example
  * sanitize('a\u001B[2Jb\nc'); // 'a\\x1b[2Jb c'
  */
 export const sanitize = (text: string): string =>
-  text.replaceAll(/\r?\n|\t/g, ' ').replaceAll(unsafeCharacters, visible);
+  text.replaceAll(/\r?\n|\t/g, ' ').replaceAll(unsafeCharacters, visibleEscape);
+
+/**
+ * Escapes the unsafe characters in the quoted strings of JSON or YAML, which keeps their values.
+ * Line breaks stay, because they are layout there.
+ */
+export const escapeInQuotedStrings = (text: string): string =>
+  text.replaceAll(unsafeCharacters, (character) =>
+    character === '\n' ? character : unicodeEscape(character),
+  );
+
+function visibleEscape(character: string): string {
+  const fitsInOneByte = codePointOf(character) <= 0xff;
+  return fitsInOneByte ? `\\x${toHex(character, 2)}` : unicodeEscape(character);
+}
+
+const unicodeEscape = (character: string): string => `\\u${toHex(character, 4)}`;
+
+const toHex = (character: string, digits: number): string =>
+  codePointOf(character).toString(16).padStart(digits, '0');
+
+const codePointOf = (character: string): number => character.codePointAt(0) ?? 0;
 
 const longestSentence = 1000;
 
@@ -35,21 +51,9 @@ const longestSentence = 1000;
  */
 export function shorten(text: string): string {
   if (text.length <= longestSentence) return text;
+
   const start = text.slice(0, longestSentence / 2);
   const end = text.slice(-longestSentence / 4);
-  return `${start} [${text.length - start.length - end.length} characters left out] ${end}`;
+  const omitted = text.length - start.length - end.length;
+  return `${start} [${omitted} characters left out] ${end}`;
 }
-
-/**
- * For quoted strings of JSON and YAML: the same value, written with escapes. Line breaks are layout
- * there.
- */
-export const escapedInQuotes = (text: string): string =>
-  text.replaceAll(unsafeCharacters, (character) =>
-    character === '\n' ? character : `\\u${codeOf(character).toString(16).padStart(4, '0')}`,
-  );
-
-/** Writes one human-readable line, which may contain untrusted text. A terminal gets it wrapped. */
-export const writeLine = (output: Output, line: string): void => {
-  output.write(joined(wrapLines([sanitize(line)], wrapWidth(output))));
-};

@@ -1,15 +1,19 @@
+// Tells the user which outdated nodes have our `PreferNoSchedule` taint.
 import type { NodeReport } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { counted } from './summarize.js';
 
 /**
- * A line about the nodes that have our taint, if there are any. `subject` replaces their number.
+ * Formats a line about the tainted nodes, if there are any.
+ *
+ * @param subject the words that replace the number of nodes
+ * @example 'new pods avoid 2 outdated nodes (PreferNoSchedule taint, set by gardener-inplace)'
  */
 export function softTaintLines(nodes: readonly NodeReport[], subject?: string): readonly string[] {
-  const owners = nodes.flatMap(({ taintedBy }) => taintedBy ?? []);
+  const owners = nodes.map(({ taintedBy }) => taintedBy).filter((owner) => owner !== undefined);
   if (owners.length === 0) return [];
-  const by = shorten([...new Set(owners)].join(', '));
-  return [
-    `new pods avoid ${subject ?? counted(owners.length, 'outdated node')} (PreferNoSchedule taint, set by ${by})`,
-  ];
+
+  const avoided = subject ?? counted(owners.length, 'outdated node');
+  const ownerNames = shorten([...new Set(owners)].join(', '));
+  return [`new pods avoid ${avoided} (PreferNoSchedule taint, set by ${ownerNames})`];
 }

@@ -1,32 +1,55 @@
-import { listed } from '@gardener-inplace/api/helpers';
+// Describes staging, in which a node downloads what its update needs before it is drained.
+import { groupBy, listed } from '@gardener-inplace/api/helpers';
 import type { NodeReport } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { grouped } from './summarize.js';
 
-/** For one node: how far its update is staged, and who asked for that. */
-export function describeNodeStaging({
-  staging: { report, request } = {},
-}: NodeReport): readonly string[] {
-  const state = report && `${report.state}${report.detail ? `: ${shorten(report.detail)}` : ''}`;
-  const asked = request && `requested by ${shorten(request.owner)} at ${request.since}`;
-  return (state ?? asked) === undefined
-    ? []
-    : [`staging: ${[state ?? [], asked ?? []].flat().join('; ')}`];
+const maxOwners = 3;
+
+/**
+ * Says how far a node has staged its update, and who requested that.
+ *
+ * @example 'staging: staged; requested by gardener-inplace at 2026-11-30T12:00:00Z'
+ */
+export function describeNodeStaging({ staging = {} }: NodeReport): readonly string[] {
+  const { report, request } = staging;
+  const parts: string[] = [];
+  if (report) {
+    parts.push(report.detail ? `${report.state}: ${shorten(report.detail)}` : report.state);
+  }
+  if (request) parts.push(`requested by ${shorten(request.owner)} at ${request.since}`);
+  return parts.length === 0 ? [] : [`staging: ${parts.join('; ')}`];
 }
 
-/** For a pool: the number of nodes in each state, and the nodes that each owner has asked. */
+/**
+ * Counts a pool's nodes in each state of staging, and says who requested it on which nodes.
+ *
+ * @example 'staging: 1 failed, 1 staging; requested by gardener-inplace on gpu-2'
+ */
 export function describePoolStaging(
   nodes: readonly NodeReport[],
   title = 'staging',
 ): readonly string[] {
-  const states = nodes.flatMap(({ staging }) => staging?.report?.state ?? []).sort();
-  const counts = grouped(states, (state) => state).map((same) => `${same.length} ${same[0]}`);
-  const requests = nodes.flatMap(({ node, staging }) =>
-    staging?.request ? [{ node, owner: staging.request.owner }] : [],
+  const parts = [countStates(nodes), ...describeRequests(nodes).slice(0, maxOwners)].filter(
+    (part) => part !== '',
   );
-  const asked = grouped(requests, ({ owner }) => owner).map(
-    (same) => `requested by ${shorten(same[0].owner)} on ${listed(same.map(({ node }) => node))}`,
-  );
-  const parts = [counts.join(', '), ...asked.slice(0, 3)].filter((part) => part !== '');
   return parts.length === 0 ? [] : [`${title}: ${parts.join('; ')}`];
+}
+
+function countStates(nodes: readonly NodeReport[]): string {
+  const states = nodes
+    .map(({ staging }) => staging?.report?.state)
+    .filter((state) => state !== undefined)
+    .sort();
+  return grouped(states, (state) => state)
+    .map((group) => `${group.length} ${group[0]}`)
+    .join(', ');
+}
+
+function describeRequests(nodes: readonly NodeReport[]): readonly string[] {
+  const nodesByOwner = groupBy(nodes, ({ staging }) => staging?.request?.owner);
+  return [...nodesByOwner].map(([owner, group]) => {
+    const names = listed(group.map(({ node }) => node));
+    return `requested by ${shorten(owner)} on ${names}`;
+  });
 }

@@ -1,19 +1,21 @@
+// Builds the tables of `status`, and the sentences around them.
 import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { shortSentence } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, type Table, table } from './block.js';
 import {
+  activeLeaderOf,
+  describeKernels,
   needLinesWithName,
-  poolTitles,
   reasonCodeOf,
-  spansNamespaces,
-  summarizeState,
   statusVersions,
+  summarizeState,
   waitLines,
 } from './pool-report.js';
+import { poolTitles, spansNamespaces } from './pool-titles.js';
 import { isRequest, requestLines, warningLines } from './pool-warnings.js';
-import { poolReasonLines } from './reasons.js';
+import { nodeNameOf, poolReasonLines } from './reasons.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { describePoolStaging } from './staging.js';
@@ -22,135 +24,175 @@ import { kernelsText, poolVersionText, unknown } from './versions.js';
 type ReportedPools = readonly ReportedPool[];
 type Lines = readonly string[];
 
-const mostOfOneKind = 5;
-
-const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] =>
-  blocks.filter((lines) => lines.length > 0);
+const maxLinesOfOneKind = 5;
 
 /**
- * A row per pool, a row per node, and a paragraph per pool. The sentences come last, where they
- * stay on the screen below a long table.
+ * Shows a table of pools, a table of nodes, and a paragraph for each pool. The sentences come last,
+ * where they stay on the screen below a long table.
  */
 export function statusBlocks(pools: ReportedPools): readonly Block[] {
   if (pools.length === 0) return [];
-  const titleOf = poolTitles(pools);
-  const paragraphs = pools.map((pool) => {
-    const versions = statusVersions(pool);
-    const lines = [
-      ...leaderLines(pool),
-      ...requestLines(pool, mostOfOneKind),
-      ...stagingLines(pool),
-      ...poolReasonLines(pool, mostOfOneKind),
-    ];
-    const hasHeading = versions !== '' || (pools.length > 1 && lines.length > 0);
-    return hasHeading ? [`pool ${titleOf(pool)}: ${versions}`.trimEnd(), ...lines] : lines;
-  });
+
+  const paragraphs = poolParagraphs(pools);
   const nodes = pools.flatMap(({ report }) => report.nodes);
   const warnings = [
-    ...warningLines(pools, paragraphs.flat(), mostOfOneKind),
-    ...agentWarnings(nodes, mostOfOneKind),
+    ...warningLines(pools, paragraphs.flat(), maxLinesOfOneKind),
+    ...agentWarnings(nodes, maxLinesOfOneKind),
   ];
-  return [
-    poolTable(pools, false),
-    ...(nodes.length === 0 ? [] : [nodeTable(pools, false)]),
-    ...withoutEmpty(...paragraphs, warnings),
-  ];
+
+  const tables = [poolTable(pools, { isWide: false })];
+  if (nodes.length > 0) tables.push(nodeTable(pools, { isWide: false }));
+  return [...tables, ...withoutEmpty(...paragraphs, warnings)];
 }
 
-/** Every column and every warning, and each node's own sentence in its row. */
+/** Shows every column and every warning, for `-o wide`. Each node has its sentence in its row. */
 export function wideStatusBlocks(pools: ReportedPools): readonly Block[] {
   if (pools.length === 0) return [];
+
   const notes = pools.flatMap(({ pool, report }) =>
     softTaintLines(report.nodes).map((line) => `note: pool ${pool}: ${line}`),
   );
   return [
-    ...withoutEmpty(pools.flatMap(wideHeader)),
-    poolTable(pools, true),
-    nodeTable(pools, true),
+    ...withoutEmpty(pools.flatMap(linesAboveWideTables)),
+    poolTable(pools, { isWide: true }),
+    nodeTable(pools, { isWide: true }),
     ...withoutEmpty(notes),
   ];
 }
 
-function wideHeader(reported: ReportedPool): Lines {
+const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] =>
+  blocks.filter((lines) => lines.length > 0);
+
+/** Formats each pool's sentences under a heading such as `pool gpu: kubelet 1.35.4 -> 1.36.2`. */
+function poolParagraphs(pools: ReportedPools): readonly Lines[] {
+  const titleOf = poolTitles(pools);
+  return pools.map((pool) => {
+    const versions = statusVersions(pool);
+    const lines = [
+      ...leaderLines(pool),
+      ...requestLines(pool, maxLinesOfOneKind),
+      ...stagingLines(pool),
+      ...poolReasonLines(pool, maxLinesOfOneKind),
+    ];
+
+    const needsPoolName = pools.length > 1 && lines.length > 0;
+    if (versions === '' && !needsPoolName) return lines;
+    return [`pool ${titleOf(pool)}: ${versions}`.trimEnd(), ...lines];
+  });
+}
+
+function linesAboveWideTables(reported: ReportedPool): Lines {
   const { pool, report } = reported;
+  const warnings = report.warnings.map((warning) => {
+    const line = `pool ${pool}: ${warning.detail}; ${warning.help}`;
+    return isRequest(warning) ? line : `warning: ${line}`;
+  });
   return [
     ...leaderLines(reported),
     ...needLinesWithName(reported, report.nodes),
     ...waitLines(reported).map((line) => `pool ${pool} ${line}`),
-    ...report.warnings.map(
-      (each) => `${isRequest(each) ? '' : 'warning: '}pool ${pool}: ${each.detail}; ${each.help}`,
-    ),
+    ...warnings,
     ...stagingLines(reported),
     ...agentWarnings(report.nodes),
   ];
 }
 
-const leaderLines = ({ pool, report: { leader } }: ReportedPool): Lines =>
-  leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`];
+function leaderLines({ pool, report }: ReportedPool): Lines {
+  const leader = activeLeaderOf(report);
+  return leader === undefined ? [] : [`pool ${pool} is led by ${leader}`];
+}
 
 const stagingLines = ({ pool, report }: ReportedPool): Lines =>
   describePoolStaging(report.nodes, `staging in pool ${pool}`);
 
-type Column<Row> = readonly [title: string, cell: (row: Row) => string | number, isShown?: boolean];
-
-function buildTable<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): Table {
-  const shown = columns.filter(([, , isShown = true]) => isShown);
-  const titles = shown.map(([title]) => title);
-  const cells = rows.map((row) => shown.map(([, cell]) => cell(row)));
-  return table(titles, cells);
+interface Layout {
+  readonly isWide: boolean;
 }
 
-/** In Gardener's pools, the version of the operating system says which kernel runs. */
-const hasKernel = ({ target, report }: ReportedPool): boolean =>
-  target !== undefined && kernelsText(report.nodes) !== undefined;
+interface Column<Row> {
+  readonly title: string;
+  readonly cell: (row: Row) => string | number;
+  /** Default: true. */
+  readonly isShown?: boolean;
+}
 
-const poolTable = (pools: ReportedPools, isWide: boolean): Table =>
-  buildTable(pools, [
-    ['NAMESPACE', ({ namespace }) => namespace, spansNamespaces(pools)],
-    ['NAME', ({ pool }) => pool],
-    ['STRATEGY', ({ orchestration }) => (orchestration === 'Unknown' ? unknown : orchestration)],
-    ['NODES', ({ total }) => total],
-    ['UPDATED', ({ report }) => report.updated],
-    ['FAILED', ({ report }) => report.failed],
-    ['UNAVAILABLE', ({ away }) => away],
-    ['LIMIT', ({ limit }) => limit],
-    ['STATE', summarizeState],
-    ['KUBELET', (pool) => poolVersionText(pool, 'kubelet') ?? unknown, isWide],
-    ['OS', (pool) => poolVersionText(pool, 'os') ?? unknown, isWide],
-    [
-      'KERNEL',
-      ({ report }) => kernelsText(report.nodes) ?? unknown,
-      isWide && pools.some(hasKernel),
-    ],
-    [
-      'TARGET',
-      ({ target = '' }) => shorten(target),
-      isWide && pools.some(({ target }) => target !== undefined),
-    ],
+function poolTable(pools: ReportedPools, { isWide }: Layout): Table {
+  return buildTable(pools, [
+    { title: 'NAMESPACE', cell: ({ namespace }) => namespace, isShown: spansNamespaces(pools) },
+    { title: 'NAME', cell: ({ pool }) => pool },
+    {
+      title: 'STRATEGY',
+      cell: ({ orchestration }) => (orchestration === 'Unknown' ? unknown : orchestration),
+    },
+    { title: 'NODES', cell: ({ total }) => total },
+    { title: 'UPDATED', cell: ({ report }) => report.updated },
+    { title: 'FAILED', cell: ({ report }) => report.failed },
+    { title: 'UNAVAILABLE', cell: ({ away }) => away },
+    { title: 'LIMIT', cell: ({ limit }) => limit },
+    { title: 'STATE', cell: summarizeState },
+    {
+      title: 'KUBELET',
+      cell: (pool) => poolVersionText(pool, 'kubelet') ?? unknown,
+      isShown: isWide,
+    },
+    { title: 'OS', cell: (pool) => poolVersionText(pool, 'os') ?? unknown, isShown: isWide },
+    {
+      title: 'KERNEL',
+      cell: ({ report }) => kernelsText(report.nodes) ?? unknown,
+      isShown: isWide && pools.some(showsKernels),
+    },
+    {
+      title: 'TARGET',
+      cell: ({ target = '' }) => shorten(target),
+      isShown: isWide && pools.some(({ target }) => target !== undefined),
+    },
   ]);
+}
 
-function nodeTable(pools: ReportedPools, isWide: boolean): Table {
-  const ofSomeKinds = (
-    title: keyof ReportedPool['cells'],
-  ): Column<{ pool: ReportedPool; node: NodeReport }> => [
+interface NodeRow {
+  readonly pool: ReportedPool;
+  readonly node: NodeReport;
+}
+
+function nodeTable(pools: ReportedPools, { isWide }: Layout): Table {
+  /** Builds a column that only some kinds of pool can fill. */
+  const optionalColumn = (title: keyof ReportedPool['cells']): Column<NodeRow> => ({
     title,
-    ({ pool, node }) => pool.cells[title]?.(node) ?? '',
-    isWide && pools.some(({ cells }) => cells[title] !== undefined),
-  ];
+    cell: ({ pool, node }) => pool.cells[title]?.(node) ?? '',
+    isShown: isWide && pools.some(({ cells }) => cells[title] !== undefined),
+  });
+
   const rows = pools.flatMap((pool) => pool.report.nodes.map((node) => ({ pool, node })));
   return buildTable(rows, [
-    ['NAMESPACE', ({ pool }) => pool.namespace, spansNamespaces(pools)],
-    ['NAME', ({ node }) => node.missingNode ?? node.node],
-    ['POOL', ({ pool }) => pool.pool],
-    ['ZONE', ({ node }) => node.zone, isWide],
-    ofSomeKinds('MACHINE'),
-    ['KUBELET', ({ node }) => node.versions?.kubelet ?? unknown, isWide],
-    ['OS', ({ node }) => node.versions?.os ?? unknown, isWide],
-    ['KERNEL', ({ node }) => node.versions?.kernel ?? unknown, isWide && pools.some(hasKernel)],
-    ofSomeKinds('AGENT'),
-    ['PHASE', ({ node }) => node.phase],
-    ['UPDATED', ({ node }) => String(node.isUpdated)],
-    ['REASON', ({ node }) => reasonCodeOf(node)],
-    ['DETAIL', ({ node }) => shortSentence(node.detail, node.blocker), isWide],
+    { title: 'NAMESPACE', cell: ({ pool }) => pool.namespace, isShown: spansNamespaces(pools) },
+    { title: 'NAME', cell: ({ node }) => nodeNameOf(node) },
+    { title: 'POOL', cell: ({ pool }) => pool.pool },
+    { title: 'ZONE', cell: ({ node }) => node.zone, isShown: isWide },
+    optionalColumn('MACHINE'),
+    { title: 'KUBELET', cell: ({ node }) => node.versions?.kubelet ?? unknown, isShown: isWide },
+    { title: 'OS', cell: ({ node }) => node.versions?.os ?? unknown, isShown: isWide },
+    {
+      title: 'KERNEL',
+      cell: ({ node }) => node.versions?.kernel ?? unknown,
+      isShown: isWide && pools.some(showsKernels),
+    },
+    optionalColumn('AGENT'),
+    { title: 'PHASE', cell: ({ node }) => node.phase },
+    { title: 'UPDATED', cell: ({ node }) => String(node.isUpdated) },
+    { title: 'REASON', cell: ({ node }) => reasonCodeOf(node) },
+    {
+      title: 'DETAIL',
+      cell: ({ node }) => shortSentence(node.detail, node.blocker),
+      isShown: isWide,
+    },
   ]);
+}
+
+const showsKernels = (pool: ReportedPool): boolean => describeKernels(pool) !== undefined;
+
+function buildTable<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): Table {
+  const shownColumns = columns.filter(({ isShown = true }) => isShown);
+  const titles = shownColumns.map(({ title }) => title);
+  const cells = rows.map((row) => shownColumns.map(({ cell }) => cell(row)));
+  return table(titles, cells);
 }

@@ -1,7 +1,7 @@
-// How to get a node back whose drain does not move. Each command has a line of its own, like those
-// of the way back.
+// Recognizes drains that make no progress, and tells the user how to cancel them.
 import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
+import { commandBlocks } from './block.js';
 
 const evictionRefusals: readonly NodeReport['waitsFor'][] = [
   'IMPOSSIBLE_BUDGET',
@@ -12,27 +12,29 @@ const evictionRefusals: readonly NodeReport['waitsFor'][] = [
   'EVICTION_ERROR',
 ];
 
-/** An ordinary wait, such as that of pods for their turn, is shown under a calmer code. */
+/**
+ * Whether the evictions of the node's drain are refused. An ordinary wait, such as that of pods for
+ * their turn, has one of these codes too, but is shown under another code.
+ */
 export const isStuck = ({ waitsFor, blocker }: NodeReport): boolean =>
   evictionRefusals.includes(waitsFor) && blocker.shownAs === undefined;
 
-const mostCancelCommands = 5;
+const maxCancelCommands = 5;
 
-/** @param asked the node that the user has asked about. Default: those whose drain is stuck. */
+/**
+ * Lists the commands that cancel drains, each on its own line.
+ *
+ * @param requestedNode the node that the user has asked about. Default: the nodes that are stuck.
+ */
 export function cancelDrainBlocks(
   { report, advice }: ReportedPool,
-  asked?: NodeReport,
+  requestedNode?: NodeReport,
 ): readonly (readonly string[])[] {
-  const nodes = asked === undefined ? report.nodes.filter(isStuck) : [asked];
-  const draining = nodes.filter(({ phase }) => phase === 'Draining');
-  const commands = draining
-    .flatMap(({ node }) => advice.cancelDrain(node) ?? [])
-    .slice(0, mostCancelCommands);
-  if (commands.length === 0) return [];
-  return [
-    [
-      'If you need a node back before its update, cancel its drain:',
-      ...commands.map((command) => `  ${command}`),
-    ],
-  ];
+  const nodes = requestedNode === undefined ? report.nodes.filter(isStuck) : [requestedNode];
+  const commands = nodes
+    .filter(({ phase }) => phase === 'Draining')
+    .map(({ node }) => advice.cancelDrain(node))
+    .filter((command) => command !== undefined)
+    .slice(0, maxCancelCommands);
+  return commandBlocks('If you need a node back before its update, cancel its drain:', commands);
 }

@@ -1,28 +1,34 @@
+// Renders blocks as plain text, with tables in the style of kubectl.
 import type { Output } from '../run-options.js';
-import { type Block, isTable, shownLines, shownRows, type Table } from './block.js';
+import { type Block, formatCells, formatLines, isTable, type Table } from './block.js';
 import { joined, wrapWidth, wrapRow } from './wrap.js';
 
-/** Blocks as text, an empty line between two of them. Sentences are wrapped at `width`. */
+/** Writes blocks as human-readable text. On a terminal, sentences are wrapped. */
+export function writeBlocks(output: Output, blocks: readonly Block[]): void {
+  output.write(formatBlocks(blocks, wrapWidth(output)));
+}
+
+/** Formats blocks with an empty line between them, and wraps their sentences at `width`. */
 export const formatBlocks = (blocks: readonly Block[], width = Infinity): string =>
   blocks
-    .map((block) => (isTable(block) ? tableText(block, width) : shownLines(block, width)))
+    .map((block) => (isTable(block) ? formatTable(block, width) : formatLines(block, width)))
     .join('\n');
 
-/** Writes blocks as human-readable text. A terminal gets them wrapped. */
-export const writeBlocks = (output: Output, blocks: readonly Block[]): void => {
-  output.write(formatBlocks(blocks, wrapWidth(output)));
-};
+const columnGap = '   ';
 
-/** Columns are as wide as their widest cell; the last one is never padded. */
-function tableText(table: Table, width: number): string {
-  const rows = [table.titles, ...shownRows(table)];
-  const last = table.titles.length - 1;
-  const widths = table.titles.map((_, column) =>
+/** Pads each column to its widest cell. The last column is wrapped instead. */
+function formatTable(table: Table, width: number): string {
+  const rows = [table.titles, ...formatCells(table)];
+  const lastColumn = table.titles.length - 1;
+  const columnWidths = table.titles.map((_, column) =>
     rows.reduce((widest, row) => Math.max(widest, (row[column] ?? '').length), 0),
   );
+
   const lines = rows.flatMap((row) => {
-    const head = row.slice(0, last).map((cell, column) => `${cell.padEnd(widths[column] ?? 0)}   `);
-    return wrapRow(head.join(''), row[last] ?? '', width);
+    const paddedCells = row
+      .slice(0, lastColumn)
+      .map((cell, column) => cell.padEnd(columnWidths[column] ?? 0) + columnGap);
+    return wrapRow(paddedCells.join(''), row[lastColumn] ?? '', width);
   });
   return joined(lines.map((line) => line.trimEnd()));
 }

@@ -1,108 +1,139 @@
+// Formats the versions that nodes and pools run, and the versions that they are updated to.
 import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import type { ConfiguredVersions } from '../pools/find-pool.js';
 import type { ReportedPool } from '../pools/pool.js';
 
 type Versions = NonNullable<PoolReport['versions']>;
-type VersionedComponent = keyof Versions;
+type Component = keyof Versions;
+type VersionChange = Versions[Component];
 
 export const unknown = '<unknown>';
 
-const labels: Readonly<Record<VersionedComponent, string>> = { kubelet: 'kubelet', os: 'OS' };
-const parts = ['kubelet', 'os'] as const;
+const components = ['kubelet', 'os'] as const;
+const labels: Readonly<Record<Component, string>> = { kubelet: 'kubelet', os: 'OS' };
 
-/** Fills in the targets that no node shows yet. */
+/**
+ * Puts a label before the text of each component, and leaves out the components without one.
+ *
+ * @example ['kubelet 1.35.4 -> 1.36.2', 'OS Garden Linux 1592.4']
+ */
+export function versionPhrases(
+  describe: (component: Component) => string | undefined,
+): readonly string[] {
+  const phrases: string[] = [];
+  for (const component of components) {
+    const text = describe(component);
+    if (text !== undefined) phrases.push(`${labels[component]} ${text}`);
+  }
+  return phrases;
+}
+
+/**
+ * Formats a pool's change of version. If none is known, it lists the versions that the nodes run,
+ * unless a pending update may be about to change them.
+ */
+export function poolVersionText(
+  { target, report: { versions, nodes } }: ReportedPool,
+  component: Component,
+): string | undefined {
+  const change = changeText(versions?.[component]);
+  if (change !== undefined) return change;
+
+  // The update of a pool that names its own target need not change any version.
+  const mayChange = target === undefined && nodes.some(({ phase }) => phase !== 'Idle');
+  return mayChange ? undefined : listRunningVersions(nodes, component);
+}
+
+/** Formats the version that a node runs, and the next version if the node needs an update. */
+export function nodeVersionText(
+  { versions, isUpdated, phase }: NodeReport,
+  { target, report }: ReportedPool,
+  component: Component,
+): string | undefined {
+  const running = versions?.[component];
+  if (running === undefined) return undefined;
+
+  const to = report.versions?.[component].to;
+  const mayKeepVersion = target !== undefined && to === undefined;
+  const needsNoUpdate = isUpdated || phase === 'Idle' || phase === 'Succeeded';
+  return mayKeepVersion || needsNoUpdate ? running : changeText({ from: [running], to });
+}
+
+/** Lists the kernels that the nodes run. Returns undefined if no node reports one. */
+export const kernelsText = (nodes: readonly NodeReport[]): string | undefined =>
+  listRunningVersions(nodes, 'kernel');
+
+/**
+ * Formats a change as `1.35.4 -> 1.36.2`, or as one version if that stays. Returns undefined if
+ * nothing is known.
+ */
+export function changeText({ from, to }: VersionChange = { from: [] }): string | undefined {
+  const oldVersions = from.filter((version) => version !== to);
+  const [first] = oldVersions;
+  if (first === undefined) return to;
+
+  const newVersion = to === undefined ? unknown : withoutRepeatedName(to, first);
+  return `${listVersions(oldVersions)} -> ${newVersion}`;
+}
+
+function listRunningVersions(
+  nodes: readonly NodeReport[],
+  component: Component | 'kernel',
+): string | undefined {
+  const versions = nodes
+    .map((node) => node.versions?.[component])
+    .filter((version) => version !== undefined);
+  return versions.length === 0 ? undefined : listVersions([...new Set(versions)].sort());
+}
+
+/** Lists one or two versions, as in `1.35.3, 1.35.4`. More become `1.35.2 and 2 more`. */
+function listVersions([first = '', ...others]: readonly string[]): string {
+  if (others.length > 1) return `${first} and ${others.length} more`;
+  return [first, ...others.map((version) => withoutRepeatedName(version, first))].join(', ');
+}
+
+/** Matches "Garden Linux " in "Garden Linux 1592.1". */
+const nameBeforeNumber = /^\D* (?=\d)/;
+
+/** Names an operating system only once, as in `Garden Linux 1592.1 -> 1592.4`. */
+function withoutRepeatedName(version: string, earlierVersion: string): string {
+  const name = nameBeforeNumber.exec(earlierVersion)?.[0] ?? '';
+  const number = version.slice(name.length);
+  return version.startsWith(name) && /^\d/.test(number) ? number : version;
+}
+
+/** Fills in the configured versions as targets where no node shows a target yet. */
 export function withConfiguredTarget<Report extends Pick<PoolReport, 'versions'>>(
   report: Report,
   configured?: ConfiguredVersions,
 ): Report {
   const { versions } = report;
   if (versions === undefined || configured === undefined) return report;
-  const bare = (version: string): string => version.replace(/(\.0)+$/, '');
-  const change = (part: VersionedComponent): Versions[VersionedComponent] => {
-    const { from, to = configured[part] } = versions[part];
-    // `1592.4.0` is what a node with `Garden Linux 1592.4` runs already.
-    return to === undefined
-      ? { from }
-      : { from, to: from.find((each) => each.split(' ').map(bare).includes(bare(to))) ?? to };
-  };
-  return { ...report, versions: { kubelet: change('kubelet'), os: change('os') } };
+
+  const kubelet = withDefaultTarget(versions.kubelet, configured.kubelet);
+  const os = withDefaultTarget(versions.os, configured.os);
+  return { ...report, versions: { kubelet, os } };
 }
 
-/** `1.35.4 -> 1.36.2`, or one version if it stays. Undefined if nothing is known. */
-export function changeText(
-  { from, to }: Versions[VersionedComponent] = { from: [] },
-): string | undefined {
-  const old = from.filter((version) => version !== to);
-  const [first] = old;
-  if (first === undefined) return to;
-  return `${listText(old)} -> ${to === undefined ? unknown : withoutName(to, first)}`;
+function withDefaultTarget(change: VersionChange, configured: string | undefined): VersionChange {
+  const { from, to = configured } = change;
+  if (to === undefined) return { from };
+
+  // A node with `Garden Linux 1592.4` already runs `1592.4.0`. The node's spelling is used then, so
+  // that the two are not shown as a change.
+  const number = withoutTrailingZeros(to);
+  const running = from.find((text) => text.split(' ').map(withoutTrailingZeros).includes(number));
+  return { from, to: running ?? to };
 }
 
-function listText([first = '', ...others]: readonly string[]): string {
-  return others.length > 1
-    ? `${first} and ${others.length} more`
-    : [first, ...others.map((each) => withoutName(each, first))].join(', ');
-}
-
-/** An operating system is named once: `Garden Linux 1592.1 -> 1592.4`. */
-function withoutName(version: string, earlier: string): string {
-  const [name = ''] = /^\D* (?=\d)/.exec(earlier) ?? [];
-  return version.startsWith(name) && /^\d/.test(version.slice(name.length))
-    ? version.slice(name.length)
-    : version;
-}
+const withoutTrailingZeros = (version: string): string => version.replace(/(\.0)+$/, '');
 
 /**
- * What to show for a pool. Without a pending update, or if that need not change the version, it is
- * what the nodes run.
- */
-export function poolVersionText(
-  { target, report: { versions, nodes } }: ReportedPool,
-  part: VersionedComponent,
-): string | undefined {
-  const isPending = target === undefined && nodes.some(({ phase }) => phase !== 'Idle');
-  const running = [...new Set(nodes.flatMap((node) => node.versions?.[part] ?? []))].sort();
-  return (
-    changeText(versions?.[part]) ??
-    (isPending || running.length === 0 ? undefined : listText(running))
-  );
-}
-
-/** The kernels that the nodes run; undefined if none reports one. */
-export function kernelsText(nodes: readonly NodeReport[]): string | undefined {
-  const running = [...new Set(nodes.flatMap(({ versions }) => versions?.kernel ?? []))].sort();
-  return running.length === 0 ? undefined : listText(running);
-}
-
-/**
- * The update of an InPlacePool need not change any version, so one without a known target is left
- * out.
+ * Drops the changes whose target is unknown, because the update of an InPlacePool need not change
+ * any version.
  */
 export function knownChanges({ kubelet, os }: Versions): Versions {
-  const known = (change: Versions[VersionedComponent]): Versions[VersionedComponent] =>
+  const keepIfKnown = (change: VersionChange): VersionChange =>
     change.to === undefined ? { from: [] } : change;
-  return { kubelet: known(kubelet), os: known(os) };
-}
-
-/** `kubelet 1.35.4 -> 1.36.2` and the same for the operating system, as far as they are known. */
-export const versionPhrases = (
-  textOf: (part: VersionedComponent) => string | undefined,
-): readonly string[] =>
-  parts.flatMap((part) => {
-    const text = textOf(part);
-    return text === undefined ? [] : [`${labels[part]} ${text}`];
-  });
-
-/** What a node runs, and what it is to run if it needs an update. */
-export function nodeVersionText(
-  { versions, isUpdated, phase }: NodeReport,
-  { target, report }: ReportedPool,
-  part: VersionedComponent,
-): string | undefined {
-  const runs = versions?.[part];
-  const to = report.versions?.[part].to;
-  if (runs === undefined || (target !== undefined && to === undefined)) return runs;
-  return isUpdated || phase === 'Idle' || phase === 'Succeeded'
-    ? runs
-    : changeText({ from: [runs], to });
+  return { kubelet: keepIfKnown(kubelet), os: keepIfKnown(os) };
 }
