@@ -1,12 +1,9 @@
+// The RBAC rules of a conductor. `roll` checks the required ones when it starts, and the manifests
+// of its Deployment grant them.
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 
-const shootInfoReference = { namespace: 'kube-system', name: 'shoot-info' } as const;
-
-/**
- * What a conductor needs in the whole cluster. `roll` checks these rules, and the manifests grant
- * them.
- */
+/** The rules that a conductor requires in the whole cluster. */
 export const clusterRules: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['nodes'], verbs: ['list', 'watch', 'patch'] },
   { apiGroups: [''], resources: ['pods'], verbs: ['list', 'watch'] },
@@ -23,38 +20,38 @@ export const optionalRules: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] },
 ];
 
-/** Optional, in kube-node-lease: to see which kubelets are alive. */
+/** These optional rules for kube-node-lease let a conductor see which kubelets are alive. */
 export const nodeLeaseRules: readonly AccessRule[] = [
   { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['list'] },
 ];
 
-/** Optional, for `waitForPods`: to tell a scale-down from pods that are not created. */
+/** These optional rules let `waitForPods` tell a scale-down from pods that are not created. */
 export const workloadRules: readonly AccessRule[] = [
   { apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] },
 ];
 
+const shootInfoRule: AccessRule = {
+  apiGroups: [''],
+  resources: ['configmaps'],
+  resourceNames: ['shoot-info'],
+  verbs: ['get'],
+};
+
 /**
- * What it needs in kube-system. RBAC cannot limit `create` to one name, so the manifests contain
- * the Lease instead of that right.
+ * Returns the rules that a conductor requires in kube-system. RBAC cannot limit `create` to one
+ * name, so the manifests contain the Lease instead of the permission to create it.
  */
-export const systemRules = (pool: string, needsShootInfo: boolean): readonly AccessRule[] => [
-  {
+export function systemRules(pool: string, needsShootInfo: boolean): readonly AccessRule[] {
+  const leaseRule: AccessRule = {
     apiGroups: ['coordination.k8s.io'],
     resources: ['leases'],
     resourceNames: [conductorLease(pool).name],
     verbs: ['get', 'patch'],
-  },
-  ...(needsShootInfo
-    ? [
-        {
-          apiGroups: [''],
-          resources: ['configmaps'],
-          resourceNames: [shootInfoReference.name],
-          verbs: ['get'],
-        },
-      ]
-    : []),
-];
+  };
+  return needsShootInfo ? [leaseRule, shootInfoRule] : [leaseRule];
+}
 
-/** The pool's name becomes part of a label selector and of the Lease's name. */
-export const isPoolName = (name: string): boolean => /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/.test(name);
+const dnsLabel = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/;
+
+/** Whether a pool's name is valid. It becomes part of a label selector and of a Lease's name. */
+export const isPoolName = (name: string): boolean => dnsLabel.test(name);

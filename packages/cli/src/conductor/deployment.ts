@@ -1,6 +1,9 @@
+// What `roll` adds when it runs as a Deployment: probes, metrics, Events, and an early warning
+// about its Lease.
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type ConductorOptions, eventAccess } from '@gardener-inplace/controller';
 import {
+  type AccessRule,
   type Check,
   createEventRecorder,
   createMetrics,
@@ -17,15 +20,8 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { readLease } from './start.js';
 
-/** What `--probe-port` turns on, for a conductor that runs as a Deployment. */
+/** The options that `--probe-port` adds to a conductor. */
 export type Probes = Pick<ConductorOptions, 'onWatching'> & { readonly metrics?: Metrics };
-
-const unusable = (detail: string): Problem =>
-  new Problem('USAGE', {
-    where: 'kubectl inplace roll --probe-port',
-    detail,
-    help: 'use a free port such as 8081, or 0 for any',
-  });
 
 /**
  * Serves /healthz, /readyz and /metrics while `work` runs. An unreachable API server affects
@@ -34,23 +30,25 @@ const unusable = (detail: string): Problem =>
 export async function withProbes<T>(call: Call, work: (probes: Probes) => Promise<T>): Promise<T> {
   const port = call.flags['probe-port'];
   if (port === undefined) return work({});
-  if (!/^\d+$/.test(port) || Number(port) > 65_535) {
-    throw unusable(`${JSON.stringify(port)} is not a port`);
-  }
+
+  const portNumber = parsePort(port);
   const metrics = createMetrics({ program: 'kubectl-inplace', version: call.version ?? 'unknown' });
+
+  // The conductor replaces these checks once it watches the pool.
   let checks: Readonly<Record<'live' | 'ready', Check>> = {
     live: () => undefined,
     ready: () => 'the pool has not been read yet',
   };
   const server = await startProbeServer({
-    port: Number(port),
+    port: portNumber,
     metrics,
     healthz: { loop: () => checks.live() },
     readyz: { pool: () => checks.ready() },
   }).catch((error: NodeJS.ErrnoException) => {
-    throw unusable(`port ${port} cannot be opened (${error.code ?? 'unknown'})`);
+    throw portProblem(`port ${port} cannot be opened (${error.code ?? 'unknown'})`);
   });
   writeLine(call.stderr, `note: serving /healthz and /readyz on port ${server.port}, and /metrics`);
+
   try {
     return await work({
       metrics,
@@ -63,12 +61,28 @@ export async function withProbes<T>(call: Call, work: (probes: Probes) => Promis
   }
 }
 
-/** A server that has just restarted must not cause a warning about permissions. */
-const patienceMilliseconds = 10_000;
+const highestPort = 65_535;
+
+function parsePort(text: string): number {
+  const isPort = /^\d+$/.test(text) && Number(text) <= highestPort;
+  if (!isPort) throw portProblem(`${JSON.stringify(text)} is not a port`);
+  return Number(text);
+}
+
+const portProblem = (detail: string): Problem =>
+  new Problem('USAGE', {
+    where: 'kubectl inplace roll --probe-port',
+    detail,
+    help: 'use a free port such as 8081, or 0 for any',
+  });
+
+const createLeaseRules: readonly AccessRule[] = [
+  { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['create'] },
+];
 
 /**
- * The first write to the Lease comes with the first rollout, which may be weeks after the user has
- * read the log of a new Deployment.
+ * Warns if the pool's Lease does not exist and may not be created. Otherwise the problem would only
+ * show with the first rollout, which may be weeks after the user has read the Deployment's log.
  */
 export async function warnOfMissingLease(
   call: Call,
@@ -76,16 +90,10 @@ export async function warnOfMissingLease(
   pool: string,
 ): Promise<void> {
   if ((await readLease(cluster, pool)) !== undefined) return;
+
   const { namespace, name } = conductorLease(pool);
-  const creation = [
-    { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['create'] },
-  ];
-  const missing = await missingAccess(cluster.target, creation, {
-    ...cluster.options,
-    namespace,
-    patienceMilliseconds,
-  }).catch(() => []);
-  if (missing.length === 0) return;
+  if (!(await lacksAccess(cluster, createLeaseRules, namespace))) return;
+
   const emptyLease = JSON.stringify({
     apiVersion: 'coordination.k8s.io/v1',
     kind: 'Lease',
@@ -98,52 +106,72 @@ export async function warnOfMissingLease(
   );
 }
 
-/** Events about nodes go to `default`, and those about the Lease to its namespace. */
-const eventNamespaces = ['default', 'kube-system'];
+/** How long Events that are still queued may delay the exit. */
 const flushMilliseconds = 5000;
 
-/** Events expire after an hour, so the log has them too. */
-function eventLine({ type, reason, regarding, note }: Occurrence): string {
-  const name = 'name' in regarding ? regarding.name : nameOf(regarding);
-  const subject = `${regarding.kind?.toLowerCase()}/${name}`;
-  return `${type === 'Warning' ? 'warning' : 'note'}: Event ${reason} on ${subject}: ${note}`;
-}
-
 /**
- * Records and logs Events while `work` runs. Older manifests do not allow that, which only deserves
- * a warning.
+ * Records Events while `work` runs, if `--probe-port` is set. Events expire after an hour, so they
+ * are logged too.
  */
 export async function withEvents<T>(
   call: Call,
-  { target, options }: Cluster,
+  cluster: Cluster,
   work: (recorder?: EventRecorder) => Promise<T>,
 ): Promise<T> {
   if (call.flags['probe-port'] === undefined) return work();
-  const missing = await Promise.all(
-    eventNamespaces.map((namespace) =>
-      missingAccess(target, eventAccess, { ...options, namespace, patienceMilliseconds }).catch(
-        () => [],
-      ),
-    ),
-  );
-  const refused = eventNamespaces.filter((_, at) => missing[at]?.length);
-  if (refused.length > 0) {
-    writeLine(
-      call.stderr,
-      `warning: may not record Events in ${refused.join(' and ')}; generate and apply the manifests of this Deployment again`,
-    );
-  }
+
+  await warnOfMissingEventAccess(call, cluster);
+
   const recorder = createEventRecorder({
-    client: target,
+    client: cluster.target,
     reportingController: 'inplace.gardener.cloud/conductor',
   });
   const record: EventRecorder['record'] = (event) => {
-    writeLine(call.stderr, eventLine(event));
+    writeLine(call.stderr, formatEvent(event));
     recorder.record(event);
   };
+
   try {
     return await work({ ...recorder, record });
   } finally {
     await recorder.stop(AbortSignal.timeout(flushMilliseconds));
   }
+}
+
+/** Events about nodes go to `default`, and those about the Lease go to its namespace. */
+const eventNamespaces = ['default', 'kube-system'];
+
+/** Warns if Events may not be recorded. Older manifests do not allow that, so it is no error. */
+async function warnOfMissingEventAccess(call: Call, cluster: Cluster): Promise<void> {
+  const isRefused = await Promise.all(
+    eventNamespaces.map((namespace) => lacksAccess(cluster, eventAccess, namespace)),
+  );
+  const refused = eventNamespaces.filter((_, index) => isRefused[index]);
+  if (refused.length === 0) return;
+
+  writeLine(
+    call.stderr,
+    `warning: may not record Events in ${refused.join(' and ')}; generate and apply the manifests of this Deployment again`,
+  );
+}
+
+/** Formats an Event for the log, as in `warning: Event REASON on node/gpu-1: NOTE`. */
+function formatEvent({ type, reason, regarding, note }: Occurrence): string {
+  const level = type === 'Warning' ? 'warning' : 'note';
+  const name = 'name' in regarding ? regarding.name : nameOf(regarding);
+  return `${level}: Event ${reason} on ${regarding.kind?.toLowerCase()}/${name}: ${note}`;
+}
+
+/** Access reviews are retried this long, so that a restarted API server causes no warning. */
+const patienceMilliseconds = 10_000;
+
+/** Whether an access review refuses one of the rules. A review that fails refuses nothing. */
+async function lacksAccess(
+  { target, options }: Cluster,
+  rules: readonly AccessRule[],
+  namespace: string,
+): Promise<boolean> {
+  const question = { ...options, namespace, patienceMilliseconds };
+  const missing = await missingAccess(target, rules, question).catch(() => []);
+  return missing.length > 0;
 }
