@@ -1,3 +1,5 @@
+// Draws the chart of one pool as HTML. Each row has a label on the left, and a track on which bars
+// are positioned by the time scale. style.ts defines the classes.
 import { groupBy } from '@gardener-inplace/api/helpers';
 import type { Timeline } from '@gardener-inplace/rollout';
 import { htmlText } from '../output/html.js';
@@ -21,162 +23,232 @@ const bandNames = { window: 'Window', canary: 'Canary', soak: 'Soak', pause: 'Pa
 const maxExpandedNodes = 100;
 
 /**
- * The chart of one pool: time axis, bands, unavailable nodes against the limit, and the nodes by
- * zone.
+ * Draws the time axis, the bands such as the soak, the number of unavailable nodes against the
+ * limit, and the nodes by zone.
+ *
+ * @param idOf returns the element ID of a node's row, to which the page can link
  */
 export function chartHtml(
   timeline: Timeline,
   scale: Scale,
   idOf: (node: TimelineNode) => string,
 ): string {
-  const zones = groupBy(byZoneAndStart(timeline.nodes), ({ zone }) => zone);
-  const open = timeline.nodes.length <= maxExpandedNodes ? ' open' : '';
-  const domain = sharedDomain(timeline.nodes);
-  const sections = [...zones].map(
-    ([zone, nodes]) =>
-      `<details${open}>${zoneSummary(zone, nodes, scale)}\n${nodes.map((node) => nodeRow(node, idOf(node), domain, scale)).join('\n')}</details>`,
-  );
-  const head = [
+  const zones = groupBy(sortByZoneAndStart(timeline.nodes), ({ zone }) => zone);
+  const openAttribute = timeline.nodes.length <= maxExpandedNodes ? ' open' : '';
+  const domain = findSharedDomain(timeline.nodes);
+  const zoneSections = [...zones].map(([zone, nodes]) => {
+    const rows = nodes.map((node) => nodeRow(node, idOf(node), domain, scale));
+    return `<details${openAttribute}>${zoneSummary(zone, nodes, scale)}\n${rows.join('\n')}</details>`;
+  });
+
+  return [
+    legend(timeline, scale),
+    '<div class="chart">',
     backdrop(timeline, scale),
-    axis(scale),
+    axisRow(scale),
     ...bandRows(timeline, scale),
     unavailableRow(timeline, scale),
-  ];
-  return [legend(timeline, scale), '<div class="chart">', ...head, ...sections, '</div>'].join(
-    '\n',
-  );
+    ...zoneSections,
+    '</div>',
+  ].join('\n');
 }
 
-/**
- * Labels are cut at their start, which would leave only `compute.internal` of every node on AWS.
- */
-function sharedDomain(nodes: readonly TimelineNode[]): string {
-  const [domain = ''] = /\.[a-z].*/.exec(nodes[0]?.name ?? '') ?? [];
-  return nodes.every(({ name }) => name.endsWith(domain)) ? domain : '';
-}
-
-const startOf = ({ phases: [first] }: TimelineNode): number =>
-  first === undefined ? Number.MAX_VALUE : Date.parse(first.from);
-
-function byZoneAndStart(nodes: readonly TimelineNode[]): readonly TimelineNode[] {
+function sortByZoneAndStart(nodes: readonly TimelineNode[]): readonly TimelineNode[] {
   const { compare } = new Intl.Collator('en', { numeric: true });
   return nodes.toSorted(
     (a, b) => compare(a.zone, b.zone) || startOf(a) - startOf(b) || compare(a.name, b.name),
   );
 }
 
-const columns = (label: string, track: string): string =>
-  `<span class="label">${label}</span><span class="track">${track}</span>`;
-const measureBarWidth = ({ from, to }: Interval, scale: Scale): number =>
-  Number((scale.percent(to) - scale.percent(from)).toFixed(3));
-const position = (interval: Interval, scale: Scale): string =>
-  `style="left:${scale.percent(interval.from)}%;width:${measureBarWidth(interval, scale)}%"`;
-const period = ({ from, to }: Interval, scale: Scale): string =>
-  `${from === to ? '' : `${scale.format(from)} to `}${scale.format(to)} (${scale.timeZone})`;
+/** Returns when the node's first phase begins. A node without phases sorts last. */
+const startOf = ({ phases: [first] }: TimelineNode): number =>
+  first === undefined ? Number.MAX_VALUE : Date.parse(first.from);
 
+/** Matches `.compute.internal` in `ip-1.compute.internal`, and nothing in `10.0.0.1`. */
+const domainSuffix = /\.[a-z].*/;
+
+/**
+ * Finds the domain that all node names end with, so that the labels can leave it out. Long labels
+ * are cut at their start, which would otherwise leave only `compute.internal` of every node on AWS.
+ */
+function findSharedDomain(nodes: readonly TimelineNode[]): string {
+  const firstName = nodes[0]?.name ?? '';
+  const domain = domainSuffix.exec(firstName)?.[0] ?? '';
+  return nodes.every(({ name }) => name.endsWith(domain)) ? domain : '';
+}
+
+/** Explains the colors of the phases and bands that the chart shows. */
 function legend({ nodes, bands }: Timeline, scale: Scale): string {
-  const shown = new Set<string>([
+  const usedClasses = new Set<string>([
     ...nodes.flatMap(({ phases }) => phases.map(({ phase }) => phase)),
     ...bands.filter((band) => measureBarWidth(band, scale) > 0).map(({ kind }) => kind),
   ]);
-  const items = Object.entries({ ...phaseNames, ...bandNames }).filter(([phase]) =>
-    shown.has(phase),
-  );
-  return `<ul class="legend">${items.map(([phase, name]) => `<li><i class="${phase}"></i>${name}</li>`).join('')}</ul>`;
+  const items = Object.entries({ ...phaseNames, ...bandNames })
+    .filter(([className]) => usedClasses.has(className))
+    .map(([className, name]) => `<li><i class="${className}"></i>${name}</li>`);
+  return `<ul class="legend">${items.join('')}</ul>`;
 }
 
+/** Draws what lies behind all rows: the bands, the grid lines, and a line for the current time. */
 function backdrop({ bands, now }: Timeline, scale: Scale): string {
-  const present = now === undefined ? 0 : scale.percent(now);
-  const parts = [
-    ...bands.map((band) => `<i class="${htmlText(band.kind)}" ${position(band, scale)}></i>`),
+  const elements = [
+    ...bands.map(
+      (band) => `<i class="${htmlText(band.kind)}" ${positionAttribute(band, scale)}></i>`,
+    ),
     ...scale.ticks.map(({ percent }) => `<b style="left:${percent}%"></b>`),
-    ...(present > 0 && present < 100 ? [`<b class="now" style="left:${present}%"></b>`] : []),
   ];
-  return `<div class="backdrop" aria-hidden="true">${parts.join('')}</div>`;
+
+  const nowPercent = now === undefined ? 0 : scale.percent(now);
+  const isNowOnChart = nowPercent > 0 && nowPercent < 100;
+  if (isNowOnChart) elements.push(`<b class="now" style="left:${nowPercent}%"></b>`);
+
+  return `<div class="backdrop" aria-hidden="true">${elements.join('')}</div>`;
 }
 
-function axis({ ticks, timeZone }: Scale): string {
+function axisRow({ ticks, timeZone }: Scale): string {
   const labels = ticks.map(
     ({ percent, label, date }) =>
       `<span style="left:${percent}%"><small>${date}</small>${label}</span>`,
   );
-  return `<div class="row axis">${columns(htmlText(timeZone), labels.join(''))}</div>`;
+  return `<div class="row axis">${rowContent(htmlText(timeZone), labels.join(''))}</div>`;
 }
 
-const bandRows = ({ bands }: Timeline, scale: Scale): readonly string[] =>
-  Object.entries(bandNames).flatMap(([kind, name]) => {
-    const bars = bands
-      .filter((band) => band.kind === kind && measureBarWidth(band, scale) > 0)
-      .map(
-        (band) =>
-          `<i class="${kind}" role="img" title="${name}: ${htmlText(period(band, scale))}" ${position(band, scale)}></i>`,
-      );
-    return bars.length === 0 ? [] : [`<div class="row band">${columns(name, bars.join(''))}</div>`];
-  });
+/** Draws a row for each kind of band that is visible on the chart. */
+function bandRows({ bands }: Timeline, scale: Scale): readonly string[] {
+  const rows: string[] = [];
+  for (const [kind, name] of Object.entries(bandNames)) {
+    const visible = bands.filter((band) => band.kind === kind && measureBarWidth(band, scale) > 0);
+    if (visible.length === 0) continue;
 
+    const bars = visible.map((band) => {
+      const title = `${name}: ${htmlText(formatPeriod(band, scale))}`;
+      return `<i class="${kind}" role="img" title="${title}" ${positionAttribute(band, scale)}></i>`;
+    });
+    rows.push(`<div class="row band">${rowContent(name, bars.join(''))}</div>`);
+  }
+  return rows;
+}
+
+/** The graph is this much taller than its highest value. */
+const graphHeadroom = 1.25;
+
+/** Draws the number of unavailable nodes over time, with the limit as a dashed line. */
 function unavailableRow({ nodes, limit }: Timeline, scale: Scale): string {
+  const steps = countUnavailable(nodes);
+  const peak = steps.reduce((highest, { count }) => Math.max(highest, count), 0);
+
+  // The y axis of SVG points down, so the counts are negated.
+  const outline = steps.map(({ time, count }) => `H${scale.percent(time)}V${-count}`);
+  let paths = `<path d="M0 0${outline.join('')}"/>`;
+  let caption = `peak ${peak}`;
+  if (limit !== undefined) {
+    paths += `<path class="limit" d="M0 ${-limit}H100"/>`;
+    caption += `, limit ${htmlText(String(limit))}`;
+  }
+
+  const height = Math.max(peak, limit ?? 0, 1) * graphHeadroom;
+  const label = `Unavailable nodes<small>${caption}</small>`;
+  return `<div class="row unavailable">${rowContent(label, svg(-height, height, paths))}</div>`;
+}
+
+/** From `time` on, `count` nodes are unavailable. */
+interface CountStep {
+  readonly time: number;
+  readonly count: number;
+}
+
+/** Lists each change in the number of unavailable nodes, in the order of time. */
+function countUnavailable(nodes: readonly TimelineNode[]): readonly CountStep[] {
   // Changes at the same moment are summed, so that a slot that is handed over does not count twice.
   const changes = new Map<number, number>();
-  const add = (time: string, change: number): void => {
-    changes.set(Date.parse(time), (changes.get(Date.parse(time)) ?? 0) + change);
+  const addChange = (time: number, change: number): void => {
+    changes.set(time, (changes.get(time) ?? 0) + change);
   };
   for (const { from, to } of nodes.flatMap(({ phases }) => phases)) {
-    add(from, 1);
-    add(to, -1);
+    addChange(Date.parse(from), 1);
+    addChange(Date.parse(to), -1);
   }
+
+  const steps: CountStep[] = [];
   let count = 0;
-  let peak = 0;
-  let path = 'M0 0';
   for (const [time, change] of [...changes].sort(([a], [b]) => a - b)) {
     count += change;
-    peak = Math.max(peak, count);
-    if (change !== 0) path += `H${scale.percent(time)}V${-count}`;
+    if (change !== 0) steps.push({ time, count });
   }
-  const height = Math.max(peak, limit ?? 0, 1) * 1.25;
-  const line = limit === undefined ? '' : `<path class="limit" d="M0 ${-limit}H100"/>`;
-  const label = `Unavailable nodes<small>peak ${peak}${limit === undefined ? '' : `, limit ${htmlText(String(limit))}`}</small>`;
-  return `<div class="row unavailable">${columns(label, svg(-height, height, `<path d="${path}"/>${line}`))}</div>`;
+  return steps;
 }
 
-const svg = (top: number, height: number, content: string): string =>
-  `<svg viewBox="0 ${top} 100 ${height}" preserveAspectRatio="none" aria-hidden="true">${content}</svg>`;
-
+/** Draws a zone's heading. While the zone is collapsed, it shows a thin line for each node. */
 function zoneSummary(zone: string, nodes: readonly TimelineNode[], scale: Scale): string {
-  const paths = Object.keys(phaseNames).map((name) => {
-    const strokes = nodes.flatMap(({ phases }, index) =>
-      phases
-        .filter(({ phase }) => phase === name)
-        .map(
-          (each) => `M${scale.percent(each.from)} ${index + 0.5}h${measureBarWidth(each, scale)}`,
-        ),
-    );
-    return strokes.length === 0 ? '' : `<path class="${name}" d="${strokes.join('')}"/>`;
-  });
-  const label = `${htmlText(zone || 'No zone')} <small>${nodeCount(nodes.length)}</small>`;
-  return `<summary class="row">${columns(label, svg(0, nodes.length, paths.join('')))}</summary>`;
+  const label = `${htmlText(zone || 'No zone')} <small>${formatNodeCount(nodes.length)}</small>`;
+  const paths = Object.keys(phaseNames).map((phase) => overviewPath(phase, nodes, scale));
+  return `<summary class="row">${rowContent(label, svg(0, nodes.length, paths.join('')))}</summary>`;
 }
 
-export const nodeCount = (count: number): string =>
+/** Draws one phase of all nodes as a single SVG path, in which each node is one unit high. */
+function overviewPath(phase: string, nodes: readonly TimelineNode[], scale: Scale): string {
+  const strokes = nodes.flatMap(({ phases }, index) => {
+    const middle = index + 0.5;
+    return phases
+      .filter((bar) => bar.phase === phase)
+      .map((bar) => `M${scale.percent(bar.from)} ${middle}h${measureBarWidth(bar, scale)}`);
+  });
+  return strokes.length === 0 ? '' : `<path class="${phase}" d="${strokes.join('')}"/>`;
+}
+
+/** Draws a node's phases as bars. A node without phases shows its failure or note instead. */
+function nodeRow(node: TimelineNode, id: string, domain: string, scale: Scale): string {
+  const { name, phases, isCanary, failure } = node;
+
+  const shortName = name.slice(0, name.length - domain.length);
+  const canaryTag = isCanary ? ' <small>canary</small>' : '';
+  const label = `<bdi>${htmlText(shortName)}${canaryTag}</bdi>`;
+
+  const bars = phases.map((phase) => phaseBar(phase, scale));
+  const track =
+    bars.length === 0 ? `<small>${htmlText(describeOutcome(node) ?? '')}</small>` : bars.join('');
+
+  const classes = failure === undefined ? 'row node' : 'row node failed';
+  const tooltipId = `${id}-tip`;
+  const content = rowContent(label, track) + tooltip(node, tooltipId, scale);
+  return `<div class="${classes}" id="${id}" role="group" tabindex="0" aria-labelledby="${tooltipId}">${content}</div>`;
+}
+
+const phaseBar = (bar: NodePhase, scale: Scale): string =>
+  `<i class="${htmlText(bar.phase)}" ${positionAttribute(bar, scale)}><span>${phaseNames[bar.phase]}</span></i>`;
+
+function tooltip(node: TimelineNode, id: string, scale: Scale): string {
+  const lines = node.phases.map((bar) => `${phaseNames[bar.phase]}: ${formatPeriod(bar, scale)}`);
+  const outcome = describeOutcome(node);
+  if (outcome !== undefined) lines.push(outcome);
+
+  const body = lines.map(htmlText).join('<br>');
+  return `<span role="tooltip" id="${id}"><b>${htmlText(node.name)}</b><br>${body}</span>`;
+}
+
+const describeOutcome = ({ failure, note }: TimelineNode): string | undefined =>
+  failure === undefined ? note : `Failure: ${failure}`;
+
+/** Formats a number of nodes, as in `5,000 nodes`. */
+export const formatNodeCount = (count: number): string =>
   `${count.toLocaleString('en')} ${count === 1 ? 'node' : 'nodes'}`;
 
-function nodeRow(
-  { name, phases, isCanary, failure, note }: TimelineNode,
-  id: string,
-  domain: string,
-  scale: Scale,
-): string {
-  const bars = phases.map(
-    (each) =>
-      `<i class="${htmlText(each.phase)}" ${position(each, scale)}><span>${phaseNames[each.phase]}</span></i>`,
-  );
-  const remark = failure === undefined ? note : `Failure: ${failure}`;
-  const lines = [
-    ...phases.map((each) => `${phaseNames[each.phase]}: ${period(each, scale)}`),
-    ...(remark === undefined ? [] : [remark]),
-  ];
-  const tip = `<span role="tooltip" id="${id}-tip"><b>${htmlText(name)}</b><br>${lines.map(htmlText).join('<br>')}</span>`;
-  const label = `<bdi>${htmlText(name.slice(0, name.length - domain.length))}${isCanary ? ' <small>canary</small>' : ''}</bdi>`;
-  const track = bars.length === 0 ? `<small>${htmlText(remark ?? '')}</small>` : bars.join('');
-  const classes = failure === undefined ? 'row node' : 'row node failed';
-  return `<div class="${classes}" id="${id}" role="group" tabindex="0" aria-labelledby="${id}-tip">${columns(label, track)}${tip}</div>`;
+/** Formats an interval, as in `Mar 2, 22:10:00 to Mar 2, 22:15:00 (UTC)`, or a single moment. */
+function formatPeriod({ from, to }: Interval, scale: Scale): string {
+  const end = `${scale.format(to)} (${scale.timeZone})`;
+  return from === to ? end : `${scale.format(from)} to ${end}`;
 }
+
+const rowContent = (label: string, track: string): string =>
+  `<span class="label">${label}</span><span class="track">${track}</span>`;
+
+/** Wraps paths in an SVG that stretches over the track. Its x axis runs from 0 to 100. */
+const svg = (top: number, height: number, paths: string): string =>
+  `<svg viewBox="0 ${top} 100 ${height}" preserveAspectRatio="none" aria-hidden="true">${paths}</svg>`;
+
+const positionAttribute = (interval: Interval, scale: Scale): string =>
+  `style="left:${scale.percent(interval.from)}%;width:${measureBarWidth(interval, scale)}%"`;
+
+/** Returns the width in percent, rounded to three decimals like the positions. */
+const measureBarWidth = ({ from, to }: Interval, scale: Scale): number =>
+  Number((scale.percent(to) - scale.percent(from)).toFixed(3));

@@ -1,11 +1,13 @@
-import { listed } from '@gardener-inplace/api/helpers';
+// Assembles the timeline page, which has a section with a chart for each pool.
+import { groupBy, listed } from '@gardener-inplace/api/helpers';
 import type { Timeline } from '@gardener-inplace/rollout';
 import { htmlText } from '../output/html.js';
-import { grouped } from '../output/summarize.js';
 import { changeText, versionPhrases } from '../output/versions.js';
-import { chartHtml, nodeCount } from './chart.js';
-import { createScale } from './scale.js';
+import { chartHtml, formatNodeCount } from './chart.js';
+import { createScale, type Scale } from './scale.js';
 import { timelineStyle } from './style.js';
+
+type TimelineNode = Timeline['nodes'][number];
 
 /**
  * Draws rollouts as one HTML page that runs no script and loads nothing. Names and reasons are
@@ -20,7 +22,7 @@ import { timelineStyle } from './style.js';
 export const renderTimeline = (title: string, timelines: readonly Timeline[]): string =>
   timelinePage(title, timelines, '');
 
-/** The page with `appendix`, which is HTML, below the charts. */
+/** Draws the page, with the HTML in `appendix` as a collapsed section below the charts. */
 export const timelinePage = (
   title: string,
   timelines: readonly Timeline[],
@@ -34,51 +36,81 @@ export const timelinePage = (
 <style>${timelineStyle}</style>
 <main>
 <h1>${htmlText(title)}</h1>
-${timelines.map(poolHtml).join('\n') || '<p>No pools found.</p>'}
-${appendix && `<details class="appendix"><summary>Details</summary><div tabindex="0">\n${appendix}</div></details>`}
+${poolsHtml(timelines)}
+${appendixHtml(appendix)}
 </main>
 </html>
 `;
 
-function poolHtml(timeline: Timeline, index: number): string {
-  const { pool, nodes, endsAt, note } = timeline;
+const poolsHtml = (timelines: readonly Timeline[]): string =>
+  timelines.length === 0 ? '<p>No pools found.</p>' : timelines.map(poolHtml).join('\n');
+
+function appendixHtml(appendix: string): string {
+  if (appendix === '') return '';
+  return `<details class="appendix"><summary>Details</summary><div tabindex="0">\n${appendix}</div></details>`;
+}
+
+function poolHtml(timeline: Timeline, poolIndex: number): string {
+  const { pool, nodes } = timeline;
   const scale = createScale(timeline);
-  const ids = new Map(nodes.map((node, position) => [node, `node-${index}-${position}`]));
-  const failures = nodes.flatMap((node) => {
-    if (node.failure === undefined) return [];
-    const name =
-      scale === undefined
-        ? htmlText(node.name)
-        : `<a href="#${ids.get(node)}">${htmlText(node.name)}</a>`;
-    return [`<li>${name}: ${htmlText(node.failure)}</li>`];
-  });
-  const versions = versionPhrases((part) => changeText(timeline.versions?.[part])).map((phrase) =>
-    phrase.replace(' -> ', ' → '),
-  );
-  const end =
-    scale &&
-    endsAt &&
-    `The last node is expected back on ${scale.format(endsAt)} (${scale.timeZone}).`;
-  return [
-    `<section>\n<h2>Pool ${htmlText(pool)} <small>${nodeCount(nodes.length)}</small></h2>`,
-    ...(versions.length === 0 ? [] : [`<p class="versions">${htmlText(versions.join('; '))}</p>`]),
-    `<p>${htmlText([end, note].filter(Boolean).join(' '))}</p>`,
-    failures.length === 0
-      ? ''
-      : `<ul class="failures" aria-label="Failures">${failures.join('')}</ul>`,
+  const ids = new Map(nodes.map((node, index) => [node, `node-${poolIndex}-${index}`]));
+  const idOf = (node: TimelineNode): string => ids.get(node) ?? '';
+
+  // A failed node links to its row, which exists only if there is a chart.
+  const nameHtml = (node: TimelineNode): string =>
     scale === undefined
-      ? noUpdatesHtml(timeline)
-      : chartHtml(timeline, scale, (node) => ids.get(node) ?? ''),
+      ? htmlText(node.name)
+      : `<a href="#${idOf(node)}">${htmlText(node.name)}</a>`;
+
+  return [
+    `<section>\n<h2>Pool ${htmlText(pool)} <small>${formatNodeCount(nodes.length)}</small></h2>`,
+    ...versionParagraphs(timeline),
+    summaryHtml(timeline, scale),
+    failuresHtml(nodes, nameHtml),
+    scale === undefined ? noUpdatesHtml(timeline) : chartHtml(timeline, scale, idOf),
     '</section>',
   ].join('\n');
 }
 
-/** Without a chart, the reasons would not be shown anywhere. */
+/** Shows the versions, as in `kubelet 1.35.4 → 1.36.2`, if any are known. */
+function versionParagraphs({ versions }: Timeline): readonly string[] {
+  const phrases = versionPhrases((component) => changeText(versions?.[component]));
+  if (phrases.length === 0) return [];
+
+  const text = phrases.map((phrase) => phrase.replace(' -> ', ' → ')).join('; ');
+  return [`<p class="versions">${htmlText(text)}</p>`];
+}
+
+function summaryHtml({ endsAt, note }: Timeline, scale: Scale | undefined): string {
+  const sentences: string[] = [];
+  if (scale && endsAt) {
+    sentences.push(
+      `The last node is expected back on ${scale.format(endsAt)} (${scale.timeZone}).`,
+    );
+  }
+  if (note) sentences.push(note);
+  return `<p>${htmlText(sentences.join(' '))}</p>`;
+}
+
+function failuresHtml(
+  nodes: readonly TimelineNode[],
+  nameHtml: (node: TimelineNode) => string,
+): string {
+  const items: string[] = [];
+  for (const node of nodes) {
+    if (node.failure === undefined) continue;
+    items.push(`<li>${nameHtml(node)}: ${htmlText(node.failure)}</li>`);
+  }
+  if (items.length === 0) return '';
+  return `<ul class="failures" aria-label="Failures">${items.join('')}</ul>`;
+}
+
+/** Lists the notes of the nodes in place of a chart, which would otherwise show them. */
 function noUpdatesHtml({ nodes }: Timeline): string {
-  const noted = nodes.filter(({ note }) => note !== undefined);
-  const reasons = grouped(noted, ({ note = '' }) => note).map(
-    (same) => `${listed(same.map(({ name }) => name))}: ${same[0].note}`,
-  );
+  const reasons = [...groupBy(nodes, ({ note }) => note)].map(([note, group]) => {
+    const names = listed(group.map(({ name }) => name));
+    return `${names}: ${note}`;
+  });
   return ['There are no updates to show.', ...reasons]
     .map((line) => `<p>${htmlText(line)}</p>`)
     .join('');

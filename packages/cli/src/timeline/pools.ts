@@ -1,15 +1,25 @@
+// Builds the timeline pages of `status -o html` and `simulate -o html` from the loaded pools.
 import { decodeNode } from '@gardener-inplace/node-state';
-import type { PoolPolicy, Timeline } from '@gardener-inplace/rollout';
+import type { PoolPolicy, RolloutForecast, Timeline } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import type { Block } from '../output/block.js';
 import { blocksHtml } from '../output/html.js';
 import { reportPools, targetPhrases } from '../output/pool-report.js';
+import { poolTitles } from '../output/pool-titles.js';
+import { nodeNameOf } from '../output/reasons.js';
 import type { LoadedPools } from '../pools/find-pool.js';
 import type { SimulatedPool } from '../pools/forecasts.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { timelinePage } from './page.js';
 
-/** The page of `status`. An empty policy means that the user gave none. */
+type TimelineNode = Timeline['nodes'][number];
+
+/**
+ * Draws what has happened in each pool so far, for `status`.
+ *
+ * @param policy empty if the user gave none
+ * @param reported the reports of the loaded pools, in the same order
+ */
 export function historyPage(
   loaded: LoadedPools,
   policy: PoolPolicy,
@@ -18,109 +28,128 @@ export function historyPage(
   details: readonly Block[],
   context: string | undefined,
 ): string {
-  const { pools } = loaded;
-  const timelines = pools.map((pool, index): Timeline => {
+  const titleOf = poolTitles(loaded.pools);
+  const timelines = loaded.pools.map((pool, index): Timeline => {
     const history = pool.history(policy, now);
-    const report = reported[index]?.report;
-    const sentences = new Map(
-      report?.nodes.map(({ node, missingNode = node, detail }) => [missingNode, detail]),
-    );
-    // The report has the same sentences as the history, with commands.
-    const nodes = history.nodes.map((node) => {
-      const note = node.note && (sentences.get(node.name) ?? node.note);
-      return { ...node, note, failure: node.failure === node.note ? note : node.failure };
-    });
+    const reportedPool = reported[index];
     return {
       ...history,
-      nodes,
-      note: withTarget(reported[index], history.note),
-      versions: report?.versions,
-      pool: formatPoolTitle(pool.name, pool.namespace, pools),
+      nodes: withAdvisedNotes(history.nodes, reportedPool),
+      note: withTargetSentence(reportedPool, history.note),
+      versions: reportedPool?.report.versions,
+      pool: titleOf({ namespace: pool.namespace, pool: pool.name }),
     };
   });
-  return timelinePage(pageTitle('Rollout so far', loaded, context), timelines, blocksHtml(details));
+
+  const title = pageTitle('Rollout so far', loaded, context);
+  return timelinePage(title, timelines, blocksHtml(details));
 }
 
-/** The page of `simulate`. */
+/** Replaces the nodes' notes with those of the report, which are the same but have commands. */
+function withAdvisedNotes(
+  nodes: readonly TimelineNode[],
+  pool: ReportedPool | undefined,
+): readonly TimelineNode[] {
+  const advisedNotes = new Map(pool?.report.nodes.map((node) => [nodeNameOf(node), node.detail]));
+  return nodes.map((node) => {
+    if (!node.note) return node;
+
+    const note = advisedNotes.get(node.name) ?? node.note;
+    return { ...node, note, failure: node.failure === node.note ? note : node.failure };
+  });
+}
+
+/** Draws the expected rollout of each pool, for `simulate`. */
 export function forecastPage(
   pools: readonly SimulatedPool[],
   loaded: LoadedPools,
   details: readonly Block[],
   context: string | undefined,
 ): string {
-  const reported =
-    pools[0] === undefined ? [] : reportPools({ flags: {} }, loaded, {}, pools[0].rollout.now);
-  const messages = new Map(
+  const now = pools[0]?.rollout.now;
+  const reported = now === undefined ? [] : reportPools({ flags: {} }, loaded, {}, now);
+  const failureMessages = new Map(
     loaded.objects.nodes.map((node) => [
       node.metadata?.name,
       decodeNode(node).marks.failureMessage,
     ]),
   );
-  const timelines = pools.map(({ pool, namespace, policy, rollout }, index): Timeline => ({
-    ...rollout,
-    pool: formatPoolTitle(pool, namespace, pools),
-    versions: reported[index]?.report.versions,
-    timeZone: policy.timeZone,
-    note: withTarget(
-      reported[index],
-      `Assumes ${Number(rollout.minutesPerNode.toFixed(2))} min per node. The share of the drain is an estimate.`,
-    ),
-    nodes: rollout.nodes.map(({ outcome, reason, ...node }) => {
-      if (outcome !== 'failed') {
-        return { ...node, note: outcome === 'done' ? 'up to date' : reason };
-      }
-      return {
-        ...node,
-        failure: messages.get(node.name) ?? reason,
-        phases: [{ phase: 'Failed', from: rollout.now, to: rollout.endsAt ?? rollout.now }],
-      };
-    }),
-  }));
-  return timelinePage(
-    pageTitle('Expected rollout', loaded, context),
-    timelines,
-    blocksHtml(details),
-  );
+
+  const titleOf = poolTitles(pools);
+  const timelines = pools.map((pool, index): Timeline => {
+    const { rollout, policy } = pool;
+    const minutesPerNode = Number(rollout.minutesPerNode.toFixed(2));
+    const assumption = `Assumes ${minutesPerNode} min per node. The share of the drain is an estimate.`;
+    return {
+      ...rollout,
+      pool: titleOf(pool),
+      versions: reported[index]?.report.versions,
+      timeZone: policy.timeZone,
+      note: withTargetSentence(reported[index], assumption),
+      nodes: rollout.nodes.map((node) =>
+        toTimelineNode(node, rollout, failureMessages.get(node.name)),
+      ),
+    };
+  });
+
+  const title = pageTitle('Expected rollout', loaded, context);
+  return timelinePage(title, timelines, blocksHtml(details));
 }
 
-const withTarget = (pool: ReportedPool | undefined, note = ''): string =>
-  [...targetPhrases(pool).map((phrase) => `The pool has the ${phrase}.`), note].join(' ');
+/** Converts a node of a forecast. A failed node gets one bar from now to the forecast's end. */
+function toTimelineNode(
+  { outcome, reason, ...node }: RolloutForecast['nodes'][number],
+  { now, endsAt = now }: RolloutForecast,
+  failureMessage: string | undefined,
+): TimelineNode {
+  if (outcome === 'done') return { ...node, note: 'up to date' };
+  if (outcome !== 'failed') return { ...node, note: reason };
+  return {
+    ...node,
+    failure: failureMessage ?? reason,
+    phases: [{ phase: 'Failed', from: now, to: endsAt }],
+  };
+}
 
-/**
- * The kubeconfig's context, if a page is made from a cluster. With two kubeconfigs, the machines'
- * namespace names the cluster.
- */
+/** Puts a sentence about the pool's target, if it names one, before a note. */
+function withTargetSentence(pool: ReportedPool | undefined, note = ''): string {
+  const sentences = targetPhrases(pool).map((phrase) => `The pool has the ${phrase}.`);
+  return [...sentences, note].join(' ');
+}
+
+/** Returns the kubeconfig's context, if the output is a page that is made from a cluster. */
 export async function contextName(call: Call): Promise<string | undefined> {
   if (call.flags.output !== 'html' || call.flags.filename !== undefined) return undefined;
+
   const { kubeconfigContexts } = await import('../cluster/context-namespace.js');
   return (await kubeconfigContexts(call)).current;
 }
 
-/**
- * Names the cluster by its Shoot, by the namespace of its machines, or by the kubeconfig's context.
- */
-function pageTitle(
-  title: string,
-  { pools, objects: { shootInfo, deployments } }: LoadedPools,
-  context: string | undefined,
-): string {
-  const { projectName, shootName } = shootInfo ?? {};
-  const shown = new Set(pools.map(({ namespace }) => namespace));
-  const namespaces = new Set(
-    deployments
-      .flatMap(({ metadata }) => metadata?.namespace ?? [])
-      .filter((each) => shown.has(each)),
-  );
-  const shoot = shootName && [projectName, shootName].filter(Boolean).join('/');
-  const cluster = namespaces.size > 1 ? context : shoot || [...namespaces][0] || context;
+function pageTitle(title: string, loaded: LoadedPools, context: string | undefined): string {
+  const cluster = chooseClusterName(loaded, context);
   return cluster ? `${title}: ${cluster}` : title;
 }
 
-const formatPoolTitle = (
-  name: string,
-  namespace: string,
-  all: readonly { readonly namespace: string }[],
-): string =>
-  namespace && all.some((other) => other.namespace && other.namespace !== namespace)
-    ? `${namespace}/${name}`
-    : name;
+/**
+ * Names the cluster by its Shoot, or else by the namespace of its machines, which identifies it
+ * when there are two kubeconfigs. The kubeconfig's context is the last resort, and also names a
+ * page that spans several namespaces.
+ */
+function chooseClusterName(
+  { pools, objects }: LoadedPools,
+  context: string | undefined,
+): string | undefined {
+  const poolNamespaces = new Set(pools.map(({ namespace }) => namespace));
+  const machineNamespaces = new Set(
+    objects.deployments
+      .map(({ metadata }) => metadata?.namespace)
+      .filter((namespace) => namespace !== undefined && poolNamespaces.has(namespace)),
+  );
+  if (machineNamespaces.size > 1) return context;
+
+  const { projectName, shootName } = objects.shootInfo ?? {};
+  if (shootName) return projectName ? `${projectName}/${shootName}` : shootName;
+
+  const [namespace] = machineNamespaces;
+  return namespace || context;
+}

@@ -1,7 +1,5 @@
-/**
- * The timeline's style sheet. Failures are striped and bars are named, so that nothing depends on
- * color alone.
- */
+// The style sheet of the timeline page. Failures are striped and bars are labeled, so that nothing
+// depends on color alone.
 export const timelineStyle = `
 :root { color-scheme: light dark; --label: 13rem; --page: #fff; --text: #1b2127; --muted: #57616b; --line: #d9dee3; --alert: #b3202c; }
 @media (prefers-color-scheme: dark) { :root { --page: #14181d; --text: #e6eaee; --muted: #a1abb5; --line: #343c45; --alert: #ff8f95; } }
