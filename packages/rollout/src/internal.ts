@@ -7,3 +7,48 @@ export {
   isDrainedByGardener,
 } from './drivers/machines/who-acts.js';
 export { mergeConductorReport } from './public/merge-reports.js';
+
+// For `runConductor`.
+export { chooseConductorWrites, findAwaitedDrains } from './drivers/conductor/running.js';
+export {
+  judgeMarkDenial,
+  type PossibleMarks,
+  trackPossibleMarks,
+} from './drivers/conductor/unused-marks.js';
+
+// For `runNodeRollout`: its plans, and which of its replicas makes them.
+export {
+  adaptPlanToPool,
+  choosePlanWarnings,
+  isGardenerNode,
+  reportAbandonedRollout,
+} from './drivers/nodes/labelled-pool.js';
+export { annotateRecord, type AnnotationChanges, readSharedLease } from './replicas/lease.js';
+export { annotateResignation, answerCompetitors, newReplica } from './replicas/replica.js';
+export { decideTurn, noteLeaseWrite, type Turn } from './replicas/turns.js';
+
+// For its option `update`: whether a call may begin, and what becomes of its outcome.
+export {
+  buildDrainAgainPatch,
+  buildFailurePatches,
+  carryOutcome,
+  decideResult,
+  type UpdateOrder,
+} from './replicas/attempts.js';
+export type { Silence } from './replicas/silence.js';
+export {
+  isRunningNote,
+  judgePreviousCall,
+  type PreviousCall,
+  type UpdateNote,
+} from './replicas/update-notes.js';
+export {
+  decideAfterFailedStep,
+  decideAttempt,
+  decideStartStep,
+  forgetConflictingOrder,
+  isDueForUpdate,
+  type LastStartStep,
+  noteUnusedAttempt,
+  type UpdateStart,
+} from './replicas/update-start.js';

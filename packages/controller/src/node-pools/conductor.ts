@@ -1,36 +1,28 @@
+// `runConductor` and its options: runs the loop for a Shoot's manual pool, and takes its marks back
+// when it ends.
 import { marks, requireOptions } from '@gardener-inplace/api';
 import type {
   Check,
   Clock,
   EventRecorder,
   KubeClient,
-  KubeObject,
   Metrics,
 } from '@gardener-inplace/kube-runtime';
-import {
-  type Call,
-  type CallAnswer,
-  type ConductorPlan,
-  type ConductorSnapshot,
-  type ConductorWrite,
-  type DecisionKind,
-  type NodeObjects,
-  planConductor,
-  type PoolPolicy,
-  type PoolStatus,
-  type Write,
+import type {
+  Call,
+  CallAnswer,
+  ConductorPlan,
+  ConductorSnapshot,
+  ConductorWrite,
+  NodeObjects,
+  PoolPolicy,
 } from '@gardener-inplace/rollout';
-import {
-  conductorLease,
-  readConductorRecord,
-  runningPolicyWrites,
-} from '@gardener-inplace/rollout/conductor';
+import { findAwaitedDrains } from '@gardener-inplace/rollout/internal';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
-import type { Step } from '../loop/driver.js';
-import type { NodePoolKind } from './driver.js';
+import { createManualPool } from './manual-pool.js';
 import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
-import { createUnusedMarks, type UnusedMarks } from './unused-marks.js';
+import { createUnusedMarks } from './unused-marks.js';
 
 /** The pool that `runConductor` rolls, when it ends, and where it reports. */
 export interface ConductorOptions {
@@ -137,6 +129,26 @@ export async function runConductor(
   options: ConductorOptions,
   signal: AbortSignal,
 ): Promise<ConductorPlan | undefined> {
+  requireValidOptions(options);
+
+  const unusedMarks = createUnusedMarks(options);
+  const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
+    unusedMarks.begin();
+    options.onPlan?.(plan, objectsOf);
+  };
+  try {
+    return await runNodePool(
+      createManualPool(options, unusedMarks),
+      { ...options, onPlan, isFinal: finalAfterDrains(options) },
+      signal,
+    );
+  } finally {
+    await unusedMarks.withdraw();
+  }
+}
+
+/** @throws TypeError for the first mistake. */
+function requireValidOptions(options: ConductorOptions): void {
   requireOptions('runConductor', options, ['target', 'pool']);
   const { pool, dryRun = 'client' } = options;
   if (pool === '' || !isLabel([marks.pool, pool])) {
@@ -145,172 +157,19 @@ export async function runConductor(
   if (dryRun !== 'client' && dryRun !== 'server') {
     throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
   }
-  refuseTypos('runConductor', options.policy ?? {});
+
+  const policy = options.policy ?? {};
+  refuseTypos('runConductor', policy);
   if (options.allowCommands !== true) {
-    refuseCommands(
-      'runConductor',
-      options.policy ?? {},
-      'use a url instead, or set "allowCommands"',
-    );
-  }
-  const unused = createUnusedMarks(options);
-  const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
-    unused.begin();
-    options.onPlan?.(plan, objectsOf);
-  };
-  try {
-    return await runNodePool(
-      manualPool(options, unused),
-      { ...options, onPlan, isFinal: afterDrains(options) },
-      signal,
-    );
-  } finally {
-    await unused.withdraw();
+    refuseCommands('runConductor', policy, 'use a url instead, or set "allowCommands"');
   }
 }
 
-/** A caller that ends after each plan would otherwise cordon a node and give it back for ever. */
-function afterDrains({ isFinal }: ConductorOptions): (plan: ConductorPlan) => boolean {
-  let awaited: readonly string[] | undefined;
+/** Wraps the caller's `isFinal`, so that a plan is final only once the running drains are over. */
+function finalAfterDrains({ isFinal }: ConductorOptions): (plan: ConductorPlan) => boolean {
+  let awaitedDrains: readonly string[] | undefined;
   return (plan) => {
-    const isEnding = (node: string) =>
-      plan.writes.some(({ purpose, object }) => purpose === 'select' && object.name === node);
-    const draining =
-      plan.record?.slots.flatMap(({ node, isDraining }) =>
-        isDraining && !isEnding(node) ? node : [],
-      ) ?? [];
-    awaited = isFinal?.(plan)
-      ? draining.filter((node) => awaited?.includes(node) ?? true)
-      : undefined;
-    return awaited?.length === 0;
+    awaitedDrains = isFinal?.(plan) ? findAwaitedDrains(plan, awaitedDrains) : undefined;
+    return awaitedDrains?.length === 0;
   };
-}
-
-const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
-  record: 'record',
-  select: 'select',
-  'remove-stray-selection': 'repair',
-  autoscaler: 'configure',
-  stage: 'configure',
-  close: 'configure',
-  open: 'configure',
-  cordon: 'drain',
-  'give-back': 'configure',
-  note: 'configure',
-};
-
-function manualPool(
-  { pool, policy = {}, dryRun, onWrite }: ConductorOptions,
-  unused: UnusedMarks,
-): NodePoolKind<ConductorPlan, ConductorSnapshot> {
-  /** The limit holds only if the conductor stops at its first failed write. */
-  function buildStep(write: ConductorWrite | (Write & { readonly purpose: 'drain' })): Step {
-    const step = {
-      subject: `${write.resource.kind}/${write.object.name}`,
-      writes: [write],
-      isRequired: write.verb !== 'evict',
-    };
-    if (write.purpose === 'drain') {
-      return { ...step, kind: 'drain', why: 'the node must be empty before it is selected' };
-    }
-    const refusal = (write.body as KubeObject).metadata?.annotations?.[marks.drainRefused]?.replace(
-      /^\S+ /,
-      '',
-    );
-    return {
-      ...step,
-      kind: refusal === undefined ? kinds[write.purpose] : 'give-up',
-      why:
-        refusal ??
-        (write.purpose === 'select'
-          ? `selected for the update of pool ${pool}`
-          : write.purpose.replaceAll('-', ' ')),
-      isRecord: write.purpose === 'record',
-      onApplied: () => onWrite?.(write),
-      doesWithout: (denial) => unused.isDenied(write, denial),
-    };
-  }
-  return {
-    pool,
-    policy,
-    labels: { [marks.pool]: pool },
-    lease: conductorLease(pool),
-    storedIn: (lease) => ({ lease }),
-    async plan(
-      objects,
-      {
-        now,
-        isFirst,
-        isAfterGap,
-        unwritable,
-        answers,
-        evictions,
-        heartbeats,
-        otherNodes,
-        replicas,
-      },
-    ) {
-      const facts = {
-        isAfterGap,
-        unwritable,
-        answers: dryRun === undefined ? answers : undefined,
-        replicas: await replicas(objects),
-      };
-      const snapshot = {
-        ...objects,
-        pool,
-        ...facts,
-        heartbeats,
-        otherNodes: otherNodes(),
-        isStagingDenied: unused.wasDenied('stage'),
-      };
-      const mayDrain = await unused.mayDrain(evictions);
-      const conductorPlan = planConductor(
-        { ...snapshot, evictions: mayDrain ? evictions : undefined },
-        policy,
-        now,
-      );
-      const forPolicy = isFirst ? runningPolicyWrites(snapshot, conductorPlan, policy) : [];
-      // The plan still waits for the checks and hooks that this write takes out of the record.
-      const isStale = forPolicy.length > 0 && conductorPlan.blocker?.code === 'CHECK_MISSING';
-      const writes = [
-        ...forPolicy,
-        ...(isStale
-          ? []
-          : conductorPlan.writes.filter(({ purpose }) => !unused.wasDenied(purpose))),
-      ];
-      const plan = {
-        ...conductorPlan,
-        writes: writes.filter((write) => write.purpose !== 'drain'),
-        ...(isStale && {
-          blocker: undefined,
-          requeueAt: now.toISOString(),
-          poolStatus: unblocked(conductorPlan.poolStatus),
-        }),
-      };
-      unused.note(snapshot, plan);
-      const requeueAt = plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt);
-      return {
-        plan,
-        snapshot,
-        steps: writes.map(buildStep),
-        requeueAt,
-        stored: () => storedIn(objects),
-        isReleasedByOthers: true,
-      };
-    },
-  };
-}
-
-const unblocked = (status: PoolStatus): PoolStatus => ({
-  ...status,
-  state: 'waiting',
-  blocker: undefined,
-  needsPerson: undefined,
-});
-
-function storedIn({ lease }: Pick<ConductorSnapshot, 'lease'>) {
-  const stored = readConductorRecord(lease);
-  const running = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
-  return { isRunning: running !== undefined, away: running?.slots.map(({ node }) => node) };
 }

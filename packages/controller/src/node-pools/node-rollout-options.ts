@@ -1,3 +1,4 @@
+// The options of `runNodeRollout`, and the check that refuses wrong ones before anything starts.
 import { isRecord, marks, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
 import { sameContent } from '@gardener-inplace/api/helpers';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
@@ -100,6 +101,7 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   readonly onWarning?: ((text: string) => void) | undefined;
 }
 
+/** The object makes the compiler check that the list is complete. */
 const optionNames = Object.keys({
   client: true,
   labels: true,
@@ -135,11 +137,32 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** @throws TypeError for the first mistake. */
 export function requireValidOptions(options: NodeRolloutOptions, signal: unknown): void {
-  const [misplaced] = isRecord(options) ? ignoredOptions(options, signal) : [];
-  if (misplaced !== undefined) throw new TypeError(`runNodeRollout: ${misplaced}`);
+  const [mistake] = isRecord(options) ? findIgnoredOptions(options, signal) : [];
+  if (mistake !== undefined) throw new TypeError(`runNodeRollout: ${mistake}`);
+
   requireOptions('runNodeRollout', options, ['client', 'labels', 'lease', 'target']);
   const { labels, lease, update } = options;
   requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
+  requireValidLabels(labels);
+  refuseCommands('runNodeRollout', options.policy ?? {});
+  refuseTypos('runNodeRollout', options.policy ?? {});
+
+  if (update !== undefined && typeof update !== 'function') {
+    throw new TypeError('runNodeRollout: "update" must be a function.');
+  }
+  for (const name of callbackNames) {
+    if (options[name] && typeof options[name] !== 'function') {
+      throw new TypeError(`runNodeRollout: "${name}" must be a function.`);
+    }
+  }
+  if (signal !== undefined && !(isRecord(signal) && 'aborted' in signal)) {
+    throw new TypeError(
+      'runNodeRollout: the second argument must be an AbortSignal, such as the "signal" of an AbortController.',
+    );
+  }
+}
+
+function requireValidLabels(labels: NodeRolloutOptions['labels']): void {
   if (!isRecord(labels) || !Object.entries(labels).every(isLabel)) {
     throw new TypeError(
       'runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.',
@@ -151,18 +174,6 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
   if (Object.hasOwn(labels, marks.pool)) {
     throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
   }
-  refuseCommands('runNodeRollout', options.policy ?? {});
-  refuseTypos('runNodeRollout', options.policy ?? {});
-  if (update !== undefined && typeof update !== 'function') {
-    throw new TypeError('runNodeRollout: "update" must be a function.');
-  }
-  const wrong = callbackNames.find((name) => options[name] && typeof options[name] !== 'function');
-  if (wrong !== undefined) throw new TypeError(`runNodeRollout: "${wrong}" must be a function.`);
-  if (signal !== undefined && !(isRecord(signal) && 'aborted' in signal)) {
-    throw new TypeError(
-      'runNodeRollout: the second argument must be an AbortSignal, such as the "signal" of an AbortController.',
-    );
-  }
 }
 
 /**
@@ -170,7 +181,7 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
  * options are allowed, because callers spread their own settings into the object. A policy key is
  * allowed too if `policy` has the same value for it.
  */
-function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
+function* findIgnoredOptions(options: Fields, signal: unknown): Generator<string> {
   const policy = isRecord(options['policy']) ? options['policy'] : {};
   const policyKeys = Object.keys(policySchema.properties);
   if (options['signal'] !== undefined && signal === undefined) {
@@ -179,25 +190,27 @@ function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
   if (policy['updateStrategy'] !== undefined) {
     yield '"updateStrategy" is not a key of the policy; write it beside "policy".';
   }
-  const otherOptions = Object.entries(options).filter(
+
+  const unknownOptions = Object.entries(options).filter(
     ([key, value]) => value !== undefined && !optionNames.includes(key),
   );
-  for (const [key, value] of otherOptions) {
+  for (const [key, value] of unknownOptions) {
     const isDryRun =
       key === 'dryRun' || nearMisses({ [key]: value }, ['dryRun'], 'option').length > 0;
     if (isDryRun && value) {
       yield `there is no "${key}", so the nodes would be updated. To see a plan without applying it, call planNodes.`;
     }
-    const [asOption] = nearMisses({ [key]: value }, optionNames, 'option');
-    const [asPolicyKey] = nearMisses({ [key]: value }, policyKeys, 'option');
+
+    const [misspeltOption] = nearMisses({ [key]: value }, optionNames, 'option');
+    const [misspeltPolicyKey] = nearMisses({ [key]: value }, policyKeys, 'option');
     if (policyKeys.includes(key)) {
       if (!sameContent(value, policy[key])) {
         yield `"${key}" is a key of the policy; write policy: { ${key}: … }.`;
       }
-    } else if (asOption !== undefined) {
-      yield asOption;
-    } else if (asPolicyKey !== undefined) {
-      yield `${asPolicyKey} That is a key of "policy".`;
+    } else if (misspeltOption !== undefined) {
+      yield misspeltOption;
+    } else if (misspeltPolicyKey !== undefined) {
+      yield `${misspeltPolicyKey} That is a key of "policy".`;
     }
   }
 }

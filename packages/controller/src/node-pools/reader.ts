@@ -1,3 +1,5 @@
+// Reads the objects of one pool from the caches and from the server, and knows which changes in the
+// cluster can affect the pool.
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import {
   controllerOf,
@@ -62,29 +64,27 @@ export type NodePoolObjects = Required<NodeObjects> &
   Pick<NodesSnapshot, 'resourceSlices'> &
   Polled;
 
-/**
- * Reads such a pool, and knows which changes can affect it. The cost follows the pool, not the
- * cluster.
- */
+/** The cost of its reads grows with the pool, not with the cluster. */
 export interface NodePoolReader extends Pick<
   LoopDriver,
   'poolsOfNode' | 'poolsOfPod' | 'poolsOfBudget'
 > {
-  /** Begins a pass. */
+  /** Reads what is not watched. Each pass begins with this. */
   poll(signal: AbortSignal): Promise<Polled>;
-  /** Adds the rest from the caches. */
+  /** Adds the nodes, pods and other objects from the caches. */
   cached(polled: Polled): NodePoolObjects;
   /**
-   * The same with nodes from the server, which are at least as new as the Lease. A plan needs them
-   * before it writes.
+   * Replaces the pool's nodes with those of the server, which are at least as new as the Lease. A
+   * plan needs them before it writes.
    */
   withLiveNodes(cached: NodePoolObjects, signal: AbortSignal): Promise<NodePoolObjects>;
   /** The cached nodes outside the pool. */
   otherNodes(this: void): readonly Node[];
-  /** No rollout is running, so pods and budgets do not matter until the next `cached`. */
+  /** Ignores changes of pods and budgets until the next `cached`. Call it if no rollout runs. */
   ignoreWorkloads(): void;
 }
 
+/** The nodes, namespaces and workloads whose changes cause a new plan. */
 const noInterest = {
   nodes: new Set<string>(),
   namespaces: new Set<string>(),
@@ -96,11 +96,14 @@ export function createNodePoolReader(
   source: NodePoolSource,
 ): NodePoolReader {
   const { pool, policy } = source;
-  const labels = Object.entries(source.labels);
+  const poolSelector = Object.entries(source.labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join();
   const isMember = (node: KubeObject): boolean => hasLabels(node, source.labels);
   let interest = noInterest;
 
-  function objectsAround(
+  /** Collects what the drains of these nodes depend on, and watches it from now on. */
+  function collectObjects(
     nodes: readonly Node[],
     lease: KubeObject | undefined,
   ): Omit<NodePoolObjects, keyof Polled> {
@@ -114,16 +117,46 @@ export function createNodePoolReader(
     return { ...objects, nodes };
   }
 
-  const list = async (labelSelector: string, signal: AbortSignal): Promise<readonly Node[]> =>
-    valuesOf(
-      (
-        await listAll<CheckedObject<Node>>(target, resources.nodes, {
-          labelSelector,
-          transform: readNode,
-          signal,
-        })
-      ).items,
+  async function listNodes(labelSelector: string, signal: AbortSignal): Promise<readonly Node[]> {
+    const options = { labelSelector, transform: readNode, signal };
+    const { items } = await listAll<CheckedObject<Node>>(target, resources.nodes, options);
+    return valuesOf(items);
+  }
+
+  async function withLiveNodes(
+    cached: NodePoolObjects,
+    signal: AbortSignal,
+  ): Promise<NodePoolObjects> {
+    const members = await listNodes(poolSelector, signal);
+
+    // Other pools matter only because their drains use the same disruption budgets, and for their
+    // control plane nodes.
+    const selected = cached.budgets.length === 0 ? [] : await listNodes(marks.selected, signal);
+    const roles = members.some(isControlPlaneNode) ? controlPlaneLabels : [];
+    const controlPlane = (await Promise.all(roles.map((role) => listNodes(role, signal)))).flat();
+    const others = [...cached.nodes, ...selected, ...controlPlane].filter(
+      (node) => !isMember(node),
     );
+
+    // A member that the server no longer lists has either left the pool or is gone.
+    const memberNames = new Set(members.map(nameOf));
+    const unlisted = source.followsDepartedNodes
+      ? cached.nodes.filter((node) => isMember(node) && !memberNames.has(nameOf(node)))
+      : [];
+    const unlistedNow = await Promise.all(
+      unlisted.map((node) => find<Node>(target, resources.nodes, { name: nameOf(node) }, signal)),
+    );
+    const departed = unlistedNow.filter((node) => node !== undefined);
+
+    const nodes = lastOfEachName([...others, ...departed, ...members]);
+    return { ...cached, ...collectObjects(nodes, cached.lease) };
+  }
+
+  function isAffectedBy(node: CheckedObject<Node>): boolean {
+    if (isMember(node)) return true;
+    if (interest === noInterest) return false;
+    return isTaken(node) || interest.nodes.has(nameOf(node));
+  }
 
   return {
     async poll(signal) {
@@ -136,42 +169,14 @@ export function createNodePoolReader(
         ? caches.nodes.list().filter(isControlPlaneNode)
         : [];
       const nodes = valuesOf([...new Set([...takenNodes(caches), ...controlPlane, ...members])]);
-      return { ...polled, ...objectsAround(nodes, polled.lease) };
+      return { ...polled, ...collectObjects(nodes, polled.lease) };
     },
-    async withLiveNodes(cached, signal) {
-      const members = await list(labels.map((label) => label.join('=')).join(), signal);
-      // Other pools matter only because their drains use the same disruption budgets, and for their
-      // control plane nodes.
-      const selected = cached.budgets.length === 0 ? [] : await list(marks.selected, signal);
-      const roles = members.some(isControlPlaneNode) ? controlPlaneLabels : [];
-      const controlPlane = (await Promise.all(roles.map((label) => list(label, signal)))).flat();
-      const names = new Set(members.map(nameOf));
-      const missing = source.followsDepartedNodes
-        ? cached.nodes.filter((node) => isMember(node) && !names.has(nameOf(node)))
-        : [];
-      const left = await Promise.all(
-        missing.map((node) => find<Node>(target, resources.nodes, { name: nameOf(node) }, signal)),
-      );
-      const others = [...cached.nodes, ...selected, ...controlPlane].filter(
-        (node) => !isMember(node),
-      );
-      const nodes = new Map(
-        [...others, ...left.flatMap((node) => node ?? []), ...members].map((node) => [
-          nameOf(node),
-          node,
-        ]),
-      );
-      return { ...cached, ...objectsAround([...nodes.values()], cached.lease) };
-    },
+    withLiveNodes,
     otherNodes: () => valuesOf(caches.nodes.list().filter((node) => !isMember(node))),
     ignoreWorkloads: () => {
       interest = noInterest;
     },
-    poolsOfNode: (node) =>
-      isMember(node) ||
-      (interest !== noInterest && (isTaken(node) || interest.nodes.has(nameOf(node))))
-        ? [pool]
-        : [],
+    poolsOfNode: (node) => (isAffectedBy(node) ? [pool] : []),
     poolsOfPod: (pod) =>
       interest.nodes.has(nodeNameOf(pod)) || belongsTo(interest.workloads, pod) ? [pool] : [],
     poolsOfBudget: (budget) => (interest.namespaces.has(namespaceOf(budget)) ? [pool] : []),
@@ -179,38 +184,52 @@ export function createNodePoolReader(
 }
 
 /**
- * What `checkDrain` needs for these nodes: all nodes, and the other pods of their workloads and
- * jobs.
+ * Collects what `checkDrain` needs for these nodes: all nodes, and the other pods of their
+ * workloads and jobs.
  */
 export function drainCheckObjects(
   caches: ClusterCaches,
   nodeNames: readonly string[],
 ): Required<NodeObjects> {
-  const own = nodeNames.flatMap((name) => podsOn(caches, name));
-  const families = new Set(own.map(podFamilyKey));
+  const podsOnNodes = nodeNames.flatMap((name) => podsOn(caches, name));
+  const families = new Set(podsOnNodes.map(podFamilyKey));
+
   // A job may span several controllers. The cache keeps `containers` for the pods of jobs, and for
   // few others.
   const mayBeJob = ({ value }: CheckedObject<Pod>): boolean =>
     value?.spec?.containers !== undefined;
-  const withJobs = new Set(own.filter(mayBeJob).map(namespaceOf));
+  const namespacesWithJobs = new Set(podsOnNodes.filter(mayBeJob).map(namespaceOf));
   const isRelated = (pod: CheckedObject<Pod>): boolean =>
-    families.has(podFamilyKey(pod)) || (mayBeJob(pod) && withJobs.has(namespaceOf(pod)));
+    families.has(podFamilyKey(pod)) || (mayBeJob(pod) && namespacesWithJobs.has(namespaceOf(pod)));
+
   const objects = collectWorkloadObjects(
     caches,
     new Set(nodeNames),
-    own,
-    own.length === 0 ? undefined : isRelated,
+    podsOnNodes,
+    podsOnNodes.length === 0 ? undefined : isRelated,
   );
   return { ...objects, nodes: valuesOf(caches.nodes.list()) };
 }
 
-/** Anything else would mean one thing to `hasLabels` and another in a label selector. */
+/** Removes duplicates by name. Of several copies of a node, the last one is kept. */
+export function lastOfEachName(nodes: readonly Node[]): readonly Node[] {
+  const nodesByName = new Map(nodes.map((node) => [nameOf(node), node]));
+  return [...nodesByName.values()];
+}
+
+/**
+ * Whether a key and a value have only the characters of a label. Any other character could mean one
+ * thing to `hasLabels` and another in a label selector.
+ */
 export const isLabel = ([key, value]: readonly [string, unknown]): boolean =>
   typeof value === 'string' && /^[\w./-]+=[\w.-]*$/.test(`${key}=${value}`);
 
 export const hasLabels = ({ metadata }: KubeObject, labels: NodePoolSource['labels']): boolean =>
   Object.entries(labels).every(([key, value]) => metadata?.labels?.[key] === value);
 
-/** The same for all ReplicaSets of a Deployment, whose names differ only in their last part. */
+/**
+ * Identifies a pod's controller without the last part of its name, so that all ReplicaSets of a
+ * Deployment have the same key.
+ */
 const podFamilyKey = (pod: CheckedObject<Pod>): string =>
   `${pod.metadata.namespace}/${controllerOf(pod)?.name?.replace(/-[^-]*$/, '')}`;

@@ -1,29 +1,28 @@
+// Runs the controller's loop for one pool, on behalf of `runConductor` and `runNodeRollout`. It
+// connects the loop to the caller's callbacks and probes, and ends it.
 import {
   type Check,
   type Clock,
   type EventRecorder,
   type KubeClient,
-  type KubeError,
   type Metrics,
   type Resource,
   silentLogger,
-  StartError,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
 import type { NodeObjects } from '@gardener-inplace/rollout';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
-import type { Step } from '../loop/driver.js';
 import { deletionWarnings } from '../loop/events.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';
-import type { Refusal } from '../loop/perform.js';
+import { isListing } from '../loop/outage.js';
 import { namespaceWarnings } from '../loop/workloads.js';
 import { createNodePoolDriver, type NodePoolKind, type NodePoolPlan } from './driver.js';
-import { createOutage, isListing, mayPass, outageMilliseconds } from '../loop/outage.js';
+import { createFailureHandler } from './failures.js';
 import { drainCheckObjects } from './reader.js';
 
 type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
 
-/** `ConductorOptions` describes them. */
+/** `ConductorOptions` describes these. */
 interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOptions['calling']> {
   readonly target: KubeClient;
   readonly isFinal?: ((plan: P) => boolean) | undefined;
@@ -38,21 +37,16 @@ interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOpt
   readonly onPlan?: ((plan: P, objectsOf: ObjectsOf) => void) | undefined;
   readonly onApplied?: ((plan: P, snapshot: S) => void) | undefined;
   readonly onWarning?: ((text: string) => void) | undefined;
-  /** While this holds, an outage may last any time. */
+  /** While this returns true, an outage may last any time. */
   readonly isBusy?: (() => boolean) | undefined;
 }
 
-/** Changes come in bursts; one pass handles them all. */
+type Ending<P> = { readonly plan: P } | { readonly error: unknown };
+
+/** Changes come in bursts, so a pass waits this long to handle them all at once. */
 const settleMilliseconds = 250;
-/** A pass ends at least every 30 seconds. */
+/** A healthy loop ends a pass at least every 30 seconds. */
 const stuckMilliseconds = 10 * 60_000;
-/** A server that answers reads has loaded its roles, or is about to. */
-const neverAllowedMilliseconds = 10_000;
-/**
- * A conductor that loses a race for the Lease has little left to write, so it does not lose this
- * many in a row.
- */
-const toleratedConflicts = 5;
 
 /**
  * Runs the loop for one pool until a plan is final, the signal aborts, or an outage has lasted too
@@ -72,94 +66,41 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     onWarning = () => undefined,
   } = options;
   for (const warning of deletionWarnings(kind.policy)) onWarning(warning);
+
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
-  let end: { readonly plan: P } | { readonly error: unknown } | undefined;
-  const endWith = (outcome: NonNullable<typeof end>): void => {
-    // Stopping makes running requests fail.
-    if ('plan' in outcome || !signal.aborted) end ??= outcome;
+  let ending: Ending<P> | undefined;
+  function endWith(outcome: Ending<P>): void {
+    // The caller's signal makes running requests fail, and those errors do not count.
+    if ('plan' in outcome || !signal.aborted) ending ??= outcome;
     stop();
-  };
-
-  const outage = createOutage(clock);
-  /** The time for which only the creation of the Lease has been refused. */
-  const creation = createOutage(clock);
-  let conflicts = 0;
-  let unready: string | undefined = 'the pool has not been read yet';
-  let lastPass: number | undefined;
-  let hasSeenLease = false;
-  let hasNamedRead = false;
-
-  function waitOut(error: KubeError | StartError, text: string, why: string): void {
-    // The update may be the cause of the outage, as on a sole control plane node.
-    if (options.isBusy?.()) outage.end();
-    if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= outageMilliseconds) {
-      return endWith({ error });
-    }
-    unready = why;
-    onWarning(`${text}; retrying`);
   }
 
+  const failures = createFailureHandler({
+    pool: kind.pool,
+    clock,
+    isDryRun: dryRun !== undefined,
+    stopping: stopping.signal,
+    isBusy: () => options.isBusy?.() ?? false,
+    onWarning,
+    endWithError: (error) => endWith({ error }),
+  });
+  let hasWarnedOfFailingRead = false;
   function onPassed(): void {
-    outage.end();
-    unready = undefined;
-    hasNamedRead = false;
-    conflicts = 0;
+    failures.onPassed();
+    hasWarnedOfFailingRead = false;
   }
 
-  function onFailure(error: unknown): void {
-    creation.end();
-    if (mayPass(error)) waitOut(error, error.message, `a request failed (${error.reason})`);
-    else endWith({ error });
-  }
-
-  function onRefused(
-    { subject, isRecord }: Step,
-    { write, error, isConflictOrGone }: Refusal,
-  ): void {
-    if (dryRun !== undefined) return endWith({ error });
-    if (error === undefined) return;
-    // The loop goes on without a node that refuses every write.
-    if (!isRecord) {
-      return isConflictOrGone
-        ? undefined
-        : onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
-    }
-    const lease = `the Lease ${write.object.namespace}/${write.object.name}`;
-    if (isConflictOrGone) {
-      const why = `${lease} changes faster than it can be written to`;
-      conflicts += 1;
-      if (conflicts > toleratedConflicts) {
-        waitOut(error, `${why}; stop what keeps rewriting it`, why);
-      }
-      return;
-    }
-    if (write.verb !== 'create' || error.code !== 403) return onFailure(error);
-    const why = `${lease} ${hasSeenLease ? 'is gone' : 'does not exist'} and may not be created`;
-    const detail = `${why} (${error.message})`;
-    const { namespace, name } = write.object;
-    const emptyLease = JSON.stringify({
-      apiVersion: 'coordination.k8s.io/v1',
-      kind: 'Lease',
-      metadata: { namespace, name },
-    });
-    const help = `create it yourself (Argo CD does not sync Leases): echo '${emptyLease}' | kubectl create -f -`;
-    const missing = new StartError('LEASE_MISSING', { where: `pool ${kind.pool}`, detail, help });
-    if (!hasSeenLease && creation.failed() >= neverAllowedMilliseconds) {
-      return endWith({ error: missing });
-    }
-    waitOut(missing, `${detail}; ${help}`, why);
-  }
-
-  /** It is called outside a reconcile, where an error would end the process. */
-  const onAnswer: typeof options.onAnswer = (...answered) => {
+  // The loop calls this outside a reconcile, where an error would end the process.
+  const onAnswer: typeof options.onAnswer = (...args) => {
     try {
-      options.onAnswer?.(...answered);
+      options.onAnswer?.(...args);
     } catch (error) {
       endWith({ error });
     }
   };
 
+  let lastPassAt: number | undefined;
   const loop = createLoop({
     target: withCompleteWrites(options.target, dryRun),
     readPod: createDrainCheckPodReader(),
@@ -174,42 +115,39 @@ export async function runNodePool<P extends NodePoolPlan, S>(
       onAnswer,
       ending: { interrupted: signal, onWarning },
     },
-    // The length of the outage decides when to stop waiting.
+    // The failure handler decides when to stop waiting, by the length of the outage.
     syncTimeoutMilliseconds: Infinity,
     onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),
-    isStatusFinal: () => end !== undefined && ('plan' in end || hasNamedRead),
+    isStatusFinal: () => ending !== undefined && ('plan' in ending || hasWarnedOfFailingRead),
     onReconciled: () => {
-      lastPass = clock.monotonic();
+      lastPassAt = clock.monotonic();
     },
   });
   const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
-  let unmatched: readonly string[] = [];
+
+  let lastNamespaceWarnings: readonly string[] = [];
   function warnOfNamespaces(): void {
-    const before = unmatched;
-    unmatched = namespaceWarnings(loop.caches, kind.policy);
-    for (const warning of unmatched) if (!before.includes(warning)) onWarning(warning);
+    const previous = lastNamespaceWarnings;
+    lastNamespaceWarnings = namespaceWarnings(loop.caches, kind.policy);
+    for (const warning of lastNamespaceWarnings) {
+      if (!previous.includes(warning)) onWarning(warning);
+    }
   }
+
   const driver = createNodePoolDriver(loop, kind, {
     isFinal: options.isFinal ?? (() => false),
     isDryRun: dryRun !== undefined,
     onStart(plan) {
-      // Before a user confirms the rollout.
+      // A user must see these warnings before confirming the rollout.
       warnOfNamespaces();
       return options.onStart?.(plan, objectsOf);
     },
     onPlan(plan, { lease }) {
-      hasSeenLease ||= lease !== undefined;
+      if (lease !== undefined) failures.onLeaseSeen();
       warnOfNamespaces();
       options.onPlan?.(plan, objectsOf);
     },
-    onStep(step, refusal) {
-      if (refusal !== undefined) {
-        onRefused(step, refusal);
-      } else if (step.isRecord) {
-        hasSeenLease = true;
-        conflicts = 0;
-      }
-    },
+    onStep: failures.onStep,
     onApplied(plan, snapshot) {
       onPassed();
       options.onApplied?.(plan, snapshot);
@@ -218,56 +156,63 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     onFinal: (plan) => endWith({ plan }),
     onStandBy: onPassed,
     onInterrupted(cause) {
-      if (!hasNamedRead) onWarning(cause);
-      hasNamedRead = true;
+      if (!hasWarnedOfFailingRead) onWarning(cause);
+      hasWarnedOfFailingRead = true;
     },
     onFailure(error, source) {
-      if (source === 'first-list' && isListing(Object.values({ ...loop.caches }))) outage.end();
+      const isStillListing =
+        source === 'first-list' && isListing(Object.values({ ...loop.caches }));
+      if (isStillListing) failures.endOutage();
       // One broken watch is routine. If it stays broken, the next pass fails.
-      if (source !== 'watch') onFailure(error);
+      if (source !== 'watch') failures.onFailure(error);
     },
   });
 
   // The first lists of a large cluster may take longer than any limit, so the time counts from the
   // first pass.
   const isStuck = (): boolean =>
-    lastPass !== undefined && clock.monotonic() - lastPass > stuckMilliseconds;
+    lastPassAt !== undefined && clock.monotonic() - lastPassAt > stuckMilliseconds;
   options.onWatching?.({
     live: () => (isStuck() ? 'no reconcile has finished for 10 minutes' : undefined),
-    ready: () => unready,
+    ready: () => failures.whyNotReady(),
   });
+
   signal.addEventListener('abort', stop);
   try {
     if (!signal.aborted) await loop.run(driver, stopping.signal, stopping.signal);
   } finally {
     signal.removeEventListener('abort', stop);
     // The caller may now wait for its updates, and must not be restarted for that.
-    lastPass = undefined;
+    lastPassAt = undefined;
   }
-  if (end !== undefined && 'error' in end) throw end.error;
-  return end?.plan;
+
+  if (ending !== undefined && 'error' in ending) throw ending.error;
+  return ending?.plan;
 }
 
 /** An access review is sent with `create`, but it is a question and stores nothing. */
 const isReview = ({ group }: Resource): boolean => group === 'authorization.k8s.io';
 
 /**
- * A write that is aborted on its way might be applied without being reported. Evictions are not
- * reported, and may hang.
+ * Wraps a client so that its writes ignore their signals, and follow the mode of a dry run. A write
+ * that is aborted on its way might be applied without being reported. Evictions keep their signals,
+ * because they are not reported and may hang.
  */
 function withCompleteWrites(client: KubeClient, mode: 'client' | 'server' | undefined): KubeClient {
   const dryRun = mode === 'server';
-  const skipped = mode === 'client' ? Promise.resolve({} as never) : undefined;
+  const skippedWrite = mode === 'client' ? Promise.resolve({} as never) : undefined;
   return {
     ...client,
     create(resource, object, call) {
       if (isReview(resource)) return client.create(resource, object, call);
-      return skipped ?? client.create(resource, object, { ...call, signal: undefined, dryRun });
+      return (
+        skippedWrite ?? client.create(resource, object, { ...call, signal: undefined, dryRun })
+      );
     },
     patch: (resource, object, patch, call) =>
-      skipped ?? client.patch(resource, object, patch, { ...call, signal: undefined, dryRun }),
+      skippedWrite ?? client.patch(resource, object, patch, { ...call, signal: undefined, dryRun }),
     delete: (resource, object, call) =>
-      skipped ?? client.delete(resource, object, { ...call, signal: undefined, dryRun }),
-    evict: (pod, call) => skipped ?? client.evict(pod, { ...call, dryRun }),
+      skippedWrite ?? client.delete(resource, object, { ...call, signal: undefined, dryRun }),
+    evict: (pod, call) => skippedWrite ?? client.evict(pod, { ...call, dryRun }),
   };
 }

@@ -1,4 +1,5 @@
-// The warnings that `runNodeRollout` shows to its user.
+// Writes the warnings of `runNodeRollout`, and turns thrown values into text for a warning or a
+// Node.
 import type { Clock } from '@gardener-inplace/kube-runtime';
 
 const warningRepeatMilliseconds = 5 * 60_000;
@@ -11,46 +12,47 @@ export function warnOnStandardError(
   pool: string,
   clock: Pick<Clock, 'monotonic'>,
 ): (text: string) => void {
-  const written = new Map<string, number>();
+  const writtenAt = new Map<string, number>();
   return (text) => {
     const now = clock.monotonic();
-    for (const [earlier, at] of written) {
-      if (now - at >= warningRepeatMilliseconds) written.delete(earlier);
+    for (const [earlier, at] of writtenAt) {
+      if (now - at >= warningRepeatMilliseconds) writtenAt.delete(earlier);
     }
-    if (written.has(text)) return;
-    written.set(text, now);
+    if (writtenAt.has(text)) return;
+    writtenAt.set(text, now);
     process.stderr.write(`warning: pool ${pool}: ${text}\n`);
   };
 }
 
-const mostCauses = 8;
-const longestObject = 500;
-const secretKey = /pass|secret|token|key|auth|cookie|credential/i;
+const maxCauses = 8;
+const maxObjectLength = 500;
+const credentialKey = /pass|secret|token|key|auth|cookie|credential/i;
 
 /**
- * The message of a thrown value, followed by those of its causes: `fetch failed: connect
- * ECONNREFUSED 127.0.0.1:443`.
+ * Describes a thrown value by its message, followed by those of its causes:
+ * `fetch failed: connect ECONNREFUSED 127.0.0.1:443`.
  */
 export const describeError = (thrown: unknown): string =>
-  joined(listCauseChain(thrown).map(formatMessage));
+  joinMessages(listCauseChain(thrown).map(formatMessage));
 
 /**
- * For a Node, which many may read. A cause may quote a command line, so only its code is kept:
- * `fetch failed: ECONNREFUSED`.
+ * Describes a thrown value for a Node, which many users may read. A cause may quote a command line,
+ * so only its code is kept: `fetch failed: ECONNREFUSED`.
  */
 export const summarizeError = (thrown: unknown): string =>
-  joined([formatMessage(thrown), ...listCauseChain(thrown).map(codeOf)]);
+  joinMessages([formatMessage(thrown), ...listCauseChain(thrown).map(codeOf)]);
 
 function listCauseChain(thrown: unknown): readonly unknown[] {
+  // The loop also visits the causes that it adds, and the Set keeps it out of a cycle.
   const chain = new Set([thrown]);
   for (const error of chain) {
-    for (const cause of causesOf(error)) if (chain.size < mostCauses) chain.add(cause);
+    for (const cause of causesOf(error)) if (chain.size < maxCauses) chain.add(cause);
   }
   return [...chain];
 }
 
-/** Leaves out what an earlier message has said already. */
-function joined(messages: readonly string[]): string {
+/** Joins messages with colons, and leaves out those that an earlier message contains. */
+function joinMessages(messages: readonly string[]): string {
   const isNew = (message: string, index: number) =>
     message !== '' && !messages.slice(0, index).some((each) => each.includes(message));
   return messages.filter(isNew).join(': ') || 'no reason was given';
@@ -61,7 +63,10 @@ function codeOf(thrown: unknown): string {
   return typeof code === 'string' ? code : '';
 }
 
-/** A connection that fails on several addresses has no message, but an error for each. */
+/**
+ * Lists the direct causes of an error. A connection that fails on several addresses throws an
+ * AggregateError, which has no message but an error for each address.
+ */
 function causesOf(thrown: unknown): readonly unknown[] {
   const { cause } = Object(thrown) as { readonly cause?: unknown };
   return [...(thrown instanceof AggregateError ? (thrown.errors as unknown[]) : []), cause];
@@ -77,13 +82,16 @@ function formatMessage(thrown: unknown): string {
     : message;
 }
 
-/** The text is stored on the Node, so it leaves out what may be a credential. */
+/**
+ * Describes an object that has no message. The text is stored on the Node, so it leaves out the
+ * fields that may be credentials.
+ */
 function formatFields(thrown: object): string {
   if (thrown instanceof Response) return `HTTP ${thrown.status} ${thrown.statusText}`.trim();
   try {
     const withoutSecrets = (key: string, value: unknown): unknown =>
-      key === 'cause' || secretKey.test(key) ? undefined : value;
-    return JSON.stringify(thrown, withoutSecrets).slice(0, longestObject);
+      key === 'cause' || credentialKey.test(key) ? undefined : value;
+    return JSON.stringify(thrown, withoutSecrets).slice(0, maxObjectLength);
   } catch {
     return 'an object that cannot be printed';
   }

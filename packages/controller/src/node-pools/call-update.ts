@@ -1,0 +1,89 @@
+// Calls the user's `update` for one node, and keeps the deadline of that call.
+import { orderView } from '@gardener-inplace/node-state/agent';
+import type { UpdateOrder } from '@gardener-inplace/rollout/internal';
+import type { NodeRequests } from './node-requests.js';
+import type { UpdateContext } from './update-context.js';
+import { describeError, summarizeError } from './warnings.js';
+
+/** The shortest time between two warnings about a call that ignores its signal. */
+const reminderMilliseconds = 60_000;
+const timeoutMessage = 'the update did not finish in time';
+
+interface Outcome {
+  /** The message for the Node. Undefined for a success. */
+  readonly failure?: string | undefined;
+}
+
+/** Resolves to the outcome of the call, or to `stopped` if the caller's signal interrupted it. */
+export async function callUpdate(
+  context: UpdateContext,
+  requests: NodeRequests,
+  order: UpdateOrder,
+): Promise<Outcome | 'stopped'> {
+  const { update, stop, onWarning } = context;
+  if (stop.aborted) return 'stopped';
+
+  const deadline = startDeadline(context, requests, order);
+  try {
+    await update(order.node, order.target, AbortSignal.any([stop, deadline.signal]));
+    return {};
+  } catch (error) {
+    if (stop.aborted) return 'stopped';
+
+    const cause = deadline.signal.aborted ? new Error(timeoutMessage, { cause: error }) : error;
+    onWarning(
+      `node/${requests.name}: the update to ${order.target} failed: ${describeError(cause)}`,
+    );
+    return { failure: deadline.signal.aborted ? timeoutMessage : summarizeError(error) };
+  } finally {
+    await deadline.cancel();
+  }
+}
+
+interface Deadline {
+  /** Aborts when the call is overdue. */
+  readonly signal: AbortSignal;
+  /** Stops the timer. Await the result, because the node may just be being failed. */
+  cancel(): Promise<void> | undefined;
+}
+
+/** Starts the timer that aborts an overdue call and fails its node. */
+function startDeadline(
+  { clock, timeoutMilliseconds, onWarning }: UpdateContext,
+  requests: NodeRequests,
+  order: UpdateOrder,
+): Deadline {
+  const overdue = new AbortController();
+  let hasCallEnded = false;
+  let pendingWrites: Promise<void> | undefined;
+  let timer = clock.startTimer(timeoutMilliseconds, onOverdue);
+
+  function onOverdue(): void {
+    if (overdue.signal.aborted) {
+      onWarning(
+        `node/${requests.name}: the update to ${order.target} ignores its signal, and no other begins until it ends`,
+      );
+    }
+    overdue.abort(new Error(timeoutMessage));
+    pendingWrites = Promise.resolve(pendingWrites).then(() =>
+      requests.retry(failNode, () => hasCallEnded),
+    );
+
+    // A retry of the node cannot begin while this call hangs, so the timer has to fail that too.
+    timer = clock.startTimer(Math.max(timeoutMilliseconds, reminderMilliseconds), onOverdue);
+  }
+
+  async function failNode(): Promise<void> {
+    const node = await requests.read();
+    if (node !== undefined && orderView(node, order).isRecorded) await requests.fail(node);
+  }
+
+  return {
+    signal: overdue.signal,
+    cancel() {
+      hasCallEnded = true;
+      timer.cancel();
+      return pendingWrites;
+    },
+  };
+}

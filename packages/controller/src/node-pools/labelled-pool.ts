@@ -1,0 +1,201 @@
+// How `runNodeRollout` plans its pool: it builds the snapshot for `planNodes`, and turns the plan
+// into steps, of which the first stores the record in the Lease.
+import { type Node, resources } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import type { KubeObject } from '@gardener-inplace/kube-runtime';
+import {
+  type Gate,
+  type NodesOptions,
+  type NodesPlan,
+  type NodesSnapshot,
+  planNodes,
+  type Write,
+} from '@gardener-inplace/rollout';
+import {
+  adaptPlanToPool,
+  annotateRecord,
+  type AnnotationChanges,
+  isGardenerNode,
+  readSharedLease,
+  reportAbandonedRollout,
+} from '@gardener-inplace/rollout/internal';
+import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
+import type { Step } from '../loop/driver.js';
+import { isOver } from '../loop/events.js';
+import type { CompetingTargets } from './competing-targets.js';
+import type { NodePoolKind, PassFacts, Planned } from './driver.js';
+import type { NodeRolloutOptions } from './node-rollout-options.js';
+import { hasLabels, lastOfEachName, type NodePoolObjects } from './reader.js';
+
+type LeaseAddress = NodeRolloutOptions['lease'];
+
+/** The options that may be functions, and so may change between plans. */
+interface Settings {
+  readonly target: string;
+  readonly setAside: NodesSnapshot['setAside'];
+  readonly updateStrategy: NodesOptions['updateStrategy'];
+}
+
+/** What the caller's gates have refused in one plan, by node name. */
+type GateRefusals = Map<string, NonNullable<ReturnType<Gate>>>;
+
+interface LeaseChanges {
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly annotations: AnnotationChanges;
+}
+
+export function createLabelledPool(
+  options: NodeRolloutOptions,
+  competingTargets: CompetingTargets,
+): NodePoolKind<NodesPlan, NodesSnapshot> {
+  const { labels, policy = {}, gates = [], isUpdated } = options;
+  const address = { namespace: options.lease.namespace, name: options.lease.name };
+
+  function standBy(lease: KubeObject | undefined): readonly Step[] | undefined {
+    const { target } = readSettings(options);
+    const turn = competingTargets.decide(lease, target);
+    if (turn.kind === 'wait') return [];
+    if (turn.kind !== 'ask') return undefined;
+
+    const question = buildLeaseStep(address, lease, { annotations: turn.annotations });
+    const onApplied = () => competingTargets.noteWrite('question', target);
+    return [{ ...question, isRecord: false, onApplied }];
+  }
+
+  async function planPool(
+    { lease, ...objects }: NodePoolObjects,
+    facts: PassFacts,
+  ): Promise<Planned<NodesPlan, NodesSnapshot>> {
+    const { record, isRunning } = readSharedLease(lease);
+    const stored = () => ({ isRunning });
+    const labelledNodes = objects.nodes.filter((node) => hasLabels(node, labels));
+    const knownNodes = lastOfEachName([...facts.otherNodes(), ...objects.nodes]);
+    const replicas = await facts.replicas({ record, pods: objects.pods });
+
+    const { target: ownTarget, setAside, updateStrategy } = readSettings(options);
+    const abandonedTarget = competingTargets.abandonedTarget();
+    const target = abandonedTarget ?? ownTarget;
+    const snapshot = {
+      ...objects,
+      record,
+      target,
+      setAside,
+      unwritable: facts.unwritable,
+      evictions: facts.evictions,
+      answers: facts.answers,
+      heartbeats: facts.heartbeats,
+      steering: lease?.metadata?.annotations ?? {},
+      replicas,
+      nodes: labelledNodes.filter((node) => !isGardenerNode(node)),
+      otherNodes: knownNodes,
+    };
+
+    const refusals: GateRefusals = new Map();
+    const plannerOptions = {
+      gates: gates.map((gate) => collectingRefusals(gate, refusals)),
+      isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
+      updateStrategy,
+    };
+    const nodesPlan = planNodes(snapshot, policy, facts.now, plannerOptions);
+    if (abandonedTarget !== undefined) {
+      const report = reportAbandonedRollout(nodesPlan, snapshot, ownTarget);
+      return { plan: report, snapshot, steps: [], requeueAt: Infinity, stored };
+    }
+    const plan = adaptPlanToPool(nodesPlan, {
+      labels,
+      gardenerNodes: labelledNodes.filter(isGardenerNode),
+      callsUpdate: options.update !== undefined,
+    });
+
+    const annotations = {
+      ...annotateRecord(lease, { plan, target, isOver: isOver(plan.poolStatus) }),
+      ...competingTargets.answer(lease, target),
+    };
+    const pool = { ...snapshot, labels, policy, options: plannerOptions, refusals };
+    const changes = addAnnotations(describeNodesLease(lease, pool), annotations);
+    const leaseSteps = changes === undefined ? [] : [buildLeaseStep(address, lease, changes)];
+
+    const requeueAt = facts.now.getTime() + (plan.requeueAfter ?? Infinity);
+    return { plan, snapshot, steps: [...leaseSteps, ...plan.decisions], requeueAt, stored };
+  }
+
+  return {
+    pool: address.name,
+    lease: address,
+    labels,
+    policy,
+    followsDepartedNodes: true,
+    settings: () => readSettings(options),
+    standBy,
+    plan: planPool,
+    storedIn: (lease) => ({ record: readSharedLease(lease).record }),
+  };
+}
+
+const readSettings = (options: NodeRolloutOptions): Settings => ({
+  target: typeof options.target === 'function' ? options.target() : options.target,
+  setAside: options.setAside?.(),
+  updateStrategy: readStrategy(options),
+});
+
+function readStrategy({ updateStrategy }: NodeRolloutOptions): NodesOptions['updateStrategy'] {
+  if (typeof updateStrategy !== 'function') return updateStrategy;
+
+  // A function that returns undefined must not turn a manual pool into an automatic one.
+  const strategy: NodesOptions['updateStrategy'] = updateStrategy();
+  if (strategy === undefined) {
+    throw new TypeError(
+      'runNodeRollout: "updateStrategy" must return AutoInPlaceUpdate or ManualInPlaceUpdate.',
+    );
+  }
+  return strategy;
+}
+
+/** Wraps a caller's gate to collect its refusals, which the Lease shows to `kubectl inplace`. */
+function collectingRefusals(gate: Gate, refusals: GateRefusals): Gate {
+  // `planNodes` reports a gate that is not a function.
+  if (typeof gate !== 'function') return gate;
+
+  return (node, facts) => {
+    const refusal = gate(node, facts);
+    if (refusal !== undefined) refusals.set(nameOf(node), refusal);
+    return refusal;
+  };
+}
+
+function addAnnotations(
+  changes: LeaseChanges | undefined,
+  annotations: AnnotationChanges,
+): LeaseChanges | undefined {
+  if (Object.keys(annotations).length === 0) return changes;
+  return { ...changes, annotations: { ...changes?.annotations, ...annotations } };
+}
+
+/**
+ * Builds the step that creates or patches the Lease. If two replicas have read the same Lease, or
+ * none, the step succeeds for only one of them.
+ */
+function buildLeaseStep(
+  address: LeaseAddress,
+  lease: KubeObject | undefined,
+  changes: LeaseChanges,
+): Step {
+  const destination = { store: 'target', resource: resources.leases, object: address } as const;
+  const write: Write =
+    lease === undefined
+      ? { ...destination, verb: 'create', body: { metadata: { ...address, ...changes } } }
+      : {
+          ...destination,
+          verb: 'patch',
+          type: 'merge',
+          body: { metadata: { resourceVersion: lease.metadata?.resourceVersion, ...changes } },
+        };
+  return {
+    kind: 'record',
+    subject: `Lease/${address.name}`,
+    why: write.verb,
+    writes: [write],
+    isRequired: true,
+    isRecord: true,
+  };
+}

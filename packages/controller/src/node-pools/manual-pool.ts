@@ -1,0 +1,141 @@
+// How `runConductor` plans a Shoot's manual pool: it builds the snapshot for `planConductor`, and
+// turns the plan's writes into steps.
+import { marks } from '@gardener-inplace/api';
+import type { KubeObject } from '@gardener-inplace/kube-runtime';
+import {
+  type ConductorPlan,
+  type ConductorSnapshot,
+  type ConductorWrite,
+  type DecisionKind,
+  planConductor,
+  type PoolPolicy,
+  type Write,
+} from '@gardener-inplace/rollout';
+import {
+  conductorLease,
+  readConductorRecord,
+  runningPolicyWrites,
+} from '@gardener-inplace/rollout/conductor';
+import { chooseConductorWrites } from '@gardener-inplace/rollout/internal';
+import type { Step } from '../loop/driver.js';
+import type { NodePoolKind, PassFacts, Planned } from './driver.js';
+import type { NodePoolObjects } from './reader.js';
+import type { UnusedMarks } from './unused-marks.js';
+
+/** `ConductorOptions` describes these. */
+interface ManualPoolOptions {
+  readonly pool: string;
+  readonly policy?: PoolPolicy | undefined;
+  readonly dryRun?: 'client' | 'server' | undefined;
+  readonly onWrite?: ((write: ConductorWrite) => void) | undefined;
+}
+
+/** An eviction, or the check that a node is drained. */
+type DrainWrite = Write & { readonly purpose: 'drain' };
+
+const kindByPurpose: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
+  record: 'record',
+  select: 'select',
+  'remove-stray-selection': 'repair',
+  autoscaler: 'configure',
+  stage: 'configure',
+  close: 'configure',
+  open: 'configure',
+  cordon: 'drain',
+  'give-back': 'configure',
+  note: 'configure',
+};
+
+export function createManualPool(
+  { pool, policy = {}, dryRun, onWrite }: ManualPoolOptions,
+  unusedMarks: UnusedMarks,
+): NodePoolKind<ConductorPlan, ConductorSnapshot> {
+  async function planPool(
+    objects: NodePoolObjects,
+    facts: PassFacts,
+  ): Promise<Planned<ConductorPlan, ConductorSnapshot>> {
+    const replicas = await facts.replicas(objects);
+    const snapshot = {
+      ...objects,
+      pool,
+      isAfterGap: facts.isAfterGap,
+      unwritable: facts.unwritable,
+      answers: dryRun === undefined ? facts.answers : undefined,
+      replicas,
+      heartbeats: facts.heartbeats,
+      otherNodes: facts.otherNodes(),
+      isStagingDenied: unusedMarks.wasDenied('stage'),
+    };
+
+    // Without eviction responses, the planner selects nodes and does not drain them.
+    const mayDrain = await unusedMarks.mayDrain(facts.evictions);
+    const evictions = mayDrain ? facts.evictions : undefined;
+    const fullPlan = planConductor({ ...snapshot, evictions }, policy, facts.now);
+
+    const policyWrites = facts.isFirst ? runningPolicyWrites(snapshot, fullPlan, policy) : [];
+    const deniedPurposes = Object.keys(kindByPurpose).filter(unusedMarks.wasDenied);
+    const conductor = { policyWrites, deniedPurposes };
+    const { plan, writes } = chooseConductorWrites(fullPlan, conductor, facts.now);
+    unusedMarks.note(snapshot, plan);
+
+    return {
+      plan,
+      snapshot,
+      steps: writes.map(buildStep),
+      requeueAt: plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt),
+      stored: () => readStoredRollout(objects.lease),
+      isReleasedByOthers: true,
+    };
+  }
+
+  function buildStep(write: ConductorWrite | DrainWrite): Step {
+    const step = {
+      subject: `${write.resource.kind}/${write.object.name}`,
+      writes: [write],
+      // The pool's limit holds only if the conductor stops at its first failed write.
+      isRequired: write.verb !== 'evict',
+    };
+    if (write.purpose === 'drain') {
+      return { ...step, kind: 'drain', why: 'the node must be empty before it is selected' };
+    }
+    return {
+      ...step,
+      ...describeWrite(write, pool),
+      isRecord: write.purpose === 'record',
+      onApplied: () => onWrite?.(write),
+      doesWithout: (refusal) => unusedMarks.isDenied(write, refusal),
+    };
+  }
+
+  return {
+    pool,
+    policy,
+    labels: { [marks.pool]: pool },
+    lease: conductorLease(pool),
+    storedIn: (lease) => ({ lease }),
+    plan: planPool,
+  };
+}
+
+/** Says what a write does and why, for its Event. */
+function describeWrite(
+  { purpose, body }: ConductorWrite,
+  pool: string,
+): Pick<Step, 'kind' | 'why'> {
+  // The annotation of a canceled drain holds a time, a space and the reason.
+  const canceledDrain = (body as KubeObject).metadata?.annotations?.[marks.drainRefused];
+  if (typeof canceledDrain === 'string') {
+    return { kind: 'give-up', why: canceledDrain.replace(/^\S+ /, '') };
+  }
+
+  const kind = kindByPurpose[purpose];
+  if (purpose === 'select') return { kind, why: `selected for the update of pool ${pool}` };
+  return { kind, why: purpose.replaceAll('-', ' ') };
+}
+
+/** Reads from the Lease whether a rollout is running, and which nodes have its slots. */
+function readStoredRollout(lease: ConductorSnapshot['lease']) {
+  const stored = readConductorRecord(lease);
+  const running = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
+  return { isRunning: running !== undefined, away: running?.slots.map(({ node }) => node) };
+}

@@ -1,0 +1,113 @@
+// The annotations of the Lease that the replicas of `runNodeRollout` share: what they mean, how
+// they are read, and how a plan is stored in them.
+import { maxSlots } from '../core/gates/limit.js';
+import type { NodesPlan } from '../drivers/nodes/types.js';
+
+/** Lease annotation, set by `runNodeRollout`. The stored state of the rollout. */
+const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
+/**
+ * Lease annotation, set by `runNodeRollout`. The target that the stored state of the rollout
+ * belongs to.
+ */
+const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
+/**
+ * Lease annotation, set by `runNodeRollout`. While a rollout runs, the nodes that are not back in
+ * service.
+ */
+const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
+/**
+ * Lease annotation, set by `runNodeRollout`. A standby replica with another target asks whether the
+ * active replica still runs. The value is the standby's target.
+ */
+export const questionAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
+/**
+ * Lease annotation, set by `runNodeRollout`. The last `nodes-rival-target` that the active replica
+ * answered. It shows that a replaced replica exists. The active replica removes the annotation when
+ * it stops.
+ */
+export const answeredAnnotation = 'inplace.gardener.cloud/nodes-answered-target';
+/**
+ * Lease annotation, set by `runNodeRollout`. The last 20 targets that were replaced, separated by
+ * spaces. A process that starts with one of them first asks whether the active replica still runs.
+ */
+export const replacedAnnotation = 'inplace.gardener.cloud/nodes-replaced-targets';
+/**
+ * Lease annotation, set by `runNodeRollout`. The target of an active replica that has stopped. Any
+ * other active replica removes it.
+ */
+export const stoppedAnnotation = 'inplace.gardener.cloud/nodes-stopped-target';
+
+export interface Lease {
+  readonly metadata?: {
+    readonly resourceVersion?: string | undefined;
+    readonly annotations?: Readonly<Record<string, string>> | undefined;
+  };
+}
+
+/** The annotations of a merge patch. Null removes an annotation. */
+export type AnnotationChanges = Readonly<Record<string, string | null | undefined>>;
+
+/** What the Lease says. The annotations above describe the fields. */
+export interface LeaseState {
+  readonly record: string | undefined;
+  readonly target: string | undefined;
+  /** Whether a rollout has begun and is not over. */
+  readonly isRunning: boolean;
+  readonly question: string | undefined;
+  readonly answeredTarget: string | undefined;
+  readonly replacedTargets: readonly string[];
+  readonly stoppedTarget: string | undefined;
+  readonly resourceVersion: string;
+}
+
+/** Reads the shared Lease. A missing Lease reads like one without annotations. */
+export function readSharedLease(lease: Lease | undefined): LeaseState {
+  const { annotations = {}, resourceVersion = '' } = lease?.metadata ?? {};
+  return {
+    record: annotations[recordAnnotation],
+    target: annotations[targetAnnotation],
+    isRunning: annotations[updatingAnnotation] !== undefined,
+    question: annotations[questionAnnotation],
+    answeredTarget: annotations[answeredAnnotation],
+    replacedTargets: annotations[replacedAnnotation]?.split(' ') ?? [],
+    stoppedTarget: annotations[stoppedAnnotation],
+    resourceVersion,
+  };
+}
+
+interface PlanToStore {
+  readonly plan: NodesPlan;
+  readonly target: string;
+  /** Whether the rollout ends with this plan. */
+  readonly isOver: boolean;
+}
+
+/** Returns the annotations that store a plan, or none if the Lease has its record already. */
+export function annotateRecord(
+  lease: Lease | undefined,
+  { plan, target, isOver }: PlanToStore,
+): AnnotationChanges {
+  if (plan.record === readSharedLease(lease).record) return {};
+
+  // Null removes the annotation in a patch, but a new Lease would store it as an empty string.
+  const removal = lease === undefined ? undefined : null;
+  return {
+    [recordAnnotation]: plan.record,
+    [targetAnnotation]: target,
+    [updatingAnnotation]: isOver ? removal : findUnavailableNodes(plan).join(),
+  };
+}
+
+/**
+ * Names the nodes that are not back in service once the plan is applied. The list is no longer than
+ * a pool can have slots, so that it fits into the Lease beside the record.
+ */
+function findUnavailableNodes({ decisions, poolStatus }: NodesPlan): readonly string[] {
+  const selected = decisions
+    .filter(({ kind }) => kind === 'select')
+    .map(({ subject }) => subject.replace('Node/', ''));
+  const unavailable = poolStatus.nodes
+    .filter(({ state }) => state === 'updating' || state === 'failed')
+    .map(({ name }) => name);
+  return [...new Set([...selected, ...unavailable])].slice(0, maxSlots);
+}

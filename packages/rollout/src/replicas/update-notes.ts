@@ -1,0 +1,142 @@
+// Decides whether another process is still updating a node. A Node shows that an update has begun,
+// but not whether its process still runs, and the Node may be deleted meanwhile. So the process
+// that calls `update` keeps a note about the node in a Lease, and renews it while the call runs.
+import { isRecord } from '@gardener-inplace/api';
+import { measureSilence, type Silence } from './silence.js';
+
+/** Several renewals of a note fit into this, however short the timeout of an update is. */
+const shortestSilenceMilliseconds = 20_000;
+
+/** What is known about the last call of `update` for a node. It is stored as JSON. */
+export interface UpdateNote {
+  /** Present while the call runs. The value changes with every renewal. */
+  readonly runningAt?: number;
+  /** The milliseconds after which the process aborts the call. */
+  readonly timeout?: number;
+  /** How many processes have died in this update before. */
+  readonly deaths?: number;
+  /** The call has ended without a result on the Node. The value is the start of its attempt. */
+  readonly stopped?: string;
+  readonly carried?: CarriedOutcome;
+}
+
+/** The outcome of a call that could not be written to its Node, as when the Node was gone. */
+export interface CarriedOutcome {
+  readonly target: string;
+  /** Undefined for a success. */
+  readonly failure?: string | undefined;
+  /** The machine's `systemUUID`. */
+  readonly host?: string | undefined;
+  /** The UID of the Node that was updated. */
+  readonly uid?: string | undefined;
+  /** Until when the outcome counts for a Node that registers again, in milliseconds since 1970. */
+  readonly until: number;
+}
+
+export interface NoteObservation {
+  /** The node's note in the Lease, as JSON. */
+  readonly storedNote: string | undefined;
+  /** A note that this process has yet to write or still renews. Null stands for its removal. */
+  readonly ownNote: UpdateNote | null | undefined;
+  /** The start of the last attempt that the Node shows. */
+  readonly lastAttempt: string | undefined;
+  /** Whether the Node shows that attempt as running. */
+  readonly isUpdating: boolean;
+  /** The update timeout of this process. */
+  readonly timeoutMilliseconds: number;
+}
+
+/** What a process that wants to update a node knows about the call before its own. */
+export interface PreviousCall {
+  /** Whether no other call is at work on the node, because it has ended or its process is dead. */
+  readonly isFree: boolean;
+  /**
+   * Set if the call's process has missed several renewals. The process counts as dead once it has
+   * been silent for this many milliseconds.
+   */
+  readonly silenceLimit: number | undefined;
+  readonly carried: CarriedOutcome | undefined;
+  /** Whether the note reports the end of the attempt that the Node still shows as running. */
+  readonly isSameAttempt: boolean;
+  /** How many processes have died in the node's update. It holds only if the node is free. */
+  readonly deaths: number;
+}
+
+interface CallJudgment {
+  /** Pass it with the next observation of the node. */
+  readonly silence: Silence;
+  readonly previousCall: PreviousCall;
+}
+
+/**
+ * Judges from a node's note whether the previous call is over. Call it after each read of the note.
+ *
+ * A silent process may have lost its connection and still be updating. It aborts its call at its
+ * timeout, so it counts as dead only after a silence that is at least as long.
+ *
+ * @param now in monotonic milliseconds
+ */
+export function judgePreviousCall(
+  previousSilence: Silence | undefined,
+  observation: NoteObservation,
+  now: number,
+): CallJudgment {
+  const { storedNote, ownNote, lastAttempt, isUpdating, timeoutMilliseconds } = observation;
+  const note = ownNote === undefined ? parseNote(storedNote) : ownNote;
+  const runningAttempt = isUpdating ? lastAttempt : undefined;
+
+  const isSameAttempt = runningAttempt !== undefined && note?.stopped === runningAttempt;
+  const hasEnded = runningAttempt === undefined ? !isRunningNote(note) : isSameAttempt;
+
+  const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);
+  const limit = Math.max(ownLimit, note?.timeout ?? 0);
+  const signOfLife = { sign: `${runningAttempt} ${storedNote}`, limitMilliseconds: ownLimit };
+  const silence = measureSilence(previousSilence, signOfLife, now);
+  const hasMissedRenewals = !hasEnded && silence.milliseconds >= shortestSilenceMilliseconds;
+
+  // An attempt that has not ended frees its node only by the death of its process.
+  const endsByDeath = runningAttempt !== undefined && !hasEnded;
+  const previousCall = {
+    isFree: hasEnded || silence.milliseconds >= limit,
+    silenceLimit: hasMissedRenewals ? limit : undefined,
+    carried: note?.carried,
+    isSameAttempt,
+    deaths: endsByDeath ? (note?.deaths ?? 0) + 1 : countEarlierDeaths(note, lastAttempt),
+  };
+  return { silence, previousCall };
+}
+
+/** Whether a note says that its call is running, so that its process has to renew it. */
+export const isRunningNote = (note: UpdateNote | null): boolean =>
+  isRecord(note) && 'runningAt' in note;
+
+/**
+ * Reads the count from a note about the Node's last attempt. That is how the count outlasts the
+ * drain between two calls. A note about another attempt belongs to an earlier update.
+ */
+function countEarlierDeaths(note: UpdateNote | null, lastAttempt: string | undefined): number {
+  if (lastAttempt === undefined || note?.stopped !== lastAttempt) return 0;
+  return note.deaths ?? 0;
+}
+
+/** Parses a stored note. A note that cannot be read counts as running, because it may be. */
+function parseNote(json: string | undefined): UpdateNote | null {
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(json ?? 'null');
+  } catch {
+    return { runningAt: 0 };
+  }
+  if (parsed === null) return null;
+  if (!isRecord(parsed)) return { runningAt: 0 };
+
+  const hasEnded = 'stopped' in parsed || isRecord(parsed['carried']);
+  if (hasEnded) return parsed;
+  return {
+    runningAt: 0,
+    timeout: numberOrZero(parsed['timeout']),
+    deaths: numberOrZero(parsed['deaths']),
+  };
+}
+
+const numberOrZero = (value: unknown): number => (typeof value === 'number' ? value : 0);
