@@ -1,3 +1,5 @@
+// `kubectl inplace pause` and `kubectl inplace resume`. In a paused pool, updates that have begun
+// are finished, and no new ones begin.
 import { withCluster } from '../cluster/cluster.js';
 import { readPools } from '../cluster/read-pools.js';
 import type { Call, Name } from '../command-line/command.js';
@@ -7,50 +9,64 @@ import { isBeingRolled, onlyPool } from '../pools/find-pool.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { parseDryRunMode } from '../steering/dry-run.js';
-import { requirePauseRights } from '../steering/require-rights.js';
 import { setPaused } from '../steering/pause.js';
+import { requirePauseRights } from '../steering/require-rights.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
-/** Pauses or resumes pools: what has begun finishes, nothing new is begun while paused. */
+type PausablePool = Pool & Required<Pick<Pool, 'pause'>>;
+
 export async function execute(call: Call): Promise<number> {
   const dryRun = parseDryRunMode(call);
-  const { names = [] } = call;
-  if (names.length === 0) {
-    throw new Problem('USAGE', {
-      where: `kubectl inplace ${call.command}`,
-      detail: 'no pool specified',
-      help: `see kubectl inplace ${call.command} --help`,
-    });
-  }
+  const names = requirePoolNames(call);
+  const paused = call.command === 'pause';
+
   return withCluster(call, async (cluster) => {
     const loaded = await readPools(call.command, cluster, 'none', call.positionals);
-    const pools = loaded.pools.filter((pool) => 'pause' in pool);
-    const named = [...new Set(names.flatMap((name) => poolsNamed(call, pools, name)))];
-    const chosen = named.map((pool) => pool.pause!());
-    if (dryRun !== 'client') await requirePauseRights(cluster, chosen);
-    let isChanged = false;
-    for (const pause of chosen) {
-      isChanged = (await setPaused(call, cluster, pause, call.command === 'pause')) || isChanged;
+    const pausable = loaded.pools.filter(isPausable);
+    const pools = [...new Set(names.flatMap((name) => findPools(call, pausable, name)))];
+    const pauses = pools.map((pool) => pool.pause());
+    if (dryRun !== 'client') await requirePauseRights(cluster, pauses);
+
+    let isAnyChanged = false;
+    for (const pause of pauses) {
+      const isChanged = await setPaused(call, cluster, pause, paused);
+      isAnyChanged ||= isChanged;
     }
-    if (call.command === 'pause') {
-      warnOfLimitsOfPause(
-        call,
-        named,
-        (pool) => pool.mayBeConducted && isBeingRolled(loaded.objects, pool.name),
-      );
+
+    if (paused) {
+      const isConducted = (pool: Pool): boolean =>
+        pool.mayBeConducted && isBeingRolled(loaded.objects, pool.name);
+      warnOfLimitsOfPause(call, pools, isConducted);
     }
-    return exitCodeFor(call, isChanged);
+    return exitCodeFor(call, isAnyChanged);
   });
 }
 
-/** If an InPlacePool shares its name, the name means the other pool. */
-function poolsNamed({ stderr }: Call, pools: readonly Pool[], wanted: Name): readonly Pool[] {
+function requirePoolNames({ names = [], command }: Call): readonly Name[] {
+  if (names.length > 0) return names;
+  throw new Problem('USAGE', {
+    where: `kubectl inplace ${command}`,
+    detail: 'no pool specified',
+    help: `see kubectl inplace ${command} --help`,
+  });
+}
+
+const isPausable = (pool: Pool): pool is PausablePool => 'pause' in pool;
+
+/** Finds the pools of a name. If an InPlacePool shares the name, the name means the other pool. */
+function findPools(
+  { stderr }: Call,
+  pools: readonly PausablePool[],
+  wanted: Name,
+): readonly PausablePool[] {
   const matches = onlyPool(pools, wanted);
-  const others = matches.filter(({ kind }) => kind !== 'inplacepool');
-  if (others.length === 0 || others.length === matches.length) return matches;
+  const otherKinds = matches.filter(({ kind }) => kind !== 'inplacepool');
+  const isNameShared = otherKinds.length > 0 && otherKinds.length < matches.length;
+  if (!isNameShared) return matches;
+
   writeLine(
     stderr,
     `note: skipping the InPlacePool of the same name; name it as inplacepool/${wanted.name}`,
   );
-  return others;
+  return otherKinds;
 }

@@ -1,6 +1,7 @@
+// `kubectl inplace request` asks an InPlacePool to update nodes, and with `--undo` withdraws that
+// request. It checks all nodes before it changes the first one.
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
 import { annotationsOf, listed, nameOf } from '@gardener-inplace/api/helpers';
-import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
@@ -13,141 +14,178 @@ import { inPlacePool } from '../pools/kinds/in-place-pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
-import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
+import { type DryRunMode, formatOutcome, parseDryRunMode } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
-import { nodeWriteAttempts } from '../steering/node-write.js';
 import { readReasonFlag } from '../steering/reason.js';
 import { requireNodeRights } from '../steering/require-rights.js';
+import { retryOnConflict } from '../steering/retry-on-conflict.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
-/** The next value of a node's annotation: null removes it, and undefined leaves it. */
-type Decide = (node: Node) => string | null | undefined;
-
 /**
- * Requests the update of nodes, or withdraws that. Everything is checked before the first node is
- * touched.
+ * The next value of a node's request annotation. As in a merge patch, null removes the annotation
+ * and undefined leaves it as it is.
  */
+type AnnotationChange = string | null | undefined;
+
+/** For the check of permissions: the patch goes to the node itself, and has no subresource. */
+const annotationPatch = {};
+
 export async function execute(call: Call): Promise<number> {
   const dryRun = parseDryRunMode(call);
   const names = nodeNames(call);
   const reason = readReasonFlag(call);
   const { undo = false } = call.flags;
+
   return withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
-    // A request can also be withdrawn from a node that has left its pool.
-    const nodes = names.map(
-      (name) =>
-        loaded.objects.nodes.find((node) => nameOf(node) === name) ??
-        indexMembers(call, loaded)(name).node,
-    );
-    const decide: Decide = (node) =>
-      undo ? decideWithdrawal(call, loaded, node) : decideRequest(call, loaded, node, reason);
-    const open = nodes.filter((node) => decide(node) !== undefined);
-    if (open.length > 0 && dryRun !== 'client') await requireNodeRights(cluster, [{}]);
-    if (open.length > 0 && !undo) {
-      for (const node of open) tellConsequences(call, requireInPlacePool(call, loaded, node), node);
-      if (dryRun === 'none') await confirm(call, `drain and update ${open.map(nameOf).join(', ')}`);
+    const nodes = names.map((name) => requireNode(call, loaded, name));
+
+    const planChange = (node: Node): AnnotationChange =>
+      undo ? planWithdrawal(call, loaded, node) : planRequest(call, loaded, node, reason);
+    const nodesToChange = nodes.filter((node) => planChange(node) !== undefined);
+    if (nodesToChange.length > 0) {
+      if (dryRun !== 'client') await requireNodeRights(cluster, [annotationPatch]);
+      if (!undo) await confirmRequests(call, loaded, nodesToChange, dryRun);
     }
-    const result = `${undo ? 'request withdrawn' : 'update requested'}${dryRunSuffix(dryRun)}`;
-    let isChanged = false;
+
+    const action = undo ? 'request withdrawn' : 'update requested';
+    let isAnyChanged = false;
     for (const node of nodes) {
-      const isWritten =
+      const isChanged =
         dryRun === 'client'
-          ? open.includes(node)
-          : await annotate(cluster, node, decide, dryRun === 'server');
-      writeLine(call.stdout, `node/${nameOf(node)} ${isWritten ? result : 'unchanged'}`);
-      isChanged ||= isWritten;
+          ? nodesToChange.includes(node)
+          : await annotate(cluster, node, planChange, dryRun);
+      const outcome = formatOutcome(action, { isChanged, dryRun });
+      writeLine(call.stdout, `node/${nameOf(node)} ${outcome}`);
+      isAnyChanged ||= isChanged;
     }
-    return exitCodeFor(call, isChanged);
+    return exitCodeFor(call, isAnyChanged);
   });
 }
 
-const refusal = (node: Node, detail: string, help: string): Problem =>
-  new Problem('REQUEST_REFUSED', { where: `node/${nameOf(node)}`, detail, help });
+/** Finds a node, even one in no pool: a request can be withdrawn after the node has left. */
+function requireNode(call: Call, loaded: LoadedPools, name: string): Node {
+  const node = loaded.objects.nodes.find((each) => nameOf(each) === name);
+  if (node !== undefined) return node;
 
-function requireInPlacePool(call: Call, loaded: LoadedPools, node: Node): InPlacePool {
-  const { obeyed = [], selectedBy } = assignmentOf(node, loaded.objects.inPlacePools ?? []);
-  const named = call.pool === undefined ? undefined : narrowPools(loaded, call.pool).pools[0]!.name;
-  if (named === undefined && selectedBy.length > 1) {
-    throw refusal(node, `the pools ${listed(selectedBy)} select the node`, 'name one with --pool');
-  }
-  const obeyedPool = obeyed.find((each) => named === undefined || nameOf(each) === named);
-  if (obeyedPool !== undefined) return obeyedPool;
-  const { pool } = indexMembers(call, loaded)(nameOf(node));
-  if (pool.kind === 'inplacepool') {
-    throw refusal(node, `the node does not obey pool ${named}`, `use --pool ${pool.name}`);
-  }
-  const detail = `pool ${pool.name} is not an InPlacePool: it updates a node only to a new target, and has no commands to run again`;
-  throw refusal(node, detail, 'change the pool, or drain and reboot the node yourself');
+  // The lookup in the pools throws the usual error for an unknown node.
+  const findMember = indexMembers(call, loaded);
+  return findMember(name).node;
 }
 
-function decideRequest(
+/** Returns the annotation that requests the update, or undefined if the node has the request. */
+function planRequest(
   call: Call,
   loaded: LoadedPools,
   node: Node,
   reason: string | undefined,
 ): string | undefined {
-  const { objects } = loaded;
   const pool = requireInPlacePool(call, loaded, node);
-  const { request, selectedBy } = assignmentOf(node, objects.inPlacePools ?? []);
-  if (
-    request?.pool !== undefined &&
-    request.pool !== nameOf(pool) &&
-    selectedBy.includes(request.pool)
-  ) {
+  const poolName = nameOf(pool);
+  const { request, selectedBy } = assignmentOf(node, loaded.objects.inPlacePools ?? []);
+  const requestedPool = request?.pool;
+
+  const isForOtherPool = requestedPool !== undefined && requestedPool !== poolName;
+  if (isForOtherPool && selectedBy.includes(requestedPool)) {
     throw refusal(
       node,
-      `the node already has a request for pool ${request.pool}`,
+      `the node already has a request for pool ${requestedPool}`,
       'wait for that update, or withdraw it with --undo',
     );
   }
-  const value = [`pool=${nameOf(pool)}`, ...(reason ? [reason] : [])].join(' ');
-  const annotated = {
-    ...node,
-    metadata: {
-      ...node.metadata,
-      annotations: { ...annotationsOf(node), [marks.updateRequest]: value },
-    },
-  };
-  const { warnings } = inPlacePool(pool, { ...objects, nodes: [annotated] }).report(
-    {},
-    nowOf(call),
-  ).report;
-  const ignored = warnings.find(({ code }) => code === 'REQUEST_IGNORED');
-  if (ignored !== undefined) throw refusal(node, ignored.detail, ignored.help);
-  return request?.pool === nameOf(pool) ? undefined : value;
+
+  const value = reason ? `pool=${poolName} ${reason}` : `pool=${poolName}`;
+  refuseIfIgnored(call, loaded, pool, withRequest(node, value));
+  return requestedPool === poolName ? undefined : value;
 }
 
-function decideWithdrawal(call: Call, loaded: LoadedPools, node: Node): null | undefined {
+/** Returns the InPlacePool that is to update the node. `--pool` chooses among several. */
+function requireInPlacePool(call: Call, loaded: LoadedPools, node: Node): InPlacePool {
+  const { obeyed = [], selectedBy } = assignmentOf(node, loaded.objects.inPlacePools ?? []);
+  // `narrowPools` throws if no pool has the name.
+  const wantedName =
+    call.pool === undefined ? undefined : narrowPools(loaded, call.pool).pools[0]?.name;
+  if (wantedName === undefined && selectedBy.length > 1) {
+    throw refusal(node, `the pools ${listed(selectedBy)} select the node`, 'name one with --pool');
+  }
+
+  const obeyedPool = obeyed.find((each) => wantedName === undefined || nameOf(each) === wantedName);
+  if (obeyedPool !== undefined) return obeyedPool;
+
+  const findMember = indexMembers(call, loaded);
+  const { pool } = findMember(nameOf(node));
+  if (pool.kind === 'inplacepool') {
+    throw refusal(node, `the node does not obey pool ${wantedName}`, `use --pool ${pool.name}`);
+  }
+  throw refusal(
+    node,
+    `pool ${pool.name} is not an InPlacePool: it updates a node only to a new target, and has no commands to run again`,
+    'change the pool, or drain and reboot the node yourself',
+  );
+}
+
+function withRequest(node: Node, value: string): Node {
+  const annotations = { ...annotationsOf(node), [marks.updateRequest]: value };
+  return { ...node, metadata: { ...node.metadata, annotations } };
+}
+
+/** Throws if the pool would report that it ignores the request which the node carries. */
+function refuseIfIgnored(call: Call, loaded: LoadedPools, pool: InPlacePool, node: Node): void {
+  const poolWithNode = inPlacePool(pool, { ...loaded.objects, nodes: [node] });
+  const { report } = poolWithNode.report({}, nowOf(call));
+  const warning = report.warnings.find(({ code }) => code === 'REQUEST_IGNORED');
+  if (warning !== undefined) throw refusal(node, warning.detail, warning.help);
+}
+
+/** Returns null to remove the request, or undefined if the node has none to withdraw. */
+function planWithdrawal(call: Call, loaded: LoadedPools, node: Node): null | undefined {
   const { inPlacePools = [] } = loaded.objects;
   const { request } = assignmentOf(node, inPlacePools);
   if (request === undefined) return undefined;
-  if (
-    call.pool !== undefined &&
-    !narrowPools(loaded, call.pool).pools.some(({ name }) => name === request.pool)
-  ) {
-    return undefined;
+
+  if (call.pool !== undefined) {
+    const { pools } = narrowPools(loaded, call.pool);
+    if (!pools.some(({ name }) => name === request.pool)) return undefined;
   }
-  const asked = inPlacePools.filter((each) => nameOf(each) === request.pool);
-  const hasBegun =
-    assignmentOf(node, asked).isClaimedOnRequest === true &&
-    ['Ready', 'Updating'].includes(decodeNode(node).phase);
-  if (!hasBegun) return null;
-  const help = `wait for the update; see ${commandsFor(call, '').explain(nameOf(node))}`;
-  throw refusal(node, 'it is too late to withdraw the request, because the drain has ended', help);
+
+  const requestedPools = inPlacePools.filter((pool) => nameOf(pool) === request.pool);
+  const { isClaimedOnRequest } = assignmentOf(node, requestedPools);
+  const { phase } = decodeNode(node);
+  const hasDrainEnded = phase === 'Ready' || phase === 'Updating';
+  if (isClaimedOnRequest === true && hasDrainEnded) {
+    throw refusal(
+      node,
+      'it is too late to withdraw the request, because the drain has ended',
+      `wait for the update; see ${commandsFor(call, '').explain(nameOf(node))}`,
+    );
+  }
+  return null;
 }
 
-function tellConsequences(call: Call, pool: InPlacePool, node: Node): void {
+async function confirmRequests(
+  call: Call,
+  loaded: LoadedPools,
+  nodes: readonly Node[],
+  dryRun: DryRunMode,
+): Promise<void> {
+  for (const node of nodes) notePoolSettings(call, requireInPlacePool(call, loaded, node), node);
+  if (dryRun === 'none') await confirm(call, `drain and update ${nodes.map(nameOf).join(', ')}`);
+}
+
+/** Prints the settings of the pool that delay the request, or leave out the reboot. */
+function notePoolSettings(call: Call, pool: InPlacePool, node: Node): void {
   const { reboot = 'Never', paused, orchestrationType, policy } = pool.spec;
-  const name = nameOf(pool);
+  const poolName = nameOf(pool);
   const commands = commandsFor(call, '');
-  const note = (text: string) =>
-    writeLine(call.stderr, `note: node/${nameOf(node)}: pool ${name} ${text}`);
+  const note = (text: string): void =>
+    writeLine(call.stderr, `note: node/${nameOf(node)}: pool ${poolName} ${text}`);
+
   if (reboot === 'Never') note('runs its commands, but does not reboot');
-  if (paused === true) note(`is paused, so the request waits for ${commands.resume(name)}`);
+  if (paused === true) note(`is paused, so the request waits for ${commands.resume(poolName)}`);
   if (orchestrationType === 'Manual') {
-    note(`is manual, so the request waits for ${commands.select(nameOf(node), name)}`);
+    note(`is manual, so the request waits for ${commands.select(nameOf(node), poolName)}`);
   }
+
   const isCordonedByOthers =
     node.spec?.unschedulable === true && decodeNode(node).marks.claim === undefined;
   if (isCordonedByOthers && policy?.['skipForeignCordons'] !== false) {
@@ -158,32 +196,38 @@ function tellConsequences(call: Call, pool: InPlacePool, node: Node): void {
 }
 
 /**
- * The write is conditional, so a withdrawal cannot cross the end of the drain. Resolves to whether
- * something was written.
+ * Patches the annotation, and resolves to whether that was needed. The patch applies only to the
+ * version of the node that was checked. Otherwise a withdrawal could arrive after the drain ends.
  */
-async function annotate(
+function annotate(
   { target, options }: Cluster,
-  first: Node,
-  decide: Decide,
-  dryRun: boolean,
+  node: Node,
+  planChange: (node: Node) => AnnotationChange,
+  dryRun: Exclude<DryRunMode, 'client'>,
 ): Promise<boolean> {
-  const address = { name: nameOf(first) };
-  let node = first;
-  for (let attempt = 1; ; attempt += 1) {
-    const value = decide(node);
-    if (value === undefined) return false;
-    const body = {
-      metadata: {
-        resourceVersion: node.metadata?.resourceVersion,
+  const reference = { name: nameOf(node) };
+
+  return retryOnConflict({
+    initial: node,
+    async write(current) {
+      const value = planChange(current);
+      if (value === undefined) return false;
+
+      const metadata = {
+        resourceVersion: current.metadata?.resourceVersion,
         annotations: { [marks.updateRequest]: value },
-      },
-    };
-    try {
-      await target.patch(resources.nodes, address, { type: 'merge', body }, { ...options, dryRun });
+      };
+      await target.patch(
+        resources.nodes,
+        reference,
+        { type: 'merge', body: { metadata } },
+        { ...options, dryRun: dryRun === 'server' },
+      );
       return true;
-    } catch (error) {
-      if (!isKubeError(error, 'Conflict') || attempt === nodeWriteAttempts) throw error;
-      node = await target.get<Node>(resources.nodes, address, options);
-    }
-  }
+    },
+    reread: () => target.get<Node>(resources.nodes, reference, options),
+  });
 }
+
+const refusal = (node: Node, detail: string, help: string): Problem =>
+  new Problem('REQUEST_REFUSED', { where: `node/${nameOf(node)}`, detail, help });

@@ -1,3 +1,6 @@
+// `kubectl inplace retry` starts failed updates again. It checks all nodes before it changes the
+// first one.
+import type { PatchWrite } from '@gardener-inplace/rollout';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
@@ -11,56 +14,57 @@ import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { planRetry } from '../steering/decisions.js';
-import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
+import { dryRunSuffixes, parseDryRunMode } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
 
-/** Retries failed updates. Everything is checked before the first node is touched. */
 export async function execute(call: Call): Promise<void> {
   const dryRun = parseDryRunMode(call);
   const names = nodeNames(call);
+
   await withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
     refuseDepartedNodes(call, loaded, names);
     const members = names.map(indexMembers(call, loaded));
-    const late = timedOutNodes(members, nowOf(call));
-    const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepKey));
-    const decide = (member: PoolMember) =>
-      planRetry(
-        call,
-        timedOut.has(stepKey(member)) ? { ...member, phase: 'Failed' } : member,
-        nowOf(call),
-      );
-    const patches = members.map(decide);
+    const timedOut = findTimedOut(members, nowOf(call));
+
+    const planPatch = (member: PoolMember): PatchWrite | undefined =>
+      planRetry(call, failIfTimedOut(member, timedOut), nowOf(call));
+    const patches = members.map(planPatch);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
+
     tellUnknowns(call, loaded);
-    for (const name of names.filter((each) => late.includes(each))) {
+    for (const { name } of timedOut) {
       writeLine(
         call.stderr,
         `warning: node/${name} has only timed out; its agent may still be updating it`,
       );
     }
     if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
+
     for (const member of members) {
-      if (dryRun !== 'client') await writeNode(call, cluster, member, decide, dryRun === 'server');
-      writeLine(call.stdout, `node/${member.name} retried${dryRunSuffix(dryRun)}`);
+      if (dryRun !== 'client') await writeNode(call, cluster, member, planPatch, dryRun);
+      writeLine(call.stdout, `node/${member.name} retried${dryRunSuffixes[dryRun]}`);
     }
   });
 }
 
 /**
- * Alerts and conditions advise a retry of every failed node, also of one that is gone or was
- * relabelled. Its pool knows what helps.
+ * Throws if the first node that is in no pool has failed in one. Alerts and conditions advise a
+ * retry of every failed node, even if it is gone or was relabelled. The error gives the advice of
+ * the node's former pool instead.
  */
 function refuseDepartedNodes(call: Call, loaded: LoadedPools, names: readonly string[]): void {
-  const members = new Set(membersOf(loaded).map(({ name }) => name));
-  const node = names.find((name) => !members.has(name));
+  const memberNames = new Set(membersOf(loaded).map(({ name }) => name));
+  const node = names.find((name) => !memberNames.has(name));
   if (node === undefined) return;
+
   for (const pool of loaded.pools) {
     const advice = adviceFor(call, loaded, pool, () => pool.report({}, nowOf(call)).report);
-    const action = advice.failures().find((each) => each.node === node);
+    const action = advice.failures().find((failure) => failure.node === node);
     if (action === undefined || advice.isMember(node)) continue;
+
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${node}`,
       detail: `the node has failed in pool ${pool.name}, but is no longer one of its nodes`,
@@ -72,14 +76,25 @@ function refuseDepartedNodes(call: Call, loaded: LoadedPools, names: readonly st
   }
 }
 
-const timedOutNodes = (members: readonly PoolMember[], now: string): readonly string[] =>
-  [...new Set(members.map(({ pool }) => pool))]
+/** Returns the members whose update has timed out, according to the reports of their pools. */
+function findTimedOut(members: readonly PoolMember[], now: string): readonly PoolMember[] {
+  const pools = [...new Set(members.map(({ pool }) => pool))];
+  const timedOutNames = pools
     .flatMap((pool) => pool.report({}, now).report.nodes)
     .filter(({ isTimedOut }) => isTimedOut)
     .map(({ node }) => node);
+  return members.filter(({ name }) => timedOutNames.includes(name));
+}
 
 /**
- * A node is read again after a conflict. If it has moved on by then, its timeout no longer applies.
+ * Gives a node that has timed out the phase `Failed`, so that it can be retried. A node is read
+ * again after a conflict. If it has moved on by then, its timeout no longer applies.
  */
+function failIfTimedOut(member: PoolMember, timedOut: readonly PoolMember[]): PoolMember {
+  const isStillTimedOut = timedOut.some((earlier) => stepKey(earlier) === stepKey(member));
+  return isStillTimedOut ? { ...member, phase: 'Failed' } : member;
+}
+
+/** Identifies a node together with the step that its update has reached. */
 const stepKey = ({ name, phase, marks }: PoolMember): string =>
   [name, phase, marks.reasonSince, marks.readySince].join();

@@ -1,129 +1,146 @@
-import { holdOf } from '@gardener-inplace/rollout';
+// `kubectl inplace select` starts the update of nodes in manual pools. It checks all nodes before
+// it changes the first one.
+import { holdOf, type NodeReport, type PatchWrite } from '@gardener-inplace/rollout';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { shortSentence } from '../output/advice.js';
-import { writeLine } from '../output/sanitize.js';
-import type { Pool, PoolMember } from '../pools/pool.js';
-import { nowOf } from '../run-options.js';
 import { reportPools } from '../output/pool-report.js';
+import { writeLine } from '../output/sanitize.js';
+import { grouped } from '../output/summarize.js';
 import { indexMembers, type LoadedPools, membersOf, narrowPools } from '../pools/find-pool.js';
 import { tellUnknowns } from '../pools/pool-objects.js';
+import type { Pool, PoolMember, ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
+import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { planSelection } from '../steering/decisions.js';
-import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
+import { formatOutcome, parseDryRunMode } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
-/** Selects nodes of manual pools. Everything is checked before the first node is touched. */
+/** A node of a manual pool normally waits for one of these, so they need no note. */
+const usualBlockers = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
+
 export async function execute(call: Call): Promise<number> {
   const dryRun = parseDryRunMode(call);
+
   return withCluster(call, async (cluster) => {
     const subject = call.positionals.length === 1 ? nodeNames(call)[0] : call.flags.pool;
     const visible = await readVisiblePools(cluster, { about: 'reports', subject }, call.stderr);
     const loaded = narrowPools(visible, call.pool);
     const members = call.flags.all
-      ? allCandidates(call, loaded)
+      ? findAllCandidates(call, loaded)
       : nodeNames(call).map(indexMembers(call, loaded));
-    const contested = contestedNodes(visible);
-    const unclear =
-      call.flags.pool === undefined ? members.find(({ name }) => contested.has(name)) : undefined;
-    if (unclear !== undefined) {
-      throw usage(`node/${unclear.name} waits in several manual pools`, 'name one with --pool');
-    }
-    const decide = (member: PoolMember) =>
-      planSelection(call, member, nowOf(call), contested.has(member.name));
-    const patches = members.map(decide);
-    const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
+    const contested = findContestedNodes(visible);
+    if (call.flags.pool === undefined) refuseContestedNodes(members, contested);
+
+    const planPatch = (member: PoolMember): PatchWrite | undefined =>
+      planSelection(call, member, { now: nowOf(call), isContested: contested.has(member.name) });
+    const patches = members.map(planPatch);
+    const namesToSelect = members
+      .filter((_, index) => patches[index] !== undefined)
+      .map(({ name }) => name);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
-    const concerned =
-      members.length === 0
-        ? loaded
-        : { ...loaded, pools: [...new Set(members.map(({ pool }) => pool))] };
-    tellUnknowns(call, concerned);
-    tellObstacles(call, concerned, new Set(open));
-    if (open.length > 0 && dryRun === 'none') {
-      await confirm(call, `drain and update ${open.join(', ')}`);
+
+    // A selection cannot be taken back, so its consequences are shown before the confirmation.
+    warnOfConsequences(call, narrowToMembers(loaded, members), new Set(namesToSelect));
+    if (namesToSelect.length > 0 && dryRun === 'none') {
+      await confirm(call, `drain and update ${namesToSelect.join(', ')}`);
     }
-    let isChanged = false;
+
+    let isAnyChanged = false;
     for (const member of members) {
-      const isWritten =
+      const isChanged =
         dryRun === 'client'
-          ? open.includes(member.name)
-          : await writeNode(call, cluster, member, decide, dryRun === 'server');
-      writeLine(
-        call.stdout,
-        `node/${member.name} ${isWritten ? `selected${dryRunSuffix(dryRun)}` : 'unchanged'}`,
-      );
-      isChanged ||= isWritten;
+          ? namesToSelect.includes(member.name)
+          : await writeNode(call, cluster, member, planPatch, dryRun);
+      const outcome = formatOutcome('selected', { isChanged, dryRun });
+      writeLine(call.stdout, `node/${member.name} ${outcome}`);
+      isAnyChanged ||= isChanged;
     }
-    return exitCodeFor(call, isChanged);
+    return exitCodeFor(call, isAnyChanged);
   });
 }
 
-const usage = (detail: string, help: string): Problem =>
-  new Problem('USAGE', { where: 'kubectl inplace select', detail, help });
-
-function contestedNodes(loaded: LoadedPools): ReadonlySet<string> {
-  const visited = new Set<string>();
-  const waiting = membersOf(loaded).filter(
-    ({ isAuto, phase }) => isAuto === false && (phase === 'Candidate' || phase === 'Selected'),
-  );
-  const contested = new Set<string>();
-  for (const { name } of waiting) {
-    if (visited.has(name)) contested.add(name);
-    else visited.add(name);
-  }
-  return contested;
-}
-
-/** Whether it is unknown who selects the pool's nodes. */
-const isUnclear = ({ isAuto }: Pool): boolean => isAuto === undefined;
-
-function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
+/** Returns the nodes that `--all` selects: the candidates of manual pools, unless they are held. */
+function findAllCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
   if (call.positionals.length > 0) {
     throw usage('node names cannot be combined with --all', 'use one or the other');
   }
-  if (loaded.pools.some(isUnclear) && call.flags.pool === undefined) {
+  if (loaded.pools.some(hasUnknownStrategy) && call.flags.pool === undefined) {
     throw usage(
       '--all needs --pool here, because nodes do not show which pools are manual',
       'add --pool, or use roll',
     );
   }
-  const candidates = membersOf(loaded).filter(
-    ({ phase, marks, isAuto }) => phase === 'Candidate' && marks.candidate && isAuto !== true,
-  );
+
+  const candidates = membersOf(loaded)
+    .filter(({ isAuto }) => isAuto !== true)
+    .filter(({ phase, marks }) => phase === 'Candidate' && marks.candidate);
   const held = candidates.filter(({ node }) => holdOf(node, nowOf(call)) !== undefined);
   for (const { name } of held) writeLine(call.stderr, `note: skipping node/${name}, which is held`);
   return candidates.filter((member) => !held.includes(member));
 }
 
-/** A selection cannot be taken back, so its consequences are shown before the confirmation. */
-function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<string>): void {
-  const usual = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
-  for (const { orchestration, report } of reportPools(call, loaded, {}, nowOf(call))) {
-    for (const { node, waitsFor, detail, blocker, notes } of report.nodes.filter((each) =>
-      names.has(each.node),
-    )) {
-      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) {
-        writeLine(call.stderr, `note: node/${node}: ${shortSentence(detail, blocker)}`);
-      }
-      if (orchestration === 'Unknown' && waitsFor !== 'SELECTION') {
-        writeLine(
-          call.stderr,
-          `warning: roll would not select node/${node} now: ${shortSentence(detail, blocker)}`,
-        );
-      }
-      for (const note of notes) writeLine(call.stderr, `warning: node/${node}: ${note}`);
-    }
+/** Returns the names of the nodes that wait for an update in more than one manual pool. */
+function findContestedNodes(loaded: LoadedPools): ReadonlySet<string> {
+  const waiting = membersOf(loaded)
+    .filter(({ isAuto }) => isAuto === false)
+    .filter(({ phase }) => phase === 'Candidate' || phase === 'Selected');
+  const contested = grouped(waiting, ({ name }) => name).filter((members) => members.length > 1);
+  return new Set(contested.map(([{ name }]) => name));
+}
+
+function refuseContestedNodes(
+  members: readonly PoolMember[],
+  contested: ReadonlySet<string>,
+): void {
+  const member = members.find(({ name }) => contested.has(name));
+  if (member === undefined) return;
+  throw usage(`node/${member.name} waits in several manual pools`, 'name one with --pool');
+}
+
+/** Keeps only the pools of these members. Without any member, it keeps all pools. */
+function narrowToMembers(loaded: LoadedPools, members: readonly PoolMember[]): LoadedPools {
+  if (members.length === 0) return loaded;
+  return { ...loaded, pools: [...new Set(members.map(({ pool }) => pool))] };
+}
+
+function warnOfConsequences(call: Call, loaded: LoadedPools, names: ReadonlySet<string>): void {
+  tellUnknowns(call, loaded);
+
+  for (const pool of reportPools(call, loaded, {}, nowOf(call))) {
+    const reports = pool.report.nodes.filter(({ node }) => names.has(node));
+    for (const report of reports) warnAboutNode(call, pool, report);
   }
-  if (loaded.pools.some(isUnclear) && names.size > 1) {
+
+  if (loaded.pools.some(hasUnknownStrategy) && names.size > 1) {
     writeLine(
       call.stderr,
       `warning: all ${names.size} nodes are drained at the same time; roll keeps to maxUnavailable`,
     );
   }
 }
+
+/** Prints what else the node waits for, and what its drain does to pods. */
+function warnAboutNode({ stderr }: Call, pool: ReportedPool, report: NodeReport): void {
+  const { node, waitsFor, detail, blocker, notes } = report;
+  const isStrategyKnown = pool.orchestration !== 'Unknown';
+  if (isStrategyKnown && !usualBlockers.has(waitsFor)) {
+    writeLine(stderr, `note: node/${node}: ${shortSentence(detail, blocker)}`);
+  }
+  if (!isStrategyKnown && waitsFor !== 'SELECTION') {
+    const reason = shortSentence(detail, blocker);
+    writeLine(stderr, `warning: roll would not select node/${node} now: ${reason}`);
+  }
+  for (const note of notes) writeLine(stderr, `warning: node/${node}: ${note}`);
+}
+
+/** Whether the objects leave open if the pool is automatic or manual. */
+const hasUnknownStrategy = ({ isAuto }: Pool): boolean => isAuto === undefined;
+
+const usage = (detail: string, help: string): Problem =>
+  new Problem('USAGE', { where: 'kubectl inplace select', detail, help });

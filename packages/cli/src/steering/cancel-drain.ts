@@ -1,111 +1,116 @@
+// Checks that the drain of a node can still be canceled, and writes the hold that cancels it.
 import { type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { isKubeError } from '@gardener-inplace/kube-runtime';
-import type { holdPatch } from '@gardener-inplace/rollout';
+import { type Hold, holdPatch } from '@gardener-inplace/rollout';
 import type { Cluster } from '../cluster/cluster.js';
 import { getNode } from '../cluster/get-node.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { type LoadedPools, membersOf } from '../pools/find-pool.js';
+import { membersOf } from '../pools/find-pool.js';
+import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
-import { type DrainState, classifyDrain } from './drain-state.js';
-import { nodeWriteAttempts } from './node-write.js';
+import { classifyDrain, type DrainState } from './drain-state.js';
+import type { DryRunMode } from './dry-run.js';
+import { retryOnConflict } from './retry-on-conflict.js';
 
-/** A node that will get no update once it has the hold. */
-interface Cancelable {
+/** A node that will not be updated once it has the hold. */
+interface CancelableDrain {
   readonly node: Node;
   readonly state: DrainState;
 }
 
-const cancelRefusals: Readonly<
-  Partial<Record<DrainState, readonly [code: string, detail: string, help: string]>>
-> = {
-  ordered: [
-    'UPDATE_RUNNING',
-    'its drain is over, and its update has been ordered',
-    'for where the update stands',
-  ],
-  failed: [
-    'FAILED',
-    'its update has failed, so it stays cordoned until an update succeeds',
-    'for how to retry it',
-  ],
-  'half-updated': [
-    'UPDATE_RUNNING',
-    'an earlier attempt may have left the node half updated, so it stays cordoned until an update succeeds',
-    'for what its drain waits for',
-  ],
-  gardener: [
-    'NOT_SUPPORTED',
-    "Gardener's own components drain this node, and they do not stop for a hold",
-    'for what the node waits for',
-  ],
+interface Refusal {
+  readonly code: string;
+  readonly detail: string;
+  /** What the user can learn from `explain`. It becomes part of the help. */
+  readonly whyExplain: string;
+}
+
+/** The states in which a drain cannot be canceled. */
+const refusals: Readonly<Partial<Record<DrainState, Refusal>>> = {
+  ordered: {
+    code: 'UPDATE_RUNNING',
+    detail: 'its drain is over, and its update has been ordered',
+    whyExplain: 'for where the update stands',
+  },
+  failed: {
+    code: 'FAILED',
+    detail: 'its update has failed, so it stays cordoned until an update succeeds',
+    whyExplain: 'for how to retry it',
+  },
+  'half-updated': {
+    code: 'UPDATE_RUNNING',
+    detail:
+      'an earlier attempt may have left the node half updated, so it stays cordoned until an update succeeds',
+    whyExplain: 'for what its drain waits for',
+  },
+  gardener: {
+    code: 'NOT_SUPPORTED',
+    detail: "Gardener's own components drain this node, and they do not stop for a hold",
+    whyExplain: 'for what the node waits for',
+  },
 };
 
-interface NodesAndPools {
-  readonly nodes: readonly Node[];
-  readonly loaded: LoadedPools;
-}
-
-export async function readNodesAndPools(
-  cluster: Cluster,
-  names: readonly string[],
-): Promise<NodesAndPools> {
-  const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
-  // The pools are read later, so a node that has moved on since makes the write conflict.
-  return { nodes, loaded: await readVisiblePools(cluster, 'none') };
-}
-
-/** @throws Problem for the first node whose drain cannot be canceled. */
+/**
+ * Returns the node with the state of its drain.
+ *
+ * @param members the nodes of all pools. Read them after the node. If the node moves on in between,
+ *   the write then ends in a conflict.
+ * @throws Problem if the drain cannot be canceled.
+ */
 export function requireCancelable(
   call: Call,
-  { nodes, loaded }: NodesAndPools,
-): readonly Cancelable[] {
-  const members = membersOf(loaded);
-  return nodes.map((node) => {
-    const name = nameOf(node);
-    const member = members.find((each) => each.name === name);
-    const state = classifyDrain(node, member);
-    const [code, detail = '', help] = cancelRefusals[state] ?? [];
-    if (code === undefined) return { node, state };
-    const explain = commandsFor(call, member?.pool.namespace).explain(name);
-    throw new Problem(code, {
-      where: `node/${name}`,
-      detail,
-      help: `nothing was changed on it; ${help}, run ${explain}`,
-    });
+  node: Node,
+  members: readonly PoolMember[],
+): CancelableDrain {
+  const name = nameOf(node);
+  const member = members.find((each) => each.name === name);
+  const state = classifyDrain(node, member);
+  const refusal = refusals[state];
+  if (refusal === undefined) return { node, state };
+
+  const explain = commandsFor(call, member?.pool.namespace).explain(name);
+  throw new Problem(refusal.code, {
+    where: `node/${name}`,
+    detail: refusal.detail,
+    help: `nothing was changed on it; ${refusal.whyExplain}, run ${explain}`,
   });
 }
 
 /**
- * Writes the hold under the version of the node that was checked. The order to update has such a
- * precondition too, so only one of the two can land. Resolves to the state in which the hold has
- * found the node.
+ * Writes the hold, and resolves to the state that the drain had at that moment. The patch applies
+ * only to the version of the node that was checked. The order to update has such a precondition
+ * too, so only one of the two can succeed.
  *
  * @throws Problem if the order came first.
  */
-export async function writeCancellation(
+export function writeCancellation(
   call: Call,
   cluster: Cluster,
-  first: Cancelable,
-  { metadata }: ReturnType<typeof holdPatch>,
-  dryRun: boolean,
+  drain: CancelableDrain,
+  hold: Hold,
+  dryRun: Exclude<DryRunMode, 'client'>,
 ): Promise<DrainState> {
-  const name = nameOf(first.node);
-  for (let attempt = 1, { node, state } = first; ; attempt += 1) {
-    const body = { metadata: { ...metadata, resourceVersion: node.metadata?.resourceVersion } };
-    try {
+  const name = nameOf(drain.node);
+  const { metadata } = holdPatch(hold);
+
+  return retryOnConflict({
+    initial: drain,
+    async write({ node, state }) {
+      const body = { metadata: { ...metadata, resourceVersion: node.metadata?.resourceVersion } };
       await cluster.target.patch<Node>(
         resources.nodes,
         { name },
         { type: 'merge', body },
-        { ...cluster.options, dryRun },
+        { ...cluster.options, dryRun: dryRun === 'server' },
       );
       return state;
-    } catch (error) {
-      if (!isKubeError(error, 'Conflict') || attempt === nodeWriteAttempts) throw error;
-      ({ node, state } = requireCancelable(call, await readNodesAndPools(cluster, [name]))[0]!);
-    }
-  }
+    },
+    async reread() {
+      const node = await getNode(cluster, name);
+      const loaded = await readVisiblePools(cluster, 'none');
+      return requireCancelable(call, node, membersOf(loaded));
+    },
+  });
 }

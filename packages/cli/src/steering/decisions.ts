@@ -1,38 +1,42 @@
-// The library's writes for `select` and `retry`, with advice for each refusal.
+// Plans the patches of `select` and `retry`. The library `rollout` decides whether a node may get
+// one, and this file adds advice to each refusal.
 import { type PatchWrite, retryWrite, selectWrite } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 
-const factsOf = ({ phase, isAuto }: PoolMember) =>
-  ({ phase, updateStrategy: isAuto === true ? 'AutoInPlaceUpdate' : undefined }) as const;
-
-const describeMember = ({ name, pool }: PoolMember): string => `node/${name} of pool ${pool.name}`;
+interface SelectionOptions {
+  readonly now: string;
+  /** Whether another manual pool has an update for the node too. */
+  readonly isContested: boolean;
+}
 
 /**
- * Undefined if the node is already selected or being updated.
+ * Plans the patch that selects a node. Returns undefined if the node is already selected or being
+ * updated.
  *
- * @param isContested whether another manual pool has an update for it
  * @throws Problem if the node cannot be selected.
  */
 export function planSelection(
   call: Call,
   member: PoolMember,
-  now: string,
-  isContested: boolean,
+  { now, isContested }: SelectionOptions,
 ): PatchWrite | undefined {
-  const { name, pool, node, isUpdated } = member;
+  const { name, pool, node, phase, isUpdated } = member;
   const result = selectWrite(node, {
     now,
-    ...factsOf(member),
+    phase,
+    updateStrategy: updateStrategyOf(member),
     pool: isContested ? pool.name : undefined,
   });
   if (result.ok) return result.value;
+
   const { code } = result.error;
   const commands = commandsFor(call, pool.namespace);
   const refusal = (help: string, detail = result.error.detail): Problem =>
     new Problem(code, { where: describeMember(member), detail, help });
+
   if (code === 'NOT_MANUAL') throw refusal(`follow the rollout with ${commands.watch(pool.name)}`);
   if (code === 'FAILED') {
     throw refusal(`see ${commands.explain(name)}, then run ${commands.retry([name])}`);
@@ -50,23 +54,37 @@ export function planSelection(
   throw refusal(`see ${commands.explain(name)}`);
 }
 
-/** @throws Problem if the node has not failed. */
+/**
+ * Plans the patch that retries the update of a node.
+ *
+ * @throws Problem if the node has not failed.
+ */
 export function planRetry(call: Call, member: PoolMember, now: string): PatchWrite | undefined {
   const { name, pool, node, phase, isAuto, target } = member;
   const result = retryWrite(node, {
     now,
-    ...factsOf(member),
+    phase,
+    updateStrategy: updateStrategyOf(member),
     target,
+    // A member has no target if Gardener's components drain it.
     leader: target === undefined ? 'machine-controller-manager' : undefined,
   });
   if (result.ok) return result.value;
-  const isWaitingForAgent = isAuto === undefined && (phase === 'Ready' || phase === 'Updating');
-  const help = isWaitingForAgent
-    ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of roll's policy"
-    : `see ${commandsFor(call, pool.namespace).explain(name)}`;
+
+  const isStrategyUnknown = isAuto === undefined;
+  const isWaitingForAgent = phase === 'Ready' || phase === 'Updating';
+  const help =
+    isStrategyUnknown && isWaitingForAgent
+      ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of roll's policy"
+      : `see ${commandsFor(call, pool.namespace).explain(name)}`;
   throw new Problem(result.error.code, {
     where: describeMember(member),
     detail: result.error.detail,
     help,
   });
 }
+
+const updateStrategyOf = ({ isAuto }: PoolMember): 'AutoInPlaceUpdate' | undefined =>
+  isAuto === true ? 'AutoInPlaceUpdate' : undefined;
+
+const describeMember = ({ name, pool }: PoolMember): string => `node/${name} of pool ${pool.name}`;

@@ -1,6 +1,7 @@
-// What a hold can still do about a node's drain.
+// Finds out how far the drain of a node has come and which program runs it. That decides whether a
+// hold can still cancel the drain.
 import { marks, type Node } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
 import {
   conductorPrefix,
   decodeNode,
@@ -13,45 +14,67 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import type { PoolMember } from '../pools/pool.js';
 
-/**
- * `conducted`: `roll` drains the node, and stops for any hold. `ours`: it takes `--cancel-drain`.
- * The others cannot be stopped.
- */
+/** Only the drains `conducted` and `ours` can be canceled. */
 export type DrainState =
+  /** The node is not being drained. */
   | 'none'
+  /** `roll` drains the node, and stops for any hold. */
   | 'conducted'
+  /** Our controller drains the node, and stops for a hold with `--cancel-drain`. */
   | 'ours'
+  /** The drain is over, and the update has been ordered. */
   | 'ordered'
+  /** The update has failed. */
   | 'failed'
+  /** The node is being drained again, after an attempt that may have left it half updated. */
   | 'half-updated'
+  /** Gardener's components drain the node, or would do so despite a hold. */
   | 'gardener';
 
 /**
- * @param member the node in its pool. A program may embed the planner without showing the plugin a
- *   pool.
+ * Returns the state of a node's drain.
+ *
+ * @param member what the node's pool knows of it. It is optional, because a program may embed the
+ *   planner without storing a pool that the plugin can read.
  */
 export function classifyDrain(
-  given: Node,
+  storedNode: Node,
   member?: Pick<PoolMember, 'phase' | 'isDrainedByGardener'>,
 ): DrainState {
-  const node = readableNode(given);
+  const node = readableNode(storedNode);
   const { phase, marks: nodeMarks } = decodeNode(node);
   // The pool also knows of a timeout, and of an update whose labels were removed.
-  const phases = [phase, member?.phase ?? phase];
-  if (phases.includes('Failed')) return 'failed';
-  if (phases.some((each) => holdsSlot(each) && each !== 'Draining')) return 'ordered';
+  const phaseInPool = member?.phase ?? phase;
+
+  if (phase === 'Failed' || phaseInPool === 'Failed') return 'failed';
+  if (isPastDrain(phase) || isPastDrain(phaseInPool)) return 'ordered';
+
+  const isDrainedByGardener = member?.isDrainedByGardener ?? hasMarksOfGardener(node, nodeMarks);
+  if (isDrainedByGardener || isUpdatedByGardenlet(node)) return 'gardener';
+
+  if (phase === 'Draining') {
+    // Our controller claims a node before it drains it. Gardener's components use no claims.
+    if (nodeMarks.claim === undefined) return 'gardener';
+    return hasOpenAttempt(nodeMarks) ? 'half-updated' : 'ours';
+  }
+  return isDrainedByConductor(node, nodeMarks) ? 'conducted' : 'none';
+}
+
+const isPastDrain = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Draining';
+
+/** Whether the node alone shows that a machine controller of Gardener has taken up its update. */
+function hasMarksOfGardener(node: Node, nodeMarks: NodeMarks): boolean {
+  const isInWorkerPool = node.metadata?.labels?.[marks.pool] !== undefined;
+  if (!isInWorkerPool) return false;
+
   // A node with our claim is ours until a machine controller shows that it has taken it up.
-  const isTakenUp =
-    nodeMarks.claim === undefined
-      ? isDrainedByMachineController(nodeMarks)
-      : isTakenUpElsewhere(nodeMarks);
-  const isGardeners = node.metadata?.labels?.[marks.pool] !== undefined && isTakenUp;
-  if (isUpdatedByGardenlet(node) || (member?.isDrainedByGardener ?? isGardeners)) return 'gardener';
-  if (phase === 'Draining' && nodeMarks.claim === undefined) return 'gardener';
-  if (phase === 'Draining') return hasOpenAttempt(nodeMarks) ? 'half-updated' : 'ours';
-  const isConducted =
-    nodeMarks.cordoned &&
-    nodeMarks.cordonOwner?.startsWith(conductorPrefix) === true &&
-    !drainNoteOf(node).handedOver;
-  return isConducted ? 'conducted' : 'none';
+  return nodeMarks.claim === undefined
+    ? isDrainedByMachineController(nodeMarks)
+    : isTakenUpElsewhere(nodeMarks);
+}
+
+/** Whether `roll` has cordoned the node, and has not yet handed it over to Gardener. */
+function isDrainedByConductor(node: Node, { cordoned, cordonOwner }: NodeMarks): boolean {
+  const isCordonedByConductor = cordoned && cordonOwner?.startsWith(conductorPrefix) === true;
+  return isCordonedByConductor && !drainNoteOf(node).handedOver;
 }

@@ -1,50 +1,50 @@
+// Patches a node for `select` and `retry`, whose decisions depend on the node's pool too.
 import { type Node, resources } from '@gardener-inplace/api';
-import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { PatchWrite } from '@gardener-inplace/rollout';
 import type { Cluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { indexMembers, narrowPools } from '../pools/find-pool.js';
 import type { PoolMember } from '../pools/pool.js';
+import type { DryRunMode } from './dry-run.js';
+import { retryOnConflict } from './retry-on-conflict.js';
 
 /**
- * How often a node is looked at again when something else changed it meanwhile; kubelets write
- * every few seconds.
- */
-export const nodeWriteAttempts = 5;
-
-/**
- * Writes what `decide` wants of one node, under the version it was decided on. When the node
- * changed meanwhile everything is read and decided anew; nothing is resent. Resolves to whether
- * something was written.
+ * Sends the patch that `planPatch` returns for a node, and resolves to whether there was one. The
+ * patch applies only to the version of the node that it was planned for. After a conflict, the
+ * pools are read again and a new patch is planned. The old patch is never sent again.
  *
- * @throws Problem from `decide`, KubeError from the server.
+ * @throws Problem from `planPatch`, KubeError from the server.
  */
-export async function writeNode(
+export function writeNode(
   call: Call,
   cluster: Cluster,
-  first: PoolMember,
-  decide: (member: PoolMember) => PatchWrite | undefined,
-  dryRun: boolean,
+  member: PoolMember,
+  planPatch: (member: PoolMember) => PatchWrite | undefined,
+  dryRun: Exclude<DryRunMode, 'client'>,
 ): Promise<boolean> {
-  for (let attempt = 1, member = first; ; attempt += 1) {
-    const patch = decide(member);
-    if (patch === undefined) return false;
-    try {
+  return retryOnConflict({
+    initial: member,
+    async write(current) {
+      const patch = planPatch(current);
+      if (patch === undefined) return false;
+
       await cluster.target.patch<Node>(
         resources.nodes,
-        { name: member.name },
+        { name: current.name },
         { type: patch.type, body: patch.body },
-        { ...cluster.options, subresource: patch.subresource, dryRun },
+        { ...cluster.options, subresource: patch.subresource, dryRun: dryRun === 'server' },
       );
       return true;
-    } catch (error) {
-      if (!isKubeError(error, 'Conflict') || attempt === nodeWriteAttempts) throw error;
-      const { name, kind = 'pool', namespace } = first.pool;
-      member = indexMembers(
-        call,
-        narrowPools(await readVisiblePools(cluster, 'none'), { name, kind, namespace }),
-      )(member.name);
-    }
-  }
+    },
+    reread: () => rereadMember(call, cluster, member),
+  });
+}
+
+/** Looks the node up again in the same pool, since it may be in several. */
+async function rereadMember(call: Call, cluster: Cluster, member: PoolMember): Promise<PoolMember> {
+  const { name, kind = 'pool', namespace } = member.pool;
+  const loaded = await readVisiblePools(cluster, 'none');
+  const findMember = indexMembers(call, narrowPools(loaded, { name, kind, namespace }));
+  return findMember(member.name);
 }

@@ -1,17 +1,22 @@
-import { marks, resources } from '@gardener-inplace/api';
-import { isKubeError } from '@gardener-inplace/kube-runtime';
+// Pauses or resumes the objects that describe a pool. A Lease is paused by an annotation, and every
+// other object by `spec.paused`.
+import { marks, type ObjectMeta, resources } from '@gardener-inplace/api';
 import type { Cluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import type { Pause } from '../pools/pool.js';
-import { parseDryRunMode, dryRunSuffix } from './dry-run.js';
+import { type DryRunMode, formatOutcome, parseDryRunMode } from './dry-run.js';
+import { retryOnConflict } from './retry-on-conflict.js';
 
-/** How often an object is looked at again when something else changed it meanwhile. */
-const pauseWriteAttempts = 5;
+interface Pausable {
+  readonly metadata?: ObjectMeta;
+  readonly spec?: object;
+}
 
-type Pausable = Pause['objects'][number];
-
-/** Pauses or resumes each object of a pool. Resolves to whether any was changed. */
+/**
+ * Pauses or resumes each object of a pool, and prints a line for it. Resolves to whether any object
+ * was changed.
+ */
 export async function setPaused(
   call: Call,
   cluster: Cluster,
@@ -19,57 +24,57 @@ export async function setPaused(
   paused: boolean,
 ): Promise<boolean> {
   const dryRun = parseDryRunMode(call);
-  const verb = paused ? 'paused' : 'resumed';
-  let isChanged = false;
+  const kind = pause.resource.kind.toLowerCase();
+  const action = paused ? 'paused' : 'resumed';
+
+  let isAnyChanged = false;
   for (const object of pause.objects) {
-    const changes =
-      dryRun === 'client'
-        ? isPaused(object, pause) !== paused
-        : await write(cluster, pause, object, paused, dryRun === 'server');
-    isChanged ||= changes;
-    const outcome = changes ? `${verb}${dryRunSuffix(dryRun)}` : 'unchanged';
-    writeLine(
-      call.stdout,
-      `${pause.resource.kind.toLowerCase()}/${object.metadata?.name ?? ''} ${outcome}`,
-    );
+    const isChanged = await patchIfNeeded(cluster, pause, object, { paused, dryRun });
+    const outcome = formatOutcome(action, { isChanged, dryRun });
+    writeLine(call.stdout, `${kind}/${object.metadata?.name ?? ''} ${outcome}`);
+    isAnyChanged ||= isChanged;
   }
-  return isChanged;
+  return isAnyChanged;
 }
 
-const isPaused = ({ metadata, spec = {} }: Pausable, { resource }: Pause): boolean =>
-  resource === resources.leases
-    ? metadata?.annotations?.[marks.paused] === 'true'
-    : 'paused' in spec && spec.paused === true;
-
-async function write(
+/** Resolves to whether the object was changed, or would have been without the dry run. */
+function patchIfNeeded(
   cluster: Cluster,
   pause: Pause,
-  first: Pausable,
-  paused: boolean,
-  dryRun: boolean,
+  object: Pausable,
+  { paused, dryRun }: { readonly paused: boolean; readonly dryRun: DryRunMode },
 ): Promise<boolean> {
   const client = cluster[pause.store];
-  const { resource } = pause;
-  const reference = { namespace: first.metadata?.namespace, name: first.metadata?.name ?? '' };
-  const annotationValue = paused ? 'true' : null;
-  for (let attempt = 1, object = first; ; attempt += 1) {
-    if (isPaused(object, pause) === paused) return false;
-    const { uid, resourceVersion } = object.metadata ?? {};
-    const body =
-      resource === resources.leases
-        ? { metadata: { uid, annotations: { [marks.paused]: annotationValue } } }
-        : { metadata: { uid, resourceVersion }, spec: { paused: paused || null } };
-    try {
+  const reference = { namespace: object.metadata?.namespace, name: object.metadata?.name ?? '' };
+
+  return retryOnConflict({
+    initial: object,
+    async write(current) {
+      if (isPaused(pause, current) === paused) return false;
+      if (dryRun === 'client') return true;
+
       await client.patch(
-        resource,
+        pause.resource,
         reference,
-        { type: 'merge', body },
-        { ...cluster.options, dryRun },
+        { type: 'merge', body: buildPatch(pause, current, paused) },
+        { ...cluster.options, dryRun: dryRun === 'server' },
       );
       return true;
-    } catch (error) {
-      if (!isKubeError(error, 'Conflict') || attempt === pauseWriteAttempts) throw error;
-      object = await client.get<Pausable>(resource, reference, cluster.options);
-    }
+    },
+    reread: () => client.get<Pausable>(pause.resource, reference, cluster.options),
+  });
+}
+
+function isPaused({ resource }: Pause, { metadata, spec = {} }: Pausable): boolean {
+  if (resource === resources.leases) return metadata?.annotations?.[marks.paused] === 'true';
+  return 'paused' in spec && spec.paused === true;
+}
+
+/** Builds the merge patch. To resume, it removes the annotation or the field with `null`. */
+function buildPatch({ resource }: Pause, { metadata }: Pausable, paused: boolean) {
+  const { uid, resourceVersion } = metadata ?? {};
+  if (resource === resources.leases) {
+    return { metadata: { uid, annotations: { [marks.paused]: paused ? 'true' : null } } };
   }
+  return { metadata: { uid, resourceVersion }, spec: { paused: paused ? true : null } };
 }

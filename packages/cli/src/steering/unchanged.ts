@@ -1,5 +1,8 @@
+// The flag `--exit-code`, with which a script can tell whether a command has changed anything.
 import type { Call } from '../command-line/command.js';
 
-/** 3 where `--exit-code` asks for it and nothing was changed, otherwise 0. */
+const unchangedExitCode = 3;
+
+/** Returns 3 if `--exit-code` is set and nothing was changed, and otherwise 0. */
 export const exitCodeFor = ({ flags }: Call, isChanged: boolean): number =>
-  flags['exit-code'] && !isChanged ? 3 : 0;
+  flags['exit-code'] && !isChanged ? unchangedExitCode : 0;

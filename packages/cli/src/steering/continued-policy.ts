@@ -1,0 +1,64 @@
+// Chooses the policy of `roll`. Without `--policy`, a rollout that is already running keeps the
+// policy in its record. Otherwise a user who continues it and leaves out the flags would skip its
+// soak and its windows.
+import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
+import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
+import type { Cluster } from '../cluster/cluster.js';
+import type { Call } from '../command-line/command.js';
+import { warnOfDroppedCalls, warnOfUnknownCalls } from '../conductor/calls.js';
+import { readLease } from '../conductor/start.js';
+import { writeLine } from '../output/sanitize.js';
+import { Problem } from '../problem/problem.js';
+
+/**
+ * Returns the policy with which the rollout starts or continues.
+ *
+ * @param requested the policy from `--policy` and the other flags
+ * @throws Problem if the stored policy is needed, but cannot be used.
+ */
+export async function choosePolicy(
+  call: Call,
+  cluster: Cluster,
+  pool: string,
+  requested: PoolPolicy,
+): Promise<PoolPolicy> {
+  const lease = await readLease(cluster, pool);
+  const record = readConductorRecord(lease);
+  const isUnfinished = record.ok && record.value?.endedAt === undefined;
+
+  if (call.flags.policy !== undefined) {
+    if (isUnfinished) warnOfDroppedCalls(call, record.value?.policy ?? {}, requested);
+    return requested;
+  }
+
+  if (isUnfinished && record.value?.policyError !== undefined) {
+    throw new Problem('POLICY_INVALID', {
+      where: `pool ${pool}`,
+      detail: `the policy of the running rollout cannot be read: ${record.value.policyError}`,
+      help: 'upgrade kubectl-inplace, or replace the policy with --policy',
+    });
+  }
+  const policy = runningPolicy(lease, requested);
+  requireValidTimeZone(pool, policy);
+
+  const hasStoredKeys = Object.keys(policy).length > Object.keys(requested).length;
+  if (hasStoredKeys) {
+    writeLine(
+      call.stderr,
+      `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`,
+    );
+  }
+  warnOfUnknownCalls(call, policy);
+  return policy;
+}
+
+/** Refuses a zone such as BST, which earlier releases stored. The window would never open. */
+function requireValidTimeZone(pool: string, { timeZone }: PoolPolicy): void {
+  const result = checkPolicy({ timeZone });
+  if (result.ok) return;
+  throw new Problem('POLICY_INVALID', {
+    where: `pool ${pool}`,
+    detail: `the time zone of the running rollout ${result.errors[0]?.detail}`,
+    help: 'run this command again with --time-zone; the rest of the policy is kept',
+  });
+}
