@@ -1,13 +1,14 @@
+// `kubectl inplace features` lists the features that nodes declare. With `--pod` it shows where a
+// pod can run, and with `--kubelet-version` what a kubelet update would do to pods.
 import type { Call } from '../command-line/command.js';
 import { groupByFeatures } from '../features/groups.js';
 import { whatUpdatingDoes } from '../features/what-updating-does.js';
 import { whereItRuns } from '../features/where-it-runs.js';
 import { table } from '../output/block.js';
-import { requireOutputFormat, print } from '../output/print.js';
+import { print, requireOutputFormat } from '../output/print.js';
 import { nodesAndPods } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 
-/** What nodes declare; where a pod can run; what another kubelet version would do to pods. */
 export async function execute(call: Call): Promise<number> {
   requireOutputFormat(call);
   const { pod, 'kubelet-version': kubeletVersion } = call.flags;
@@ -18,23 +19,26 @@ export async function execute(call: Call): Promise<number> {
       help: 'use one or the other',
     });
   }
+
   if (pod !== undefined) return whereItRuns(call, pod);
   if (kubeletVersion !== undefined) return whatUpdatingDoes(call, kubeletVersion);
-  const { nodes } = await nodesAndPods(call, false);
-  const groups = groupByFeatures(nodes);
+  await printDeclaredFeatures(call);
+  return 0;
+}
+
+/** Prints one row for each set of features, with the nodes that declare exactly that set. */
+async function printDeclaredFeatures(call: Call): Promise<void> {
+  const objects = await nodesAndPods(call, false);
+  const groups = groupByFeatures(objects.nodes);
+
+  const rows = groups.map(({ features, nodes }) => [
+    nodes.length,
+    features.join(','),
+    nodes.join(','),
+  ]);
   print(call, {
     data: { groups },
-    blocks: () => [
-      table(
-        ['COUNT', 'FEATURES', 'NODES'],
-        groups.map(({ features, nodes: names }) => [
-          names.length,
-          features.join(','),
-          names.join(','),
-        ]),
-      ),
-    ],
-    names: groups.flatMap(({ nodes: names }) => names.map((name) => `node/${name}`)),
+    blocks: () => [table(['COUNT', 'FEATURES', 'NODES'], rows)],
+    names: groups.flatMap(({ nodes }) => nodes).map((name) => `node/${name}`),
   });
-  return 0;
 }

@@ -1,12 +1,14 @@
+// `kubectl inplace lint` finds stale or contradictory labels and annotations on nodes. It exits
+// with 1 if there are any.
 import type { Node } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { decodeNode, type Finding, lint } from '@gardener-inplace/node-state';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { requireOutputFormat, print } from '../output/print.js';
-import { table } from '../output/block.js';
+import { type Block, table } from '../output/block.js';
 import { listManualActions, reportPools } from '../output/pool-report.js';
+import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
@@ -20,84 +22,113 @@ interface NodeFindings {
   readonly findings: readonly Finding[];
 }
 
-/** Finds stale or contradictory labels and annotations on nodes. Exits with 1 if there are any. */
+/** The pools, or the server's reason for not showing them. */
+type PoolsOrRefusal =
+  | { readonly loaded: LoadedPools; readonly refusal?: never }
+  | { readonly loaded?: never; readonly refusal: Problem };
+
 export async function execute(call: Call): Promise<number> {
   requireOutputFormat(call);
-  const pools = await tryPools(call, 'none');
-  const { loaded } = pools;
-  const { nodes } = loaded?.objects ?? (await nodesAndPods(call, false));
-  if (loaded !== undefined) noteMissingNodes(call, loaded.objects);
+  const pools = await tryLoadPools(call, 'none');
+  const nodes = await readNodes(call, pools);
   const leader = await loadLeader(call);
+
   const affected = nodes
     .map((node): NodeFindings => ({
       node: node.metadata?.name ?? '',
       findings: lint(node, leader),
     }))
     .filter(({ findings }) => findings.length > 0);
-  if (
-    leader === undefined &&
-    nodes.some((node) => readMarks(node).claim !== undefined && !obeysInPlacePools(node))
-  ) {
+  if (leader === undefined && nodes.some(isClaimedOutsideInPlacePools)) {
     writeLine(
       call.stderr,
       'note: nodes do not show which controller is running; assuming gardener-inplace-controller',
     );
   }
-  const needs = affected.length === 0 ? await needsIn(call, pools) : [];
+
+  const isClean = affected.length === 0;
+  const block = isClean ? await describeAllClear(call, pools, nodes) : findingsTable(affected);
   print(call, {
     data: { nodes: affected },
-    blocks: () => [
-      affected.length === 0
-        ? allClear(needs, nodes, loaded !== undefined)
-        : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(findingRows)),
-    ],
+    blocks: () => [block],
     names: affected.map(({ node }) => `node/${node}`),
   });
-  return affected.length === 0 ? 0 : 1;
+  return isClean ? 0 : 1;
 }
 
-/** The pools, or the server's reason for not showing them. */
-type PoolsOrRefusal =
-  | { readonly loaded: LoadedPools; readonly refusal?: never }
-  | { readonly loaded?: never; readonly refusal: Problem };
+/** Loads the pools. The nodes are enough for this command, so a refusal must not fail it. */
+async function tryLoadPools(call: Call, neededPods: NeededPods): Promise<PoolsOrRefusal> {
+  try {
+    return { loaded: await loadObjects(call, neededPods) };
+  } catch (error) {
+    if (isRefusal(error)) return { refusal: explainFailure(error) };
+    throw error;
+  }
+}
 
-/** The nodes are enough for this command, so no other request may fail it. */
-const tryPools = (call: Call, needed: NeededPods): Promise<PoolsOrRefusal> =>
-  loadObjects(call, needed).then(
-    (loaded) => ({ loaded }),
-    (error: unknown) =>
-      isRefusal(error) ? { refusal: explainFailure(error) } : Promise.reject(error as Error),
+/** Returns the nodes that were loaded with the pools, or else reads the nodes alone. */
+async function readNodes(call: Call, { loaded }: PoolsOrRefusal): Promise<readonly Node[]> {
+  if (loaded === undefined) {
+    const { nodes } = await nodesAndPods(call, false);
+    return nodes;
+  }
+  noteMissingNodes(call, loaded.objects);
+  return loaded.objects.nodes;
+}
+
+const isClaimedOutsideInPlacePools = (node: Node): boolean =>
+  readMarks(node).claim !== undefined && !obeysInPlacePools(node);
+
+function findingsTable(affected: readonly NodeFindings[]): Block {
+  const rows = affected.flatMap(({ node, findings }) =>
+    findings.map(({ code, detail, help }) => [node, code, detail, help]),
   );
-
-/** Pods are read only if, without them, a pool seems to need manual action. */
-async function needsIn(call: Call, withoutPods: PoolsOrRefusal): Promise<readonly string[]> {
-  // A user who may list only nodes expects no word about pools.
-  if (withoutPods.refusal?.code === 'Forbidden') return [];
-  const judge = ({ loaded, refusal }: PoolsOrRefusal): readonly string[] =>
-    loaded === undefined
-      ? [`the pools could not be checked (${refusal.code}); see ${commandsFor(call).status()}`]
-      : listManualActions(reportPools(call, loaded, {}, nowOf(call)));
-  const needs = judge(withoutPods);
-  return needs.length === 0 || call.flags.filename || withoutPods.refusal
-    ? needs
-    : judge(await tryPools(call, { about: 'reasons' }));
+  return table(['NAME', 'CODE', 'DETAIL', 'HELP'], rows);
 }
 
-/** Marks that are in order may say that an update has failed. */
-function allClear(
-  needs: readonly string[],
+/**
+ * Says that the labels and annotations are in order. "No problems found" would be wrong if an
+ * update has failed or a pool needs manual action, so those are listed.
+ */
+async function describeAllClear(
+  call: Call,
+  pools: PoolsOrRefusal,
   nodes: readonly Node[],
-  knowsPools: boolean,
-): readonly string[] {
+): Promise<Block> {
+  const problems = [...(await findPoolProblems(call, pools))];
+
+  // If the pools report a problem, their report is taken to cover the failed nodes.
+  const isReportedByPools = pools.loaded !== undefined && problems.length > 0;
   const failed = nodes.filter((node) => decodeNode(node).phase === 'Failed').map(nameOf);
-  if (needs.length + failed.length === 0) return ['No problems found.'];
-  const isSaid = failed.length === 0 || (knowsPools && needs.length > 0);
-  const problems = isSaid ? needs : [`the update has failed on ${listed(failed)}`, ...needs];
+  if (failed.length > 0 && !isReportedByPools) {
+    problems.unshift(`the update has failed on ${listed(failed)}`);
+  }
+
+  if (problems.length === 0) return ['No problems found.'];
   return [
     'No label or annotation is stale or contradictory, but:',
     ...problems.map((line) => `  ${line}`),
   ];
 }
 
-const findingRows = ({ node, findings }: NodeFindings): readonly (readonly string[])[] =>
-  findings.map(({ code, detail, help }) => [node, code, detail, help]);
+/** Lists the manual actions that pools need. It reads pods only if a pool seems to need one. */
+async function findPoolProblems(
+  call: Call,
+  withoutPods: PoolsOrRefusal,
+): Promise<readonly string[]> {
+  // A user who may list only nodes does not expect to hear about pools.
+  if (withoutPods.refusal?.code === 'Forbidden') return [];
+
+  const problems = describePoolProblems(call, withoutPods);
+  const canReadPods = !call.flags.filename && withoutPods.refusal === undefined;
+  if (problems.length === 0 || !canReadPods) return problems;
+
+  return describePoolProblems(call, await tryLoadPools(call, { about: 'reasons' }));
+}
+
+function describePoolProblems(call: Call, { loaded, refusal }: PoolsOrRefusal): readonly string[] {
+  if (loaded === undefined) {
+    return [`the pools could not be checked (${refusal.code}); see ${commandsFor(call).status()}`];
+  }
+  return listManualActions(reportPools(call, loaded, {}, nowOf(call)));
+}

@@ -1,3 +1,4 @@
+// `kubectl inplace plan` shows what the controller would decide now. It writes nothing.
 import type { Leader } from '@gardener-inplace/node-state';
 import type { Write } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
@@ -5,34 +6,36 @@ import { readPolicy } from '../files/read-policy.js';
 import type { Advice } from '../output/advice.js';
 import { type Block, table } from '../output/block.js';
 import { listManualActions, reportPools } from '../output/pool-report.js';
-import { wayBackBlocks } from '../output/way-back.js';
-import { requireOutputFormat, print } from '../output/print.js';
+import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
+import { wayBackBlocks } from '../output/way-back.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { loadPlannablePools, tellUnknowns } from '../pools/pool-objects.js';
-import type { PoolPlan } from '../pools/pool.js';
+import type { PoolPlan, ReportedPool } from '../pools/pool.js';
 import { nowOf } from '../run-options.js';
 
-/** What the controller would decide now; nothing is written. */
+/** One entry of `pools` in the JSON output. */
+interface PlannedPool extends PoolPlan {
+  readonly namespace: string;
+  readonly pool: string;
+}
+
 export async function execute(call: Call): Promise<void> {
   requireOutputFormat(call);
   const policy = await readPolicy(call);
   const now = nowOf(call);
   const loaded = narrowPools(await loadPlannablePools(call), call.names?.[0]);
   tellUnknowns(call, loaded);
+
   const reports = reportPools(call, loaded, policy, now);
-  const plans = loaded.pools.map((pool, index) => {
+  const plans: PlannedPool[] = [];
+  for (const [index, pool] of loaded.pools.entries()) {
+    // `loadPlannablePools` returns only pools with `plan`, and there is one report for each pool.
     const { decisions, leader } = pool.plan!(call, policy, now);
-    const { report, advice } = reports[index]!;
-    if (leader !== undefined) writeLine(call.stderr, leaderNotes[leader](advice));
-    // A plan has no step for a degraded or lost node. Such a node needs manual action.
-    for (const { blocker, detail } of report.nodes) {
-      if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST') {
-        writeLine(call.stderr, `note: ${detail}`);
-      }
-    }
-    return { namespace: pool.namespace, pool: pool.name, decisions, leader };
-  });
+    printNotes(call, reports[index]!, leader);
+    plans.push({ namespace: pool.namespace, pool: pool.name, decisions, leader });
+  }
+
   print(call, {
     data: { pools: plans },
     blocks: ({ isWide }) => [
@@ -41,6 +44,18 @@ export async function execute(call: Call): Promise<void> {
     ],
     names: plans.flatMap(({ decisions }) => decisions.map(({ subject }) => subject)),
   });
+}
+
+/** Prints which controller would apply the plan, and which nodes the plan cannot help. */
+function printNotes({ stderr }: Call, pool: ReportedPool, leader: Leader | undefined): void {
+  if (leader !== undefined) writeLine(stderr, leaderNotes[leader](pool.advice));
+
+  // A plan has no step for a degraded or lost node. Such a node needs manual action.
+  for (const { blocker, detail } of pool.report.nodes) {
+    if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST') {
+      writeLine(stderr, `note: ${detail}`);
+    }
+  }
 }
 
 const leaderNotes: Readonly<Record<Leader, (advice: Advice) => string>> = {
@@ -52,24 +67,26 @@ const leaderNotes: Readonly<Record<Leader, (advice: Advice) => string>> = {
     `note: pool ${pool.name} has no running controller, so this plan is not applied`,
 };
 
-type Plans = readonly (Pick<PoolPlan, 'decisions'> & { readonly pool: string })[];
-
-function planBlocks(plans: Plans, needs: readonly string[], isWide: boolean): readonly Block[] {
+function planBlocks(
+  plans: readonly PlannedPool[],
+  manualActions: readonly string[],
+  isWide: boolean,
+): readonly Block[] {
   const rows = plans.flatMap(({ pool, decisions }) =>
     decisions.map(({ kind, subject, why, writes }) => [
       pool,
       kind,
       subject,
-      isWide ? writes.map(writeText).join(', ') : writes.length,
+      isWide ? writes.map(formatWrite).join(', ') : writes.length,
       why,
     ]),
   );
-  if (rows.length === 0) return [needs.length === 0 ? ['Nothing to do right now.'] : needs];
-  return [
-    ...(needs.length === 0 ? [] : [needs]),
-    table(['POOL', 'DECISION', 'OBJECT', 'WRITES', 'WHY'], rows),
-  ];
+
+  const blocks: Block[] = [];
+  if (manualActions.length > 0) blocks.push(manualActions);
+  if (rows.length > 0) blocks.push(table(['POOL', 'DECISION', 'OBJECT', 'WRITES', 'WHY'], rows));
+  return blocks.length > 0 ? blocks : [['Nothing to do right now.']];
 }
 
-const writeText = ({ verb, resource, object }: Write): string =>
+const formatWrite = ({ verb, resource, object }: Write): string =>
   `${verb} ${resource.plural}/${object.name}`;

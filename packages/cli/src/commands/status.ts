@@ -1,13 +1,15 @@
+// `kubectl inplace status` shows the progress of pools and nodes: once, on every change with
+// `--watch`, or at the end of the rollout with `--wait`.
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import type { Block } from '../output/block.js';
-import { writeLine } from '../output/sanitize.js';
 import { headlineBlocks } from '../output/headlines.js';
 import { createLiveView, heightOf } from '../output/live-view.js';
 import { buildPoolData, reportPools } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
-import { type Answer, requireOutputFormat, print } from '../output/print.js';
+import { type Answer, print, requireOutputFormat } from '../output/print.js';
+import { writeLine } from '../output/sanitize.js';
 import { statusBlocks, wideStatusBlocks } from '../output/status-tables.js';
 import { cancelDrainBlocks } from '../output/stuck-drains.js';
 import { formatBlocks } from '../output/text.js';
@@ -18,45 +20,69 @@ import { otherPoolLines, otherPools } from '../pools/other-pools.js';
 import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
-import { nowOf } from '../run-options.js';
+import { nowOf, type Output } from '../run-options.js';
 import { contextName, historyPage } from '../timeline/pools.js';
 
-/** Shows the progress of pools and nodes, once or on every change. */
+/** With more nodes than this, a terminal or a watch gets a summary. */
+const maxListedNodes = 100;
+
+/** Moves the cursor to the top left corner, and erases everything after it. */
+const clearScreen = '\u001B[H\u001B[J';
+
 export async function execute(call: Call): Promise<void> {
-  requireOutputFormat(call);
+  const format = requireOutputFormat(call);
   const policy = await readPolicy(call);
   checkFlags(call);
   if (call.flags.watch) return watch(call, policy);
-  // Only JSON and YAML have the notes on each node's pods.
-  const about = ['json', 'yaml'].includes(requireOutputFormat(call)) ? 'reports' : 'reasons';
-  const needed = { about, subject: call.positionals[0], policy } as const;
-  const { loaded, problem } = call.flags.wait
-    ? await (await import('../cluster/await-pools.js')).awaitPools(call, needed, policy)
-    : { loaded: await loadPools(call, needed), problem: undefined };
+
+  const { loaded, problem } = await loadOrAwaitPools(call, policy);
   const answer = buildStatusAnswer(call, loaded, policy, await contextName(call));
+
   tellUnknowns(call, loaded);
-  if (requireOutputFormat(call) === 'name') {
+  // A list of names has no place for the pools that are not updated in place.
+  if (format === 'name') {
     for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
   }
   print(call, answer);
   if (problem !== undefined) throw problem;
 }
 
-function checkFlags({ flags: { watch: isWatch, wait, timeout, filename } }: Call): void {
-  const usage = (flag: string, detail: string, help: string) =>
-    new Problem('USAGE', { where: `kubectl inplace status ${flag}`, detail, help });
-  const flag = isWatch ? '--watch' : wait && '--wait';
-  if (flag && filename !== undefined) {
+function checkFlags({ flags }: Call): void {
+  if (flags.filename !== undefined && (flags.watch || flags.wait)) {
+    const flag = flags.watch ? '--watch' : '--wait';
     throw usage(flag, `${flag} cannot be used with files`, `leave out -f or ${flag}`);
   }
-  if (isWatch && wait) {
+  if (flags.watch && flags.wait) {
     throw usage('--wait', '--wait cannot be combined with --watch', 'leave out one of them');
   }
-  if (timeout !== undefined && !wait) {
+  if (flags.timeout !== undefined && !flags.wait) {
     throw usage('--timeout', '--timeout needs --wait', 'add --wait, or use --request-timeout');
   }
 }
 
+interface LoadResult {
+  readonly loaded: LoadedPools;
+  /** Why `--wait` has ended without success. The status is printed all the same. */
+  readonly problem?: Problem | undefined;
+}
+
+async function loadOrAwaitPools(call: Call, policy: PoolPolicy): Promise<LoadResult> {
+  const format = requireOutputFormat(call);
+  // Only JSON and YAML have the notes on each node's pods.
+  const about = format === 'json' || format === 'yaml' ? 'reports' : 'reasons';
+  const neededPods = { about, subject: call.positionals[0], policy } as const;
+  if (!call.flags.wait) return { loaded: await loadPools(call, neededPods) };
+
+  // This import is dynamic, so that a run on files does not load the Kubernetes client.
+  const { awaitPools } = await import('../cluster/await-pools.js');
+  return awaitPools(call, neededPods, policy);
+}
+
+/**
+ * Builds the status in every output format.
+ *
+ * @param context the name of the kubeconfig's context, for the HTML page
+ */
 function buildStatusAnswer(
   call: Call,
   all: LoadedPools,
@@ -64,84 +90,114 @@ function buildStatusAnswer(
   context: string | undefined,
 ): Answer {
   const [name] = call.positionals;
+  // The other pools are not updated in place. Naming one of them is not an error.
   const others = otherPools(all).filter(({ pool }) => name === undefined || pool === name);
-  const isOnlyOther =
-    name !== undefined && others.length > 0 && !all.pools.some((pool) => pool.name === name);
-  const loaded = isOnlyOther ? { ...all, pools: [] } : narrowPools(all, call.names?.[0]);
+  const isOtherPoolNamed = name !== undefined && others.length > 0;
+  const isOnlyOtherPoolNamed = isOtherPoolNamed && !all.pools.some((pool) => pool.name === name);
+  const loaded = isOnlyOtherPoolNamed ? { ...all, pools: [] } : narrowPools(all, call.names?.[0]);
+
   const pools = reportPools(call, loaded, policy, nowOf(call));
-  const withOthers = (blocks: readonly Block[]): readonly Block[] =>
-    others.length === 0 ? blocks : [otherPoolLines(others), ...blocks];
-  // A view that is redrawn drops the lines that do not fit the terminal.
+  const otherBlocks = others.length === 0 ? [] : [otherPoolLines(others)];
+
+  // A view that is redrawn drops the lines that do not fit the terminal, so it gets no commands
+  // below its tables.
   const isRedrawn = call.flags.watch && call.stdout.isTTY;
-  const remedies = isRedrawn
-    ? []
-    : pools.flatMap((pool) => [...cancelDrainBlocks(pool), ...wayBackBlocks(pool)]);
-  const shown = isRedrawn ? pools : pools.map(withWayBackBelow);
-  const tables = (isWide: boolean): readonly Block[] =>
-    isWide ? wideStatusBlocks(shown) : fittingBlocks(call, shown);
+  const remedies = isRedrawn ? [] : pools.flatMap(remedyBlocks);
+  const tablePools = isRedrawn ? pools : pools.map(withWayBackBelow);
+
   return {
     data: { pools: pools.map(buildPoolData), ...(others.length > 0 && { otherPools: others }) },
-    blocks: ({ isWide }) => [...headlineBlocks(pools), ...withOthers(tables(isWide)), ...remedies],
-    html: () =>
-      historyPage(loaded, policy, nowOf(call), pools, withOthers(wideStatusBlocks(pools)), context),
+    blocks: ({ isWide }) => [
+      ...headlineBlocks(pools),
+      ...otherBlocks,
+      ...(isWide ? wideStatusBlocks(tablePools) : tablesOrSummary(call, tablePools)),
+      ...remedies,
+    ],
+    html() {
+      const blocks = [...otherBlocks, ...wideStatusBlocks(pools)];
+      return historyPage(loaded, policy, nowOf(call), pools, blocks, context);
+    },
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };
 }
 
-const maxListedNodes = 100;
+const remedyBlocks = (pool: ReportedPool): readonly Block[] => [
+  ...cancelDrainBlocks(pool),
+  ...wayBackBlocks(pool),
+];
 
 /**
- * A terminal or a watch gets a summary if a line per node would be too much. A script that reads
- * the table once always gets every node.
+ * Returns a line for each node, or a summary if that is too much for a terminal or a watch. A
+ * script that reads the table once always gets every node.
  */
-function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]): readonly Block[] {
-  const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;
-  if (isLarge && (stdout.isTTY || flags.watch)) {
+function tablesOrSummary(
+  { stdout, flags }: Call,
+  pools: readonly ReportedPool[],
+): readonly Block[] {
+  const nodeCount = pools.reduce((sum, { report }) => sum + report.nodes.length, 0);
+  const maySummarize = stdout.isTTY || flags.watch;
+  if (maySummarize && nodeCount > maxListedNodes) {
     return [...summaryBlocks(pools), ['Use -o wide to list every node.']];
   }
+
   const tables = statusBlocks(pools);
-  if (!stdout.isTTY || !flags.watch) return tables;
-  const width = wrapWidth(stdout);
-  const lines = formatBlocks([...headlineBlocks(pools), ...tables], width)
-    .trimEnd()
-    .split('\n');
-  return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width)
-    ? tables
-    : summaryBlocks(pools);
+  const isRedrawn = flags.watch && stdout.isTTY;
+  if (isRedrawn && !fitsTerminal(stdout, [...headlineBlocks(pools), ...tables])) {
+    return summaryBlocks(pools);
+  }
+  return tables;
 }
 
+function fitsTerminal(stdout: Output, blocks: readonly Block[]): boolean {
+  const width = wrapWidth(stdout);
+  const lines = formatBlocks(blocks, width).trimEnd().split('\n');
+  return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width);
+}
+
+/** Shows the status again whenever it changes, until the user interrupts the command. */
 async function watch(call: Call, policy: PoolPolicy): Promise<void> {
   const { watchPools } = await import('../cluster/watch-pools.js');
   // The other formats promise complete output, so they are never cut to the size of the terminal.
   const view = requireOutputFormat(call) === 'table' ? createLiveView(call.stdout) : undefined;
   const context = await contextName(call);
-  let last: string | undefined;
+  let previousText: string | undefined;
+
   await watchPools(call, {
     show(loaded) {
-      let text = '';
-      const { isTTY, columns } = call.stdout;
-      const write = (part: string): void => {
-        text += part;
-      };
-      print(
-        { ...call, stdout: { isTTY, columns, write } },
-        buildStatusAnswer(call, loaded, policy, context),
-      );
-      if (last === undefined) tellUnknowns(call, loaded);
-      if (last === undefined && text === '') writeLine(call.stderr, noPools);
+      const text = printToString(call, buildStatusAnswer(call, loaded, policy, context));
+      const isFirst = previousText === undefined;
+      if (isFirst) {
+        tellUnknowns(call, loaded);
+        if (text === '') writeLine(call.stderr, noPools);
+      }
+
       if (view !== undefined) {
         view.update(text);
-      } else if (text !== last) {
-        call.stdout.write(last === undefined ? text : chooseSeparator(call) + text);
+      } else if (text !== previousText) {
+        call.stdout.write(isFirst ? text : chooseSeparator(call) + text);
       }
-      last = text;
+      previousText = text;
     },
-    warn: (line) =>
-      view === undefined ? writeLine(call.stderr, line) : view.log(line, call.stderr),
+    warn(line) {
+      if (view === undefined) writeLine(call.stderr, line);
+      else view.log(line, call.stderr);
+    },
   });
 }
 
+/** Returns the text that `print` would write to stdout. */
+function printToString(call: Call, answer: Answer): string {
+  const { isTTY, columns } = call.stdout;
+  const parts: string[] = [];
+  print({ ...call, stdout: { isTTY, columns, write: (part) => parts.push(part) } }, answer);
+  return parts.join('');
+}
+
+/** Returns what a watch prints between one status and the next. */
 function chooseSeparator(call: Call): string {
-  if (call.stdout.isTTY) return '\u001B[H\u001B[J';
+  if (call.stdout.isTTY) return clearScreen;
   return requireOutputFormat(call) === 'yaml' ? '---\n' : '\n';
 }
+
+const usage = (flag: string, detail: string, help: string): Problem =>
+  new Problem('USAGE', { where: `kubectl inplace status ${flag}`, detail, help });
