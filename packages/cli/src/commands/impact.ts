@@ -1,13 +1,15 @@
+// `kubectl inplace impact` shows what a change of Shoots does to each pool. It compares the new
+// files with those of `--old`, or else with the garden. It exits with 1 if a change is refused.
 import type { Shoot } from '@gardener-inplace/api';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
-import { type ImpactNote, reviewShoot } from '@gardener-inplace/worker-pool';
+import { reviewShoot } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import { required } from '../command-line/required.js';
 import { ofKind, typed, typedWithWarning } from '../files/kinds.js';
 import { isFolder } from '../files/list-files.js';
 import type { FileObject } from '../files/read-objects.js';
+import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
-import { requireOutputFormat, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { changedShoot } from '../shoots/apply.js';
 import {
@@ -16,9 +18,9 @@ import {
   readShootFiles,
   severalShoots,
   type ShootAnswer,
-  shootBlocks,
 } from '../shoots/each-shoot.js';
-import { hasNote, impactBlocks, isUntouched } from '../shoots/impact-blocks.js';
+import { impactBlocks } from '../shoots/impact-blocks.js';
+import { buildSummaryAnswer, isAllowed } from '../shoots/impact-summary.js';
 import { assessShootChange, type ShootChange } from '../shoots/lost-features.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
 import {
@@ -32,140 +34,125 @@ import {
 import { identityOf, formatObjectName } from '../validation/identity.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
-/** What changing Shoots causes, pool by pool; exit code 1 where the change is not allowed. */
+/** The new files, and the rules to judge their Shoots by. */
+interface Proposal {
+  readonly paths: readonly string[];
+  readonly objects: readonly FileObject[];
+  readonly options: JudgeShootOptions;
+}
+
 export async function execute(call: Call): Promise<number> {
   requireOutputFormat(call);
   const options = ruleOptions(call);
-  const { filename, old, new: changed } = call.flags;
-  if (filename !== undefined && changed !== undefined) {
-    throw usage('-f and --new both name the new Shoot');
+  const paths = requireNewPaths(call);
+  const objects = await readShootFiles(call, paths, call.positionals[0]);
+
+  const proposal = { paths, objects, options };
+  const { old } = call.flags;
+  return old === undefined ? compareWithGarden(call, proposal) : compareFiles(call, old, proposal);
+}
+
+/** Returns the paths of `-f` or `--new`. */
+function requireNewPaths(call: Call): readonly string[] {
+  const { flags } = call;
+  if (flags.filename !== undefined) {
+    if (flags.new !== undefined) throw usage('-f and --new both name the new Shoot');
+    return flags.filename;
   }
-  if (filename === undefined && old === undefined) throw usage('--old FILE is missing');
-  const paths = filename ?? [required(call, 'new')];
-  const name = call.positionals[0];
-  const objects = await readShootFiles(call, paths, name);
-  const earlier = old === undefined ? undefined : await readShootFiles(call, [old], name);
-  if (earlier === undefined && call.flags.cloudprofile !== undefined) {
+  if (flags.old === undefined) throw usage('--old FILE is missing');
+  return [required(call, 'new')];
+}
+
+async function compareWithGarden(call: Call, { objects, options }: Proposal): Promise<number> {
+  if (call.flags.cloudprofile !== undefined) {
     throw usage('--cloudprofile needs --old: the garden uses its own profiles');
   }
-  const stored = earlier === undefined ? [] : ofKind(earlier, 'Shoot');
+
+  const [name] = call.positionals;
+  const manifests = severalShoots(call, objects, name);
+  if (manifests === undefined) {
+    const manifest = chooseShoot(call, objects, name);
+    return printOne(call, await assessInGarden(call, manifest, options));
+  }
+
+  const impacts = await forEachShoot(call, manifests, (shootCall, manifest) =>
+    assessInGarden(shootCall, manifest, options),
+  );
+  return printSeveral(call, impacts, []);
+}
+
+async function compareFiles(call: Call, oldPath: string, proposal: Proposal): Promise<number> {
+  const { paths, objects, options } = proposal;
+  const [name] = call.positionals;
+  const oldObjects = await readShootFiles(call, [oldPath], name);
+  const oldShoots = ofKind(oldObjects, 'Shoot');
   const isAdded = (manifest: FileObject): boolean =>
-    !stored.some((each) => maySame(each, manifest));
-  // Two files are compared whatever their Shoots are called. In folders, names decide.
-  const areFolders =
-    old !== undefined && name === undefined && (await isFolder(old)) && (await isFolder(paths[0]!));
-  const shoots = severalShoots(call, objects, name, (manifest) => areFolders && isAdded(manifest));
-  const only = shoots === undefined ? chooseShoot(call, objects, name) : undefined;
-  const profiles = earlier && (await readProfiles(call, objects));
-  function assessImpact(noting: Call, manifest: FileObject): ShootChange | Promise<ShootChange> {
-    if (earlier === undefined) return fromServer(noting, manifest, options);
-    const isNew = only === undefined && isAdded(manifest);
-    return fromFiles(
-      noting,
-      isNew ? undefined : earlierShoot(noting, earlier, manifest),
-      manifest,
-      profiles!,
-      options,
-    );
-  }
-  const gone = stored.filter(
-    (each) =>
-      isInNamespace(call, each) && !(shoots ?? [only!]).some((manifest) => maySame(each, manifest)),
-  );
-  const removed = [...new Set(gone.map(formatShootName))];
-  if (shoots !== undefined) {
-    return printAll(call, await forEachShoot(call, shoots, assessImpact), removed);
-  }
-  if (areFolders && removed.length > 0) {
-    writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
-  }
-  const impact = await assessImpact(call, only!);
-  print(call, { data: impact, blocks: ({ isWide }) => impactBlocks(impact, isWide) });
-  return impact.allowed ? 0 : 1;
-}
+    !oldShoots.some((old) => mayBeSameShoot(old, manifest));
 
-/** Manifests often leave the namespace to `kubectl -n`. */
-function maySame({ value: one }: FileObject, { value: other }: FileObject): boolean {
-  const a = identityOf(one);
-  const b = identityOf(other);
-  return (
-    a.name === b.name && (a.namespace === b.namespace || a.namespace === '' || b.namespace === '')
-  );
-}
+  // Two files with one Shoot each are compared even if the names differ. In folders, a Shoot with
+  // a new name is a new Shoot.
+  const matchesByName = name === undefined && (await areFolders(oldPath, paths));
+  const manifests = severalShoots(call, objects, name, (each) => matchesByName && isAdded(each));
 
-function printAll(
-  call: Call,
-  answers: readonly ShootAnswer<ShootChange>[],
-  removed: readonly string[],
-): number {
-  const titles = (holds: (impact: ShootChange | undefined) => boolean): readonly string[] =>
-    answers.filter(({ answer }) => holds(answer)).map(({ title }) => title);
-  const quiet = titles((impact) => impact !== undefined && isUntouched(impact));
-  const refused = titles((impact) => impact?.allowed !== true);
-  const drained = titles((impact) => impact?.pools.some(({ drains }) => drains) === true);
-  const line = (title: string, names: readonly string[]) =>
-    names.length === 0 ? [] : `${title}: ${names.join(', ')}`;
-  const noted = (code: ImpactNote['code']) =>
-    titles((impact) => impact?.pools.some((pool) => hasNote(pool, code)) === true);
-  const summary = [
-    line('No effect on the nodes of', quiet),
-    line('No longer in the files', removed),
-    line('Not allowed or not checked', refused),
-    line(
-      'Machines may be deleted in',
-      titles((impact) => impact?.pools.some(({ shrinks }) => shrinks !== undefined) === true),
-    ),
-    line(
-      'Declared features are lost in',
-      titles(
-        (impact) => impact?.pools.some(({ lostFeatures }) => lostFeatures !== undefined) === true,
-      ),
-    ),
-    line('A taint evicts pods in', noted('evictsPods')),
-    line('An update never finishes in', noted('neverFinishes')),
-    line('Some effects are not known in', noted('unknown')),
-    `Nodes are drained in ${drained.length} of ${answers.length} Shoots${drained.length === 0 ? '.' : `: ${drained.join(', ')}`}`,
-  ];
-  const shown = answers.filter(({ title }) => !quiet.includes(title));
-  print(call, {
-    data: {
-      allowed: refused.length === 0,
-      shoots: answers.map(({ data, answer, error }) => ({
-        ...data,
-        allowed: false,
-        ...answer,
-        error,
-      })),
-      removed,
-    },
-    blocks: ({ isWide }) => [
-      ...shown.flatMap((each) => shootBlocks(each, (impact) => impactBlocks(impact, isWide))),
-      summary.flat(),
-    ],
+  if (manifests === undefined) {
+    const manifest = chooseShoot(call, objects, name);
+    const profiles = await readProfiles(call, objects);
+    const removed = findRemovedShoots(call, oldShoots, [manifest]);
+    if (matchesByName && removed.length > 0) {
+      writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
+    }
+    const old = earlierShoot(call, oldObjects, manifest);
+    return printOne(call, assessFromFiles(call, old, manifest, profiles, options));
+  }
+
+  const profiles = await readProfiles(call, objects);
+  const impacts = await forEachShoot(call, manifests, (shootCall, manifest) => {
+    const old = isAdded(manifest) ? undefined : earlierShoot(shootCall, oldObjects, manifest);
+    return assessFromFiles(shootCall, old, manifest, profiles, options);
   });
-  return refused.length === 0 ? 0 : 1;
+  return printSeveral(call, impacts, findRemovedShoots(call, oldShoots, manifests));
 }
 
-const usage = (detail: string): Problem =>
-  new Problem('USAGE', {
-    where: 'kubectl inplace impact',
-    detail,
-    help: 'use -f FILE to ask the garden, or --old FILE --new FILE',
-  });
+/** Whether the old path and the first of the new paths are both folders. */
+async function areFolders(oldPath: string, [newPath = '']: readonly string[]): Promise<boolean> {
+  return (await isFolder(oldPath)) && isFolder(newPath);
+}
 
-function fromFiles(
+/** Returns the names of the old Shoots that have no new manifest. */
+function findRemovedShoots(
   call: Call,
-  stored: FileObject | undefined,
-  manifest: FileObject,
+  oldShoots: readonly FileObject[],
+  manifests: readonly FileObject[],
+): readonly string[] {
+  const removed = oldShoots
+    .filter((old) => isInNamespace(call, old))
+    .filter((old) => !manifests.some((manifest) => mayBeSameShoot(old, manifest)));
+  return [...new Set(removed.map(formatShootName))];
+}
+
+/** A missing namespace matches any, because manifests often leave it to `kubectl -n`. */
+function mayBeSameShoot(first: FileObject, second: FileObject): boolean {
+  const a = identityOf(first.value);
+  const b = identityOf(second.value);
+  if (a.name !== b.name) return false;
+  const lacksNamespace = a.namespace === '' || b.namespace === '';
+  return lacksNamespace || a.namespace === b.namespace;
+}
+
+/** Assesses a change with the plugin's own rules. Without `oldFile`, the Shoot is being created. */
+function assessFromFiles(
+  call: Call,
+  oldFile: FileObject | undefined,
+  newFile: FileObject,
   profiles: Profiles,
   options: JudgeShootOptions,
 ): ShootChange {
-  const old = stored && typedWithWarning<Shoot>(call, stored, 'Shoot');
-  const shoot = typed<Shoot>(manifest, 'Shoot');
-  const cloudProfile = profiles.ofShoot(manifest.value);
+  const old = oldFile === undefined ? undefined : typedWithWarning<Shoot>(call, oldFile, 'Shoot');
+  const shoot = typed<Shoot>(newFile, 'Shoot');
+  const cloudProfile = profiles.ofShoot(newFile.value);
   const review = reviewShoot({ old, shoot: changedShoot(old, shoot), cloudProfile }, options);
-  const { unresolved, old: completed } = review;
-  const assumed = assumedVersions(old, listShootVersions(completed));
+
+  const assumed = assumedVersions(old, listShootVersions(review.old));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
   if (old === undefined) {
     writeLine(
@@ -178,11 +165,14 @@ function fromFiles(
       `warning: comparing two different Shoots, ${formatObjectName(old)} and ${formatObjectName(shoot)}`,
     );
   }
-  if (cloudProfile === undefined) writeLine(call.stderr, `note: ${withoutProfile(unresolved)}`);
+  if (cloudProfile === undefined) {
+    writeLine(call.stderr, `note: ${withoutProfile(review.unresolved)}`);
+  }
   return assessShootChange(review);
 }
 
-async function fromServer(
+/** Assesses a change by sending it to the garden as a dry run. */
+async function assessInGarden(
   call: Call,
   file: FileObject,
   options: JudgeShootOptions,
@@ -196,21 +186,46 @@ async function fromServer(
       help: 'set metadata.name',
     });
   }
+
+  // This import is dynamic, so that a run on files does not load the Kubernetes client.
   const { dryRun } = await import('../shoots/garden.js');
-  const answer = await dryRun(call, name, manifest);
-  if (answer.old === undefined) {
+  const { old, shoot, cloudProfile, namespace, errors } = await dryRun(call, name, manifest);
+  if (old === undefined) {
     writeLine(
       call.stderr,
-      `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`,
+      `note: there is no Shoot ${name} in ${namespace}, so its creation was checked`,
     );
   }
+
+  // The server fills in the defaults only of a Shoot that it accepts.
   const review = reviewShoot(
-    { old: answer.old, shoot: answer.shoot, cloudProfile: answer.cloudProfile },
-    { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 },
+    { old, shoot, cloudProfile },
+    { ...options, unknownFields: 'ignore', defaults: errors.length > 0 },
   );
   // The server decides whether the change is allowed. Only the errors of --strict are added.
-  return assessShootChange(review, [
-    ...answer.errors,
-    ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-')),
-  ]);
+  const strictErrors = review.errors.filter(({ rule }) => rule.startsWith('STRICT-'));
+  return assessShootChange(review, [...errors, ...strictErrors]);
 }
+
+/** Prints the impact on one Shoot, and returns the exit code. */
+function printOne(call: Call, impact: ShootChange): number {
+  print(call, { data: impact, blocks: ({ isWide }) => impactBlocks(impact, isWide) });
+  return impact.allowed ? 0 : 1;
+}
+
+/** Prints the impact on several Shoots, and returns the exit code. */
+function printSeveral(
+  call: Call,
+  impacts: readonly ShootAnswer<ShootChange>[],
+  removed: readonly string[],
+): number {
+  print(call, buildSummaryAnswer(impacts, removed));
+  return impacts.every(isAllowed) ? 0 : 1;
+}
+
+const usage = (detail: string): Problem =>
+  new Problem('USAGE', {
+    where: 'kubectl inplace impact',
+    detail,
+    help: 'use -f FILE to ask the garden, or --old FILE --new FILE',
+  });
