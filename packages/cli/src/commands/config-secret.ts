@@ -1,3 +1,5 @@
+// `kubectl inplace config-secret` turns an OperatingSystemConfig into the Secret that the node
+// agent reads, or prints all that is wrong with the config. It never contacts a cluster.
 import { marks, type OperatingSystemConfig, type Secret } from '@gardener-inplace/api';
 import { nodeAgentSecretOf, type NodeConfigProblem } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
@@ -9,55 +11,54 @@ import { Problem, writeProblems } from '../problem/problem.js';
 import { stringAt } from '../validation/identity.js';
 import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
 
-const usage = (detail: string, help: string): Problem =>
-  new Problem('USAGE', { where: 'kubectl inplace config-secret', detail, help });
+/** The API server's limit for the data of a Secret. */
+const maxDataBytes = 1024 * 1024;
+/** The API server's limit for annotations, where `kubectl apply` keeps a copy of the object. */
+const maxAnnotationBytes = 256 * 1024;
+/** Room for the checksum and for the keys of the annotations. */
+const annotationOverheadBytes = 1024;
 
-/**
- * Prints the Secret of a node config, or all that is wrong with the config. It never contacts a
- * cluster.
- */
+const poolNameHelp = 'use at most 63 lowercase letters, digits and hyphens';
+
 export async function execute(call: Call): Promise<number> {
-  const { output = 'yaml', pool } = call.flags;
-  if (output !== 'yaml' && output !== 'json') {
-    throw usage(
-      `a Secret cannot be printed as ${JSON.stringify(output)}`,
-      'use -o yaml or -o json',
-    );
-  }
-  if (pool !== undefined && !isPoolName(pool)) {
-    throw usage(`${JSON.stringify(pool)} is not the name of a pool`, poolHelp);
+  const format = requireFormat(call);
+  const { pool } = call.flags;
+  if (pool !== undefined && !isDnsLabel(pool)) {
+    throw usage(`${JSON.stringify(pool)} is not the name of a pool`, poolNameHelp);
   }
   const file = await readNodeConfig(call);
+
   const { errors, warnings } = reviewConfigFile(file);
   warnAbout(call, file, warnings);
   if (errors.length > 0) {
-    writeProblems(
-      call.stderr,
-      errors.map((error) => problemAt(file, error)),
-    );
+    const problems = errors.map((error) => problemAt(file, error));
+    writeProblems(call.stderr, problems);
     return 1;
   }
-  const secret = buildSecret(call, file);
+
+  const secret = buildSecret(call, file, pool ?? readPoolLabel(file));
   checkSize(call, file, secret);
-  call.stdout.write(output === 'json' ? formatJson(secret) : formatYamlDocument(secret));
+  call.stdout.write(format === 'json' ? formatJson(secret) : formatYamlDocument(secret));
   return 0;
 }
 
-const problemAt = (
-  { where }: FileObject,
-  { code, field, detail, help }: NodeConfigProblem,
-): Problem => new Problem(code, { where: `${where(field)} ${field}`, detail, help });
+function requireFormat({ flags: { output = 'yaml' } }: Call): 'yaml' | 'json' {
+  if (output === 'yaml' || output === 'json') return output;
+  throw usage(`a Secret cannot be printed as ${JSON.stringify(output)}`, 'use -o yaml or -o json');
+}
 
-/** The config may leave out `apiVersion` and `kind`, as it may for the agent. */
+/** Reads the one config. It may leave out `apiVersion` and `kind`, as it may for the agent. */
 async function readNodeConfig(call: Call): Promise<FileObject> {
   const [path, ...others] = [...(call.flags.filename ?? []), ...call.positionals];
   if (path === undefined) throw usage('no file specified', 'pass -f FILE, or -f - for stdin');
   if (others.length > 0) {
     throw usage('a Secret holds only one config', 'run the command once for each file');
   }
+
   const texts = await readTexts(call, path);
   const file = onlyObject(objectsIn(texts, path));
   texts.forEach(refuseRepeatedJsonKeys);
+
   const kind = stringAt(file.value, 'kind');
   if (kind === '' || kind === 'OperatingSystemConfig') return file;
   throw new Problem('WRONG_KIND', {
@@ -67,73 +68,92 @@ async function readNodeConfig(call: Call): Promise<FileObject> {
   });
 }
 
-const isPoolName = (name: string): boolean => /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(name);
-const poolHelp = 'use at most 63 lowercase letters, digits and hyphens';
+/** Returns the pool that the config names in its label, if it has one. */
+function readPoolLabel(file: FileObject): string | undefined {
+  const pool = stringAt(file.value, 'metadata', 'labels', marks.pool);
+  if (pool === '') return undefined;
+  if (isDnsLabel(pool)) return pool;
+  throw problemAt(file, {
+    code: 'CONFIG_INVALID',
+    field: `metadata.labels[${marks.pool}]`,
+    detail: 'must be the name of a pool',
+    help: poolNameHelp,
+  });
+}
 
-const isSecretName = (name: string): boolean =>
-  name.length <= 253 && /^[a-z\d]+(?:(?:\.|-+)[a-z\d]+)*$/.test(name);
-
-function buildSecret(call: Call, file: FileObject): Secret {
-  const refuse = (field: string, detail: string, help: string): Problem =>
-    problemAt(file, { code: 'CONFIG_INVALID', field, detail, help });
-  const pool =
-    call.flags.pool ?? (stringAt(file.value, 'metadata', 'labels', marks.pool) || undefined);
-  if (pool !== undefined && !isPoolName(pool)) {
-    throw refuse(`metadata.labels[${marks.pool}]`, 'must be the name of a pool', poolHelp);
-  }
-  const usualName = pool && `gardener-node-agent-${pool}`;
+/** Builds the Secret. It is named after the config, or after the pool if the config has no name. */
+function buildSecret(call: Call, file: FileObject, pool: string | undefined): Secret {
+  const usualName = pool === undefined ? undefined : `gardener-node-agent-${pool}`;
+  const hasName = stringAt(file.value, 'metadata', 'name') !== '';
+  // `reviewConfigFile` has checked the value, and its warnings have been printed.
   const secret = nodeAgentSecretOf(file.value as unknown as OperatingSystemConfig, {
-    name: stringAt(file.value, 'metadata', 'name') === '' ? usualName : undefined,
+    name: hasName ? undefined : usualName,
     pool,
-    // The review has reported them.
     onWarning: () => undefined,
   });
-  const name = secret.metadata?.name ?? '';
-  if (name === '') {
-    throw refuse('metadata.name', 'the Secret needs a name', 'set metadata.name, or pass --pool');
-  }
-  if (!isSecretName(name)) {
-    throw refuse(
-      'metadata.name',
-      'must be the name of a Secret',
-      'use lowercase letters, digits, hyphens and dots',
-    );
-  }
+
+  const name = requireSecretName(file, secret);
   if (usualName !== undefined && name !== usualName) {
-    const detail = `the roles from "kubectl inplace manifests" for pool ${pool} cover only the Secret ${usualName}`;
-    warnAbout(call, file, [
-      {
-        code: 'SECRET_NAME_UNUSUAL',
-        field: 'metadata.name',
-        detail,
-        help: 'use that name, or extend the roles',
-      },
-    ]);
+    const warning: NodeConfigProblem = {
+      code: 'SECRET_NAME_UNUSUAL',
+      field: 'metadata.name',
+      detail: `the roles from "kubectl inplace manifests" for pool ${pool} cover only the Secret ${usualName}`,
+      help: 'use that name, or extend the roles',
+    };
+    warnAbout(call, file, [warning]);
   }
   return secret;
 }
 
-/** The API server's limit for the data of a Secret, in bytes. */
-const largestData = 1024 * 1024;
-/** Its limit for annotations, where `kubectl apply` keeps a copy of the object. */
-const largestAnnotations = 256 * 1024;
+function requireSecretName(file: FileObject, { metadata }: Secret): string {
+  const refusal = (detail: string, help: string): Problem =>
+    problemAt(file, { code: 'CONFIG_INVALID', field: 'metadata.name', detail, help });
 
+  const name = metadata?.name ?? '';
+  if (name === '') throw refusal('the Secret needs a name', 'set metadata.name, or pass --pool');
+  if (!isDnsSubdomain(name)) {
+    throw refusal(
+      'must be the name of a Secret',
+      'use lowercase letters, digits, hyphens and dots',
+    );
+  }
+  return name;
+}
+
+/** Throws if the API server would refuse the Secret, and warns if `kubectl apply` would fail. */
 function checkSize(call: Call, file: FileObject, secret: Secret): void {
-  const size = Buffer.byteLength(secret.data?.['osc.yaml'] ?? '', 'base64');
-  if (size > largestData) {
-    const detail = `the config has ${size} bytes, but a Secret holds at most ${largestData} (1 MiB)`;
+  const dataBytes = Buffer.byteLength(secret.data?.['osc.yaml'] ?? '', 'base64');
+  if (dataBytes > maxDataBytes) {
     throw problemAt(file, {
       code: 'SECRET_TOO_LARGE',
       field: 'spec',
-      detail,
+      detail: `the config has ${dataBytes} bytes, but a Secret holds at most ${maxDataBytes} (1 MiB)`,
       help: 'take large files from an image, with imageRef',
     });
   }
-  // The margin is for the checksum and the keys of the annotations.
-  if (JSON.stringify(secret).length + 1024 > largestAnnotations) {
-    const detail = 'the Secret is too large for the annotation that kubectl apply writes';
-    warnAbout(call, file, [
-      { code: 'SECRET_LARGE', field: 'spec', detail, help: 'use kubectl apply --server-side' },
-    ]);
+
+  if (JSON.stringify(secret).length + annotationOverheadBytes > maxAnnotationBytes) {
+    const warning: NodeConfigProblem = {
+      code: 'SECRET_LARGE',
+      field: 'spec',
+      detail: 'the Secret is too large for the annotation that kubectl apply writes',
+      help: 'use kubectl apply --server-side',
+    };
+    warnAbout(call, file, [warning]);
   }
 }
+
+/** Whether a name is a DNS label of RFC 1123, as the name of a pool has to be. */
+const isDnsLabel = (name: string): boolean => /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(name);
+
+/** Whether a name is a DNS subdomain of RFC 1123, as the name of a Secret has to be. */
+const isDnsSubdomain = (name: string): boolean =>
+  name.length <= 253 && /^[a-z\d]+(?:(?:\.|-+)[a-z\d]+)*$/.test(name);
+
+function problemAt({ where }: FileObject, problem: NodeConfigProblem): Problem {
+  const { code, field, detail, help } = problem;
+  return new Problem(code, { where: `${where(field)} ${field}`, detail, help });
+}
+
+const usage = (detail: string, help: string): Problem =>
+  new Problem('USAGE', { where: 'kubectl inplace config-secret', detail, help });

@@ -1,144 +1,178 @@
-import type { Node, Pod } from '@gardener-inplace/api';
-import type { FieldError } from '@gardener-inplace/validation';
+// `kubectl inplace validate` checks whether the objects in files may be created, or may replace
+// those of `--old`. It exits with 1 if one may not.
+import type { FieldError, JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { writeLine } from '../output/sanitize.js';
 import { recognizeKind } from '../files/kinds.js';
 import { type FileObject, isShootOrProfile, visitObjects } from '../files/read-objects.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { requireOutputFormat, print } from '../output/print.js';
+import { print, requireOutputFormat } from '../output/print.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
-import { ruleOptions } from '../validation/rule-options.js';
 import { checkObject, type Checked } from '../validation/check-object.js';
 import { formatObjectName } from '../validation/identity.js';
 import type { PoolCheck } from '../validation/in-place-pools.js';
 import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
-import { readOldObjects } from '../validation/old-objects.js';
+import { type OldObjects, readOldObjects } from '../validation/old-objects.js';
+import { PoolSurroundings } from '../validation/pool-surroundings.js';
+import { ruleOptions } from '../validation/rule-options.js';
 
+/** One entry of `objects` in the JSON output. */
 interface ObjectReport {
   readonly where: string;
+  /** Such as `shoot/demo`. */
   readonly object: string;
   readonly checked: Checked['depth'];
-  /** In the order of lines. */
+  /** In the order of their lines. */
   readonly errors: readonly (FieldError & { readonly where: string; readonly line: number })[];
 }
 
-interface Result {
-  readonly line: ObjectReport;
-  /** For stderr. */
+interface CheckResult {
+  readonly report: ObjectReport;
+  /** Lines for stderr. They are held back, so that they appear in the order of the objects. */
   readonly notes: readonly string[];
 }
 
-/** Whether objects may be created, or become what the files say; exit code 1 where one may not. */
+/** An object that has been checked, or that waits until all files have been read. */
+type Entry = CheckResult | FileObject;
+
+/** What the checks of the objects have in common. */
+interface CheckContext {
+  readonly call: Call;
+  readonly options: JudgeShootOptions;
+  readonly oldObjects: OldObjects;
+  /** Known only when all files have been read, like `checkPool`. */
+  readonly profiles?: Profiles;
+  readonly checkPool?: PoolCheck | undefined;
+}
+
+/** What a valid object of some kinds may still get wrong. */
+const uncheckedParts = [
+  {
+    objectName: /^shoot\//,
+    description:
+      "a Shoot's metadata, credentials binding, networking, DNS, control plane, schedules, extensions and provider configs; run impact -f FILE to check these on the server",
+  },
+  {
+    objectName: /^(namespaced)?cloudprofile\//,
+    description:
+      'anything in a profile but its Kubernetes and image versions, whether Shoots still use a version, and feature gates; run kubectl apply --dry-run=server to check these',
+  },
+];
+
 export async function execute(call: Call): Promise<number> {
   requireOutputFormat(call);
   const options = ruleOptions(call);
   const files = requireFiles(call);
-  const before = await readOldObjects(call);
-  const check = (object: FileObject, profiles?: Profiles, checkPool?: PoolCheck): Result => {
-    const notes: string[] = [];
-    const noting = { ...call, stderr: { write: (text: string) => notes.push(text) } };
-    const old = before.match(noting, object);
-    const checked =
-      checkPool !== undefined && isPool(object)
-        ? checkPool(object.value, old)
-        : checkObject(object.value, old, profiles, options);
-    return { line: reportObject(noting, object, checked), notes };
-  };
-  // A profile may come after its Shoot. Anything else is checked at once, so that a dump need not
-  // stay in memory.
-  const entries: (FileObject | Result)[] = [];
-  const around: FileObject['value'][] = [];
-  const podNamespaces = new Set<string>();
-  let hasPool = false;
-  let hasLostPods = false;
-  const visit = (object: FileObject): unknown => {
-    const entry = isShootOrProfile(object.value) || isPool(object) ? object : check(object);
-    const kind =
-      'value' in entry || entry.line.errors.length === 0 ? recognizeKind(object.value) : undefined;
-    hasPool ||= kind === 'InPlacePool';
-    if (kind === 'Pod') noteNamespace(podNamespaces, object.value);
-    // Only pods that follow a pool are kept for it, so that a dump without one costs little memory.
-    if (kind === 'InPlacePool' || (kind === 'Pod' && hasPool)) around.push(object.value);
-    else if (kind === 'Node') around.push(copySlimNode(object.value));
-    else if (kind === 'Pod') hasLostPods = true;
-    return entries[entries.push(entry) - 1];
-  };
-  await visitObjects(call, files, { visit });
+  const oldObjects = await readOldObjects(call);
+  const context = { call, options, oldObjects };
+
+  const { entries, surroundings } = await readEntries(context, files);
   const commands = commandsFor({ flags: { filename: files, recursive: call.flags.recursive } });
-  const checkPool = hasPool
-    ? (await import('../validation/in-place-pools.js')).poolCheckAmong(
-        around,
-        hasLostPods,
-        [...podNamespaces],
-        commands,
-      )
-    : undefined;
+  const checkPool = await surroundings.loadPoolCheck(commands);
   const profiles = await readProfiles(
     call,
-    entries.filter((entry) => 'value' in entry).filter((entry) => !isPool(entry)),
+    entries.filter(isUnchecked).filter((object) => !isPool(object)),
   );
-  const lines = entries.map((entry, index) => {
-    const { line, notes } = 'value' in entry ? check(entry, profiles, checkPool) : entry;
-    // An object that was asked for the line of a field keeps its syntax in memory.
-    entries[index] = { line, notes };
-    for (const note of notes) writeLine(call.stderr, note.trimEnd());
-    return line;
-  });
-  const isValid = lines.every(({ errors }) => errors.length === 0);
-  for (const [kind, unchecked] of limits) {
-    if (lines.some(({ object, errors }) => kind.test(object) && errors.length === 0)) {
-      writeLine(call.stderr, `note: not checked: ${unchecked}`);
-    }
-  }
-  before.noteUnmatched();
+  const reports = finishChecks({ ...context, profiles, checkPool }, entries);
+
+  noteUncheckedParts(call, reports);
+  oldObjects.noteUnmatched();
+  const areAllValid = reports.every(isValid);
   print(call, {
-    data: { valid: isValid, objects: lines },
-    blocks: () => [lines.flatMap(formatObjectReport)],
-    names: lines.map(({ object }) => object),
+    data: { valid: areAllValid, objects: reports },
+    blocks: () => [reports.flatMap(formatObjectReport)],
+    names: reports.map(({ object }) => object),
   });
-  return isValid ? 0 : 1;
+  return areAllValid ? 0 : 1;
 }
 
-const isPool = ({ value }: FileObject): boolean => recognizeKind(value) === 'InPlacePool';
-
-/** A copy, because a string may keep the whole text of its file alive. */
-function copySlimNode({ metadata, spec, status }: Node): FileObject['value'] {
-  const { name, labels } = metadata ?? {};
-  return structuredClone({
-    kind: 'Node',
-    metadata: { name, labels },
-    spec,
-    status: { ...status, images: undefined },
+function requireFiles({ flags, positionals }: Call): readonly string[] {
+  const files = [...(flags.filename ?? []), ...positionals];
+  if (files.length > 0) return files;
+  throw new Problem('USAGE', {
+    where: 'kubectl inplace validate',
+    detail: 'no file specified',
+    help: 'pass -f FILE, or -f - for stdin',
   });
 }
 
-/** Keeps a copy, for the same reason. */
-function noteNamespace(namespaces: Set<string>, { metadata }: Pod): void {
-  const namespace = metadata?.namespace ?? 'default';
-  if (!namespaces.has(namespace)) namespaces.add(structuredClone(namespace));
+/**
+ * Reads the files. Shoots, profiles and InPlacePools are left unchecked, because they depend on
+ * objects that may come later. Anything else is checked at once, so that a dump need not stay in
+ * memory.
+ */
+async function readEntries(
+  context: CheckContext,
+  files: readonly string[],
+): Promise<{ readonly entries: Entry[]; readonly surroundings: PoolSurroundings }> {
+  const entries: Entry[] = [];
+  const surroundings = new PoolSurroundings();
+
+  const visit = (object: FileObject): Entry => {
+    const mustWait = isShootOrProfile(object.value) || isPool(object);
+    const entry = mustWait ? object : check(context, object);
+    if (isUnchecked(entry) || isValid(entry.report)) surroundings.add(object.value);
+    entries.push(entry);
+    return entry;
+  };
+  await visitObjects(context.call, files, { visit });
+  return { entries, surroundings };
 }
 
-function reportObject(
-  call: Call,
-  object: FileObject,
-  { errors, depth, note, warnings = [] }: Checked,
-): ObjectReport {
+/** Checks the objects that have waited, and prints the notes on all objects. */
+function finishChecks(context: CheckContext, entries: Entry[]): readonly ObjectReport[] {
+  const reports: ObjectReport[] = [];
+  for (const [index, entry] of entries.entries()) {
+    const result = isUnchecked(entry) ? check(context, entry) : entry;
+    // This frees the object. Once it has looked up the line of a field, it holds its syntax tree.
+    entries[index] = result;
+    for (const note of result.notes) writeLine(context.call.stderr, note.trimEnd());
+    reports.push(result.report);
+  }
+  return reports;
+}
+
+function check(context: CheckContext, object: FileObject): CheckResult {
+  const { call, options, oldObjects, profiles, checkPool } = context;
+  const notes: string[] = [];
+  const bufferedCall = { ...call, stderr: { write: (text: string) => notes.push(text) } };
+
+  const old = oldObjects.match(bufferedCall, object);
+  const checked =
+    checkPool !== undefined && isPool(object)
+      ? checkPool(object.value, old)
+      : checkObject(object.value, old, profiles, options);
+
+  printWarnings(bufferedCall, object, checked);
+  return { report: buildReport(object, checked), notes };
+}
+
+function printWarnings(call: Call, object: FileObject, checked: Checked): void {
+  const { errors, depth, note, warnings = [] } = checked;
+  const name = formatObjectName(object.value);
+
   for (const warning of warnings) {
-    writeLine(
-      call.stderr,
-      `warning: ${object.where()}: ${formatObjectName(object.value)}: ${warning}`,
-    );
+    writeLine(call.stderr, `warning: ${object.where()}: ${name}: ${warning}`);
   }
   if (depth !== 'nothing' && !object.value['apiVersion']) {
     writeLine(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
   }
-  if (note !== undefined) {
-    writeLine(call.stderr, `note: ${object.where()}: ${formatObjectName(object.value)}: ${note}`);
-  }
+  if (note !== undefined) writeLine(call.stderr, `note: ${object.where()}: ${name}: ${note}`);
   if (errors.length === 0 && recognizeKind(object.value) === 'OperatingSystemConfig') {
     warnAboutNodeConfig(call, object);
   }
+}
+
+/** Prints what the node agent would object to. Gardener accepts it, so errors are warnings here. */
+function warnAboutNodeConfig(call: Call, object: FileObject): void {
+  const { errors, warnings } = reviewConfigFile(object);
+  // Gardener's extension for the operating system adds the update command later.
+  const relevantWarnings = warnings.filter(({ code }) => code !== 'OS_COMMAND_MISSING');
+  warnAbout(call, object, [...errors, ...relevantWarnings]);
+}
+
+function buildReport(object: FileObject, { errors, depth }: Checked): ObjectReport {
   return {
     where: object.where(),
     object: formatObjectName(object.value),
@@ -153,44 +187,26 @@ function reportObject(
   };
 }
 
-const limits = [
-  [
-    /^shoot\//,
-    "a Shoot's metadata, credentials binding, networking, DNS, control plane, schedules, extensions and provider configs; run impact -f FILE to check these on the server",
-  ],
-  [
-    /^(namespaced)?cloudprofile\//,
-    'anything in a profile but its Kubernetes and image versions, whether Shoots still use a version, and feature gates; run kubectl apply --dry-run=server to check these',
-  ],
-] as const;
-
-/**
- * Gardener accepts these mistakes, so they are warnings here. Its OS extension adds the update
- * command later.
- */
-function warnAboutNodeConfig(call: Call, object: FileObject): void {
-  const { errors, warnings } = reviewConfigFile(object);
-  warnAbout(call, object, [
-    ...errors,
-    ...warnings.filter(({ code }) => code !== 'OS_COMMAND_MISSING'),
-  ]);
+function noteUncheckedParts({ stderr }: Call, reports: readonly ObjectReport[]): void {
+  const validReports = reports.filter(isValid);
+  for (const { objectName, description } of uncheckedParts) {
+    if (validReports.some(({ object }) => objectName.test(object))) {
+      writeLine(stderr, `note: not checked: ${description}`);
+    }
+  }
 }
 
-function requireFiles({ flags, positionals }: Call): readonly string[] {
-  const files = [...(flags.filename ?? []), ...positionals];
-  if (files.length > 0) return files;
-  throw new Problem('USAGE', {
-    where: 'kubectl inplace validate',
-    detail: 'no file specified',
-    help: 'pass -f FILE, or -f - for stdin',
-  });
-}
-
-const formatObjectReport = ({ object, errors, checked }: ObjectReport): readonly string[] => {
+function formatObjectReport({ object, errors, checked }: ObjectReport): readonly string[] {
   if (errors.length > 0) {
     return errors.map(
       ({ where, field, detail, rule }) => `${where}: ${field}: ${detail} (${rule})`,
     );
   }
   return checked === 'nothing' ? [] : [`${object} valid`];
-};
+}
+
+const isUnchecked = (entry: Entry): entry is FileObject => 'value' in entry;
+
+const isPool = ({ value }: FileObject): boolean => recognizeKind(value) === 'InPlacePool';
+
+const isValid = ({ errors }: ObjectReport): boolean => errors.length === 0;
