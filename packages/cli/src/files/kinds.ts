@@ -1,3 +1,5 @@
+// Recognizes the kind of an object in a file, and checks the object against the schema of that
+// kind.
 import { resources } from '@gardener-inplace/api';
 import { editDistance } from '@gardener-inplace/api/helpers';
 import { checkStructure, type FieldError } from '@gardener-inplace/validation';
@@ -6,9 +8,12 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import type { FileObject } from './read-objects.js';
 
-type Plain = FileObject['value'];
+/** A kind that has a schema. */
+export type CheckedKind = Parameters<typeof checkStructure>[0];
 
-const known = [
+type UncheckedObject = FileObject['value'];
+
+const knownResources = [
   resources.shoots,
   resources.cloudProfiles,
   resources.namespacedCloudProfiles,
@@ -25,43 +30,19 @@ const known = [
   resources.inPlacePools,
 ];
 
-/**
- * Other projects have a Machine or a Node too. A group that resembles ours is a typo, which the
- * structure check reports.
- */
-function candidatesFor({ apiVersion, kind: givenKind }: Plain): typeof known {
-  if (
-    typeof apiVersion !== 'string' ||
-    !apiVersion.includes('/') ||
-    /garden|sapcloud/i.test(apiVersion)
-  ) {
-    return known;
-  }
-  return known.filter(
-    ({ group, kind }) =>
-      (group === 'core.gardener.cloud' && kind === givenKind) ||
-      isNear(apiVersion.split('/')[0] ?? '', group),
-  );
+const maxListedKinds = 5;
+
+/** Returns the kind of an object if that kind has a schema here. */
+export function recognizeKind(object: UncheckedObject): CheckedKind | undefined {
+  const resource = candidateResources(object).find(({ kind }) => kind === object['kind']);
+  return resource?.kind as CheckedKind | undefined;
 }
 
 /**
- * Equal but for letter case, blanks around it, and one letter added, dropped, replaced or swapped.
+ * Reports a missing or misspelt kind. If such an object were skipped, its file would pass without
+ * having been checked.
  */
-function isNear(typed: string, name: string): boolean {
-  const written = typed.normalize('NFKC').trim().toLowerCase();
-  return (
-    Math.abs(written.length - name.length) <= 1 && editDistance(written, name.toLowerCase()) <= 1
-  );
-}
-
-/** The kind of an object, if its structure is known here. */
-export const recognizeKind = (object: Plain): CheckedKind | undefined =>
-  candidatesFor(object).find(({ kind }) => kind === object['kind'])?.kind as
-    | CheckedKind
-    | undefined;
-
-/** A missing or misspelt kind. Skipping such an object would pass a file that was never checked. */
-export function kindError(object: Plain): FieldError | undefined {
+export function kindError(object: UncheckedObject): FieldError | undefined {
   const { kind } = object;
   const place = { rule: 'STRUCTURE-01', field: 'kind' };
   if (typeof kind !== 'string' || kind === '') {
@@ -72,23 +53,47 @@ export function kindError(object: Plain): FieldError | undefined {
       params: { problem: 'missing' },
     };
   }
-  const meant =
-    recognizeKind(object) === undefined
-      ? candidatesFor(object).find((each) => isNear(kind, each.kind))?.kind
-      : undefined;
-  if (meant === undefined) return undefined;
-  const detail = `there is no kind ${JSON.stringify(kind)}: did you mean ${meant}?`;
+  if (recognizeKind(object) !== undefined) return undefined;
+
+  const intended = candidateResources(object).find((resource) => isSimilar(kind, resource.kind));
+  if (intended === undefined) return undefined;
   return {
     ...place,
     type: 'NotSupported',
     value: kind,
-    detail,
-    params: { problem: 'enum', supported: [meant] },
+    detail: `there is no kind ${JSON.stringify(kind)}: did you mean ${intended.kind}?`,
+    params: { problem: 'enum', supported: [intended.kind] },
   };
 }
 
 /**
- * The objects of some kinds; a file may hold others beside them.
+ * Returns the resources that an object may be, judging by its API group. Other projects have a
+ * Machine or a Node too. A group that resembles a known one counts as a typo, which the structure
+ * check reports.
+ */
+function candidateResources({ apiVersion, kind }: UncheckedObject): typeof knownResources {
+  const hasGroup = typeof apiVersion === 'string' && apiVersion.includes('/');
+  if (!hasGroup || /garden|sapcloud/i.test(apiVersion)) return knownResources;
+
+  const [group = ''] = apiVersion.split('/');
+  return knownResources.filter((resource) => {
+    const isGardenKind = resource.group === 'core.gardener.cloud' && resource.kind === kind;
+    return isGardenKind || isSimilar(group, resource.group);
+  });
+}
+
+/**
+ * Whether the input equals the name, apart from case, surrounding spaces, and one letter that was
+ * added, dropped, replaced or swapped.
+ */
+function isSimilar(input: string, name: string): boolean {
+  const normalized = input.normalize('NFKC').trim().toLowerCase();
+  if (Math.abs(normalized.length - name.length) > 1) return false;
+  return editDistance(normalized, name.toLowerCase()) <= 1;
+}
+
+/**
+ * Returns the objects of the given kinds, and ignores the others.
  *
  * @throws Problem `WRONG_KIND` if there is none.
  */
@@ -100,12 +105,14 @@ export function ofKind(
     kinds.some((kind) => kind === value['kind']),
   );
   if (first !== undefined) return [first, ...others];
+
   const actualKinds = objects.map(({ value: { kind } }) =>
     typeof kind === 'string' ? `a ${kind}` : 'an object without a kind',
   );
+  const listedKinds = [...new Set(actualKinds)].slice(0, maxListedKinds).join(' and ');
   throw new Problem('WRONG_KIND', {
     where: objects[0]?.where('kind') ?? 'files',
-    detail: `found ${[...new Set(actualKinds)].slice(0, 5).join(' and ')}, not a ${kinds[0]}`,
+    detail: `found ${listedKinds}, not a ${kinds[0]}`,
     help: `pass a ${kinds[0]}`,
   });
 }
@@ -118,8 +125,8 @@ export const structureProblem = ({ where }: FileObject, { field, detail }: Field
   });
 
 /**
- * An object whose fields have the types of its kind. Unknown fields pass, as a newer server may
- * have written them.
+ * Checks the fields of an object against the schema of its kind, and returns the object. Unknown
+ * fields pass, because a newer server may have written them.
  *
  * @throws Problem `STRUCTURE`.
  */
@@ -130,8 +137,8 @@ export function typed<T>(object: FileObject, kind: CheckedKind): T {
 }
 
 /**
- * An unknown field may come from a newer Gardener, or be a misspelt expiry: it passes, but not in
- * silence.
+ * Works like {@link typed}, but warns of unknown fields. Such a field may come from a newer
+ * Gardener, but it may also be a misspelt `expirationDate`.
  */
 export function typedWithWarning<T>(
   call: Pick<Call, 'stderr'>,
@@ -139,16 +146,11 @@ export function typedWithWarning<T>(
   kind: CheckedKind,
 ): T {
   const value = typed<T>(object, kind);
-  const [unknown, ...more] = checkStructure(kind, object.value);
-  if (unknown !== undefined) {
-    const others = more.length === 0 ? '' : ` and ${more.length} more`;
-    writeLine(
-      call.stderr,
-      `warning: ${object.where(unknown.field)}: ignoring ${unknown.field}${others}: ${unknown.detail}`,
-    );
-  }
+  const [firstError, ...otherErrors] = checkStructure(kind, object.value);
+  if (firstError === undefined) return value;
+
+  const { field, detail } = firstError;
+  const andMore = otherErrors.length === 0 ? '' : ` and ${otherErrors.length} more`;
+  writeLine(call.stderr, `warning: ${object.where(field)}: ignoring ${field}${andMore}: ${detail}`);
   return value;
 }
-
-/** A kind that has a schema. */
-export type CheckedKind = Parameters<typeof checkStructure>[0];

@@ -1,81 +1,109 @@
+// Refuses input that would exhaust the heap. V8 ends the process when the heap is full, and no
+// error can be caught, so sizes are estimated in advance. V8's own figures are of no use for that,
+// because they include garbage.
 import { Problem } from '../problem/problem.js';
-
-// When the heap is full, V8 ends the process, and no error can be caught. So sizes are estimated
-// beforehand. The heap's own figures would count garbage too.
 
 export const mebibyte = 2 ** 20;
 
-/** The program itself. */
-const reserved = 24 * mebibyte;
+/** The memory that the program needs without any input. */
+const programBytes = 24 * mebibyte;
+
+/** V8's young generation has up to 48 MiB on Node.js 20, and up to 192 MiB on Node.js 24. */
+const youngGenerationBytes = 48 * mebibyte;
+
+/** A text with fewer characters is parsed without a check. */
+const minCheckedLength = 100_000;
+const parserBytesPerCharacter = 4;
+const parserBytesPerValue = 250;
+
+// These are rough sizes of parsed data in V8.
+const stringOverheadBytes = 16;
+const objectOverheadBytes = 24;
+const bytesPerMember = 8;
+
+/** No Kubernetes object is nested this deeply. */
+const maxDepth = 200;
+
+const minAdvisedMebibytes = 1024;
 
 /**
- * The old generation, where kept data ends up. V8 reports it only together with the young one,
- * which has up to 48 MiB on Node 20 and 192 on Node 24. By default that is a small share, but it
- * does not shrink with `--max-old-space-size`.
- */
-function heapLimit(): number {
-  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
-  const configuredLimit =
-    Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]) * mebibyte ||
-    Infinity;
-  // Loading `node:v8` would slow down the start for small files, which never ask.
-  return Math.min(
-    configuredLimit,
-    process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit - 48 * mebibyte,
-  );
-}
-
-/** A command needs about as much again to work with what it has read. */
-const allowance = (): number => (heapLimit() - reserved) / 2;
-
-function noRoom(where: string): Problem {
-  const larger = Math.max(1024, 2 ** Math.ceil(Math.log2((2 * heapLimit()) / mebibyte)));
-  return new Problem('TOO_LARGE', {
-    where,
-    detail: 'the objects need more memory than Node.js may use',
-    help: `set NODE_OPTIONS=--max-old-space-size=${larger}, or export fewer objects`,
-  });
-}
-
-/**
- * A parser needs up to 250 bytes for each value.
+ * Counts a value that stays in memory, and the further bytes that it keeps alive.
  *
- * @throws Problem `TOO_LARGE` unless there is room to parse the text at once.
+ * @throws Problem `TOO_LARGE` if the total no longer fits.
+ */
+export type MemoryGuard = (where: () => string, value: unknown, extraBytes?: number) => void;
+
+/** Creates a guard that adds up what a command keeps of its files. */
+export function createMemoryGuard(): MemoryGuard {
+  let usedBytes = 0;
+  let limit: number | undefined;
+  return (where, value, extraBytes = 0) => {
+    usedBytes += estimateSize(value) + extraBytes;
+    if (usedBytes <= mebibyte) return;
+
+    limit ??= availableBytes();
+    if (usedBytes > limit) throw tooLarge(where());
+  };
+}
+
+/**
+ * Checks that there is enough memory to parse the text at once.
+ *
+ * @throws Problem `TOO_LARGE` if there is not.
  */
 export function requireRoomToParse(where: string, text: string): void {
-  if (text.length < 100_000) return;
-  let size = 4 * text.length;
-  const room = allowance();
-  for (const separator = /[\n,:[{]/g; size <= room && separator.test(text);) size += 250;
-  if (size > room) throw noRoom(where);
+  if (text.length < minCheckedLength) return;
+
+  const limit = availableBytes();
+  // Each of these characters may begin a value in JSON or YAML.
+  const valueStart = /[\n,:[{]/g;
+  let neededBytes = parserBytesPerCharacter * text.length;
+  while (neededBytes <= limit && valueStart.test(text)) neededBytes += parserBytesPerValue;
+  if (neededBytes > limit) throw tooLarge(where);
 }
 
-/** About the bytes that parsed data takes. No Kubernetes object is as deep as the limit. */
+/** Estimates the bytes that parsed data takes. */
 function estimateSize(value: unknown, depth = 0): number {
-  if (typeof value === 'string') return 16 + value.length;
+  if (typeof value === 'string') return stringOverheadBytes + value.length;
   if (typeof value !== 'object' || value === null) return 0;
-  if (depth > 200) return mebibyte;
-  let size = 24;
-  for (const member of Object.values(value)) size += 8 + estimateSize(member, depth + 1);
+  if (depth > maxDepth) return mebibyte;
+
+  let size = objectOverheadBytes;
+  for (const member of Object.values(value)) {
+    size += bytesPerMember + estimateSize(member, depth + 1);
+  }
   return size;
 }
 
+/** Returns the memory for input. A command needs about as much again to work with that input. */
+const availableBytes = (): number => (oldGenerationLimit() - programBytes) / 2;
+
 /**
- * Adds up what a command keeps of its files.
- *
- * @returns A function that throws the Problem `TOO_LARGE` when a value, with the further bytes that
- *   it holds on to, is one too many.
+ * Returns the size of V8's old generation, where long-lived data ends up. V8 reports it only
+ * together with the young generation. That is a small share by default, but it does not shrink with
+ * `--max-old-space-size`, so the flag is read too.
  */
-export function createMemoryGuard(): (
-  where: () => string,
-  value: unknown,
-  further?: number,
-) => void {
-  let used = 0;
-  let room = Infinity;
-  return (where, value, further = 0) => {
-    used += estimateSize(value) + further;
-    if (room === Infinity && used > mebibyte) room = allowance();
-    if (used > room) throw noRoom(where());
-  };
+function oldGenerationLimit(): number {
+  // `node:v8` is loaded on demand. It would slow down the start, and small files never need it.
+  const heapLimit = process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit;
+  return Math.min(configuredLimit(), heapLimit - youngGenerationBytes);
+}
+
+/** Returns the last `--max-old-space-size` in bytes, or Infinity if none is set. */
+function configuredLimit(): number {
+  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
+  const lastMatch = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1);
+  const mebibytes = Number(lastMatch?.[1] ?? 0);
+  return mebibytes > 0 ? mebibytes * mebibyte : Infinity;
+}
+
+/** Builds the error, which advises twice the current limit, rounded up to a power of two. */
+function tooLarge(where: string): Problem {
+  const doubledMebibytes = (2 * oldGenerationLimit()) / mebibyte;
+  const advised = Math.max(minAdvisedMebibytes, 2 ** Math.ceil(Math.log2(doubledMebibytes)));
+  return new Problem('TOO_LARGE', {
+    where,
+    detail: 'the objects need more memory than Node.js may use',
+    help: `set NODE_OPTIONS=--max-old-space-size=${advised}, or export fewer objects`,
+  });
 }

@@ -1,3 +1,4 @@
+// Reads the pods of a file: Pods themselves, and the pod templates of workloads of any kind.
 import { isRecord, type Pod } from '@gardener-inplace/api';
 import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
@@ -13,7 +14,7 @@ interface PodSpecField {
   readonly isTooDeep?: true;
 }
 
-/** Far more levels than any workload has, or the schema in its CustomResourceDefinition. */
+/** No workload comes near this depth, and neither does the schema of a CustomResourceDefinition. */
 const maxDepth = 100;
 
 /**
@@ -30,14 +31,14 @@ const builtInWorkloads = new Set<unknown>([
 ]);
 
 /**
- * The Pods in a file, and one Pod for each pod template of its other objects, whatever their kind.
+ * Returns the Pods in a file, and one Pod for each pod template of its other objects.
  *
  * @throws Problem `NO_POD`, `STRUCTURE`, or what reading throws.
  */
 export async function readPods(call: Pick<Call, 'stdin'>, path: string): Promise<readonly Pod[]> {
-  const objects = await readFiles(call, [path], (value) => podSpecsIn(value).length > 0);
+  const objects = await readFiles(call, [path], (value) => findPodSpecs(value).length > 0);
   const pods = objects.flatMap((object) =>
-    podSpecsIn(object.value).map((found) => checkedPod(object, found)),
+    findPodSpecs(object.value).map((podSpec) => toCheckedPod(object, podSpec)),
   );
   if (pods.length > 0) return pods;
   throw new Problem('NO_POD', {
@@ -47,48 +48,54 @@ export async function readPods(call: Pick<Call, 'stdin'>, path: string): Promise
   });
 }
 
-function podSpecsIn(object: FileObject['value']): readonly PodSpecField[] {
+function findPodSpecs(object: FileObject['value']): readonly PodSpecField[] {
   const { kind, metadata: _metadata, status: _status, ...content } = object;
   if (kind === 'Pod') return [specAt(object, 'spec')];
+
   // The group of a custom resource has a dot. Volcano, for example, has a Job of its own.
   const isBuiltIn = !stringAt(object, 'apiVersion').includes('.');
   if (isBuiltIn && kind === 'CronJob') {
     return [specAt(object, 'spec.jobTemplate.spec.template.spec')];
   }
   if (isBuiltIn && builtInWorkloads.has(kind)) return [specAt(object, 'spec.template.spec')];
+
   return Object.entries(content).flatMap(([name, value]) => searchPodSpecs(value, name, 1));
 }
 
 function specAt(object: unknown, field: string): PodSpecField {
-  const spec = field
-    .split('.')
-    .reduce((value: unknown, name) => (isRecord(value) ? value[name] : undefined), object);
+  let spec = object;
+  for (const name of field.split('.')) spec = isRecord(spec) ? spec[name] : undefined;
   return { field, spec };
 }
 
 /**
- * Any object that lists containers is a pod spec. A `spec` or `podSpec` is one even if that list is
- * malformed, so that it is reported.
+ * Whether an object is a pod spec, which is any object that lists containers. A field named `spec`
+ * or `podSpec` counts even if that list is malformed, so that the mistake is reported.
  */
 function isPodSpec(value: Readonly<Record<string, unknown>>, field: string): boolean {
   const { containers } = value;
   if (Array.isArray(containers) && containers.some(isRecord)) return true;
-  return /(\.spec|[pP]odSpec)$/.test(field) && ('containers' in value || 'initContainers' in value);
+
+  const isNamedLikePodSpec = /(\.spec|[pP]odSpec)$/.test(field);
+  return isNamedLikePodSpec && ('containers' in value || 'initContainers' in value);
 }
 
+/** Finds the pod specs anywhere in a field of an object whose kind is unknown. */
 function searchPodSpecs(value: unknown, field: string, depth: number): readonly PodSpecField[] {
   if (depth > maxDepth) return [{ field, spec: undefined, isTooDeep: true }];
   if (Array.isArray(value)) {
     return value.flatMap((item, index) => searchPodSpecs(item, `${field}[${index}]`, depth + 1));
   }
   if (!isRecord(value)) return [];
+
   const nested = Object.entries(value).flatMap(([name, member]) =>
     searchPodSpecs(member, `${field}.${name}`, depth + 1),
   );
   return isPodSpec(value, field) ? [{ field, spec: value }, ...nested] : nested;
 }
 
-function checkedPod({ where }: FileObject, { field, spec, isTooDeep }: PodSpecField): Pod {
+/** Wraps a spec in a Pod and checks its structure. Errors name the field of the original object. */
+function toCheckedPod({ where }: FileObject, { field, spec, isTooDeep }: PodSpecField): Pod {
   const help = 'correct the object';
   if (isTooDeep) {
     throw new Problem('STRUCTURE', {
@@ -97,7 +104,8 @@ function checkedPod({ where }: FileObject, { field, spec, isTooDeep }: PodSpecFi
       help,
     });
   }
-  const problemAt = (place: string, detail: string) =>
+
+  const problemAt = (place: string, detail: string): Problem =>
     new Problem('STRUCTURE', { where: `${where(place)} ${place}`, detail, help });
   const pod: unknown = { apiVersion: 'v1', kind: 'Pod', spec };
   const [error] = checkStructure('Pod', pod, { unknownFields: 'ignore' });

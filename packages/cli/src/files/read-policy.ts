@@ -1,3 +1,4 @@
+// Reads the rollout policy from `--policy` and from flags, and warns of mistakes in it.
 import { unreplacedVariables } from '@gardener-inplace/api/helpers';
 import { checkPolicy, type PoolPolicy, type PoolWarning } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
@@ -12,40 +13,142 @@ import { readTexts, type TextFile } from './read-text.js';
 type PolicySource = Pick<Call, 'flags' | 'stdin' | 'stderr'>;
 type PolicyFlag = (typeof policyFlags)[number];
 
-const toPolicyKey = (flag: PolicyFlag): string =>
-  flag.replace(/-\w/g, (match) => match.slice(1).toUpperCase());
+const countFlags: readonly PolicyFlag[] = ['max-unavailable', 'canary', 'stop-after-failures'];
 
 /**
- * The policy from `--policy`, with flags such as `--soak` taking precedence. The file holds a
- * policy or a whole configuration of the controller.
+ * Reads the policy from `--policy`. Flags such as `--soak` take precedence over the file, which
+ * holds a policy or a whole configuration of the controller.
  *
  * @throws Problem `POLICY_INVALID` with all errors, ConfigError, or what reading throws.
  */
 export async function readPolicy(call: PolicySource): Promise<PoolPolicy> {
-  const file = call.flags.policy === undefined ? {} : await policyInFile(call, call.flags.policy);
-  const given = policyFlags.filter((flag) => call.flags[flag] !== undefined);
-  warnOfVariables(call, file);
+  const { flags } = call;
+  const filePolicy = flags.policy === undefined ? {} : await readPolicyFile(call, flags.policy);
+  warnOfVariables(call, filePolicy);
+
+  const usedFlags = policyFlags.filter((flag) => flags[flag] !== undefined);
   const overrides = Object.fromEntries(
-    given.map((flag) => [toPolicyKey(flag), parseFlagValue(flag, call.flags[flag])]),
+    usedFlags.map((flag) => [toPolicyKey(flag), parseFlagValue(flag, flags[flag])]),
   );
-  const withoutSoak = overrides['canary'] === 0 && { soak: '0s' };
-  return checked(
-    { ...file, ...withoutSoak, ...overrides },
-    (field) => `--${given.find((flag) => field.startsWith(toPolicyKey(flag))) ?? 'policy'}`,
-  );
+  // `--canary 0` also turns off a soak from the file.
+  const impliedOverrides = overrides['canary'] === 0 ? { soak: '0s' } : {};
+
+  return requireValidPolicy({ ...filePolicy, ...impliedOverrides, ...overrides }, (field) => {
+    const flag = usedFlags.find((each) => field.startsWith(toPolicyKey(each)));
+    return `--${flag ?? 'policy'}`;
+  });
+}
+
+/** Turns `max-unavailable` into `maxUnavailable`. */
+const toPolicyKey = (flag: PolicyFlag): string =>
+  flag.replace(/-\w/g, (match) => match.slice(1).toUpperCase());
+
+const parseFlagValue = (flag: PolicyFlag, text: string | boolean | undefined): unknown =>
+  countFlags.includes(flag) && /^\d+$/.test(String(text)) ? Number(text) : text;
+
+/**
+ * Reads a file that holds a policy, a policy under the key `policy`, or a configuration of the
+ * controller.
+ */
+async function readPolicyFile(call: PolicySource, path: string): Promise<PoolPolicy> {
+  const files = await readTexts(call, path);
+  const fileName = files[0]?.name ?? path;
+  refuseEmptyPolicy(files, fileName);
+  const { where, value } = parsePolicyObject(files, path);
+
+  const hasOnlyPolicyKey = Object.keys(value).join() === 'policy';
+  if (hasOnlyPolicyKey) {
+    return requireValidPolicy(value['policy'] ?? {}, (field) =>
+      where(field === '' ? 'policy' : `policy.${field}`),
+    );
+  }
+
+  // A valid policy returns here, so that the controller's package need not be loaded.
+  const policy = checkPolicy(value);
+  if (policy.ok) return policy.value;
+
+  const { controllerConfigSchema, parseControllerConfig } =
+    await import('@gardener-inplace/controller');
+  const controllerKeys = Object.keys(controllerConfigSchema.properties ?? {});
+  const isControllerConfig = controllerKeys.some((key) => key in value);
+  if (!isControllerConfig) return requireValidPolicy(value, where);
+
+  // The controller's own parser decides whether the file is valid. Only the namespace is optional,
+  // because -n provides it.
+  const text =
+    'namespace' in value
+      ? (files[0]?.text ?? '')
+      : JSON.stringify({ ...value, namespace: 'default' });
+  const config = await parseControllerConfig(text, fileName);
+  return config.policy ?? {};
+}
+
+/**
+ * Refuses an empty file. It is more likely the result of a failed command than a wish to drop all
+ * windows and canaries.
+ */
+function refuseEmptyPolicy(files: readonly TextFile[], fileName: string): void {
+  const documents = files.flatMap((file) => parseDocuments(file));
+  if (documents.some(({ value }) => value !== null && value !== undefined)) return;
+  throw new Problem('NO_OBJECT', {
+    where: fileName,
+    detail: 'the policy file is empty',
+    help: 'add keys such as "soak: 1h", or write {} for the defaults',
+  });
+}
+
+function parsePolicyObject(files: readonly TextFile[], path: string): FileObject {
+  try {
+    return settingsIn(files, path, findInvalidFields);
+  } catch (error) {
+    if (!(error instanceof Problem) || error.code !== 'NOT_AN_OBJECT') throw error;
+    // The usual help describes Kubernetes objects, which a policy is not.
+    throw new Problem(error.code, {
+      ...error.facts,
+      help: 'write one key per line, such as "soak: 1h", with a space after the colon',
+    });
+  }
+}
+
+function findInvalidFields(value: FileObject['value']): readonly string[] {
+  const result = checkPolicy(value['policy'] ?? value);
+  if (result.ok) return [];
+  const prefix = 'policy' in value ? 'policy.' : '';
+  return result.errors.map(({ field }) => prefix + field);
+}
+
+/**
+ * Checks a policy, and throws one `Problem` with all its errors.
+ *
+ * @param locate Returns the flag, or the file and line, that a field came from.
+ */
+function requireValidPolicy(value: unknown, locate: (field: string) => string): PoolPolicy {
+  const result = checkPolicy(value);
+  if (result.ok) return result.value;
+
+  const places = new Set(result.errors.map(({ field }) => locate(field)));
+  const details = result.errors.map(({ field, detail }) => `${field || 'the policy'} ${detail}`);
+  throw new Problem('POLICY_INVALID', {
+    where: [...places].join(', '),
+    detail: details.join('; '),
+    help: 'correct the policy; kubectl inplace roll --help lists the usual keys as flags',
+  });
 }
 
 /** Prints the warnings about a conductor's policy, or only those with one code. */
 export function warnOfPolicy(
   { stderr }: Pick<Call, 'stderr'>,
   policy: PoolPolicy,
-  only?: PoolWarning['code'],
+  onlyCode?: PoolWarning['code'],
 ): void {
   for (const { code, detail, help } of policyWarnings(policy, 'manual')) {
-    if (only === undefined || code === only) writeLine(stderr, `warning: ${detail}; ${help}`);
+    if (onlyCode === undefined || code === onlyCode) {
+      writeLine(stderr, `warning: ${detail}; ${help}`);
+    }
   }
 }
 
+/** Warns of checks and hooks with a variable that will not be replaced. */
 export function warnOfVariables(
   { stderr }: Pick<Call, 'stderr'>,
   { checks = [], hooks = [] }: PoolPolicy,
@@ -57,7 +160,11 @@ export function warnOfVariables(
   }
 }
 
-/** @throws Problem `POLICY_INVALID` if the policy lets pods stay. */
+/**
+ * Checks that a policy is allowed for a pool of Gardener, and returns it unchanged.
+ *
+ * @throws Problem `POLICY_INVALID` if the policy lets pods stay on a node during its update.
+ */
 export function forGardener(policy: PoolPolicy): PoolPolicy {
   if (policy.drainPodSelector === undefined) return policy;
   const detail =
@@ -68,74 +175,3 @@ export function forGardener(policy: PoolPolicy): PoolPolicy {
     help: 'remove it; it belongs in the policy of an InPlacePool',
   });
 }
-
-async function policyInFile(call: PolicySource, path: string): Promise<PoolPolicy> {
-  const files = await readTexts(call, path);
-  // An empty file is more likely the result of a failed command than a wish to drop all windows and
-  // canaries.
-  if (
-    files
-      .flatMap((file) => parseDocuments(file))
-      .every(({ value }) => value === null || value === undefined)
-  ) {
-    throw new Problem('NO_OBJECT', {
-      where: files[0]?.name ?? path,
-      detail: 'the policy file is empty',
-      help: 'add keys such as "soak: 1h", or write {} for the defaults',
-    });
-  }
-  const { where, value } = policyObject(files, path);
-  if (Object.keys(value).join() === 'policy') {
-    return checked(value['policy'] ?? {}, (field) =>
-      where(field === '' ? 'policy' : `policy.${field}`),
-    );
-  }
-  const bare = checkPolicy(value);
-  if (bare.ok) return bare.value;
-  const { controllerConfigSchema, parseControllerConfig } =
-    await import('@gardener-inplace/controller');
-  if (!Object.keys(controllerConfigSchema.properties ?? {}).some((key) => key in value)) {
-    return checked(value, where);
-  }
-  // The controller's own parser decides whether the file is valid. Only the namespace is optional,
-  // because -n provides it.
-  const text =
-    'namespace' in value
-      ? (files[0]?.text ?? '')
-      : JSON.stringify({ ...value, namespace: 'default' });
-  return (await parseControllerConfig(text, files[0]?.name ?? path)).policy ?? {};
-}
-
-function policyObject(files: readonly TextFile[], path: string): FileObject {
-  try {
-    return settingsIn(files, path, (value) => {
-      const result = checkPolicy(value['policy'] ?? value);
-      return result.ok
-        ? []
-        : result.errors.map(({ field }) => ('policy' in value ? `policy.${field}` : field));
-    });
-  } catch (error) {
-    if (!(error instanceof Problem) || error.code !== 'NOT_AN_OBJECT') throw error;
-    throw new Problem(error.code, {
-      ...error.facts,
-      help: 'write one key per line, such as "soak: 1h", with a space after the colon',
-    });
-  }
-}
-
-function checked(value: unknown, where: (field: string) => string): PoolPolicy {
-  const result = checkPolicy(value);
-  if (result.ok) return result.value;
-  throw new Problem('POLICY_INVALID', {
-    where: [...new Set(result.errors.map(({ field }) => where(field)))].join(', '),
-    detail: result.errors
-      .map(({ field, detail }) => `${field || 'the policy'} ${detail}`)
-      .join('; '),
-    help: 'correct the policy; kubectl inplace roll --help lists the usual keys as flags',
-  });
-}
-
-const countFlags: readonly PolicyFlag[] = ['max-unavailable', 'canary', 'stop-after-failures'];
-
-const parseFlagValue = (flag: PolicyFlag, text: string | boolean | undefined): unknown =>
-  countFlags.includes(flag) && /^\d+$/.test(String(text)) ? Number(text) : text;

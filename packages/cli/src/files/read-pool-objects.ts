@@ -1,3 +1,4 @@
+// Reads the objects that describe pools from files, such as the output of `kubectl get -o yaml`.
 import {
   type InPlacePool,
   isRecord,
@@ -30,64 +31,154 @@ const poolObjectKinds = [
 
 type Kind = (typeof poolObjectKinds)[number] | 'Lease' | 'PersistentVolume' | 'ConfigMap';
 
-const withPodTemplate = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job', 'CronJob'];
+const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job', 'CronJob'];
 
-/** A folder such as that of must-gather holds many other files. */
-const mostWarnings = 10;
+/** A folder may hold many unrelated files, as that of must-gather does. */
+const maxWarnings = 10;
+
+/** Counts messages, and keeps only the first few. */
+class MessageTally {
+  readonly lines: string[] = [];
+  count = 0;
+
+  constructor(private readonly maxLines: number) {}
+
+  /** The message is built only if it is kept, because finding its line in the file takes time. */
+  add(buildLine: () => string): void {
+    this.count += 1;
+    if (this.count <= this.maxLines) this.lines.push(buildLine());
+  }
+}
+
+/** What has been read so far. */
+interface Collection {
+  /** The trimmed objects of each kind, by the key that tells copies apart. */
+  readonly objectsByKind: Map<Kind, Map<string | number, object>>;
+  readonly skippedKinds: Set<unknown>;
+  readonly warnings: MessageTally;
+  readonly duplicates: MessageTally;
+}
 
 /**
- * What pools are made of, from files, for example from `kubectl get -o yaml`. Objects are trimmed
- * as they are read, and those of other kinds are left out. Of two copies of an object, the first
- * counts.
+ * Reads the objects of pools, and trims each one as it arrives. Objects of other kinds are left
+ * out. If an object occurs twice, the first copy counts.
  *
- * @throws Problem `STRUCTURE` for an object that is not what its kind says, or what reading throws.
+ * @throws Problem `STRUCTURE` for an object that does not fit its kind, or what reading throws.
  */
 export async function readPoolObjects(
   call: Pick<Call, 'stdin' | 'stderr'>,
   paths: readonly string[],
 ): Promise<ClusterObjects> {
-  const objectsByKind = new Map<Kind, Map<unknown, object>>();
-  const warnings = createTally(mostWarnings);
-  const copies = createTally(1);
-  const skippedKinds = new Set<unknown>();
-  const visit = (object: FileObject): object | undefined => {
-    const { value, where } = object;
-    const kind = checkedKind(object, warnings.add);
-    if (kind === undefined) {
-      skippedKinds.add(value['kind']);
-      return undefined;
-    }
-    const objects = objectsByKind.get(kind) ?? new Map<unknown, object>();
-    objectsByKind.set(kind, objects);
-    // A pod stays on its node, so a pod of the same name on another node is a different pod.
-    const key =
-      identityOf(value).name === ''
-        ? objects.size
-        : [identityKey(value), stringAt(value, 'spec', 'nodeName')].join('/');
-    if (objects.has(key)) {
-      copies.add(() => `${formatObjectName(value)} at ${where()}`);
-      return undefined;
-    }
-    const slim = slimmed(value);
-    objects.set(key, slim);
-    return slim;
+  const collection: Collection = {
+    objectsByKind: new Map(),
+    skippedKinds: new Set(),
+    warnings: new MessageTally(maxWarnings),
+    duplicates: new MessageTally(1),
   };
-  const skip = (where: string): void =>
-    warnings.add(() => `${where}: skipping what is not an object`);
-  const gaps = await visitObjects(call, paths, { visit, skip });
-  if (warnings.count() > 0) gaps.push('parts of the files were skipped');
-  for (const line of warnings.lines) writeLine(call.stderr, `warning: ${line}`);
-  if (warnings.count() > mostWarnings) {
-    writeLine(call.stderr, `warning: and ${warnings.count() - mostWarnings} more like these`);
+  const { warnings } = collection;
+
+  const gaps = await visitObjects(call, paths, {
+    visit: (object) => collect(collection, object),
+    skip: (where) => warnings.add(() => `${where}: skipping what is not an object`),
+  });
+  if (warnings.count > 0) gaps.push('parts of the files were skipped');
+
+  reportSkipped(call, collection);
+  return toClusterObjects(collection, gaps);
+}
+
+/** Adds an object to the collection. Returns the trimmed object, or undefined if it is skipped. */
+function collect(collection: Collection, object: FileObject): object | undefined {
+  const { objectsByKind, skippedKinds, warnings, duplicates } = collection;
+  const { value, where } = object;
+  const kind = checkKind(object, warnings);
+  if (kind === undefined) {
+    skippedKinds.add(value['kind']);
+    return undefined;
   }
-  if (copies.count() > 0) {
+
+  const objects = objectsByKind.get(kind) ?? new Map<string | number, object>();
+  objectsByKind.set(kind, objects);
+
+  // An object without a name is never a duplicate, so it gets a number as its key.
+  const key = identityOf(value).name === '' ? objects.size : duplicateKey(value);
+  if (objects.has(key)) {
+    duplicates.add(() => `${formatObjectName(value)} at ${where()}`);
+    return undefined;
+  }
+
+  const trimmed = slimmed(value);
+  objects.set(key, trimmed);
+  return trimmed;
+}
+
+/** A pod stays on its node, so a pod of the same name on another node is a different pod. */
+const duplicateKey = (value: FileObject['value']): string =>
+  [identityKey(value), stringAt(value, 'spec', 'nodeName')].join('/');
+
+/**
+ * Returns the kind of an object that pools need, after checking its structure if the kind has a
+ * schema. Returns undefined for any other object.
+ */
+function checkKind(object: FileObject, warnings: MessageTally): Kind | undefined {
+  const { value, where } = object;
+  const { kind, namespace, name } = identityOf(value);
+  if (kind === 'Lease' || kind === 'PersistentVolume') return kind;
+  if (kind === 'ConfigMap') {
+    const isShootInfo = namespace === shootInfoName.namespace && name === shootInfoName.name;
+    return isShootInfo ? kind : undefined;
+  }
+
+  const recognizedKind = recognizeKind(value);
+  if (recognizedKind === undefined) {
+    reportKindError(object, warnings);
+    return undefined;
+  }
+
+  const poolObjectKind = poolObjectKinds.find((each) => each === recognizedKind);
+  if (poolObjectKind === undefined) return undefined;
+  typed(object, poolObjectKind);
+  if (poolObjectKind === 'Node' && name === '') {
+    warnings.add(() => `${where()}: the Node has no metadata.name`);
+  }
+  return poolObjectKind;
+}
+
+/** Throws for a misspelt kind, and warns of a missing one. */
+function reportKindError(object: FileObject, warnings: MessageTally): void {
+  const { value, where } = object;
+  const error = kindError(value);
+  if (error === undefined) return;
+  if (error.type === 'NotSupported') throw structureProblem(object, error);
+
+  // kubectl writes the kind of a List last, so a List without a kind has been cut off.
+  if ('apiVersion' in value && 'items' in value) throw cutOff(where(), 'the list has no kind');
+  warnings.add(() => `${where()}: skipping an object without a kind`);
+}
+
+function reportSkipped(
+  { stderr }: Pick<Call, 'stderr'>,
+  { warnings, duplicates }: Collection,
+): void {
+  for (const line of warnings.lines) writeLine(stderr, `warning: ${line}`);
+  if (warnings.count > maxWarnings) {
+    writeLine(stderr, `warning: and ${warnings.count - maxWarnings} more like these`);
+  }
+  if (duplicates.count > 0) {
     writeLine(
-      call.stderr,
-      `note: skipping ${counted(copies.count(), 'object')} listed twice, such as ${copies.lines[0]}; the first copy counts`,
+      stderr,
+      `note: skipping ${counted(duplicates.count, 'object')} listed twice, such as ${duplicates.lines[0]}; the first copy counts`,
     );
   }
+}
+
+function toClusterObjects(
+  { objectsByKind, skippedKinds }: Collection,
+  gaps: readonly string[],
+): ClusterObjects {
   const all = <T>(kind: Kind): readonly T[] =>
     [...(objectsByKind.get(kind)?.values() ?? [])] as T[];
+  const shootInfo = all<FileObject['value']>('ConfigMap')[0]?.['data'];
   return {
     deployments: all<MachineDeployment>('MachineDeployment'),
     machineSets: all<MachineSet>('MachineSet'),
@@ -97,56 +188,16 @@ export async function readPoolObjects(
     pods: all<Pod>('Pod'),
     budgets: all<PodDisruptionBudget>('PodDisruptionBudget'),
     gaps,
-    workloadKinds: withPodTemplate.filter((kind) => skippedKinds.has(kind)),
+    workloadKinds: workloadKinds.filter((kind) => skippedKinds.has(kind)),
     leases: all('Lease'),
     volumes: all('PersistentVolume'),
-    ...shootInfoIn(all<FileObject['value']>('ConfigMap')[0]?.['data']),
+    ...(isRecord(shootInfo) && { shootInfo: pickStringValues(shootInfo) }),
   };
 }
 
-/** Counts messages, and keeps the first ones. */
-function createTally(most: number) {
-  const lines: string[] = [];
-  let count = 0;
-  return {
-    lines,
-    count: () => count,
-    add: (line: () => string): void => {
-      count += 1;
-      if (count <= most) lines.push(line());
-    },
-  };
-}
-
-/** The kind of an object that pools are made of. */
-function checkedKind(object: FileObject, warn: (line: () => string) => void): Kind | undefined {
-  const { value, where } = object;
-  const { kind: given, namespace, name } = identityOf(value);
-  if (given === 'Lease' || given === 'PersistentVolume') return given;
-  if (given === 'ConfigMap') {
-    return namespace === shootInfoName.namespace && name === shootInfoName.name ? given : undefined;
-  }
-  const recognized = recognizeKind(value);
-  const error = recognized === undefined ? kindError(value) : undefined;
-  if (error?.type === 'NotSupported') throw structureProblem(object, error);
-  // kubectl writes the kind of a List last.
-  if (error !== undefined && 'apiVersion' in value && 'items' in value) {
-    throw cutOff(where(), 'the list has no kind');
-  }
-  if (error !== undefined) warn(() => `${where()}: skipping an object without a kind`);
-  const kind = poolObjectKinds.find((each) => each === recognized);
-  if (kind !== undefined) typed(object, kind);
-  if (kind === 'Node' && name === '') warn(() => `${where()}: the Node has no metadata.name`);
-  return kind;
-}
-
-function shootInfoIn(data: unknown): Pick<ClusterObjects, 'shootInfo'> {
-  if (!isRecord(data)) return {};
-  return {
-    shootInfo: Object.fromEntries(
-      Object.entries(data).filter(
-        (entry): entry is [string, string] => typeof entry[1] === 'string',
-      ),
-    ),
-  };
+function pickStringValues(data: FileObject['value']): Readonly<Record<string, string>> {
+  const entries = Object.entries(data).filter(
+    (entry): entry is [string, string] => typeof entry[1] === 'string',
+  );
+  return Object.fromEntries(entries);
 }

@@ -1,3 +1,4 @@
+// Reads a file or stdin piece by piece, and converts UTF-16 to UTF-8 on the way.
 import { createReadStream } from 'node:fs';
 import { Problem } from '../problem/problem.js';
 import { decodeText, detectEncoding } from './decode-text.js';
@@ -6,29 +7,53 @@ import { mebibyte, requireRoomToParse } from './memory.js';
 
 /** A file, or a part of one, with its text. */
 export interface TextFile {
-  /** As messages name it. */
+  /** The name to use in messages. */
   readonly name: string;
   readonly text: string;
   /** The line of the file in which the text begins. Default: 1. */
   readonly line?: number;
 }
 
-/** The most that is parsed at once. Kubernetes stores no object of more than 1.5 MiB. */
-const longestPart = 32 * mebibyte;
+/** A part of a file, whose first line is always known. */
+export type TextPart = Required<TextFile>;
 
-/** Finds where a part ends in the bytes that were read so far; -1 if it doesn't yet. */
-export type FindEnd = (bytes: string) => number;
+/** The most bytes that are parsed at once. Kubernetes stores no object of more than 1.5 MiB. */
+const maxPartBytes = 32 * mebibyte;
 
-/** A file that is read from front to back. Only what has not been taken yet is in memory. */
+/** A byte order mark has up to this many bytes. */
+const maxMarkLength = 3;
+
+/** Finds where a part ends in the bytes read so far. Returns -1 if more bytes are needed. */
+type FindEnd = (bytes: string) => number;
+
+/**
+ * Reads the whole text of a file, of each YAML and JSON file of a folder, or of stdin if the path
+ * is `-`. Use it for files that hold a single object.
+ *
+ * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT` or `TOO_LARGE`.
+ */
+export async function readTexts(source: FileSource, path: string): Promise<readonly TextFile[]> {
+  const files: TextFile[] = [];
+  // The files are read in turn, because a folder may hold more files than a process may open.
+  for (const file of await listFiles(source, [path])) {
+    files.push(await FileReader.use(source, file, (reader) => reader.takeAll()));
+  }
+  return files;
+}
+
+/**
+ * Reads a file from front to back. `fill` and `seek` add bytes to a buffer, and `skip` and `take`
+ * remove them, so that only a part of the file is in memory.
+ */
 export class FileReader {
   /**
-   * UTF-8, one character for each byte: that can be searched and cut anywhere, and logs between
-   * objects may be binary.
+   * The buffer, which holds UTF-8 with one character for each byte. It is not decoded, so that it
+   * can be searched and cut anywhere, and because logs between objects may be binary.
    */
   bytes = '';
   /** The line in which `bytes` begins. */
   line = 1;
-  /** How many bytes were read. */
+  /** How many bytes have been read in total. */
   size = 0;
   readonly name: string;
   private readonly chunks: AsyncGenerator<string>;
@@ -49,10 +74,10 @@ export class FileReader {
 
   private constructor(source: FileSource, file: ListedFile) {
     this.name = file.name;
-    this.chunks = asUtf8(readChunks(source, file));
+    this.chunks = convertToUtf8(readChunks(source, file));
   }
 
-  /** Reads on until there are that many bytes; false if the file ends before. */
+  /** Reads until the buffer has `length` bytes. Returns false if the file ends first. */
   async fill(length: number): Promise<boolean> {
     while (this.bytes.length < length) {
       const { value, done } = await this.chunks.next();
@@ -64,37 +89,34 @@ export class FileReader {
   }
 
   /**
-   * Reads on until an end is found; -1 if the file ends before.
+   * Reads until `findEnd` finds an end in the buffer, and returns its offset. Returns -1 if the
+   * file ends first.
    *
-   * @throws Problem `TOO_LARGE`
+   * @throws Problem `TOO_LARGE` or `NOT_TEXT`.
    */
-  async seek(find: FindEnd): Promise<number> {
-    for (
-      let hasMore = true;
-      ;
-      hasMore = await this.fill(Math.min(2 * this.bytes.length, longestPart) + 1)
-    ) {
-      const end = find(this.bytes);
+  async seek(findEnd: FindEnd): Promise<number> {
+    let hasMore = true;
+    for (;;) {
+      const end = findEnd(this.bytes);
       if (end >= 0 || !hasMore) return end;
-      // Binary data is refused as such, however long it is.
-      if (this.bytes.includes('\0')) this.peek();
-      if (this.bytes.length > longestPart) throw this.tooLong();
-      if (this.bytes.length > mebibyte) requireRoomToParse(`${this.name}:${this.line}`, this.bytes);
+
+      this.requireReadableBuffer();
+      // Each search starts from the beginning, so doubling the buffer keeps the total time linear.
+      hasMore = await this.fill(Math.min(2 * this.bytes.length, maxPartBytes) + 1);
     }
   }
 
-  /** The text of the next bytes, by default of all that were read. */
-  peek(length = this.bytes.length): Required<TextFile> {
+  /** Decodes the next bytes without removing them. By default, it decodes the whole buffer. */
+  peek(length = this.bytes.length): TextPart {
     const { name, line } = this;
-    return {
-      name,
-      line,
-      text: decodeText(name, Buffer.from(this.bytes.slice(0, length), 'latin1'), line),
-    };
+    const bytes = Buffer.from(this.bytes.slice(0, length), 'latin1');
+    return { name, line, text: decodeText(name, bytes, line) };
   }
 
+  /** Removes the next bytes from the buffer, and counts their lines. */
   skip(length: number): void {
-    // In a file of one line, a search of all the bytes would run to their end for every object.
+    // Only the skipped bytes are searched. In a file of one line, a search of the whole buffer
+    // would run to its end for every object.
     const skipped = this.bytes.slice(0, length);
     for (let at = skipped.indexOf('\n'); at >= 0; at = skipped.indexOf('\n', at + 1)) {
       this.line += 1;
@@ -102,32 +124,45 @@ export class FileReader {
     this.bytes = this.bytes.slice(length);
   }
 
-  /** Removes the text up to an end, or up to the end of the file. */
-  async take(find: FindEnd): Promise<Required<TextFile>> {
-    const offset = await this.seek(find);
+  /**
+   * Removes and returns the text up to the end that `findEnd` finds, or else the rest of the file.
+   */
+  async take(findEnd: FindEnd): Promise<TextPart> {
+    const offset = await this.seek(findEnd);
     const end = offset < 0 ? this.bytes.length : offset;
     const part = this.peek(end);
     this.skip(end);
     return part;
   }
 
-  private tooLong(): Problem {
-    return new Problem('TOO_LARGE', {
-      where: `${this.name}:${this.line}`,
-      detail: `what begins here is larger than ${longestPart / mebibyte} MiB, the limit for one object`,
-      help: 'pass many objects as a List, as kubectl get -o json or -o yaml writes it, or as separate documents',
-    });
+  /** Removes and returns the rest of the file. */
+  takeAll(): Promise<TextPart> {
+    return this.take(() => -1);
+  }
+
+  /** Throws if the buffer is binary, or too large to parse. */
+  private requireReadableBuffer(): void {
+    // Decoding throws `NOT_TEXT`. It comes first, so that a long binary file is reported as binary.
+    if (this.bytes.includes('\0')) this.peek();
+
+    if (this.bytes.length > maxPartBytes) {
+      throw new Problem('TOO_LARGE', {
+        where: `${this.name}:${this.line}`,
+        detail: `what begins here is larger than ${maxPartBytes / mebibyte} MiB, the limit for one object`,
+        help: 'pass many objects as a List, as kubectl get -o json or -o yaml writes it, or as separate documents',
+      });
+    }
+    if (this.bytes.length > mebibyte) requireRoomToParse(`${this.name}:${this.line}`, this.bytes);
   }
 }
 
 async function* readChunks(
   { stdin, signal }: FileSource,
-  { path }: ListedFile,
+  { path, name }: ListedFile,
 ): AsyncGenerator<Buffer> {
   try {
-    for await (const chunk of path === '-'
-      ? (stdin ?? [])
-      : (createReadStream(path) as AsyncIterable<Buffer>)) {
+    const input = path === '-' ? stdin : (createReadStream(path) as AsyncIterable<Buffer>);
+    for await (const chunk of input ?? []) {
       signal?.throwIfAborted();
       yield typeof chunk === 'string'
         ? Buffer.from(chunk)
@@ -135,43 +170,31 @@ async function* readChunks(
     }
   } catch (error) {
     if (signal?.aborted) throw error;
-    throw unreadable(path === '-' ? 'stdin' : path, error as NodeJS.ErrnoException);
+    throw unreadable(name, error as NodeJS.ErrnoException);
   }
 }
 
-/** Without a byte order mark. */
-async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
-  let start: Buffer | undefined = Buffer.alloc(0);
-  let decoder: InstanceType<typeof TextDecoder> | undefined;
+/** Converts chunks to UTF-8 without a byte order mark, with one character for each byte. */
+async function* convertToUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
+  // The first bytes are held back until there are enough of them to show the encoding.
+  let firstBytes: Buffer | undefined = Buffer.alloc(0);
+  let utf16Decoder: InstanceType<typeof TextDecoder> | undefined;
+
   for await (let chunk of chunks) {
-    if (start !== undefined) {
-      start = Buffer.concat([start, chunk]);
-      if (start.length < 3) continue;
-      const { encoding, markLength } = detectEncoding(start);
-      if (encoding !== 'utf-8') decoder = new TextDecoder(encoding);
-      chunk = start.subarray(markLength);
-      start = undefined;
-    }
-    yield (decoder ? Buffer.from(decoder.decode(chunk, { stream: true })) : chunk).toString(
-      'latin1',
-    );
-  }
-  if (start !== undefined) yield start.toString('latin1');
-  // UTF-16 that ends within a character becomes a byte that is refused.
-  if (decoder?.decode()) yield '\xFF';
-}
+    if (firstBytes !== undefined) {
+      firstBytes = Buffer.concat([firstBytes, chunk]);
+      if (firstBytes.length < maxMarkLength) continue;
 
-/**
- * The whole text of a file, of each YAML and JSON file of a folder, or of stdin where the path is
- * `-`. This is for files of one object.
- *
- * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT`, `TOO_LARGE`.
- */
-export async function readTexts(source: FileSource, path: string): Promise<readonly TextFile[]> {
-  const files: TextFile[] = [];
-  // One after the other: a folder may hold more files than a process may open.
-  for (const file of await listFiles(source, [path])) {
-    files.push(await FileReader.use(source, file, (reader) => reader.take(() => -1)));
+      const { encoding, markLength } = detectEncoding(firstBytes);
+      if (encoding !== 'utf-8') utf16Decoder = new TextDecoder(encoding);
+      chunk = firstBytes.subarray(markLength);
+      firstBytes = undefined;
+    }
+    const utf8 = utf16Decoder ? Buffer.from(utf16Decoder.decode(chunk, { stream: true })) : chunk;
+    yield utf8.toString('latin1');
   }
-  return files;
+
+  if (firstBytes !== undefined) yield firstBytes.toString('latin1');
+  // If UTF-16 ends within a character, a byte that is invalid in UTF-8 makes the decoding fail.
+  if (utf16Decoder?.decode()) yield '\xFF';
 }

@@ -1,14 +1,23 @@
-import { cutOff, parseDocuments, type FileDocument, fromJson, fromYaml } from './documents.js';
+// Splits a YAML or JSON file into its documents while the file is being read.
+import {
+  cutOff,
+  type FileDocument,
+  parseDocuments,
+  parseYaml,
+  startsLikeJson,
+  tryParseJson,
+} from './documents.js';
 import { findValueEnd } from './json-text.js';
-import { readListItems, yamlEnd } from './long-lists.js';
+import { findDocumentBoundary } from './list-layouts.js';
+import { readListItems } from './long-lists.js';
 import type { FileReader } from './read-text.js';
 
 /** A document of up to this many bytes is parsed at once. */
-const short = 128 * 1024;
+const maxShortDocumentBytes = 128 * 1024;
 
 /**
- * Empty lines, comments, the lines between two documents, and the byte order mark of a file that
- * was appended.
+ * Matches what may come between documents: empty lines, comments, the markers `---` and `...`, and
+ * the byte order mark of a file that was appended. It takes up to 1,000 of these at a time.
  */
 const filler = /^(?:\xEF\xBB\xBF|(?:(?:---|\.\.\.)(?=\s))?[ \t]*(?:#[\t -~]*)?\r?\n){1,1000}/;
 
@@ -17,56 +26,74 @@ const logStart = '==== START logs for ';
 const logEnd = '==== END logs for ';
 
 /**
- * The documents of a YAML or JSON file of any length, as they are read. Of a long List it yields
- * each item, and then the List without them.
+ * Yields the documents of a YAML or JSON file of any length. For a long List, it yields each item,
+ * and then the List without them.
  *
- * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `TOO_LARGE`.
+ * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML` or `TOO_LARGE`.
  */
 export async function* splitDocuments(reader: FileReader): AsyncGenerator<FileDocument> {
   for (;;) {
-    const isLong = await reader.fill(short);
+    await reader.fill(maxShortDocumentBytes);
     if (reader.bytes === '') return;
-    const skipped = filler.exec(reader.bytes)?.[0].length;
-    if (skipped !== undefined) reader.skip(skipped);
+
+    const fillerLength = filler.exec(reader.bytes)?.[0].length;
+    if (fillerLength !== undefined) reader.skip(fillerLength);
     else if (reader.bytes.startsWith(logStart)) await skipLog(reader);
-    else yield* await nextDocuments(reader, isLong);
+    else yield* await readNextDocuments(reader);
   }
 }
 
-async function nextDocuments(
+async function readNextDocuments(
   reader: FileReader,
-  isLong: boolean,
 ): Promise<Iterable<FileDocument> | AsyncIterable<FileDocument>> {
-  const hasBrackets = /^\s*[{[]/.test(reader.bytes);
-  const findEnd = hasBrackets ? findValueEnd : documentEnd;
-  const items =
-    isLong && findEnd(reader.bytes.slice(0, short)) < 0
-      ? readListItems(reader, hasBrackets)
-      : undefined;
-  if (items !== undefined) return items;
-  if (!hasBrackets) return fromYaml(await reader.take(documentEnd));
-  // One JSON value may follow another. What only begins like JSON is YAML, and ends with its
-  // document.
-  const end = await reader.seek(findValueEnd);
-  const values = end < 0 ? undefined : fromJson(reader.peek(end));
-  if (values === undefined) return parseDocuments(await reader.take(documentEnd));
-  reader.skip(end);
-  return values;
+  if (startsWithLongDocument(reader.bytes)) {
+    const items = readListItems(reader);
+    if (items !== undefined) return items;
+  }
+  if (startsLikeJson(reader.bytes)) return takeJsonOrYaml(reader);
+  return parseYaml(await reader.take(findDocumentEnd));
 }
 
-/** A document's own `---` is on its first line, or follows directives such as `%YAML 1.1`. */
-const documentEnd = (bytes: string): number =>
-  yamlEnd(bytes, bytes.startsWith('%') ? bytes.indexOf('\n---') + 2 : 1);
+function startsWithLongDocument(bytes: string): boolean {
+  if (bytes.length < maxShortDocumentBytes) return false;
+  const findEnd = startsLikeJson(bytes) ? findValueEnd : findDocumentEnd;
+  return findEnd(bytes.slice(0, maxShortDocumentBytes)) < 0;
+}
 
-/** A log need not end with a line break, and may be of any length. */
+/**
+ * Takes a single JSON value, because another one may follow it. Text that only begins like JSON is
+ * YAML, and is taken up to the end of its document.
+ */
+async function takeJsonOrYaml(reader: FileReader): Promise<readonly FileDocument[]> {
+  const end = await reader.seek(findValueEnd);
+  const jsonValues = end < 0 ? undefined : tryParseJson(reader.peek(end));
+  if (jsonValues === undefined) return parseDocuments(await reader.take(findDocumentEnd));
+
+  reader.skip(end);
+  return jsonValues;
+}
+
+/**
+ * Finds the end of a YAML document. The search starts after the first character of the document's
+ * own `---`, which is on its first line or follows directives such as `%YAML 1.1`.
+ */
+function findDocumentEnd(bytes: string): number {
+  const ownMarker = bytes.startsWith('%') ? bytes.indexOf('\n---') + 1 : 0;
+  return findDocumentBoundary(bytes, ownMarker + 1);
+}
+
+/** Skips the log of a container. A log may be of any length, and need not end with a line break. */
 async function skipLog(reader: FileReader): Promise<void> {
   const { line } = reader;
   while (!reader.bytes.includes(logEnd)) {
+    // The last bytes stay in the buffer, because they may be the beginning of the end marker.
     reader.skip(Math.max(reader.bytes.length - logEnd.length, 0));
-    if (!(await reader.fill(reader.bytes.length + 1))) {
+    const hasMore = await reader.fill(reader.bytes.length + 1);
+    if (!hasMore) {
       throw cutOff(`${reader.name}:${line}`, 'the log that begins here has no end');
     }
   }
+
   reader.skip(reader.bytes.indexOf(logEnd));
   await reader.take((bytes) => bytes.indexOf('\n'));
 }
