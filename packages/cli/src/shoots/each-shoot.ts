@@ -1,5 +1,6 @@
-// `impact` and `next` for files that hold several Shoots.
+// Runs `impact` and `next` for each Shoot, if the files hold several.
 import { groupBy } from '@gardener-inplace/api/helpers';
+import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { kindError, ofKind, structureProblem } from '../files/kinds.js';
 import { type FileObject, isShootOrProfile, readFiles } from '../files/read-objects.js';
@@ -9,58 +10,11 @@ import { Problem } from '../problem/problem.js';
 import { identityOf, identityKey, stringAt } from '../validation/identity.js';
 import { chooseShoot, formatShootName } from './shoot-files.js';
 
-const hasWrongKind = (value: FileObject['value']): boolean =>
-  kindError(value) !== undefined &&
-  (/shoot/i.test(stringAt(value, 'kind')) ||
-    stringAt(value, 'apiVersion').startsWith('core.gardener'));
-
-/**
- * Unless a Shoot is named, one with a missing or misspelt kind is an error: its change would pass
- * unseen.
- */
-export async function readShootFiles(
-  call: Call,
-  paths: readonly string[],
-  name: string | undefined,
-) {
-  const objects = await readFiles(
-    call,
-    paths,
-    (value) => isShootOrProfile(value) || hasWrongKind(value),
-  );
-  const wrong = objects.find(({ value }) => hasWrongKind(value));
-  if (
-    wrong !== undefined &&
-    name === undefined &&
-    objects.some(({ value }) => value['kind'] === 'Shoot')
-  ) {
-    throw structureProblem(wrong, kindError(wrong.value)!);
-  }
-  return objects;
-}
-
-export const isInNamespace = ({ flags }: Call, { value }: FileObject): boolean =>
-  flags.namespace === undefined || ['', flags.namespace].includes(identityOf(value).namespace);
-
-/**
- * Undefined if the call is about one Shoot. Two copies of a Shoot that differ are left for
- * `forEachShoot` to refuse.
- */
-export function severalShoots(
-  call: Call,
-  objects: readonly FileObject[],
-  name: string | undefined,
-  isListed: (shoot: FileObject) => boolean = () => false,
-): readonly FileObject[] | undefined {
-  const shoots =
-    name === undefined ? ofKind(objects, 'Shoot').filter((each) => isInNamespace(call, each)) : [];
-  return new Set(shoots.map(({ value }) => identityKey(value))).size > 1 || shoots.some(isListed)
-    ? shoots
-    : undefined;
-}
-
+/** The outcome of a command for one Shoot. It has either `answer` or `error`. */
 export interface ShootAnswer<T> {
+  /** The namespace and name of the Shoot, for messages. */
   readonly title: string;
+  /** The fields that identify the Shoot in JSON output. */
   readonly data: {
     readonly shoot: string;
     readonly namespace: string | undefined;
@@ -71,8 +25,8 @@ export interface ShootAnswer<T> {
 }
 
 /**
- * A mistake in one Shoot's file does not keep the others from their answers. Notes get the name of
- * their Shoot.
+ * Computes an answer for each Shoot. A mistake in one Shoot becomes its `error`, and the other
+ * Shoots are still checked.
  */
 export async function forEachShoot<T>(
   call: Call,
@@ -81,42 +35,101 @@ export async function forEachShoot<T>(
 ): Promise<readonly ShootAnswer<T>[]> {
   const answers: ShootAnswer<T>[] = [];
   for (const copies of groupBy(shoots, ({ value }) => identityKey(value)).values()) {
-    const { name, namespace } = identityOf(copies[0]!.value);
-    const title = formatShootName(copies[0]!);
-    const write = (text: string) =>
-      writeLine(
-        call.stderr,
-        text.trimEnd().replace(/^(note|warning): /, (start) => `${start}shoot ${title}: `),
-      );
-    const about = {
-      title,
-      data: { shoot: name, namespace: namespace || undefined, where: copies[0]!.where() },
-    };
+    const { title, data } = identifyShoot(copies[0]!);
     try {
-      answers.push({
-        ...about,
-        answer: await answerFor(
-          { ...call, stderr: { write } },
-          chooseShoot(call, copies, undefined),
-        ),
-      });
+      // This throws if the Shoot has copies that differ.
+      const shoot = chooseShoot(call, copies, undefined);
+      const answer = await answerFor(withShootInNotes(call, title), shoot);
+      answers.push({ title, data, answer });
     } catch (error) {
       if (!(error instanceof Problem) || error.code === 'USAGE') throw error;
-      answers.push({ ...about, error: { code: error.code, ...error.facts } });
+      answers.push({ title, data, error: { code: error.code, ...error.facts } });
     }
   }
   return answers;
 }
 
-export const shootBlocks = <T>(
+function identifyShoot(shoot: FileObject): Pick<ShootAnswer<unknown>, 'title' | 'data'> {
+  const { name, namespace } = identityOf(shoot.value);
+  return {
+    title: formatShootName(shoot),
+    data: { shoot: name, namespace: namespace || undefined, where: shoot.where() },
+  };
+}
+
+/** Returns a call whose notes and warnings name the Shoot that they are about. */
+function withShootInNotes(call: Call, title: string): Call {
+  function write(text: string): void {
+    const line = text.trimEnd().replace(/^(note|warning): /, (label) => `${label}shoot ${title}: `);
+    writeLine(call.stderr, line);
+  }
+  return { ...call, stderr: { write } };
+}
+
+/** Formats the answer or the error of one Shoot, under a heading. */
+export function shootBlocks<T>(
   { title, data, answer, error }: ShootAnswer<T>,
-  blocksOf: (answer: T) => readonly Block[],
-): readonly Block[] =>
-  error === undefined
-    ? [[`shoot ${title} (${data.where}):`], ...blocksOf(answer!)]
-    : [
-        [
-          `shoot ${title} could not be checked:`,
-          `  ${error.where}: ${error.detail} (${error.code}); ${error.help}`,
-        ],
-      ];
+  formatAnswer: (answer: T) => readonly Block[],
+): readonly Block[] {
+  if (error === undefined) return [[`shoot ${title} (${data.where}):`], ...formatAnswer(answer!)];
+
+  const { where, detail, code, help } = error;
+  return [[`shoot ${title} could not be checked:`, `  ${where}: ${detail} (${code}); ${help}`]];
+}
+
+/**
+ * Reads the Shoots and profiles of the files. Unless the user names a Shoot, a Shoot with a missing
+ * or misspelt kind is an error, because its change would otherwise pass unchecked.
+ */
+export async function readShootFiles(
+  call: Call,
+  paths: readonly string[],
+  name: string | undefined,
+): Promise<readonly [FileObject, ...FileObject[]]> {
+  const isWanted = (value: FileObject['value']): boolean =>
+    isShootOrProfile(value) || findShootKindError(value) !== undefined;
+  const objects = await readFiles(call, paths, isWanted);
+
+  const hasShoot = objects.some(({ value }) => value['kind'] === 'Shoot');
+  if (name !== undefined || !hasShoot) return objects;
+
+  for (const object of objects) {
+    const error = findShootKindError(object.value);
+    if (error !== undefined) throw structureProblem(object, error);
+  }
+  return objects;
+}
+
+/** Reports a missing or misspelt kind, but only in an object that may be meant as a Shoot. */
+function findShootKindError(value: FileObject['value']): FieldError | undefined {
+  const mayBeShoot =
+    /shoot/i.test(stringAt(value, 'kind')) ||
+    stringAt(value, 'apiVersion').startsWith('core.gardener');
+  return mayBeShoot ? kindError(value) : undefined;
+}
+
+/**
+ * Returns the Shoots to check one by one, or undefined if the call is about a single Shoot. Copies
+ * of a Shoot that differ stay in the result, and `forEachShoot` refuses them.
+ *
+ * @param isListed Whether a Shoot is returned even if it is the only one.
+ */
+export function severalShoots(
+  call: Call,
+  objects: readonly FileObject[],
+  name: string | undefined,
+  isListed: (shoot: FileObject) => boolean = () => false,
+): readonly FileObject[] | undefined {
+  if (name !== undefined) return undefined;
+
+  const shoots = ofKind(objects, 'Shoot').filter((shoot) => isInNamespace(call, shoot));
+  const identities = new Set(shoots.map(({ value }) => identityKey(value)));
+  return identities.size > 1 || shoots.some(isListed) ? shoots : undefined;
+}
+
+/** Whether an object fits `-n`. An object without a namespace fits any. */
+export function isInNamespace({ flags }: Call, { value }: FileObject): boolean {
+  if (flags.namespace === undefined) return true;
+  const { namespace } = identityOf(value);
+  return namespace === '' || namespace === flags.namespace;
+}

@@ -1,3 +1,4 @@
+// Talks to the garden's API server: reads Shoots and profiles, and dry-runs a manifest.
 import {
   type CloudProfile,
   type NamespacedCloudProfile,
@@ -17,19 +18,24 @@ import { parseRefusal } from './refusal.js';
 /** What the garden's API server says about a manifest. */
 export interface ShootDryRun {
   readonly namespace: string;
-  /** Undefined if the Shoot doesn't exist yet. */
+  /** The stored Shoot. Undefined if it does not exist yet. */
   readonly old: Shoot | undefined;
   /**
-   * As the server would store it, with the operations that it would consume. After a refusal, as it
-   * was sent.
+   * The Shoot as the server would store it, with the operations that the server would consume.
+   * After a refusal, it is the Shoot that was sent.
    */
   readonly shoot: Shoot;
   readonly errors: readonly FieldError[];
-  /** Read after a refusal, to complete the manifest in the server's place. */
+  /**
+   * Set only after a refusal, so that the plugin can complete the manifest in the server's place.
+   */
   readonly cloudProfile?: CloudProfile | undefined;
 }
 
-/** gardenlet updates the status of a Shoot every few seconds while it reconciles. */
+/**
+ * Conflicts are retried, because gardenlet updates the status of a Shoot every few seconds while it
+ * reconciles.
+ */
 const dryRunAttempts = 5;
 
 const notMergedNote =
@@ -40,77 +46,97 @@ const notMergedNote =
 export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<ShootDryRun> =>
   withAnyCluster(call, async (cluster) => {
     const namespace = manifest.metadata?.namespace || (cluster.namespace ?? 'default');
-    const placed = { ...manifest, metadata: { ...manifest.metadata, namespace } };
-    const options = { ...cluster.options, dryRun: true, fieldValidation: 'Strict' } as const;
+    const namespaced = { ...manifest, metadata: { ...manifest.metadata, namespace } };
+
     for (let attempt = 1; ; attempt += 1) {
-      const old = await storedShoot(cluster, namespace, name);
-      const applied = old && appliedTo(old, placed);
-      if (old !== undefined && applied === undefined && attempt === 1) {
-        writeLine(call.stderr, notMergedNote);
-      }
-      // Sent as an update, because a patch would need one more right.
-      const shoot = old === undefined ? placed : (applied ?? asUpdateOf(old, placed));
+      const old = await fetchShoot(cluster, namespace, name);
+      const { shoot, dropsOmittedFields } = buildRequest(old, namespaced);
+      if (dropsOmittedFields && attempt === 1) writeLine(call.stderr, notMergedNote);
+
       try {
-        const completed = await (old === undefined
-          ? cluster.control.create<Shoot>(resources.shoots, shoot, options)
-          : cluster.control.replace(resources.shoots, shoot, options));
-        // The server removes operations such as `reconcile` when it accepts them.
-        const annotations = {
-          ...withSpec(completed).metadata?.annotations,
-          ...shoot.metadata?.annotations,
-        };
-        return {
-          namespace,
-          old,
-          shoot: { ...completed, metadata: { ...completed.metadata, annotations } },
-          errors: [],
-        };
+        return { namespace, old, shoot: await sendDryRun(cluster, old, shoot), errors: [] };
       } catch (error) {
         if (!isKubeError(error)) throw error;
         if (error.code === 409 && attempt < dryRunAttempts) continue;
         if (error.code === 404) throw notInGarden(namespace, name, error.message);
+
         const errors = parseRefusal(error);
         if (errors === undefined) throw error;
-        return {
-          namespace,
-          old,
-          shoot,
-          errors,
-          cloudProfile: await fetchProfile(cluster, shoot).catch(() => undefined),
-        };
+        const cloudProfile = await fetchProfile(cluster, shoot).catch(() => undefined);
+        return { namespace, old, shoot, errors, cloudProfile };
       }
     }
   });
 
+interface ShootRequest {
+  readonly shoot: Shoot;
+  /**
+   * Whether stored fields that the manifest leaves out are removed, unlike with `kubectl apply`.
+   */
+  readonly dropsOmittedFields: boolean;
+}
+
+/** Builds the Shoot to send, by merging as `kubectl apply` does if that is possible. */
+function buildRequest(old: Shoot | undefined, manifest: Shoot): ShootRequest {
+  if (old === undefined) return { shoot: manifest, dropsOmittedFields: false };
+
+  const applied = appliedTo(old, manifest);
+  if (applied !== undefined) return { shoot: applied, dropsOmittedFields: false };
+  return { shoot: asUpdateOf(old, manifest), dropsOmittedFields: true };
+}
+
+/** Creates or updates the Shoot as a dry run, and returns the Shoot that the server completed. */
+async function sendDryRun(cluster: Cluster, old: Shoot | undefined, shoot: Shoot): Promise<Shoot> {
+  const options = { ...cluster.options, dryRun: true, fieldValidation: 'Strict' } as const;
+  // A change is sent as an update, because a patch would need one more permission.
+  const response =
+    old === undefined
+      ? await cluster.control.create<Shoot>(resources.shoots, shoot, options)
+      : await cluster.control.replace(resources.shoots, shoot, options);
+  const completed = requireSpec(response);
+
+  // The server removes operations such as `reconcile` when it accepts them, so they are put back.
+  const annotations = { ...completed.metadata?.annotations, ...shoot.metadata?.annotations };
+  return { ...completed, metadata: { ...completed.metadata, annotations } };
+}
+
+/**
+ * Reads a Shoot from the namespace of the call.
+ *
+ * @throws Problem `SHOOT_UNKNOWN` if it does not exist.
+ */
 export const shootFromGarden = (call: Call, name: string): Promise<Shoot> =>
   withAnyCluster(call, async (cluster) => {
     const namespace = cluster.namespace ?? 'default';
-    const shoot = await storedShoot(cluster, namespace, name);
+    const shoot = await fetchShoot(cluster, namespace, name);
     if (shoot === undefined) throw notInGarden(namespace, name, 'there is no such Shoot');
     return shoot;
   });
 
+/** Reads the profile that a Shoot refers to. */
 export const profileFromGarden = (call: Call, shoot: Shoot): Promise<CloudProfile> =>
   withAnyCluster(call, (cluster) => fetchProfile(cluster, shoot));
 
-const storedShoot = (
+/** Returns undefined if the Shoot does not exist. */
+async function fetchShoot(
   { control, options }: Cluster,
   namespace: string,
   name: string,
-): Promise<Shoot | undefined> =>
-  control
-    .get<Shoot>(resources.shoots, { namespace, name }, options)
-    .then(withSpec)
-    .catch((error: unknown) => {
-      if (isKubeError(error) && error.code === 404) return undefined;
-      throw error;
-    });
+): Promise<Shoot | undefined> {
+  try {
+    return requireSpec(await control.get<Shoot>(resources.shoots, { namespace, name }, options));
+  } catch (error) {
+    if (isKubeError(error) && error.code === 404) return undefined;
+    throw error;
+  }
+}
 
 async function fetchProfile({ control, options }: Cluster, shoot: Shoot): Promise<CloudProfile> {
   const { kind, namespace, name } = profileReference(shoot);
   if (kind !== 'NamespacedCloudProfile') {
-    return withSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));
+    return requireSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));
   }
+
   const { status } = await control.get<NamespacedCloudProfile>(
     resources.namespacedCloudProfiles,
     { namespace, name },
@@ -124,8 +150,9 @@ async function fetchProfile({ control, options }: Cluster, shoot: Shoot): Promis
   });
 }
 
-function withSpec<T extends { readonly spec?: unknown }>(answer: T): T {
-  if (answer.spec) return answer;
+/** Refuses a response without a spec, which a proxy or another kind of server may send. */
+function requireSpec<T extends { readonly spec?: unknown }>(response: T): T {
+  if (response.spec) return response;
   throw new Problem('STRUCTURE', {
     where: 'API server',
     detail: 'the response is not the requested object',

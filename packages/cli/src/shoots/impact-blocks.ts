@@ -1,10 +1,11 @@
-// What a change of a Shoot does to its pools, in words.
+// Formats the output of `impact`: what a change of a Shoot does to each of its pools.
 import { groupBy } from '@gardener-inplace/api/helpers';
+import type { FieldError } from '@gardener-inplace/validation';
 import type { ImpactNote, PoolFate, Trigger } from '@gardener-inplace/worker-pool';
 import { type Block, section, table } from '../output/block.js';
 import { lostFeatureBlocks, type PoolChange, type ShootChange } from './lost-features.js';
 
-const fates: Readonly<Record<PoolFate, string>> = {
+const fateDescriptions: Readonly<Record<PoolFate, string>> = {
   inPlaceAuto: 'The nodes are updated in place.',
   inPlaceManual: 'The nodes are updated in place when you select them.',
   rolled: 'The machines are replaced.',
@@ -14,7 +15,7 @@ const fates: Readonly<Record<PoolFate, string>> = {
   undecided: 'The effect is unknown.',
 };
 
-const changes: Readonly<Record<Trigger['item'], string>> = {
+const triggerDescriptions: Readonly<Record<Trigger['item'], string>> = {
   kubernetesMinor: 'the Kubernetes minor version changes',
   kubernetesPatch: 'the Kubernetes patch version changes',
   machineType: 'the machine type changes',
@@ -35,63 +36,101 @@ const changes: Readonly<Record<Trigger['item'], string>> = {
   rollout: 'a rollout is requested',
 };
 
-export const isUntouched = ({ allowed, pools }: ShootChange): boolean =>
-  allowed &&
-  pools.every(
-    (pool) =>
-      pool.fate === 'untouched' &&
-      listReasons(pool, brief).length + listOtherChanges(pool).length === 0,
-  );
+type NoteLine = Pick<ImpactNote, 'path' | 'detail'>;
 
-export function impactBlocks({ pools, errors }: ShootChange, isWide: boolean): readonly Block[] {
-  const concernsAll = errors.length > pools.flatMap(({ blockedBy }) => blockedBy).length;
-  const rows = pools.map((pool) => [
-    pool.pool,
-    fates[pool.fate],
-    String(pool.drains),
-    String(pool.blockedBy.length === 0 && !concernsAll),
-  ]);
-  const impact = table(['NAME', 'EFFECT', 'DRAINS', 'ALLOWED'], rows);
-  const changed = sharedLines(pools, (pool) => listReasons(pool, isWide ? detailed : brief));
-  const open = pools.flatMap(({ pool, providerDecides = [] }) =>
-    providerDecides.map((path) => `  pool ${pool}: ${path}`),
-  );
-  const reasons = errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`);
-  const shrinking = pools.flatMap(({ pool, shrinks = [], notes = [] }) =>
-    shrinks
-      .filter((path) => !notes.some((note) => note.path === path))
-      .map((path) => `  pool ${pool}: ${path}`),
+/** Formats a table of the pools, followed by one section for each kind of detail. */
+export function impactBlocks(change: ShootChange, isWide: boolean): readonly Block[] {
+  const { pools, errors } = change;
+  const refusal = section(
+    'The change is not allowed:',
+    errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`),
   );
   // A misspelt field reads as absent, so the table would show effects that the author never meant.
-  if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) {
-    return section('The change is not allowed:', reasons);
-  }
+  if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) return refusal;
+
+  const describe = isWide ? describeTriggerWithValues : describeTrigger;
+  const reasonLines = groupLines(pools, (pool) => listReasons(pool, describe));
   return [
-    impact,
-    ...section('What changes:', changed),
-    ...section('Warning:', noteLines(pools, warningsOf)),
+    poolTable(change),
+    ...section('What changes:', reasonLines),
+    ...section('Warning:', noteLines(pools, listWarnings)),
     ...lostFeatureBlocks(pools),
     ...section(
       'Machines that no longer fit these settings are deleted, in in-place pools too:',
-      shrinking,
+      pools.flatMap(shrinkLines),
     ),
     ...section(
       'The provider extension decides about these changes. It may replace the machines, or refuse them in an in-place pool:',
-      open,
+      pools.flatMap(providerLines),
     ),
     ...section('Other changes:', noteLines(pools, listOtherChanges)),
-    ...section('The change is not allowed:', reasons),
+    ...refusal,
   ];
 }
 
-type NoteLine = Pick<ImpactNote, 'path' | 'detail'>;
+/** Whether the change is allowed, and there is nothing to report about any pool. */
+export const isUntouched = ({ allowed, pools }: ShootChange): boolean =>
+  allowed && pools.every(isPoolUntouched);
+
+function isPoolUntouched(pool: PoolChange): boolean {
+  if (pool.fate !== 'untouched') return false;
+  return listReasons(pool, describeTrigger).length === 0 && listOtherChanges(pool).length === 0;
+}
+
+function poolTable({ pools, errors }: ShootChange): Block {
+  // An error that belongs to no pool blocks all of them.
+  const poolErrors = pools.flatMap(({ blockedBy }) => blockedBy);
+  const hasShootError = errors.length > poolErrors.length;
+
+  const rows = pools.map(({ pool, fate, drains, blockedBy }) => {
+    const isAllowed = blockedBy.length === 0 && !hasShootError;
+    return [pool, fateDescriptions[fate], String(drains), String(isAllowed)];
+  });
+  return table(['NAME', 'EFFECT', 'DRAINS', 'ALLOWED'], rows);
+}
+
+/** Lists what changes in a pool, in a few words each. */
+function listReasons(pool: PoolChange, describe: (trigger: Trigger) => string): readonly string[] {
+  const { triggers, atOnce, error, providerDecides, shrinks, blockedBy, lostFeatures } = pool;
+  if (error !== undefined) return [`${error.detail} (${error.code})`];
+
+  const reasons = triggers.map(describe);
+  for (const trigger of atOnce) reasons.push(`${describe(trigger)} at once`);
+  if (hasNote(pool, 'neverFinishes')) reasons.push('the update never finishes');
+  if (hasNote(pool, 'evictsPods')) reasons.push('a taint evicts pods');
+  if (lostFeatures) reasons.push('declared features are lost');
+  if (shrinks) reasons.push('machines may be deleted');
+  if (providerDecides) reasons.push('the provider extension decides');
+  if (blockedBy.some(isProviderError)) reasons.push('the provider extension refuses');
+  if (hasNote(pool, 'unknown')) reasons.push('some effects are not known');
+  return [...new Set(reasons)];
+}
+
+const isProviderError = ({ rule }: FieldError): boolean => rule.startsWith('V-PROV-');
+
+const describeTrigger = ({ item }: Trigger): string => triggerDescriptions[item];
+
+const describeTriggerWithValues = ({
+  item,
+  before = '<unset>',
+  after = '<unset>',
+}: Trigger): string => `${triggerDescriptions[item]} (${before} to ${after})`;
+
+/** Lists the settings that delete machines, except those that have a note of their own. */
+const shrinkLines = ({ pool, shrinks = [], notes = [] }: PoolChange): readonly string[] =>
+  shrinks
+    .filter((path) => !notes.some((note) => note.path === path))
+    .map((path) => `  pool ${pool}: ${path}`);
+
+const providerLines = ({ pool, providerDecides = [] }: PoolChange): readonly string[] =>
+  providerDecides.map((path) => `  pool ${pool}: ${path}`);
 
 export const hasNote = ({ notes = [] }: PoolChange, code: ImpactNote['code']): boolean =>
   notes.some((note) => note.code === code);
 
 const isWarning = ({ code }: ImpactNote): boolean => code !== 'other' && code !== 'unknown';
 
-const warningsOf = ({ notes = [] }: PoolChange): readonly NoteLine[] => notes.filter(isWarning);
+const listWarnings = ({ notes = [] }: PoolChange): readonly NoteLine[] => notes.filter(isWarning);
 
 const listOtherChanges = ({ atOnce, unreached, notes = [] }: PoolChange): readonly NoteLine[] => [
   ...atOnce.map(({ path }) => ({ path, detail: 'the kubelets restart without a drain' })),
@@ -101,40 +140,21 @@ const listOtherChanges = ({ atOnce, unreached, notes = [] }: PoolChange): readon
 
 const noteLines = (
   pools: readonly PoolChange[],
-  notesOf: (pool: PoolChange) => readonly NoteLine[],
+  listNotes: (pool: PoolChange) => readonly NoteLine[],
 ): readonly string[] =>
-  sharedLines(pools, (pool) => notesOf(pool).map(({ path, detail }) => `${path}: ${detail}`));
+  groupLines(pools, (pool) => listNotes(pool).map(({ path, detail }) => `${path}: ${detail}`));
 
-/** What several pools share is printed once. */
-function sharedLines(
+/** Formats each distinct text once, after the names of the pools that share it. */
+function groupLines(
   pools: readonly PoolChange[],
-  linesOf: (pool: PoolChange) => readonly string[],
+  listTexts: (pool: PoolChange) => readonly string[],
 ): readonly string[] {
-  const all = pools.flatMap((pool) => linesOf(pool).map((text) => ({ name: pool.pool, text })));
-  return [...groupBy(all, ({ text }) => text)].map(
-    ([text, shared]) =>
-      `  ${shared.length === 1 ? 'pool' : 'pools'} ${shared.map(({ name }) => name).join(', ')}: ${text}`,
+  const entries = pools.flatMap((pool) =>
+    listTexts(pool).map((text) => ({ name: pool.pool, text })),
   );
+  return [...groupBy(entries, ({ text }) => text)].map(([text, group]) => {
+    const noun = group.length === 1 ? 'pool' : 'pools';
+    const names = group.map(({ name }) => name).join(', ');
+    return `  ${noun} ${names}: ${text}`;
+  });
 }
-
-function listReasons(pool: PoolChange, show: (trigger: Trigger) => string): readonly string[] {
-  const { triggers, atOnce, error, providerDecides, shrinks, blockedBy, lostFeatures } = pool;
-  if (error !== undefined) return [`${error.detail} (${error.code})`];
-  const reasons = [
-    ...triggers.map(show),
-    ...atOnce.map((trigger) => `${show(trigger)} at once`),
-    hasNote(pool, 'neverFinishes') && 'the update never finishes',
-    hasNote(pool, 'evictsPods') && 'a taint evicts pods',
-    lostFeatures && 'declared features are lost',
-    shrinks && 'machines may be deleted',
-    providerDecides && 'the provider extension decides',
-    blockedBy.some(({ rule }) => rule.startsWith('V-PROV-')) && 'the provider extension refuses',
-    hasNote(pool, 'unknown') && 'some effects are not known',
-  ].filter((reason) => typeof reason === 'string');
-  return [...new Set(reasons)];
-}
-
-const brief = ({ item }: Trigger): string => changes[item];
-
-const detailed = ({ item, before = '<unset>', after = '<unset>' }: Trigger): string =>
-  `${changes[item]} (${before} to ${after})`;

@@ -1,11 +1,11 @@
-// The impact of a change to a Shoot, with the declared features that its pools lose.
+// Adds the declared features that each pool loses to the impact of a change to a Shoot.
 import type { FieldError } from '@gardener-inplace/validation';
 import type { PoolImpact, ShootImpact, ShootReview } from '@gardener-inplace/worker-pool';
 import { type LostFeature, lostFeaturesOf } from '@gardener-inplace/worker-pool/features';
 import { type Block, section } from '../output/block.js';
 
 export interface PoolChange extends PoolImpact {
-  /** Absent if there are none. */
+  /** The declared features that the nodes lose. Absent if there are none. */
   readonly lostFeatures?: readonly LostFeature[];
 }
 
@@ -14,8 +14,9 @@ export interface ShootChange extends ShootImpact {
 }
 
 /**
- * The review's impact, with the features that each pool loses. `errors` are those of an API server,
- * and replace the review's own.
+ * Returns the impact of a reviewed change, with the features that each pool loses.
+ *
+ * @param errors The errors from an API server, which replace those of the review.
  */
 export function assessShootChange(
   review: ShootReview,
@@ -29,6 +30,7 @@ export function assessShootChange(
   return { ...impact, pools };
 }
 
+/** Formats the warning about lost features. The result is empty if no pool loses any. */
 export const lostFeatureBlocks = (pools: readonly PoolChange[]): readonly Block[] =>
   section(
     'Warning: the nodes lose these declared features. Check first that no pods need them:',

@@ -1,3 +1,5 @@
+// Finds the CloudProfile of a Shoot among the files of a command, and merges a
+// NamespacedCloudProfile with its parent.
 import { isDeepStrictEqual } from 'node:util';
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
 import { checkStructure, mergeCloudProfile } from '@gardener-inplace/validation';
@@ -15,21 +17,177 @@ import {
 } from '../validation/identity.js';
 
 /**
- * The CloudProfiles and NamespacedCloudProfiles in the files of a call. Each function throws a
- * `Problem` that names what is missing.
+ * Looks up profiles. If `--cloudprofile` is set, each function throws a `Problem` that names what
+ * is missing from its files.
  */
 export interface Profiles {
   /**
-   * The profile that a Shoot names; undefined without `--cloudprofile`, unless it is beside the
-   * Shoot.
+   * Returns the profile that a Shoot refers to. Without `--cloudprofile`, the result is undefined
+   * unless the profile is in the files of the Shoot.
    */
   readonly ofShoot: (shoot: unknown) => CloudProfile | undefined;
+  /** Does the same for the parent of a NamespacedCloudProfile. */
   readonly parentOf: (namespaced: unknown) => CloudProfile | undefined;
-  /** The profile of that name, or the only one. */
+  /** Returns the profile of that name from `--cloudprofile`, or else the only one. */
   readonly choose: (name: string | undefined) => CloudProfile;
 }
 
-/** The profile that a Shoot refers to. */
+/** The profiles in the files of a call. */
+interface Catalog {
+  readonly call: Call;
+  /** The profiles from `--cloudprofile`. */
+  readonly fromFlag: readonly FileObject[];
+  /** Those from the flag, followed by the well-formed profiles in the other files. */
+  readonly all: readonly FileObject[];
+  /** The profile from the flag, if there is only one apart from its parent. */
+  readonly onlyProfile: FileObject | undefined;
+  /** Each profile is resolved once, so that its warnings are printed once. */
+  readonly resolved: Map<FileObject, CloudProfile | undefined>;
+}
+
+const profileKinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
+
+/**
+ * Reads the profiles from `--cloudprofile`.
+ *
+ * @param otherObjects The other objects of the call. The folder or file of a Shoot often holds its
+ *   profile too.
+ */
+export async function readProfiles(
+  call: Call,
+  otherObjects: readonly FileObject[] = [],
+): Promise<Profiles> {
+  const paths = call.flags.cloudprofile;
+  const fromFlag = paths === undefined ? [] : ofKind(await readFiles(call, paths), ...profileKinds);
+  const all = [...fromFlag, ...otherObjects.filter(isWellFormedProfile)];
+  const onlyProfile = findOnlyProfile(fromFlag, all);
+  const catalog: Catalog = { call, fromFlag, all, onlyProfile, resolved: new Map() };
+
+  return {
+    ofShoot: (shoot) => lookUpProfile(catalog, profileReference(shoot)),
+    parentOf: (namespaced) => lookUpProfile(catalog, parentReference(namespaced)),
+    choose: (name) => chooseProfile(catalog, name),
+  };
+}
+
+function findOnlyProfile(
+  fromFlag: readonly FileObject[],
+  all: readonly FileObject[],
+): FileObject | undefined {
+  const parents = new Set(
+    fromFlag.filter(isNamespaced).map(({ value }) => findObject(all, parentReference(value))),
+  );
+  const withoutParents = fromFlag.filter((profile) => !parents.has(profile));
+  return withoutParents.length === 1 ? withoutParents[0] : undefined;
+}
+
+/**
+ * Finds the profile that a reference names. A single profile from the flag is used even if its name
+ * differs.
+ */
+function lookUpProfile(catalog: Catalog, reference: Identity): CloudProfile | undefined {
+  const { call, fromFlag, all, onlyProfile } = catalog;
+  const match = findObject(all, reference);
+  if (match !== undefined) {
+    warnOfDifferingCopy(catalog, match, reference);
+    return fromFlag.length > 0 ? requireProfile(catalog, match) : resolveProfile(catalog, match);
+  }
+  if (fromFlag.length === 0) return undefined;
+
+  const wantedTitle = formatProfileTitle(reference);
+  if (onlyProfile === undefined) {
+    throw profileUnknown(
+      catalog,
+      `${wantedTitle} was not found`,
+      'add it with --cloudprofile, or correct its name',
+    );
+  }
+  if (reference.name !== '') {
+    const usedTitle = formatProfileTitle(identityOf(onlyProfile.value));
+    writeLine(
+      call.stderr,
+      `warning: ${wantedTitle} is named, but ${usedTitle} was given and is used instead; add the right one with --cloudprofile`,
+    );
+  }
+  return requireProfile(catalog, onlyProfile);
+}
+
+function warnOfDifferingCopy(
+  { call, fromFlag, all }: Catalog,
+  profile: FileObject,
+  reference: Identity,
+): void {
+  const key = identityKey(profile.value);
+  const candidates = fromFlag.length > 0 ? fromFlag : all;
+  const copy = candidates.find(
+    ({ value }) => identityKey(value) === key && !isDeepStrictEqual(value, profile.value),
+  );
+  if (copy === undefined) return;
+  writeLine(
+    call.stderr,
+    `warning: ${copy.where()}: ignoring a second ${formatProfileTitle(reference)}`,
+  );
+}
+
+function chooseProfile(catalog: Catalog, name: string | undefined): CloudProfile {
+  const { fromFlag, onlyProfile } = catalog;
+  const match =
+    name === undefined
+      ? onlyProfile
+      : fromFlag.find(({ value }) => identityOf(value).name === name);
+  if (match !== undefined) return requireProfile(catalog, match);
+
+  const detail = name === undefined ? 'there are several profiles' : `there is no profile ${name}`;
+  throw profileUnknown(catalog, detail, 'add the name of one to this command');
+}
+
+function requireProfile(catalog: Catalog, object: FileObject): CloudProfile {
+  const profile = resolveProfile(catalog, object);
+  if (profile !== undefined) return profile;
+  throw new Problem('STRUCTURE', {
+    where: object.where('spec.parent'),
+    detail: 'the NamespacedCloudProfile has no status.cloudProfileSpec yet',
+    help: `add its parent, ${formatProfileTitle(parentReference(object.value))}, with a second --cloudprofile`,
+  });
+}
+
+/**
+ * Returns the effective profile. It is undefined for a NamespacedCloudProfile that has neither a
+ * parent in the files nor a status.
+ */
+function resolveProfile(catalog: Catalog, object: FileObject): CloudProfile | undefined {
+  const { resolved } = catalog;
+  if (!resolved.has(object)) resolved.set(object, buildEffectiveProfile(catalog, object));
+  return resolved.get(object);
+}
+
+function buildEffectiveProfile(catalog: Catalog, object: FileObject): CloudProfile | undefined {
+  const { call, all } = catalog;
+  if (!isNamespaced(object)) return typedWithWarning(call, object, 'CloudProfile');
+  const namespaced = typedWithWarning<NamespacedCloudProfile>(
+    call,
+    object,
+    'NamespacedCloudProfile',
+  );
+
+  // The parent is preferred, because the status does not show edits that were not applied yet.
+  const parent = findObject(all, parentReference(namespaced));
+  if (parent !== undefined) return mergeCloudProfile(requireProfile(catalog, parent), namespaced);
+
+  const spec = namespaced.status?.cloudProfileSpec;
+  return spec && { spec };
+}
+
+function profileUnknown({ call, fromFlag }: Catalog, detail: string, help: string): Problem {
+  const titles = fromFlag.map(({ value }) => formatProfileTitle(identityOf(value))).join(', ');
+  return new Problem('PROFILE_UNKNOWN', {
+    where: call.flags.cloudprofile?.join(', ') ?? '',
+    detail: `${detail}; the files contain ${titles}`,
+    help,
+  });
+}
+
+/** Returns the identity of the profile that a Shoot refers to. */
 export const profileReference = (shoot: unknown): Identity => ({
   kind: stringAt(shoot, 'spec', 'cloudProfile', 'kind') || 'CloudProfile',
   name:
@@ -43,105 +201,12 @@ const parentReference = (namespaced: unknown): Identity => ({
   namespace: '',
 });
 
-const profileKinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
 const isNamespaced = ({ value }: FileObject): boolean => value['kind'] === 'NamespacedCloudProfile';
-const formatProfileTitle = ({ kind, name }: Identity): string => `${kind} ${name}`.trim();
-const isSoundProfile = ({ value }: FileObject): boolean =>
-  profileKinds.some(
-    (kind) =>
-      kind === value['kind'] &&
-      checkStructure(kind, value, { unknownFields: 'ignore' }).length === 0,
-  );
 
-/** @param beside the other objects of the call: a folder or a file often holds the profile too */
-export async function readProfiles(
-  call: Call,
-  beside: readonly FileObject[] = [],
-): Promise<Profiles> {
-  const paths = call.flags.cloudprofile;
-  const given: readonly FileObject[] =
-    paths === undefined ? [] : ofKind(await readFiles(call, paths), ...profileKinds);
-  const all = [...given, ...beside.filter(isSoundProfile)];
-  const parentIn = (namespaced: unknown): FileObject | undefined =>
-    findObject(all, parentReference(namespaced));
-  const parents = new Set(given.filter(isNamespaced).map(({ value }) => parentIn(value)));
-  const leaves = given.filter((object) => !parents.has(object));
-  const only = leaves.length === 1 ? leaves[0] : undefined;
-  const read = new Map<FileObject, CloudProfile | undefined>();
-
-  const buildEffectiveProfile = (object: FileObject): CloudProfile | undefined => {
-    if (!isNamespaced(object)) return typedWithWarning(call, object, 'CloudProfile');
-    const namespaced = typedWithWarning<NamespacedCloudProfile>(
-      call,
-      object,
-      'NamespacedCloudProfile',
-    );
-    const parent = parentIn(namespaced);
-    // The parent wins over the status, which doesn't show edits that were not applied yet.
-    if (parent !== undefined) return mergeCloudProfile(resolve(parent), namespaced);
-    const spec = namespaced.status?.cloudProfileSpec;
-    return spec && { spec };
-  };
-  const tryResolve = (object: FileObject): CloudProfile | undefined => {
-    if (!read.has(object)) read.set(object, buildEffectiveProfile(object));
-    return read.get(object);
-  };
-  const resolve = (object: FileObject): CloudProfile => {
-    const profile = tryResolve(object);
-    if (profile !== undefined) return profile;
-    throw new Problem('STRUCTURE', {
-      where: object.where('spec.parent'),
-      detail: 'the NamespacedCloudProfile has no status.cloudProfileSpec yet',
-      help: `add its parent, ${formatProfileTitle(parentReference(object.value))}, with a second --cloudprofile`,
-    });
-  };
-  const missing = (detail: string, help: string): Problem => {
-    const givenTitles = given.map(({ value }) => formatProfileTitle(identityOf(value))).join(', ');
-    return new Problem('PROFILE_UNKNOWN', {
-      where: paths?.join(', ') ?? '',
-      detail: `${detail}; the files contain ${givenTitles}`,
-      help,
-    });
-  };
-  const lookUp = (wanted: Identity): CloudProfile | undefined => {
-    const match = findObject(all, wanted);
-    const differs = ({ value }: FileObject): boolean =>
-      identityKey(value) === identityKey(match?.value) && !isDeepStrictEqual(value, match?.value);
-    const twin = (given.length > 0 ? given : all).find(differs);
-    if (twin) {
-      writeLine(
-        call.stderr,
-        `warning: ${twin.where()}: ignoring a second ${formatProfileTitle(wanted)}`,
-      );
-    }
-    if (given.length === 0) return match && tryResolve(match);
-    if (match !== undefined) return resolve(match);
-    if (only === undefined) {
-      throw missing(
-        `${formatProfileTitle(wanted)} was not found`,
-        'add it with --cloudprofile, or correct its name',
-      );
-    }
-    if (wanted.name !== '') {
-      const used = formatProfileTitle(identityOf(only.value));
-      writeLine(
-        call.stderr,
-        `warning: ${formatProfileTitle(wanted)} is named, but ${used} was given and is used instead; add the right one with --cloudprofile`,
-      );
-    }
-    return resolve(only);
-  };
-
-  return {
-    ofShoot: (shoot) => lookUp(profileReference(shoot)),
-    parentOf: (namespaced) => lookUp(parentReference(namespaced)),
-    choose: (name) => {
-      const match =
-        name === undefined ? only : given.find(({ value }) => identityOf(value).name === name);
-      if (match !== undefined) return resolve(match);
-      const detail =
-        name === undefined ? 'there are several profiles' : `there is no profile ${name}`;
-      throw missing(detail, 'add the name of one to this command');
-    },
-  };
+function isWellFormedProfile({ value }: FileObject): boolean {
+  const kind = profileKinds.find((each) => each === value['kind']);
+  if (kind === undefined) return false;
+  return checkStructure(kind, value, { unknownFields: 'ignore' }).length === 0;
 }
+
+const formatProfileTitle = ({ kind, name }: Identity): string => `${kind} ${name}`.trim();

@@ -1,53 +1,64 @@
+// Turns the response with which the garden's API server refuses a Shoot into field errors.
 import type { KubeErrorFacts } from '@gardener-inplace/kube-runtime';
 import type { ErrorType, FieldError } from '@gardener-inplace/validation';
 
-const types: readonly (readonly [words: string, type: ErrorType])[] = [
-  ['Forbidden', 'Forbidden'],
-  ['Required value', 'Required'],
-  ['Unsupported value', 'NotSupported'],
-  ['Duplicate value', 'Duplicate'],
+/** Bad Request, Forbidden and Unprocessable Entity. */
+const refusalCodes = [400, 403, 422];
+
+/**
+ * Matches messages with those codes that are not about the object. They come from a proxy, from a
+ * missing permission, or from a webhook that does not support dry runs.
+ */
+const unrelatedMessage = /^(PUT|POST) |cannot \S+ resource "|does not support dry run/;
+
+/**
+ * Matches the start of a field error in a message, such as `, spec.a: `, and captures the field.
+ */
+const fieldErrorStart = /(?:, )?\b((?:spec|metadata)\.[\w.[\]/-]{1,200}): (?=[A-Z])/;
+
+/** The words with which Kubernetes begins the detail of each type of error. */
+const errorTypes: readonly { readonly prefix: string; readonly type: ErrorType }[] = [
+  { prefix: 'Forbidden', type: 'Forbidden' },
+  { prefix: 'Required value', type: 'Required' },
+  { prefix: 'Unsupported value', type: 'NotSupported' },
+  { prefix: 'Duplicate value', type: 'Duplicate' },
 ];
 
-const errorAt = (field: string, detail: string): FieldError => ({
-  rule: 'SERVER',
-  type: types.find(([words]) => detail.startsWith(words))?.[1] ?? 'Invalid',
-  field,
-  detail,
-  params: {},
-});
-
 /**
- * Admission plugins send no causes: their field errors are part of the message, as in
- * `[spec.a: Forbidden: …, spec.b: …]`.
- */
-function errorsIn(message: string): readonly FieldError[] {
-  const [head = '', ...parts] = message.split(
-    /(?:, )?\b((?:spec|metadata)\.[\w.[\]/-]{1,200}): (?=[A-Z])/,
-  );
-  if (parts.length === 0) return [errorAt('Shoot', message)];
-  return Array.from({ length: parts.length / 2 }, (_, index) => {
-    const [field = '', detail = ''] = parts.slice(2 * index);
-    const closesList = head.endsWith('[') && 2 * index + 2 === parts.length;
-    return errorAt(field, closesList ? detail.replace(/\]$/, '') : detail.trimEnd());
-  });
-}
-
-/**
- * Why the server refused an object. Undefined if the failure says nothing about the object: a
- * missing right, a proxy, an outage.
+ * Returns the errors for which the server refused an object. Returns undefined if the failure says
+ * nothing about the object, as with a missing permission, a proxy or an outage.
  */
 export function parseRefusal({
   code,
   message,
   causes,
 }: Pick<KubeErrorFacts, 'code' | 'message' | 'causes'>): readonly FieldError[] | undefined {
-  if (
-    ![400, 403, 422].includes(code) ||
-    /^(PUT|POST) |cannot \S+ resource "|does not support dry run/.test(message)
-  ) {
-    return undefined;
+  if (!refusalCodes.includes(code) || unrelatedMessage.test(message)) return undefined;
+  if (causes.length === 0) return parseMessage(message);
+  return causes.map((cause) => serverError(cause.field || 'Shoot', cause.message ?? message));
+}
+
+/**
+ * Reads field errors from a message such as `[spec.a: Forbidden: …, spec.b: …]`. Admission plugins
+ * report them in this form, and send no causes.
+ */
+function parseMessage(message: string): readonly FieldError[] {
+  // The pattern captures the field, so fields and details alternate in the result.
+  const [introduction = '', ...fieldsAndDetails] = message.split(fieldErrorStart);
+  if (fieldsAndDetails.length === 0) return [serverError('Shoot', message)];
+
+  const isInBrackets = introduction.endsWith('[');
+  const errors: FieldError[] = [];
+  for (let index = 0; index < fieldsAndDetails.length; index += 2) {
+    const [field = '', text = ''] = fieldsAndDetails.slice(index, index + 2);
+    const isLast = index + 2 === fieldsAndDetails.length;
+    const detail = isInBrackets && isLast ? text.replace(/\]$/, '') : text.trimEnd();
+    errors.push(serverError(field, detail));
   }
-  return causes.length === 0
-    ? errorsIn(message)
-    : causes.map((cause) => errorAt(cause.field || 'Shoot', cause.message ?? message));
+  return errors;
+}
+
+function serverError(field: string, detail: string): FieldError {
+  const type = errorTypes.find(({ prefix }) => detail.startsWith(prefix))?.type ?? 'Invalid';
+  return { rule: 'SERVER', type, field, detail, params: {} };
 }

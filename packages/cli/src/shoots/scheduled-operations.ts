@@ -1,4 +1,4 @@
-// What `next` says about the operations in a Shoot's maintenance annotation.
+// Describes the operations in a Shoot's maintenance annotation, for the command `next`.
 import { operations, type Shoot } from '@gardener-inplace/api';
 import { type FieldError, validateShootUpdate } from '@gardener-inplace/validation';
 import {
@@ -8,15 +8,15 @@ import {
   reviewShoot,
 } from '@gardener-inplace/worker-pool';
 
-/** The operations that wait for the Shoot's next maintenance window. */
+/** Returns the operations that wait for the Shoot's next maintenance window. */
 export const scheduledOperations = (shoot: Shoot): readonly string[] =>
   operationsIn(shoot.metadata?.annotations?.[operations.maintenanceAnnotation]);
 
 /**
- * One line for each scheduled operation with its effect on the nodes, followed by what keeps the
- * operations from starting.
+ * Returns one line for each scheduled operation with its effect on the nodes, followed by what
+ * keeps the operations from starting.
  *
- * @param updateErrors why the server refuses the version updates of the same window
+ * @param updateErrors Why the server refuses the version updates of the same window.
  */
 export function operationLines(
   shoot: Shoot,
@@ -29,15 +29,15 @@ export function operationLines(
     return [...notStarted, 'The Shoot is being deleted, so it gets no maintenance.'];
   }
 
-  // Judge the annotation as if it were added now, because the Shoot's state may have changed since
-  // the server accepted it.
+  // The annotation is judged as if it were added now, because the Shoot's state may have changed
+  // since the server accepted it.
   const old = withAnnotations(shoot, {});
   const scheduled = withAnnotations(shoot, { [operations.maintenanceAnnotation]: names.join(';') });
   const errors = validateShootUpdate(old, scheduled).filter((error) =>
     refusesOperation(shoot, error),
   );
-  const unknown = errors.filter(({ type }) => type === 'NotSupported');
-  const refusals = [...errors.filter((error) => !unknown.includes(error)), ...updateErrors];
+
+  const refusals = [...errors.filter((error) => !isUnknownOperation(error)), ...updateErrors];
   if (refusals.length > 0) {
     return [
       ...notStarted,
@@ -52,15 +52,21 @@ export function operationLines(
     ];
   }
 
-  const { pools } = reviewShoot(
-    { old, shoot: scheduled },
-    { now, unknownFields: 'ignore' },
-  ).impact();
-  const lines = names.map((name) => `${name}: ${describeEffect(name, pools, shoot)}`);
-  if (unknown.length > 0) {
+  const review = reviewShoot({ old, shoot: scheduled }, { now, unknownFields: 'ignore' });
+  const { pools } = review.impact();
+  return [
+    ...names.map((name) => `${name}: ${describeEffect(name, pools, shoot)}`),
+    ...caveatLines(shoot, errors.filter(isUnknownOperation)),
+  ];
+}
+
+/** Says why Gardener may still refuse the operations. */
+function caveatLines(shoot: Shoot, unknownOperations: readonly FieldError[]): readonly string[] {
+  const lines: string[] = [];
+  if (unknownOperations.length > 0) {
     lines.push(
       'Only a Gardener that is newer than this plugin could accept this annotation:',
-      ...fieldErrorLines(unknown),
+      ...fieldErrorLines(unknownOperations),
     );
   }
   if (!hasStatus(shoot)) {
@@ -71,6 +77,8 @@ export function operationLines(
   return lines;
 }
 
+const isUnknownOperation = ({ type }: FieldError): boolean => type === 'NotSupported';
+
 const withAnnotations = (shoot: Shoot, annotations: Readonly<Record<string, string>>): Shoot => ({
   ...shoot,
   metadata: { ...shoot.metadata, annotations },
@@ -78,13 +86,17 @@ const withAnnotations = (shoot: Shoot, annotations: Readonly<Record<string, stri
 
 const hasStatus = (shoot: Shoot): boolean => Object.keys(shoot.status ?? {}).length > 0;
 
-/** `nextMaintenance` selects the errors that block an update in the same way. */
+/**
+ * Whether an error refuses an operation. Rules that read the status do not count for a Shoot
+ * without one. `nextMaintenance` selects the errors that block an update in the same way.
+ */
 function refusesOperation(shoot: Shoot, { field, rule, params }: FieldError): boolean {
-  const needsStatus =
+  if (!field.startsWith('metadata.annotations')) return false;
+  const dependsOnStatus =
     rule.startsWith('V-SHOOT-28') ||
     params['problem'] === 'not-waiting' ||
     params['problem'] === 'encryption';
-  return field.startsWith('metadata.annotations') && (hasStatus(shoot) || !needsStatus);
+  return hasStatus(shoot) || !dependsOnStatus;
 }
 
 const fieldErrorLines = (errors: readonly FieldError[]): readonly string[] => [
@@ -105,18 +117,25 @@ const operationEffects: readonly {
 
 function describeEffect(operation: string, pools: readonly PoolImpact[], shoot: Shoot): string {
   if (shoot.spec.hibernation?.enabled === true) return 'drains no node';
-  const isUnknownIn = ({ fate, notes = [] }: PoolImpact): boolean =>
-    fate === 'undecided' ||
-    notes.some(({ code, detail }) => code === 'unknown' && detail.startsWith(`${operation} `));
+
   // Only the status says which pools still wait for a rotation.
-  const needsStatus = operation.startsWith('rotate-rollout-workers') && !hasStatus(shoot);
-  if (needsStatus || pools.some(isUnknownIn)) return 'its effect on the nodes is not known';
-  const drained = pools.filter(
+  const needsMissingStatus = operation.startsWith('rotate-rollout-workers') && !hasStatus(shoot);
+  if (needsMissingStatus || pools.some((pool) => isEffectUnknown(operation, pool))) {
+    return 'its effect on the nodes is not known';
+  }
+
+  const drainedPools = pools.filter(
     ({ drains, triggers }) => drains && triggers.some(({ after }) => after === operation),
   );
-  const sentences = operationEffects.flatMap(({ fate, describe }) => {
-    const names = drained.filter((pool) => pool.fate === fate).map(({ pool }) => pool);
-    return names.length === 0 ? [] : [describe(names.join(', '))];
-  });
-  return sentences.length === 0 ? 'drains no node' : sentences.join('; ');
+  const effects: string[] = [];
+  for (const { fate, describe } of operationEffects) {
+    const names = drainedPools.filter((pool) => pool.fate === fate).map(({ pool }) => pool);
+    if (names.length > 0) effects.push(describe(names.join(', ')));
+  }
+  return effects.length === 0 ? 'drains no node' : effects.join('; ');
+}
+
+function isEffectUnknown(operation: string, { fate, notes = [] }: PoolImpact): boolean {
+  if (fate === 'undecided') return true;
+  return notes.some(({ code, detail }) => code === 'unknown' && detail.startsWith(`${operation} `));
 }

@@ -1,3 +1,4 @@
+// Picks the Shoot that a command is about from its files, and says what such a file leaves open.
 import type { Shoot } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
 import type { Call } from '../command-line/command.js';
@@ -7,16 +8,13 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { findObject, identityOf, identityKey, stringAt } from '../validation/identity.js';
 
-export const formatShootName = ({ value }: FileObject): string =>
-  [identityOf(value).namespace, identityOf(value).name].filter(Boolean).join('/');
-
-const formatShootNames = (shoots: readonly FileObject[]): string =>
-  shoots.slice(0, 20).map(formatShootName).join(', ');
+const maxListedShoots = 20;
+const maxListedFields = 3;
 
 /**
- * The Shoot of that name, or the only one.
+ * Returns the Shoot of that name, or else the only one.
  *
- * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN`, `SEVERAL_OBJECTS`.
+ * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN` or `SEVERAL_OBJECTS`.
  */
 export function chooseShoot(
   { flags }: Call,
@@ -26,77 +24,92 @@ export function chooseShoot(
   const shoots = ofKind(objects, 'Shoot');
   const [shoot, second] = shoots.filter(({ value }) => {
     const identity = identityOf(value);
-    return (
-      (name ?? identity.name) === identity.name &&
-      ['', flags.namespace ?? identity.namespace].includes(identity.namespace)
-    );
+    const fitsName = name === undefined || identity.name === name;
+    const fitsNamespace =
+      flags.namespace === undefined || ['', flags.namespace].includes(identity.namespace);
+    return fitsName && fitsNamespace;
   });
-  if (shoot !== undefined && second === undefined) return shoot;
-  if (
-    shoot !== undefined &&
-    second !== undefined &&
-    identityKey(shoot.value) === identityKey(second.value)
-  ) {
-    const detail = `the Shoot ${formatShootNames([shoot])} differs from its copy at ${shoot.where()}`;
+
+  const help = 'add the name of one to this command, and its namespace with -n';
+  if (shoot === undefined) {
+    throw new Problem('SHOOT_UNKNOWN', {
+      where: shoots[0].where(),
+      detail: `no Shoot has that name and namespace; the files contain ${formatShootNames(shoots)}`,
+      help,
+    });
+  }
+  if (second === undefined) return shoot;
+
+  if (isSameShoot(shoot, second)) {
     throw new Problem('SEVERAL_OBJECTS', {
       where: second.where(),
-      detail,
+      detail: `the Shoot ${formatShootName(shoot)} differs from its copy at ${shoot.where()}`,
       help: 'pass only one of the two',
     });
   }
-  throw new Problem(shoot === undefined ? 'SHOOT_UNKNOWN' : 'SEVERAL_OBJECTS', {
-    where: (second ?? shoots[0]).where(),
-    detail: `${shoot === undefined ? 'no Shoot has that name and namespace' : 'there are several Shoots'}; the files contain ${formatShootNames(shoots)}`,
-    help: 'add the name of one to this command, and its namespace with -n',
+  throw new Problem('SEVERAL_OBJECTS', {
+    where: second.where(),
+    detail: `there are several Shoots; the files contain ${formatShootNames(shoots)}`,
+    help,
   });
 }
 
 /**
- * The earlier form of a Shoot: the one of the same name, or the only one.
+ * Finds the earlier form of a Shoot among the objects: the Shoot of the same name, or the only one.
  *
- * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN`.
+ * @throws Problem `WRONG_KIND` or `SHOOT_UNKNOWN`.
  */
 export function earlierShoot(
   { flags, stderr }: Call,
   objects: readonly FileObject[],
   shoot: FileObject,
 ): FileObject {
-  const shoots = ofKind(objects, 'Shoot');
-  const wanted = identityOf(shoot.value);
-  const match =
-    shoots.length === 1
-      ? shoots[0]
-      : findObject(shoots, { ...wanted, namespace: flags.namespace ?? wanted.namespace });
-  const twin =
-    match &&
-    shoots.find(
-      (other) => other !== match && identityKey(other.value) === identityKey(match.value),
-    );
-  if (twin) {
-    writeLine(
-      stderr,
-      `warning: ${twin.where()}: ignoring a second Shoot ${formatShootNames([twin])}`,
-    );
+  const oldShoots = ofKind(objects, 'Shoot');
+  if (oldShoots.length === 1) return oldShoots[0];
+
+  const identity = identityOf(shoot.value);
+  const namespace = flags.namespace ?? identity.namespace;
+  const match = findObject(oldShoots, { ...identity, namespace });
+  if (match === undefined) {
+    throw new Problem('SHOOT_UNKNOWN', {
+      where: oldShoots[0].where(),
+      detail: `no single old Shoot matches ${formatShootName(shoot)}; the file contains ${formatShootNames(oldShoots)}`,
+      help: 'pass the stored Shoot with --old, or its namespace with -n',
+    });
   }
-  if (match !== undefined) return match;
-  throw new Problem('SHOOT_UNKNOWN', {
-    where: shoots[0].where(),
-    detail: `no single old Shoot matches ${formatShootNames([shoot])}; the file contains ${formatShootNames(shoots)}`,
-    help: 'pass the stored Shoot with --old, or its namespace with -n',
-  });
+
+  const copy = oldShoots.find((other) => other !== match && isSameShoot(other, match));
+  if (copy !== undefined) {
+    writeLine(stderr, `warning: ${copy.where()}: ignoring a second Shoot ${formatShootName(copy)}`);
+  }
+  return match;
 }
+
+const isSameShoot = (a: FileObject, b: FileObject): boolean =>
+  identityKey(a.value) === identityKey(b.value);
+
+/** Returns `namespace/name`, without a part that the Shoot leaves out. */
+export function formatShootName({ value }: FileObject): string {
+  const { namespace, name } = identityOf(value);
+  return [namespace, name].filter((part) => part !== '').join('/');
+}
+
+const formatShootNames = (shoots: readonly FileObject[]): string =>
+  shoots.slice(0, maxListedShoots).map(formatShootName).join(', ');
 
 /** Says what a check without a CloudProfile cannot decide. */
-export function withoutProfile(unresolved: readonly string[]): string {
-  const fields = listed(unresolved, 3);
-  const filled =
-    unresolved.length === 0 ? '' : `the server completes ${fields} from the CloudProfile; `;
-  return `${filled}add --cloudprofile to check that the versions, images and machine types are offered`;
+export function withoutProfile(unresolvedFields: readonly string[]): string {
+  const advice =
+    'add --cloudprofile to check that the versions, images and machine types are offered';
+  if (unresolvedFields.length === 0) return advice;
+  const fields = listed(unresolvedFields, maxListedFields);
+  return `the server completes ${fields} from the CloudProfile; ${advice}`;
 }
 
-/** The Kubernetes version of a Shoot, then the Kubernetes and image versions of each pool. */
+/** Lists the Kubernetes version of a Shoot, then the Kubernetes and image versions of each pool. */
 export function listShootVersions(shoot: Shoot | undefined): readonly string[] {
   const version = stringAt(shoot, 'spec', 'kubernetes', 'version');
+  // The Shoot may be unchecked, so `workers` need not be a list.
   const pools = [shoot?.spec?.provider?.workers ?? []].flat();
   return [
     version,
@@ -107,7 +120,12 @@ export function listShootVersions(shoot: Shoot | undefined): readonly string[] {
   ];
 }
 
-/** A manifest that leaves versions to the server doesn't say what runs today. */
+/**
+ * Returns a note if versions had to be assumed. A manifest that leaves versions to the server does
+ * not say what runs today.
+ *
+ * @param completed The result of `listShootVersions` for the completed Shoot.
+ */
 export function assumedVersions(
   manifest: Shoot | undefined,
   completed: readonly string[],
