@@ -1,3 +1,4 @@
+// Checks what would block, disrupt or delay the drain of some nodes, and formats the result.
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
 import {
@@ -14,8 +15,8 @@ import { counted, grouped } from '../output/summarize.js';
 import { nowOf } from '../run-options.js';
 
 /**
- * The drain check for some nodes, with declared features judged as the cluster's scheduler judges
- * them.
+ * Runs the drain check for some nodes. It judges declared features as the cluster's scheduler does,
+ * and warns of pods whose needs cannot be determined.
  */
 export function drainRisks(
   call: Pick<Call, 'flags' | 'stderr' | 'now'>,
@@ -25,57 +26,68 @@ export function drainRisks(
   onNote?: (note: string) => void,
 ): readonly DrainRisk[] {
   const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
-  // If no node declares anything the mechanism is off, and the scheduler ignores what pods need.
-  const isDeclaring = nodes.some(({ status }) => (status?.declaredFeatures?.length ?? 0) > 0);
-  const errors = new Map<Pod, string>();
-  const requiredFeatures = (pod: Pod): readonly string[] => {
+  // If no node declares a feature, the mechanism is off and the scheduler ignores what pods need.
+  const usesDeclaredFeatures = nodes.some(
+    ({ status }) => (status?.declaredFeatures?.length ?? 0) > 0,
+  );
+
+  const errorsByPod = new Map<Pod, string>();
+  function requiredFeatures(pod: Pod): readonly string[] {
     const required = requiredForScheduling(pod, version);
-    if (!required.ok) errors.set(pod, required.error.detail);
-    return required.ok ? required.value : [];
-  };
-  // A rollout also names nodes that it has lost.
-  const present = new Set(nodes.map(({ metadata }) => metadata?.name));
+    if (required.ok) return required.value;
+    errorsByPod.set(pod, required.error.detail);
+    return [];
+  }
+
+  // The names may include nodes that a rollout has lost.
+  const existingNames = new Set(nodes.map(({ metadata }) => metadata?.name));
   const risks = checkDrain(
     { nodes, pods, budgets, volumes },
     {
-      nodeNames: nodeNames.filter((name) => present.has(name)),
+      nodeNames: nodeNames.filter((name) => existingNames.has(name)),
       policy,
       onNote,
       now: nowOf(call),
-      ...(isDeclaring && { requiredFeatures }),
+      ...(usesDeclaredFeatures && { requiredFeatures }),
     },
   );
-  if (errors.size > 0) {
+
+  if (errorsByPod.size > 0) {
+    const [firstError] = errorsByPod.values();
     writeLine(
       call.stderr,
-      `warning: declared features were not checked for ${counted(errors.size, 'pod')}: ${[...errors.values()][0]}`,
+      `warning: declared features were not checked for ${counted(errorsByPod.size, 'pod')}: ${firstError}`,
     );
   }
   return risks;
 }
 
-const riskEffectTitles = {
+/** The order of the keys is that of the output: the most serious effect comes first. */
+const effectTitles: Readonly<Record<DrainRisk['effect'], string>> = {
   blocks: 'blocks the drain',
   disrupts: 'disrupts the workload',
   delays: 'delays the drain',
-} as const;
-const podsPerGroup = 10;
+};
+const maxPodsPerGroup = 10;
 
-/** One paragraph per kind of risk, the most serious first. */
-export const riskBlocks = (risks: readonly DrainRisk[], isWide: boolean): readonly Block[] =>
-  Object.entries(riskEffectTitles).flatMap(([effect, title]) =>
-    grouped(
-      risks.filter((risk) => risk.effect === effect),
-      ({ kind, help }) => kind + help,
-    ).map((group) => {
-      const shown = isWide ? group : group.slice(0, podsPerGroup);
-      return [
-        `${group[0].kind}: ${effect === 'delays' && group[0].job ? 'delays the job' : title}`,
-        ...shown.map(({ pod, node, detail }) => `  ${pod} on ${node} ${detail}`),
-        ...(shown.length < group.length
-          ? [`  and ${group.length - shown.length} more; drain-check -o wide lists them all`]
-          : []),
-        `  help: ${group[0].help}`,
-      ];
-    }),
-  );
+/** Formats one paragraph for each kind of risk. */
+export function riskBlocks(risks: readonly DrainRisk[], isWide: boolean): readonly Block[] {
+  const groups = Object.keys(effectTitles).flatMap((effect) => {
+    const risksWithEffect = risks.filter((risk) => risk.effect === effect);
+    return grouped(risksWithEffect, ({ kind, help }) => kind + help);
+  });
+  return groups.map((group) => formatGroup(group, isWide ? Infinity : maxPodsPerGroup));
+}
+
+function formatGroup(risks: readonly [DrainRisk, ...DrainRisk[]], maxPods: number): Block {
+  const [{ kind, effect, job, help }] = risks;
+  const title = effect === 'delays' && job ? 'delays the job' : effectTitles[effect];
+
+  const podLines = risks
+    .slice(0, maxPods)
+    .map(({ pod, node, detail }) => `  ${pod} on ${node} ${detail}`);
+  if (risks.length > maxPods) {
+    podLines.push(`  and ${risks.length - maxPods} more; drain-check -o wide lists them all`);
+  }
+  return [`${kind}: ${title}`, ...podLines, `  help: ${help}`];
+}

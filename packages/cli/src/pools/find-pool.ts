@@ -1,30 +1,32 @@
+// Defines the objects that a command has loaded, and looks up pools and nodes among them.
 import type { InPlacePool, Pod } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
-import { decodeNode, type Leader } from '@gardener-inplace/node-state';
+import type { Leader } from '@gardener-inplace/node-state';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { ConductorSnapshot, PoolObjects, PoolPolicy } from '@gardener-inplace/rollout';
-import { conductorLease, readConductorRecord } from '@gardener-inplace/rollout/conductor';
-import { planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
+import {
+  conductorLease,
+  type ConductorRecord,
+  readConductorRecord,
+} from '@gardener-inplace/rollout/conductor';
 import type { PodQuestion } from '@gardener-inplace/rollout/reading';
 import type { Call, Name } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import type { Pool, PoolMember } from './pool.js';
+import { findStrandedNodes } from './stranded-nodes.js';
 
 export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as const;
 
-/**
- * The versions in the config of a pool's agents. That of the operating system comes without its
- * name.
- */
+/** The versions in the configuration of a pool's agents. `os` lacks the name of the system. */
 export type ConfiguredVersions = Readonly<Record<'kubelet' | 'os', string | undefined>>;
 
 /** A Lease that a running program would have renewed. */
 export interface LapsedLease {
   readonly namespace: string;
   readonly name: string;
-  /** Its last renewal, RFC 3339. */
+  /** The time of its last renewal, in RFC 3339. */
   readonly since: string;
 }
 
@@ -35,21 +37,21 @@ export interface ClusterObjects extends PoolObjects {
   readonly areInPlacePoolsHidden?: boolean;
   /** Read only if an InPlacePool names a Kubernetes version. */
   readonly serverVersion?: string | undefined;
-  /** Those of conductors and of pools under `runNodeRollout`. */
+  /** The Leases of conductors, and of pools under `runNodeRollout`. */
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
   /** The user may not read some of the conductors' Leases. */
   readonly areLeasesHidden?: boolean;
   /** Why objects may be missing from files, such as "subfolders were skipped". */
   readonly gaps?: readonly string[];
-  /** Kinds such as Deployment that were in the files, and were left out. */
+  /** The kinds of workload, such as Deployment, that were in the files and were left out. */
   readonly workloadKinds?: readonly string[];
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
   /** Which controller runs in each namespace, as far as its Leases show. */
   readonly leaders?: ReadonlyMap<string, Leader | undefined>;
-  /** That of the controller of InPlacePools. Undefined if it is held, or cannot be read. */
+  /** The Lease of the InPlacePool controller. Undefined if it is held, or cannot be read. */
   readonly lapsedController?: LapsedLease | undefined;
-  /** By pool. */
+  /** The versions by name of pool. */
   readonly configuredVersions?: ReadonlyMap<string, ConfiguredVersions>;
   /** Read only while a rollout is running. */
   readonly resourceSlices?: readonly object[] | undefined;
@@ -60,6 +62,14 @@ export interface ClusterObjects extends PoolObjects {
   readonly emptyNamespaces?: readonly string[];
   /** The desired replicas of workloads that a rollout waits for, by UID. */
   readonly replicas?: Readonly<Record<string, number>>;
+}
+
+/** The pools that a user can see, in the order of reports and forecasts. */
+export interface LoadedPools {
+  readonly pools: readonly Pool[];
+  readonly objects: ClusterObjects;
+  /** Why objects that may describe a pool were left out. */
+  readonly unreadable: readonly string[];
 }
 
 export type MachineObjects = Pick<PoolObjects, 'deployments' | 'machineSets' | 'machines'>;
@@ -75,10 +85,168 @@ interface Question extends Omit<PodQuestion, 'now'> {
   readonly policy?: PoolPolicy;
 }
 
+type NamedPool = Pick<Pool, 'name'> & Partial<Pick<Pool, 'kind' | 'namespace'>>;
+
+const maxListedPools = 20;
+
+/** Keeps only the named pool, if a name is given. */
+export const narrowPools = (
+  loaded: LoadedPools,
+  wanted: Name | string | undefined,
+): LoadedPools => ({
+  ...loaded,
+  pools: onlyPool(loaded.pools, wanted),
+});
+
+/**
+ * Returns the pools that match a name, or all pools if no name is given.
+ *
+ * @throws Problem `POOL_UNKNOWN` if none matches.
+ */
+export function onlyPool<Named extends NamedPool>(
+  pools: readonly Named[],
+  argument: Name | string | undefined,
+): readonly Named[] {
+  if (argument === undefined) return pools;
+  const wanted = typeof argument === 'string' ? { name: argument } : argument;
+  const matches = pools.filter((pool) => matchesName(pool, wanted));
+  if (matches.length > 0) return matches;
+
+  const names = pools.map(({ name }) => name);
+  throw new Problem('POOL_UNKNOWN', {
+    where: `pool ${wanted.name}`,
+    detail: names.includes(wanted.name)
+      ? 'the pool of this name has another kind or namespace'
+      : 'no in-place pool has this name',
+    help: suggesting(wanted.name, names, knownPools(pools)),
+  });
+}
+
+/**
+ * Drops the pools that have the wanted name, but another kind or namespace. Pools with other names
+ * stay, because this is for commands whose argument may also be a node.
+ */
+export function withoutSameNamedPools(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
+  if (wanted === undefined || wanted.kind === 'node') return loaded;
+  return {
+    ...loaded,
+    pools: loaded.pools.filter((pool) => pool.name !== wanted.name || matchesName(pool, wanted)),
+  };
+}
+
+/** Compares kind and namespace too if the user gave them, because pools may share a name. */
+function matchesName(pool: NamedPool, { name, kind = 'pool', namespace }: Name): boolean {
+  const fitsKind = kind === 'pool' || kind === pool.kind;
+  const fitsNamespace = namespace === undefined || namespace === pool.namespace;
+  return pool.name === name && fitsKind && fitsNamespace;
+}
+
+/** Whether the first argument has the form `node/NAME`, and so cannot mean a pool. */
+export const meansNode = ({ names }: Call): boolean => names?.[0]?.kind === 'node';
+
+/** Returns the help for a pool name that was not found. */
+export function knownPools(pools: readonly { readonly name: string }[]): string {
+  const names = pools.map(({ name }) => name);
+  return names.length === 0
+    ? 'no in-place pools were found; check the namespace (-n) and the context (--context)'
+    : `available pools: ${listed(names, maxListedPools)}`;
+}
+
+/** Returns the nodes of all pools. */
+export const membersOf = ({ pools }: LoadedPools): readonly PoolMember[] =>
+  pools.flatMap((pool) => pool.members());
+
+/** Returns a function that looks up a node by name, and throws a `Problem` if it is in no pool. */
+export function indexMembers(
+  call: Pick<Call, 'flags'>,
+  loaded: LoadedPools,
+): (name: string) => PoolMember {
+  // A later entry replaces an earlier one, so the member with the highest priority stays.
+  const members = membersOf(loaded).toSorted((a, b) => memberPriority(a) - memberPriority(b));
+  const membersByName = new Map(members.map((member) => [member.name, member]));
+
+  return (name) => {
+    const member = membersByName.get(name);
+    if (member !== undefined) return member;
+    refuseStranded(call, loaded, name);
+    throw nodeUnknown(call, loaded, name, [...membersByName.keys()]);
+  };
+}
+
+/** Ranks the pools that share a node: first a pool that has work for it, then a manual pool. */
+function memberPriority({ phase, isAuto }: PoolMember): number {
+  const forWork = phase === 'Idle' ? 0 : 2;
+  const forManualPool = isAuto === false ? 1 : 0;
+  return forWork + forManualPool;
+}
+
+function nodeUnknown(
+  call: Pick<Call, 'flags'>,
+  loaded: LoadedPools,
+  name: string,
+  memberNames: readonly string[],
+): Problem {
+  const selectingPools = findSelectingPools(loaded, name);
+  if (selectingPools.length > 1) {
+    return new Problem('NODE_UNKNOWN', {
+      where: `node/${name}`,
+      detail: `the pools ${listed(selectingPools)} select the node, and it obeys none that fits this command`,
+      help: `run ${commandsFor(call).explain(name)}`,
+    });
+  }
+  return new Problem('NODE_UNKNOWN', {
+    where: `node/${name}`,
+    detail: 'the node is not in an in-place pool',
+    help: unknownNodeHelp(loaded, name, memberNames),
+  });
+}
+
+/**
+ * Returns the help for a node that is in no pool. If the node exists, its name is not a typo, so no
+ * similar name is suggested.
+ */
+export function unknownNodeHelp(
+  { pools, objects }: LoadedPools,
+  name: string,
+  knownNames: readonly string[],
+): string {
+  const isInNoPool = pools.length > 0 && objects.nodes.some((node) => nameOf(node) === name);
+  return isInNoPool
+    ? `check the node's labels; ${knownPools(pools)}`
+    : suggesting(name, knownNames, knownPools(pools));
+}
+
+/** Returns the names of the InPlacePools that select the node. */
+export function findSelectingPools(
+  { objects: { nodes, inPlacePools = [] } }: LoadedPools,
+  name: string,
+): readonly string[] {
+  const node = nodes.find((each) => nameOf(each) === name);
+  return node === undefined ? [] : assignmentOf(node, inPlacePools).selectedBy;
+}
+
+/** Throws `NODE_UNKNOWN` if the node has failed and its InPlacePool has been deleted. */
+export function refuseStranded(call: Pick<Call, 'flags'>, loaded: LoadedPools, name: string): void {
+  const stranded = findStrandedNodes(call, loaded.objects).find(
+    ({ where }) => where === `node/${name}`,
+  );
+  if (stranded !== undefined) throw new Problem('NODE_UNKNOWN', stranded);
+}
+
+/**
+ * Whether any pod runs on one of the nodes. Pods from manifests do not, because they have no
+ * `spec.nodeName`, and neither do those of another cluster.
+ */
+export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
+  const nodeNames = new Set(nodes.flatMap(({ metadata }) => metadata?.name ?? []));
+  return pods.some(({ spec }) => nodeNames.has(spec?.nodeName ?? ''));
+}
+
+/** Whether any of the pods has a PersistentVolumeClaim. */
 export const hasClaims = (pods: readonly Pod[]): boolean =>
   pods.some(({ spec }) => spec?.volumes?.some((volume) => volume.persistentVolumeClaim));
 
-/** What a conductor of the pool reads besides nodes, pods and budgets. */
+/** Returns what a conductor of the pool reads besides nodes, pods and budgets. */
 export function conductorFacts(
   { leases = [], shootInfo, replicas, resourceSlices }: ClusterObjects,
   pool: string,
@@ -90,198 +258,20 @@ export function conductorFacts(
   return { lease, shootInfo, replicas, resourceSlices };
 }
 
-/** The policy of a conductor's rollout that has not ended. */
-export function conductorPolicy(objects: ClusterObjects, pool: string): PoolPolicy | undefined {
-  const stored = readConductorRecord(conductorFacts(objects, pool).lease);
-  return stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined;
+/** Returns the record of a rollout that a conductor has begun and not ended. */
+export function findUnfinishedRollout(
+  objects: ClusterObjects,
+  pool: string,
+): ConductorRecord | undefined {
+  const record = readConductorRecord(conductorFacts(objects, pool).lease);
+  if (!record.ok) return undefined;
+  return record.value?.endedAt === undefined ? record.value : undefined;
 }
 
-/**
- * Whether a conductor has begun a rollout of the pool, and not ended it. The conductor may have
- * been stopped since.
- */
-export function isBeingRolled(objects: ClusterObjects, pool: string): boolean {
-  const stored = readConductorRecord(conductorFacts(objects, pool).lease);
-  return stored.ok && stored.value !== undefined && stored.value.endedAt === undefined;
-}
+/** Whether the pool has an unfinished rollout. Its conductor may have been stopped since. */
+export const isBeingRolled = (objects: ClusterObjects, pool: string): boolean =>
+  findUnfinishedRollout(objects, pool) !== undefined;
 
-/** The pools that a user can see, in the order of reports and forecasts. */
-export interface LoadedPools {
-  readonly pools: readonly Pool[];
-  readonly objects: ClusterObjects;
-  /** Why objects that may describe a pool were left out. */
-  readonly unreadable: readonly string[];
-}
-
-/** An empty policy means that the user gave none. */
+/** Returns undefined for an empty policy, which means that the user gave none. */
 export const ifGiven = (policy: PoolPolicy): PoolPolicy | undefined =>
   Object.keys(policy).length > 0 ? policy : undefined;
-
-/**
- * False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster.
- */
-export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
-  const names = new Set(nodes.flatMap(({ metadata }) => metadata?.name ?? []));
-  return pods.some(({ spec }) => names.has(spec?.nodeName ?? ''));
-}
-
-/** A note if pods or budgets are missing. */
-export function uncheckedPods({ flags }: Call, objects: ClusterObjects): readonly string[] {
-  if (objects.pods === undefined) return ['you may not list pods, so they were not checked'];
-  if (objects.budgets === undefined) {
-    return ['you may not list PodDisruptionBudgets, so they were not checked'];
-  }
-  return flags.filename === undefined || hasPlacedPods(objects)
-    ? []
-    : ['the files contain no pods on these nodes, so none were checked'];
-}
-
-/** Keeps only the named pool, if a name is given. */
-export const narrowPools = (
-  loaded: LoadedPools,
-  wanted: Name | string | undefined,
-): LoadedPools => ({
-  ...loaded,
-  pools: onlyPool(loaded.pools, wanted),
-});
-
-type NamedPool = Pick<Pool, 'name'> & Partial<Pick<Pool, 'kind' | 'namespace'>>;
-
-/** Pools of different kinds or namespaces may have the same name. */
-const hasName = (pool: NamedPool, { name, kind = 'pool', namespace }: Name): boolean =>
-  pool.name === name &&
-  (kind === 'pool' || kind === pool.kind) &&
-  (namespace === undefined || namespace === pool.namespace);
-
-/** The same for one list of pools. */
-export function onlyPool<Named extends NamedPool>(
-  pools: readonly Named[],
-  given: Name | string | undefined,
-): readonly Named[] {
-  if (given === undefined) return pools;
-  const wanted = typeof given === 'string' ? { name: given } : given;
-  const { name } = wanted;
-  const matches = pools.filter((pool) => hasName(pool, wanted));
-  if (matches.length > 0) return matches;
-  throw new Problem('POOL_UNKNOWN', {
-    where: `pool ${name}`,
-    detail: pools.some((pool) => pool.name === name)
-      ? 'the pool of this name has another kind or namespace'
-      : 'no in-place pool has this name',
-    help: suggesting(
-      name,
-      pools.map((pool) => pool.name),
-      knownPools(pools),
-    ),
-  });
-}
-
-/**
- * For a command that takes a node or a pool: without the pools that only share the name of the one
- * that is meant.
- */
-export function withoutSameNamedPools(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
-  if (wanted === undefined || wanted.kind === 'node') return loaded;
-  return {
-    ...loaded,
-    pools: loaded.pools.filter((pool) => pool.name !== wanted.name || hasName(pool, wanted)),
-  };
-}
-
-/** For the same commands: whether a kind before the name rules out a pool. */
-export const meansNode = ({ names }: Call): boolean => names?.[0]?.kind === 'node';
-
-/** Help for a name that was not found. */
-export function knownPools(pools: readonly { readonly name: string }[]): string {
-  const names = pools.map(({ name }) => name);
-  return names.length === 0
-    ? 'no in-place pools were found; check the namespace (-n) and the context (--context)'
-    : `available pools: ${listed(names, 20)}`;
-}
-
-/**
- * The name of a node that exists is not a typing mistake, so no other machine is suggested for it.
- */
-export function unknownNodeHelp(
-  { pools, objects }: LoadedPools,
-  name: string,
-  known: readonly string[],
-): string {
-  const isInNoPool = pools.length > 0 && objects.nodes.some((node) => nameOf(node) === name);
-  return isInNoPool
-    ? `check the node's labels; ${knownPools(pools)}`
-    : suggesting(name, known, knownPools(pools));
-}
-
-/** Every node of the pools. */
-export const membersOf = ({ pools }: LoadedPools): readonly PoolMember[] =>
-  pools.flatMap((pool) => pool.members());
-
-/** Looks nodes up by name, and throws a `Problem` for one that is in none of the pools. */
-export function indexMembers(
-  call: Pick<Call, 'flags'>,
-  loaded: LoadedPools,
-): (name: string) => PoolMember {
-  // If several pools have the node, the one that has work for it wins, and a manual pool wins over
-  // the others.
-  const rankMember = ({ phase, isAuto }: PoolMember): number =>
-    (phase === 'Idle' ? 0 : 2) + Number(isAuto === false);
-  const byName = new Map(
-    membersOf(loaded)
-      .toSorted((a, b) => rankMember(a) - rankMember(b))
-      .map((member) => [member.name, member]),
-  );
-  return (name) => {
-    const member = byName.get(name);
-    if (member !== undefined) return member;
-    refuseStranded(call, loaded, name);
-    const pools = findSelectingPools(loaded, name);
-    const detail = `the pools ${listed(pools)} select the node, and it obeys none that fits this command`;
-    if (pools.length > 1) {
-      throw new Problem('NODE_UNKNOWN', {
-        where: `node/${name}`,
-        detail,
-        help: `run ${commandsFor(call).explain(name)}`,
-      });
-    }
-    throw new Problem('NODE_UNKNOWN', {
-      where: `node/${name}`,
-      detail: 'the node is not in an in-place pool',
-      help: unknownNodeHelp(loaded, name, [...byName.keys()]),
-    });
-  };
-}
-
-/** The names of the InPlacePools that select the node. */
-export function findSelectingPools(
-  { objects: { nodes, inPlacePools = [] } }: LoadedPools,
-  name: string,
-): readonly string[] {
-  const node = nodes.find((each) => nameOf(each) === name);
-  return node === undefined ? [] : assignmentOf(node, inPlacePools).selectedBy;
-}
-
-/** The failed nodes that a deleted InPlacePool has left behind. */
-export function strandedNodes(call: Pick<Call, 'flags'>, loaded: LoadedPools) {
-  const { nodes, inPlacePools = [], areInPlacePoolsHidden } = loaded.objects;
-  return (areInPlacePoolsHidden === true ? [] : nodes).flatMap((node) => {
-    const name = nameOf(node);
-    const { phase, marks: nodeMarks } = decodeNode(node);
-    if (
-      phase !== 'Failed' ||
-      planOrphanedNodes([node], inPlacePools, new Date(0), true).length === 0
-    ) {
-      return [];
-    }
-    const detail = `its update has failed (${nodeMarks.failureMessage ?? 'no result in time'}), and its InPlacePool is gone`;
-    const help = `create the pool again, or check the host and run ${commandsFor(call, '').releaseFailed(name)}`;
-    return assignmentOf(node, inPlacePools).selectedBy.length > 0
-      ? []
-      : { where: `node/${name}`, detail, help };
-  });
-}
-
-export function refuseStranded(call: Pick<Call, 'flags'>, loaded: LoadedPools, name: string): void {
-  const stranded = strandedNodes(call, loaded).find(({ where }) => where === `node/${name}`);
-  if (stranded !== undefined) throw new Problem('NODE_UNKNOWN', stranded);
-}

@@ -1,3 +1,4 @@
+// Forecasts the rollout of each pool, and prints what the forecast had to assume.
 import type {
   DrainRisk,
   ForecastPoolOptions,
@@ -12,13 +13,14 @@ import { writeLine } from '../output/sanitize.js';
 import { drainRisks } from './drain-risks.js';
 import type { LoadedPools } from './find-pool.js';
 import { adviceFor } from './pool-advice.js';
+import type { Pool } from './pool.js';
 
 /** A pool with its forecast, as JSON shows it. */
 export interface SimulatedPool extends Pick<PoolForecast, 'isConducted' | 'policy' | 'rollout'> {
   /** Empty for an InPlacePool, and for a pool that was read from its nodes alone. */
   readonly namespace: string;
   readonly pool: string;
-  /** For the nodes that still need the update. */
+  /** The drain risks of the nodes that still need the update. */
   readonly risks: readonly DrainRisk[];
 }
 
@@ -36,56 +38,80 @@ const caveatNotes: Readonly<Record<PoolForecast['caveats'][number], (pool: strin
 };
 
 /**
- * A forecast is passed around, so it says no more about checks and hooks than a rollout's record
- * does.
+ * Forecasts all loaded pools. As with `roll`, flags change the policy of a running rollout, and
+ * `--policy` replaces it.
  */
-function withNamesOnly(policy: SimulatedPool['policy']): SimulatedPool['policy'] {
-  const [checks, hooks] = [policy.checks, policy.hooks].map((actions) =>
-    actions?.map(({ name, when }) => ({ name, ...(when && { when }) })),
-  );
-  return { ...policy, ...(checks && { checks }), ...(hooks && { hooks }) };
-}
-
-/** As with `roll`, flags change the policy of a running rollout, and `--policy` replaces it. */
 export function forecastPools(
   call: Call,
   loaded: LoadedPools,
-  given: PoolPolicy,
+  userPolicy: PoolPolicy,
   assumptions: RolloutAssumptions,
 ): readonly SimulatedPool[] {
-  const { objects, pools } = loaded;
   const options: ForecastPoolOptions = {
     ...assumptions,
-    ...(call.flags.policy === undefined ? { changes: given } : { policy: given }),
+    ...(call.flags.policy === undefined ? { changes: userPolicy } : { policy: userPolicy }),
     assumeConductor: call.positionals.length > 0,
-    pods: objects.pods,
+    pods: loaded.objects.pods,
   };
-  return pools.map((pool) => {
-    const { isConducted, policy, rollout, caveats } = pool.forecast(call, options);
-    for (const caveat of caveats) writeLine(call.stderr, caveatNotes[caveat](pool.name));
-    const warnings = [
-      ...(rollout.warnings ?? []),
-      ...(isConducted ? policyWarnings(policy, 'manual') : []),
-    ];
-    for (const { detail, help } of warnings) {
-      writeLine(call.stderr, `warning: pool ${pool.name}: ${detail}; ${help}`);
-    }
-    const pending = rollout.nodes
-      .filter(({ outcome }) => outcome !== 'done')
-      .map(({ name }) => name);
-    const risks =
-      pending.length === 0
-        ? []
-        : drainRisks(call, objects, pending, pool.members()[0]?.drainPolicy(policy));
-    const { namespace, name } = pool;
-    const advice = adviceFor(call, loaded, pool, () => pool.report({}, rollout.now).report);
-    return {
-      namespace,
-      pool: name,
-      isConducted,
-      policy: withNamesOnly(policy),
-      rollout: advisedForecast(rollout, advice),
-      risks,
-    };
-  });
+  return loaded.pools.map((pool) => simulatePool(call, loaded, pool, options));
+}
+
+function simulatePool(
+  call: Call,
+  loaded: LoadedPools,
+  pool: Pool,
+  options: ForecastPoolOptions,
+): SimulatedPool {
+  const forecast = pool.forecast(call, options);
+  const { isConducted, policy, rollout } = forecast;
+  printCaveats(call, pool.name, forecast);
+
+  const risks = findPendingRisks(call, loaded, pool, forecast);
+  const advice = adviceFor(call, loaded, pool, () => pool.report({}, rollout.now).report);
+  return {
+    namespace: pool.namespace,
+    pool: pool.name,
+    isConducted,
+    policy: redactActions(policy),
+    rollout: advisedForecast(rollout, advice),
+    risks,
+  };
+}
+
+function printCaveats({ stderr }: Call, pool: string, forecast: PoolForecast): void {
+  const { isConducted, policy, rollout, caveats } = forecast;
+  for (const caveat of caveats) writeLine(stderr, caveatNotes[caveat](pool));
+
+  const conductorWarnings = isConducted ? policyWarnings(policy, 'manual') : [];
+  for (const { detail, help } of [...(rollout.warnings ?? []), ...conductorWarnings]) {
+    writeLine(stderr, `warning: pool ${pool}: ${detail}; ${help}`);
+  }
+}
+
+function findPendingRisks(
+  call: Call,
+  { objects }: LoadedPools,
+  pool: Pool,
+  { policy, rollout }: PoolForecast,
+): readonly DrainRisk[] {
+  const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
+  if (pending.length === 0) return [];
+  return drainRisks(call, objects, pending, pool.members()[0]?.drainPolicy(policy));
+}
+
+/**
+ * Reduces checks and hooks to their name and time, as a rollout's record does. Users share
+ * forecasts, so a forecast should not reveal more than that.
+ */
+function redactActions(policy: PoolForecast['policy']): PoolForecast['policy'] {
+  const { checks, hooks } = policy;
+  return {
+    ...policy,
+    ...(checks && { checks: checks.map(redactAction) }),
+    ...(hooks && { hooks: hooks.map(redactAction) }),
+  };
+}
+
+function redactAction<When>({ name, when }: { readonly name: string; readonly when?: When }) {
+  return when ? { name, when } : { name };
 }

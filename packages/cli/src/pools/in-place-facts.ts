@@ -1,3 +1,5 @@
+// Answers two questions about InPlacePools: whether a node's agent obeys them, and which pods would
+// miss a declared feature after the update of a pool.
 import { type InPlacePool, marks, type Node, parseVersion, type Pod } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { preflight } from '@gardener-inplace/declared-features';
@@ -5,12 +7,16 @@ import { assignmentOf, poolView } from '@gardener-inplace/node-state/agent';
 import type { Commands } from '../output/advised-commands.js';
 
 /**
- * Whether an agent that obeys InPlacePools has reported on the node. That shows even where the
- * pools cannot be read.
+ * Whether an agent that obeys InPlacePools has reported on the node. The node shows that even if
+ * the user cannot read the pools.
  */
-export const obeysInPlacePools = (node: Node): boolean =>
-  poolView(node, '').keys.some((key) => key.startsWith(marks.hostReport)) &&
-  node.metadata?.labels?.[marks.pool] === undefined;
+export function obeysInPlacePools(node: Node): boolean {
+  const hasHostReport = poolView(node, '').keys.some((key) => key.startsWith(marks.hostReport));
+  const isGardenerNode = node.metadata?.labels?.[marks.pool] !== undefined;
+  return hasHostReport && !isGardenerNode;
+}
+
+const maxListedPods = 20;
 
 interface PoolInCluster {
   readonly pool: InPlacePool;
@@ -19,13 +25,14 @@ interface PoolInCluster {
   readonly pods: readonly Pod[];
 }
 
-/** Names the pods that need a declared feature which the pool's new kubelets lack. */
+/** Returns a warning if pods need a declared feature that the pool's new kubelets lack. */
 export function lostFeatures(
   { pool, pools, nodes, pods }: PoolInCluster,
   commands: Commands,
 ): readonly string[] {
   const { kubernetesVersion: kubeletVersion = '' } = pool.spec;
   if (!parseVersion(kubeletVersion).ok) return [];
+
   const members = nodes
     .filter((node) => assignmentOf(node, pools).obeyed?.includes(pool))
     .map(nameOf);
@@ -34,15 +41,11 @@ export function lostFeatures(
     pods,
     change: { nodes: members, kubeletVersion },
   });
-  const names = [
-    ...new Set(
-      [...refused, ...ignored, ...stranded].map(({ namespace, name }) => `${namespace}/${name}`),
-    ),
+  const affectedPods = [...refused, ...ignored, ...stranded];
+  if (affectedPods.length === 0) return [];
+
+  const names = [...new Set(affectedPods.map(({ namespace, name }) => `${namespace}/${name}`))];
+  return [
+    `kubelet ${kubeletVersion} lacks declared features that ${listed(names, maxListedPods)} would need; see ${commands.features(kubeletVersion)}`,
   ];
-  const help = `see ${commands.features(kubeletVersion)}`;
-  return names.length === 0
-    ? []
-    : [
-        `kubelet ${kubeletVersion} lacks declared features that ${listed(names, 20)} would need; ${help}`,
-      ];
 }

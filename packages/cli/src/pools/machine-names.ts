@@ -1,5 +1,5 @@
-// `plan`, `pause` and `explain` print the names of Machines, MachineSets and MachineDeployments.
-// Commands work on nodes and pools.
+// Translates the names of Machines, MachineSets and MachineDeployments into those of nodes and
+// pools. Commands work on the latter, but `plan`, `pause` and `explain` print the former.
 import { type MachineDeployment, marks, type ObjectMeta } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
@@ -9,37 +9,55 @@ import { Problem } from '../problem/problem.js';
 import type { Input } from '../run-options.js';
 import type { MachineObjects } from './find-pool.js';
 
+type KubeObject = { readonly metadata?: ObjectMeta };
+
 /**
- * Replaces such names with those of their node or pool. The call that it returns can read stdin
- * again.
+ * Replaces each such name with that of its node or pool. Run the command with the returned call,
+ * whose stdin can be read again.
  */
 export async function lookUpMachines(
-  given: Call,
+  originalCall: Call,
   names: readonly Name[],
 ): Promise<{ readonly call: Call; readonly names: readonly Name[] }> {
-  const { filename } = given.flags;
-  const call = filename && given.stdin ? { ...given, stdin: repeatable(given.stdin) } : given;
-  // The command reads the files again, and warns of them then.
-  const objects = filename
-    ? await readPoolObjects({ ...call, stderr: { write: () => undefined } }, filename)
-    : await (await import('../cluster/from-cluster.js')).machinesFromCluster(call);
-  return { call, names: names.map((name) => plainName(name, objects)) };
+  const { flags, stdin } = originalCall;
+  const call =
+    flags.filename && stdin ? { ...originalCall, stdin: replayable(stdin) } : originalCall;
+  const objects = await loadMachines(call);
+  return { call, names: names.map((name) => translateName(name, objects)) };
 }
 
-function plainName(typed: Name, { deployments, machineSets, machines }: MachineObjects): Name {
-  const { kind } = typed;
-  if (kind === 'machine') {
-    const node = onlyNamed(machines, typed)?.metadata?.labels?.[marks.machineNode];
-    if (node) return { kind: 'node', name: node };
-    throw notFound('NODE_UNKNOWN', typed, 'no Machine with a node has this name');
+async function loadMachines(call: Call): Promise<MachineObjects> {
+  const { filename } = call.flags;
+  if (filename) {
+    // Warnings are dropped here, because the command reads the files again and prints them then.
+    return readPoolObjects({ ...call, stderr: { write: () => undefined } }, filename);
   }
-  if (kind !== 'machineset' && kind !== 'machinedeployment') return typed;
-  const deployment =
-    kind === 'machineset'
-      ? findOwningDeployment(onlyNamed(machineSets, typed), deployments)
-      : onlyNamed(deployments, typed);
+  const { machinesFromCluster } = await import('../cluster/from-cluster.js');
+  return machinesFromCluster(call);
+}
+
+function translateName(name: Name, { deployments, machineSets, machines }: MachineObjects): Name {
+  switch (name.kind) {
+    case 'machine':
+      return toNodeName(name, findByName(machines, name));
+    case 'machineset':
+      return toPoolName(name, findOwningDeployment(findByName(machineSets, name), deployments));
+    case 'machinedeployment':
+      return toPoolName(name, findByName(deployments, name));
+    default:
+      return name;
+  }
+}
+
+function toNodeName(name: Name, machine: KubeObject | undefined): Name {
+  const node = machine?.metadata?.labels?.[marks.machineNode];
+  if (!node) throw notFound('NODE_UNKNOWN', name, 'no Machine with a node has this name');
+  return { kind: 'node', name: node };
+}
+
+function toPoolName(name: Name, deployment: MachineDeployment | undefined): Name {
   if (deployment === undefined) {
-    throw notFound('POOL_UNKNOWN', typed, 'no pool has an object of this name');
+    throw notFound('POOL_UNKNOWN', name, 'no pool has an object of this name');
   }
   return {
     kind: 'machinedeployment',
@@ -48,12 +66,16 @@ function plainName(typed: Name, { deployments, machineSets, machines }: MachineO
   };
 }
 
-type Stored = { readonly metadata?: ObjectMeta };
+const storedNamespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';
 
-const storedNamespaceOf = ({ metadata }: Stored): string => metadata?.namespace ?? '';
-
-/** With `-A` or in files, several namespaces may have an object of this name. */
-function onlyNamed<T extends Stored>(objects: readonly T[], { kind, name }: Name): T | undefined {
+/**
+ * Finds the object of that name. It throws if several namespaces have one, which can happen with
+ * `-A` or in files.
+ */
+function findByName<T extends KubeObject>(
+  objects: readonly T[],
+  { kind, name }: Name,
+): T | undefined {
   const matches = objects.filter((object) => nameOf(object) === name);
   const namespaces = [...new Set(matches.map(storedNamespaceOf))];
   if (namespaces.length <= 1) return matches[0];
@@ -64,16 +86,17 @@ function onlyNamed<T extends Stored>(objects: readonly T[], { kind, name }: Name
   });
 }
 
-const findOwningDeployment = (
-  set: Stored | undefined,
+function findOwningDeployment(
+  machineSet: KubeObject | undefined,
   deployments: readonly MachineDeployment[],
-): MachineDeployment | undefined =>
-  set &&
-  deployments.find(
-    (deployment) =>
-      storedNamespaceOf(deployment) === storedNamespaceOf(set) &&
-      nameOf(deployment) === set.metadata?.ownerReferences?.[0]?.name,
+): MachineDeployment | undefined {
+  if (machineSet === undefined) return undefined;
+  const namespace = storedNamespaceOf(machineSet);
+  const ownerName = machineSet.metadata?.ownerReferences?.[0]?.name;
+  return deployments.find(
+    (deployment) => storedNamespaceOf(deployment) === namespace && nameOf(deployment) === ownerName,
   );
+}
 
 const notFound = (code: string, { kind, name }: Name, detail: string): Problem =>
   new Problem(code, {
@@ -82,7 +105,8 @@ const notFound = (code: string, { kind, name }: Name, detail: string): Problem =
     help: 'check the name, the namespace (-n) and the context (--context)',
   });
 
-function repeatable(input: Input): Input {
+/** Buffers an input when it is first read, so that it can be read again. */
+function replayable(input: Input): Input {
   let chunks: (string | Uint8Array)[] | undefined;
   return {
     isTTY: input.isTTY,

@@ -1,52 +1,59 @@
+// Reports the pools of a Shoot that are not updated in place. Only machine-controller-manager
+// handles such pools, so they are left unmanaged if another controller has replaced it.
 import { listed } from '@gardener-inplace/api/helpers';
 import type { Leader } from '@gardener-inplace/node-state';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { LoadedPools } from './find-pool.js';
 
-/**
- * A pool with another strategy than `InPlaceUpdate`, which only machine-controller-manager looks
- * after.
- */
+/** A pool with a strategy other than `InPlaceUpdate`. */
 export interface OtherPool {
   readonly namespace: string;
   readonly pool: string;
   readonly strategy: string;
-  /** Undefined if unknown. */
+  /** The controller that runs in the namespace. Undefined if unknown. */
   readonly leader: Leader | undefined;
 }
 
-/** Leaves out the namespaces in which machine-controller-manager is known to run. */
-export function otherPools({
-  objects: { deployments, leaders },
-}: LoadedPools): readonly OtherPool[] {
+const maxListedPools = 10;
+
+/** Lists those pools, except in namespaces where machine-controller-manager is known to run. */
+export function otherPools({ objects }: LoadedPools): readonly OtherPool[] {
+  // A pool has one MachineDeployment for each zone, but is listed once.
   const poolsByKey = new Map<string, OtherPool>();
-  for (const deployment of deployments) {
+  for (const deployment of objects.deployments) {
     const { namespace = '', deletionTimestamp } = deployment.metadata ?? {};
-    const pool = poolNameOf(deployment);
     const strategy = deployment.spec?.strategy?.type ?? 'RollingUpdate';
-    const leader = leaders?.get(namespace);
-    if (
-      strategy !== 'InPlaceUpdate' &&
-      !deletionTimestamp &&
-      leader !== 'machine-controller-manager'
-    ) {
-      poolsByKey.set(`${namespace}/${pool}`, { namespace, pool, strategy, leader });
-    }
+    if (strategy === 'InPlaceUpdate' || deletionTimestamp) continue;
+
+    const leader = objects.leaders?.get(namespace);
+    if (leader === 'machine-controller-manager') continue;
+
+    const pool = poolNameOf(deployment);
+    poolsByKey.set(`${namespace}/${pool}`, { namespace, pool, strategy, leader });
   }
-  return [...poolsByKey.keys()].sort().map((key) => poolsByKey.get(key)!);
+  return [...poolsByKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, pool]) => pool);
 }
 
+/** Returns a warning about the pools that are unmanaged, and a note about those that may be. */
 export function otherPoolLines(pools: readonly OtherPool[]): readonly string[] {
-  const names = (isKnown: boolean): readonly string[] =>
-    pools
-      .filter(({ leader }) => (leader !== undefined) === isKnown)
-      .map(({ pool, strategy }) => `${pool} (${strategy})`);
-  const unmanaged = names(true);
-  const unknown = names(false);
-  return [
-    unmanaged.length > 0 &&
-      `warning: nothing scales, repairs or updates ${listed(unmanaged, 10)}; remove such pools, or go back to machine-controller-manager`,
-    unknown.length > 0 &&
-      `note: only machine-controller-manager scales, repairs or updates ${listed(unknown, 10)}; check that it is running`,
-  ].filter((line) => line !== false);
+  const unmanaged = pools.filter(({ leader }) => leader !== undefined);
+  const maybeUnmanaged = pools.filter(({ leader }) => leader === undefined);
+
+  const lines: string[] = [];
+  if (unmanaged.length > 0) {
+    lines.push(
+      `warning: nothing scales, repairs or updates ${formatPools(unmanaged)}; remove such pools, or go back to machine-controller-manager`,
+    );
+  }
+  if (maybeUnmanaged.length > 0) {
+    lines.push(
+      `note: only machine-controller-manager scales, repairs or updates ${formatPools(maybeUnmanaged)}; check that it is running`,
+    );
+  }
+  return lines;
+}
+
+function formatPools(pools: readonly OtherPool[]): string {
+  const titles = pools.map(({ pool, strategy }) => `${pool} (${strategy})`);
+  return listed(titles, maxListedPools);
 }

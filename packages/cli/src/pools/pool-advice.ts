@@ -1,87 +1,115 @@
-// What advice has to know of a pool, from its objects and its report, or from the plan of a
-// conductor.
+// Collects the facts about a pool that decide which commands the output recommends. They come from
+// the pool's objects and report, or from the plan of a conductor.
 import { marks } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { type ConductorPlan, holdOf } from '@gardener-inplace/rollout';
+import { assignmentOf } from '@gardener-inplace/node-state/agent';
+import {
+  type BlockerAction,
+  type ConductorPlan,
+  type Hold,
+  holdOf,
+} from '@gardener-inplace/rollout';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { nowOf } from '../run-options.js';
 import { classifyDrain } from '../steering/drain-state.js';
-import { type ClusterObjects, findSelectingPools, type LoadedPools } from './find-pool.js';
-import type { Pool, PoolFigures } from './pool.js';
+import type { ClusterObjects, LoadedPools } from './find-pool.js';
+import type { Pool, PoolFigures, PoolMember } from './pool.js';
 
-function once<T>(compute: () => T): () => T {
-  let known: { readonly value: T } | undefined;
-  return () => {
-    known ??= { value: compute() };
-    return known.value;
-  };
-}
+type Failure = BlockerAction & { readonly node: string };
 
-const hasLabelledNodes = ({ nodes }: ClusterObjects, pool: string): boolean =>
-  nodes.some(({ metadata }) => metadata?.labels?.[marks.pool] === pool);
-
-/** A plain name means the pool of another kind, if there is one. */
-function formatPoolArgument({ name, kind }: Pool, objects: ClusterObjects): string {
-  const { deployments, leases = [] } = objects;
-  const names = [...deployments.map(poolNameOf), ...leases.map(({ metadata }) => metadata?.name)];
-  const isShared = names.includes(name) || hasLabelledNodes(objects, name);
-  return kind === 'inplacepool' && isShared ? `inplacepool/${name}` : name;
-}
-
-const failuresIn = ({
-  nodes,
-  poolStatus,
-}: PoolFigures['report']): ReturnType<Advice['failures']> => {
-  const failed = new Set(
-    poolStatus.nodes.filter(({ state }) => state === 'failed').map(({ name }) => name),
-  );
-  return nodes.flatMap(({ node, missingNode = node, blocker: { action } }) =>
-    failed.has(missingNode) && action !== undefined ? { ...action, node: missingNode } : [],
-  );
-};
-
-/** @param report asked for only if a sentence needs it */
+/**
+ * Builds the advice for a loaded pool. Each fact is computed only when a message needs it.
+ *
+ * @param buildReport Called at most once, and only if a message names the failed nodes.
+ */
 export function adviceFor(
   call: Pick<Call, 'flags' | 'now'>,
   loaded: LoadedPools,
   pool: Pool,
-  report: () => PoolFigures['report'],
+  buildReport: () => PoolFigures['report'],
 ): Advice {
   const { objects } = loaded;
   const commands = commandsFor(call, pool.namespace);
-  const members = once(() => new Map(pool.members().map((member) => [member.name, member])));
-  const nodes = once(() => new Map(objects.nodes.map((node) => [nameOf(node), node])));
-  function inPlacePools(name: string): readonly string[] {
-    const node = nodes().get(name);
-    return node === undefined
-      ? []
-      : findSelectingPools({ ...loaded, objects: { ...objects, nodes: [node] } }, name);
+  const membersByName = once(() => new Map(pool.members().map((member) => [member.name, member])));
+  const nodesByName = once(() => new Map(objects.nodes.map((node) => [nameOf(node), node])));
+
+  function countSelectingPools(name: string): number {
+    const node = nodesByName().get(name);
+    if (node === undefined) return 0;
+    return assignmentOf(node, objects.inPlacePools ?? []).selectedBy.length;
   }
+
   return {
     pool,
     commands,
     argument: once(() => formatPoolArgument(pool, objects)),
-    failures: once(() => failuresIn(report())),
+    failures: once(() => listFailures(buildReport())),
     // A node that has moved to another InPlacePool is retried there.
-    isMember: (name) => members().has(name) || inPlacePools(name).length > 0,
-    isAmbiguous: (name) => !members().has(name),
-    isShared: (name) => inPlacePools(name).length > 1,
+    isMember: (name) => membersByName().has(name) || countSelectingPools(name) > 0,
+    isAmbiguous: (name) => !membersByName().has(name),
+    isShared: (name) => countSelectingPools(name) > 1,
     cancelDrain(name) {
-      const member = members().get(name);
+      const member = membersByName().get(name);
       if (member === undefined) return undefined;
-      const state = classifyDrain(member.node, member);
       const hold = holdOf(member.node, nowOf(call));
-      const isOfUse =
-        state === 'conducted' ? hold === undefined : state === 'ours' && hold?.cancelDrain !== true;
-      return isOfUse ? commands.cancelDrain(name, hold) : undefined;
+      return wouldCancelDrain(member, hold) ? commands.cancelDrain(name, hold) : undefined;
     },
     isRollable: once(() => pool.mayBeConducted && hasLabelledNodes(objects, pool.name)),
   };
 }
 
+/** Whether the command would cancel a drain that the node's current hold does not cancel. */
+function wouldCancelDrain(member: PoolMember, hold: Hold | undefined): boolean {
+  switch (classifyDrain(member.node, member)) {
+    case 'conducted':
+      // Any hold cancels the drain of a conductor.
+      return hold === undefined;
+    case 'ours':
+      return hold?.cancelDrain !== true;
+    default:
+      return false;
+  }
+}
+
+/**
+ * Returns the pool as an argument for a command. An InPlacePool gets its kind as a prefix if a pool
+ * of another kind has the same name, because the plain name would mean that pool.
+ */
+function formatPoolArgument({ name, kind }: Pool, objects: ClusterObjects): string {
+  if (kind !== 'inplacepool') return name;
+
+  const { deployments, leases = [] } = objects;
+  const otherNames = [
+    ...deployments.map(poolNameOf),
+    ...leases.map(({ metadata }) => metadata?.name),
+  ];
+  const isNameShared = otherNames.includes(name) || hasLabelledNodes(objects, name);
+  return isNameShared ? `inplacepool/${name}` : name;
+}
+
+const hasLabelledNodes = ({ nodes }: ClusterObjects, pool: string): boolean =>
+  nodes.some(({ metadata }) => metadata?.labels?.[marks.pool] === pool);
+
+/** Lists the failed nodes, each with the action that its blocker advises. */
+function listFailures({ nodes, poolStatus }: PoolFigures['report']): readonly Failure[] {
+  const failedNames = new Set(
+    poolStatus.nodes.filter(({ state }) => state === 'failed').map(({ name }) => name),
+  );
+
+  const failures: Failure[] = [];
+  for (const { node, missingNode, blocker } of nodes) {
+    const name = missingNode ?? node;
+    if (failedNames.has(name) && blocker.action !== undefined) {
+      failures.push({ ...blocker.action, node: name });
+    }
+  }
+  return failures;
+}
+
+/** Builds the advice for the pool that `roll` is updating, from the current plan. */
 export const conductorAdvice = (
   call: Pick<Call, 'flags'>,
   pool: string,
@@ -101,3 +129,12 @@ export const conductorAdvice = (
   cancelDrain: () => undefined,
   isRollable: () => true,
 });
+
+/** Returns a function that computes its value on the first call, and remembers it. */
+function once<T>(compute: () => T): () => T {
+  let cached: { readonly value: T } | undefined;
+  return () => {
+    cached ??= { value: compute() };
+    return cached.value;
+  };
+}

@@ -1,3 +1,5 @@
+// Loads the pools for a command, from the files of `-f` or else from the cluster, and prints notes
+// about what could not be loaded.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
 import type { Leader } from '@gardener-inplace/node-state';
@@ -11,16 +13,44 @@ import {
   type LoadedPools,
   membersOf,
   type NeededPods,
-  strandedNodes,
 } from './find-pool.js';
 import { obeysInPlacePools } from './in-place-facts.js';
-import { isLeaseOfPool, poolsIn } from './kinds/kinds.js';
+import { poolsIn } from './kinds/kinds.js';
+import {
+  describeMissingForPlan,
+  describeMissingForReport,
+  describeMissingNodes,
+  isClusterWithoutGardener,
+} from './missing-objects.js';
+import { findStrandedNodes } from './stranded-nodes.js';
 
-/** The client is loaded only where a cluster is asked. */
+export const noPools = 'No in-place pools found.';
+
+/** The Kubernetes client is loaded on demand, because commands that read files do not need it. */
 const importClusterReader = () => import('../cluster/from-cluster.js');
 
 /**
- * The pools that are updated in place: from the files given with `-f`, else from the cluster.
+ * Loads the pools that are updated in place. If no machines are visible, the pools of a Shoot are
+ * read from their nodes alone.
+ *
+ * @throws Problem, KubeError
+ */
+export async function loadPools(
+  call: Call,
+  neededPods: NeededPods,
+  { withVolumes = false } = {},
+): Promise<LoadedPools> {
+  const loaded = await loadObjects(call, neededPods);
+  if (withVolumes) noteMissingVolumes(call, loaded);
+
+  const { filename } = call.flags;
+  if (filename) noteSkippedNodes(call, loaded);
+  reportGaps(call, loaded, filename ? describeMissingForReport(loaded) : undefined);
+  return loaded;
+}
+
+/**
+ * Loads only the pools that can be planned, which leaves out those whose machines are not visible.
  *
  * @throws Problem, KubeError
  */
@@ -29,19 +59,62 @@ export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
   const loaded = filename
     ? poolsIn(await readPoolObjects(call, filename))
     : await (await importClusterReader()).poolsFromCluster(call);
-  const pools = loaded.pools.filter((pool) => 'plan' in pool);
-  const skipped = loaded.pools.filter((pool) => !('plan' in pool));
-  tellMissing(call, { ...loaded, pools }, filename && whatIsMissing(loaded.objects));
-  if (pools.length > 0 && skipped.length > 0 && call.positionals.length === 0) {
+
+  const plannable = { ...loaded, pools: loaded.pools.filter((pool) => 'plan' in pool) };
+  reportGaps(call, plannable, filename ? describeMissingForPlan(loaded.objects) : undefined);
+
+  const skippedNames = loaded.pools.filter((pool) => !('plan' in pool)).map(({ name }) => name);
+  const skipsOnlySome = skippedNames.length > 0 && plannable.pools.length > 0;
+  if (skipsOnlySome && call.positionals.length === 0) {
     writeLine(
       call.stderr,
-      `note: skipping ${listed(skipped.map(({ name }) => name))}, whose machines are not visible`,
+      `note: skipping ${listed(skippedNames)}, whose machines are not visible`,
     );
   }
-  return { ...loaded, pools };
+  return plannable;
 }
 
-function tellMissing(
+/** Works like {@link loadPools} without its notes, for a command that also works without pools. */
+export async function loadObjects(call: Call, neededPods: NeededPods): Promise<LoadedPools> {
+  const { filename } = call.flags;
+  if (filename) return poolsIn(await readPoolObjects(call, filename));
+
+  const { visiblePoolsFromCluster } = await importClusterReader();
+  return visiblePoolsFromCluster(call, neededPods);
+}
+
+/** Loads only nodes and pods, so it also works for a cluster that has no machines. */
+export async function nodesAndPods(
+  call: Call,
+  wantsPods: boolean,
+): Promise<{ readonly nodes: readonly Node[]; readonly pods: readonly Pod[] }> {
+  const { filename } = call.flags;
+  if (filename === undefined) {
+    const { nodesFromCluster } = await importClusterReader();
+    return nodesFromCluster(call, wantsPods);
+  }
+
+  const objects = await readPoolObjects(call, filename);
+  noteMissingNodes(call, objects);
+  return { nodes: objects.nodes, pods: objects.pods ?? [] };
+}
+
+/**
+ * Finds out which controller works on the pools of the namespace. Returns undefined if that is
+ * unknown, as it is for files.
+ */
+export async function loadLeader(call: Call): Promise<Leader | undefined> {
+  if (call.flags.filename !== undefined) return undefined;
+
+  const { leadersFromCluster } = await importClusterReader();
+  const { leader } = await leadersFromCluster(call);
+  return leader;
+}
+
+/**
+ * Warns of unreadable objects. Then it prints what the files lack, or else that there are no pools.
+ */
+function reportGaps(
   { stderr }: Call,
   { pools, unreadable }: LoadedPools,
   missing: string | undefined,
@@ -51,45 +124,19 @@ function tellMissing(
   else if (pools.length === 0) writeLine(stderr, noPools);
 }
 
-/**
- * Whether the objects are those of a cluster with InPlacePools, whose users may never have heard of
- * Gardener.
- */
-const isPlain = ({ inPlacePools = [], deployments, nodes }: ClusterObjects): boolean =>
-  deployments.length === 0 && (inPlacePools.length > 0 || nodes.some(obeysInPlacePools));
+/** If the files have only the nodes of a Shoot, prints how many of them belong to no pool. */
+function noteSkippedNodes({ stderr }: Call, loaded: LoadedPools): void {
+  const { objects } = loaded;
+  if (objects.deployments.length > 0 || isClusterWithoutGardener(objects)) return;
 
-const howToSavePools = 'Save the cluster with `kubectl get inplacepools,nodes,pods,pdb -A -o json`';
-
-/** Like `loadPlannablePools`, but falls back to the nodes alone when no machines are visible. */
-export async function loadPools(
-  call: Call,
-  needed: NeededPods,
-  { withVolumes = false } = {},
-): Promise<LoadedPools> {
-  const { filename } = call.flags;
-  const loaded = await loadObjects(call, needed);
-  if (withVolumes) noteMissingVolumes(call, loaded);
-  const { nodes, deployments } = loaded.objects;
-  const pooled =
-    filename && deployments.length === 0 && !isPlain(loaded.objects)
-      ? membersOf(loaded).length
-      : nodes.length;
-  if (pooled < nodes.length) {
+  const skippedCount = objects.nodes.length - membersOf(loaded).length;
+  if (skippedCount > 0) {
     writeLine(
-      call.stderr,
-      `note: skipping ${counted(nodes.length - pooled, 'node')} without a name or the label ${marks.pool}`,
+      stderr,
+      `note: skipping ${counted(skippedCount, 'node')} without a name or the label ${marks.pool}`,
     );
   }
-  const isEnough = loaded.pools.some(({ isAuto }) => isAuto === undefined);
-  tellMissing(call, loaded, filename && !isEnough ? describeMissingObjects(loaded) : undefined);
-  return loaded;
 }
-
-/** The same without any note, for a command that also works where there are no pools. */
-export const loadObjects = async (call: Call, needed: NeededPods): Promise<LoadedPools> =>
-  call.flags.filename
-    ? poolsIn(await readPoolObjects(call, call.flags.filename))
-    : (await importClusterReader()).visiblePoolsFromCluster(call, needed);
 
 export function noteMissingVolumes(
   { stderr }: Call,
@@ -100,92 +147,32 @@ export function noteMissingVolumes(
   }
 }
 
-export const noPools = 'No in-place pools found.';
+export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObjects): void {
+  if (flags.filename !== undefined && objects.nodes.length === 0) {
+    writeLine(stderr, `note: ${describeMissingNodes(objects)}`);
+  }
+}
 
-/** Says what is missing from the answer. */
+/** Prints what the command could not see, and warns of failed nodes whose pool is gone. */
 export function tellUnknowns(call: Call, loaded: LoadedPools): void {
-  const notes = [
-    hiddenPools(call, loaded) ?? [],
-    loaded.pools.flatMap((pool) => pool.unknowns(call)),
-  ].flat();
-  for (const note of new Set(notes)) writeLine(call.stderr, `note: ${note}`);
-  // Files may simply lack the pool.
-  for (const { where, detail, help } of call.flags.filename ? [] : strandedNodes(call, loaded)) {
+  const hiddenPoolsNote = hiddenPools(call, loaded);
+  if (hiddenPoolsNote !== undefined) writeLine(call.stderr, `note: ${hiddenPoolsNote}`);
+
+  const poolNotes = new Set(loaded.pools.flatMap((pool) => pool.unknowns(call)));
+  for (const note of poolNotes) writeLine(call.stderr, `note: ${note}`);
+
+  // A pool that is missing from files need not have been deleted.
+  if (call.flags.filename) return;
+  for (const { where, detail, help } of findStrandedNodes(call, loaded.objects)) {
     writeLine(call.stderr, `warning: ${where}: ${detail}; ${help}`);
   }
 }
 
-/** A note if nodes obey InPlacePools that are not among the objects. */
+/** Returns a note if nodes obey InPlacePools that are not among the objects. */
 export function hiddenPools({ flags }: Call, { pools, objects }: LoadedPools): string | undefined {
-  const isHidden =
-    objects.areInPlacePoolsHidden === true ||
-    (flags.filename !== undefined && !objects.inPlacePools?.length);
-  const isMissed = isHidden && pools.length > 0 && objects.nodes.some(obeysInPlacePools);
-  return isMissed ? 'no InPlacePools are visible, so their nodes are not shown' : undefined;
+  const areMissingFromFiles = flags.filename !== undefined && !objects.inPlacePools?.length;
+  const areHidden = objects.areInPlacePoolsHidden === true || areMissingFromFiles;
+  if (!areHidden || pools.length === 0) return undefined;
+  if (!objects.nodes.some(obeysInPlacePools)) return undefined;
+  return 'no InPlacePools are visible, so their nodes are not shown';
 }
-
-const whereNodesAre =
-  "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o json` from there with another -f";
-const whereMachinesAre =
-  'Add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
-const noNodesOrMachines = `the files contain no Node and no MachineDeployment. ${whereNodesAre}; for a Shoot, use impact or validate`;
-
-function describeMissingObjects({ objects, pools }: LoadedPools): string | undefined {
-  const isEmpty = objects.nodes.length + objects.deployments.length + pools.length === 0;
-  return isEmpty ? noNodesOrMachines : whatIsMissing(objects);
-}
-
-/** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
-function whatIsMissing(objects: ClusterObjects): string | undefined {
-  const { deployments, machineSets, machines, nodes, inPlacePools = [], leases = [] } = objects;
-  if (deployments.length === 0 && nodes.length > 0 && leases.some(isLeaseOfPool)) return undefined;
-  if (isPlain(objects)) {
-    if (nodes.length === 0) return `the files contain no Node. ${howToSavePools}`;
-    if (inPlacePools.length === 0) return `the files contain no InPlacePool. ${howToSavePools}`;
-    return undefined;
-  }
-  if (deployments.length === 0) {
-    return `the files contain no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
-  }
-  if (machineSets.length === 0) return `the files contain no MachineSet. ${whereMachinesAre}`;
-  if (machines.length === 0) return `the files contain no Machine. ${whereMachinesAre}`;
-  const present = new Set(nodes.map(({ metadata }) => metadata?.name));
-  const absent = machines
-    .flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] || [])
-    .filter((name) => !present.has(name));
-  if (absent.length === 0) return undefined;
-  return `the files contain no Node for ${listed(absent)}, so these machines count as unavailable. ${whereNodesAre}`;
-}
-
-/** Nodes alone, and pods where asked for: the clusters that they are in may hold no machines. */
-export async function nodesAndPods(
-  call: Call,
-  wantsPods: boolean,
-): Promise<{ readonly nodes: readonly Node[]; readonly pods: readonly Pod[] }> {
-  const { filename } = call.flags;
-  if (filename === undefined) {
-    return (await importClusterReader()).nodesFromCluster(call, wantsPods);
-  }
-  const objects = await readPoolObjects(call, filename);
-  const { nodes, pods = [] } = objects;
-  noteMissingNodes(call, objects);
-  return { nodes, pods };
-}
-
-export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObjects): void {
-  if (flags.filename !== undefined && objects.nodes.length === 0) {
-    writeLine(
-      stderr,
-      `note: the files contain no Node. ${isPlain(objects) ? howToSavePools : whereNodesAre}`,
-    );
-  }
-}
-
-/**
- * Which controller works on the pools of the namespace. Undefined if that is unknown, as with
- * files.
- */
-export const loadLeader = async (call: Call): Promise<Leader | undefined> =>
-  call.flags.filename === undefined
-    ? (await (await importClusterReader()).leadersFromCluster(call)).leader
-    : undefined;

@@ -1,5 +1,5 @@
-// What the commands know of a pool. Each file in kinds/ implements it for one kind, and only the
-// loading asks which.
+// Defines the interface through which commands use a pool of any kind. The files in kinds/
+// implement it, so only the code that loads pools has to tell the kinds apart.
 import type { Node, ObjectMeta, Result } from '@gardener-inplace/api';
 import type { Leader, NodeMarks, Phase } from '@gardener-inplace/node-state';
 import type {
@@ -18,36 +18,42 @@ import type { Call, PoolKind } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 
 /**
- * Where a policy is an argument, an empty one means that the user gave none. What a kind cannot do
- * throws a `Problem` that says why.
+ * A pool of any kind. An empty policy as an argument means that the user gave none. If a kind of
+ * pool does not support an operation, the method throws a `Problem` that says why.
  */
 export interface Pool {
   readonly name: string;
   /** Undefined if only the labels of its nodes show the pool. */
   readonly kind: PoolKind | undefined;
-  /** Of its machines or its Lease. Otherwise empty. */
+  /** The namespace of its machines or its Lease. Empty if it has neither. */
   readonly namespace: string;
-  /** Undefined if the objects do not show it. */
+  /** Whether nodes are selected automatically. Undefined if the objects do not show that. */
   readonly isAuto: boolean | undefined;
   /** Whether `roll` may keep a Lease for it. */
   readonly mayBeConducted: boolean;
   /**
    * Whether Gardener's machine-controller-manager selects the nodes by itself, and so ignores holds
-   * and nodes that are set aside. The values with `if` name what the objects do not show. Undefined
-   * if it does not.
+   * and nodes that are set aside. Undefined if it does not.
+   *
+   * - `yes`: it does.
+   * - `if-automatic`: it does if the pool is automatic, which the objects do not show.
+   * - `if-in-charge`: it does if it is the active controller, which the objects do not show.
    */
   readonly gardenerSelects?: 'yes' | 'if-automatic' | 'if-in-charge' | undefined;
-  /** The user's policy, or else the pool's own. Empty if neither is known. */
-  policy(given: PoolPolicy): PoolPolicy;
+  /** Returns the user's policy, or else that of the pool. Empty if neither is known. */
+  policy(userPolicy: PoolPolicy): PoolPolicy;
   members(): readonly PoolMember[];
-  /** Notes on what the command's answer has to do without. */
+  /** Returns notes about information that the command has to do without. */
   unknowns(call: Call): readonly string[];
   report(policy: PoolPolicy, now: string): PoolFigures;
+  /** Returns the timeline of the pool's rollout. */
   history(policy: PoolPolicy, now: string): Timeline;
   forecast(call: Call, options: ForecastPoolOptions): PoolForecast;
-  /** Absent without the machines that it needs, like `pause`. */
+  /** Returns what a controller would do now. Absent if the machines are not visible. */
   plan?(call: Call, policy: PoolPolicy, now: string): PoolPlan;
+  /** Returns the objects to change for a pause. Absent if the machines are not visible. */
   pause?(): Pause;
+  /** Returns the write that sets a node or workload aside. Without a decision, it undoes that. */
   setAside(
     name: string,
     decision: SetAside | undefined,
@@ -55,6 +61,7 @@ export interface Pool {
   ): Result<Write | undefined>;
 }
 
+/** A node as a member of one pool. */
 export interface PoolMember {
   readonly name: string;
   readonly pool: Pool;
@@ -62,7 +69,7 @@ export interface PoolMember {
   readonly phase: Phase;
   readonly marks: NodeMarks;
   readonly isAuto: boolean | undefined;
-  /** Undefined if only the phase shows it. */
+  /** Whether the node has the target. Undefined if only its phase can show that. */
   readonly isUpdated?: boolean;
   /**
    * Whether Gardener's components drain the node, or would despite a hold. Undefined if only its
@@ -70,15 +77,18 @@ export interface PoolMember {
    */
   readonly isDrainedByGardener?: boolean | undefined;
   /**
-   * What a retry claims the node for. Undefined if Gardener's components drain it, which use no
-   * claims.
+   * The target that a retry claims the node for. Undefined if Gardener's components drain the node,
+   * because they use no claims.
    */
   readonly target: string | undefined;
-  /** The policy as it applies to the node's drain. Undefined if it is unknown how that ends. */
+  /**
+   * Returns the policy as it applies to the node's drain. Undefined if it is unknown how that drain
+   * ends.
+   */
   drainPolicy(policy: PoolPolicy): PoolPolicy | undefined;
 }
 
-/** The state of a pool, with commands in its sentences. */
+/** The state of a pool, whose messages already name the commands to run. */
 export interface ReportedPool extends PoolFigures {
   readonly namespace: string;
   readonly pool: string;
@@ -86,6 +96,7 @@ export interface ReportedPool extends PoolFigures {
   readonly advice: Advice;
 }
 
+/** The state of a pool, as `status` and `explain` show it. */
 export interface PoolFigures {
   readonly report: Pick<
     PoolReport,
@@ -102,30 +113,29 @@ export interface PoolFigures {
       readonly selection?: string | undefined;
       readonly isRolling?: boolean;
     };
-  /** What JSON shows beside the report: of the pool, or of one of its nodes. */
+  /** Returns further fields for JSON output, about the pool or about one of its nodes. */
   moreData?(node?: string): object;
+  /** How many nodes the pool has. */
   readonly total: number;
   /** How many of the pool's nodes are unavailable. */
   readonly away: number;
-  /** Empty if there is none. */
+  /** How many nodes may be unavailable at once. Empty if there is no limit. */
   readonly limit: number | string;
   /** The lines of `explain` about the limit. */
   readonly limitLines: readonly string[];
-  /** Only for a pool that names its target itself. Its update need not change any version. */
+  /** Set only for a pool that names its own target. Its update need not change any version. */
   readonly target?: string;
-  /** What the rules warn of. */
+  /** The warnings from the validation of the pool. */
   readonly remarks?: readonly string[];
   /** Why the report may be out of date or incomplete. */
   readonly doubt?: Doubt | undefined;
-  /** How it is known that the program which the pool waits for is not running. */
+  /** Set if the program that the pool waits for is known not to be running. */
   readonly absence?: Absence | undefined;
   /** The program that the rollout waits for, if nothing shows whether it runs. */
   readonly unseenProgram?: 'roll' | 'its program' | undefined;
-  /**
-   * The cells of `-o wide` that only some pools have, and the line of `explain` that goes with
-   * them.
-   */
+  /** The columns of `-o wide` that only some kinds of pool have. */
   readonly cells: Readonly<Partial<Record<'MACHINE' | 'AGENT', (node: NodeReport) => string>>>;
+  /** Returns the line of `explain` with the same facts as those columns. */
   nodeLine?(node: NodeReport): string;
 }
 
@@ -133,28 +143,30 @@ export interface PoolFigures {
 export interface Doubt {
   readonly detail: string;
   readonly help: string;
-  /** It ends as soon as a running program has seen the last change. */
+  /** Whether the doubt ends as soon as a running program has seen the last change. */
   readonly isStale?: boolean;
 }
 
-/** The report's warning `NOBODY_LEADS` has the details. */
+/**
+ * Says that a pool's program is not running. The report's warning `NOBODY_LEADS` has the details.
+ */
 export interface Absence {
-  /** Such as "no controller is active". */
+  /** A short description, such as "no controller is active". */
   readonly summary: string;
-  /** Of the controller's pods, if they are in the cluster of the nodes. */
+  /** The namespace of the controller's pods, if they are in the cluster of the nodes. */
   readonly namespace?: string;
 }
 
 /** What a controller would do now. */
 export interface PoolPlan {
   readonly decisions: readonly Decision[];
-  /** Who would carry them out. Undefined if unknown. */
+  /** The controller that would carry out the decisions. Undefined if unknown. */
   readonly leader?: Leader | undefined;
 }
 
 /**
- * The objects that pause a pool, in the order of the writes: a Lease by an annotation, and the
- * others by `spec.paused`.
+ * The objects to change for a pause, in the order of the writes. A Lease is paused by an
+ * annotation, and any other object by `spec.paused`.
  */
 export interface Pause extends Pick<Write, 'store' | 'resource'> {
   readonly objects: readonly { readonly metadata?: ObjectMeta; readonly spec?: object }[];

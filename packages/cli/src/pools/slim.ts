@@ -1,57 +1,64 @@
-import type { Node, Pod } from '@gardener-inplace/api';
+// Trims objects to the fields that commands read. A large cluster fits into memory only if each
+// object is trimmed as it arrives.
+import type { Node, ObjectMeta, Pod } from '@gardener-inplace/api';
 import { registryFor, requiredForScheduling } from '@gardener-inplace/declared-features';
 import { createPodReader } from '@gardener-inplace/rollout/reading';
 
-// A large cluster fits into memory only if each object is trimmed as it arrives.
-
-const newest = registryFor('1.999.0');
-
-/**
- * The scheduler's version is not known yet, so every feature counts. A pod that cannot be judged
- * stays whole, to be reported.
- */
-function needsFeatures(pod: Pod): boolean {
-  const required = requiredForScheduling(pod, '1.0.0', newest);
-  return !required.ok || required.value.length > 0;
+interface ResourceSlice {
+  readonly metadata?: ObjectMeta;
+  readonly spec?: { readonly devices?: readonly ({ readonly taints?: unknown } | null)[] };
 }
+
+// The scheduler's version is not known yet when a pod arrives. With the features of the newest
+// version, and a scheduler too old to take any of them for granted, every feature counts.
+const allFeatures = registryFor('1.999.0');
+const oldestVersion = '1.0.0';
 
 const readPod = createPodReader({ keepsLocalVolumes: true, needsFeatures });
 
-function withoutManagedFields<T extends Node>(object: T): T {
-  if (object.metadata?.managedFields === undefined) return object;
-  const { managedFields: _, ...metadata } = object.metadata;
-  return { ...object, metadata };
-}
-
-/** Images are most of a node. Its managed fields show who cordoned it. */
-function trimNode(node: Node): Node {
-  const { images, ...status } = (node.status ?? {}) as NonNullable<Node['status']> & {
-    readonly images?: unknown;
-  };
-  const slim = images === undefined ? node : { ...node, status };
-  return node.spec?.unschedulable === true ? slim : withoutManagedFields(slim);
-}
-
-type Slice = Pick<Node, 'metadata'> & {
-  readonly spec?: { readonly devices?: readonly ({ readonly taints?: unknown } | null)[] };
-};
-
-/** Plans only count the devices and read their taints. */
-function slimSlice({ metadata, spec }: Slice): object {
-  const devices =
-    spec?.devices?.map((device) => (device?.taints ? { taints: device.taints } : {})) ?? [];
-  return withoutManagedFields({ metadata: metadata ?? {}, spec: { ...spec, devices } } as Node);
-}
-
 /**
- * An object without the parts that no command reads. The items of a list from the server state no
- * `kind`.
+ * Returns an object without the parts that no command reads.
+ *
+ * @param kind Pass it for the items of a list from the server, which have no field `kind`.
  */
 export function slimmed<T extends object>(
   object: T,
   kind: unknown = (object as { readonly kind?: unknown }).kind,
 ): T {
   if (kind === 'Pod') return readPod(object).value as T;
-  if (kind === 'ResourceSlice') return slimSlice(object) as T;
-  return (kind === 'Node' ? trimNode(object) : withoutManagedFields(object)) as T;
+  if (kind === 'Node') return trimNode(object) as T;
+  if (kind === 'ResourceSlice') return trimResourceSlice(object) as T;
+  return withoutManagedFields(object);
+}
+
+/**
+ * Whether a pod may need a declared feature. A pod that cannot be judged counts too, so that it
+ * stays whole and its error can be reported.
+ */
+function needsFeatures(pod: Pod): boolean {
+  const required = requiredForScheduling(pod, oldestVersion, allFeatures);
+  return !required.ok || required.value.length > 0;
+}
+
+/**
+ * Drops the list of images, which is the largest part of a Node. A cordoned node keeps its managed
+ * fields, because they show which client cordoned it.
+ */
+function trimNode(node: Node): Node {
+  const { images, ...status }: Node['status'] & { readonly images?: unknown } = node.status ?? {};
+  const trimmed = images === undefined ? node : { ...node, status };
+  return node.spec?.unschedulable === true ? trimmed : withoutManagedFields(trimmed);
+}
+
+/** Keeps only the taints of each device, because plans only count devices and read their taints. */
+function trimResourceSlice({ metadata, spec }: ResourceSlice): ResourceSlice {
+  const devices =
+    spec?.devices?.map((device) => (device?.taints ? { taints: device.taints } : {})) ?? [];
+  return withoutManagedFields({ metadata: metadata ?? {}, spec: { ...spec, devices } });
+}
+
+function withoutManagedFields<T extends Pick<Node, 'metadata'>>(object: T): T {
+  if (object.metadata?.managedFields === undefined) return object;
+  const { managedFields: _managedFields, ...metadata } = object.metadata;
+  return { ...object, metadata };
 }

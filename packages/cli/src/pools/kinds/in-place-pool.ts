@@ -1,8 +1,12 @@
-// An InPlacePool, which holds its own policy and record.
-import { judgeInPlacePool } from '@gardener-inplace/admission-handlers';
-import { type InPlacePool, type InPlacePoolStatus, resources } from '@gardener-inplace/api';
-import { findCondition, nameOf, own } from '@gardener-inplace/api/helpers';
-import { decodeNode } from '@gardener-inplace/node-state';
+// Implements `Pool` for an InPlacePool, which holds its own policy and record.
+import {
+  type InPlacePool,
+  type InPlacePoolStatus,
+  type Node,
+  resources,
+} from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { decodeNode, type NodeMarks } from '@gardener-inplace/node-state';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import {
   checkPolicy,
@@ -18,303 +22,198 @@ import {
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import type { Call } from '../../command-line/command.js';
 import { commandsFor } from '../../output/advised-commands.js';
-import { limitLines, summarizePlan } from '../../output/pool-report.js';
 import { shorten, writeLine } from '../../output/sanitize.js';
-import { knownChanges } from '../../output/versions.js';
-import { type ClusterObjects, ifGiven, uncheckedPods } from '../find-pool.js';
+import { type ClusterObjects, ifGiven } from '../find-pool.js';
 import { lostFeatures } from '../in-place-facts.js';
-import type { Absence, Doubt, Pool, PoolFigures } from '../pool.js';
-
-/** How long a leader may still write after the last renewal of its Lease. */
-const lastWritesMilliseconds = 15_000;
+import type { Doubt, Pool, PoolMember, PoolPlan } from '../pool.js';
+import { buildInPlacePoolFigures } from './in-place-figures.js';
+import {
+  buildSnapshot,
+  findControllerAbsence,
+  findGenerationDoubt,
+  type Snapshot,
+} from './in-place-snapshot.js';
+import { uncheckedPods } from './unchecked-pods.js';
 
 export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool {
-  const name = nameOf(stored);
-  const isAuto = stored.spec.orchestrationType !== 'Manual';
   const absence = findControllerAbsence(stored, objects);
-  const snapshotWith = (policy?: PoolPolicy) => buildSnapshot(stored, objects, policy);
-  function drainPolicy(given: PoolPolicy): PoolPolicy | undefined {
-    const policy = checkPolicy(ifGiven(given) ?? stored.spec.policy ?? {});
-    return policy.ok ? policy.value : undefined;
-  }
+  const snapshotWith = (policy?: PoolPolicy): Snapshot => buildSnapshot(stored, objects, policy);
+
   const pool: Pool = {
-    name,
+    name: nameOf(stored),
     kind: 'inplacepool',
     namespace: '',
-    isAuto,
+    isAuto: stored.spec.orchestrationType !== 'Manual',
     mayBeConducted: false,
-    policy: (given) => drainPolicy(given) ?? {},
-    members: () =>
-      objects.nodes.flatMap((node) => {
-        const { obeyed = [] } = assignmentOf(node, objects.inPlacePools ?? []);
-        if (!obeyed.includes(stored)) return [];
-        const { phase: shown, marks } = decodeNode(node);
-        // The marks of a shared node may be those of another pool.
-        const isClaimedBy = (other: InPlacePool): boolean =>
-          marks.claim?.target.startsWith(`pool:${nameOf(other)}:`) === true;
-        const isNeedless =
-          marks.claim === undefined &&
-          obeyed.length > 1 &&
-          hostReportOf(poolView(node, name).node)?.state !== 'outdated';
-        const phase =
-          isNeedless || obeyed.some((other) => other !== stored && isClaimedBy(other))
-            ? 'Idle'
-            : shown;
-        return {
-          name: nameOf(node),
-          pool,
-          node,
-          phase,
-          marks,
-          isAuto,
-          target: marks.claim?.target,
-          drainPolicy,
-        };
-      }),
+    policy: (userPolicy) => effectivePolicy(stored, userPolicy) ?? {},
+    members: () => listMembers(pool, stored, objects),
     unknowns: (call) => uncheckedPods(call, objects),
-    report: (policy, now) => buildInPlacePoolFigures(snapshotWith(policy), isAuto, absence, now),
+    report: (policy, now) => buildInPlacePoolFigures(snapshotWith(policy), absence, now),
     history: (policy, now) => rolloutHistory(snapshotWith(policy), { now }),
     forecast(call, options) {
-      warnAhead(call, snapshotWith(options.policy), absence);
-      return forecastInOrder(stored, objects, options, call.positionals.length === 0);
+      printWarnings(call, snapshotWith(options.policy), absence);
+      return forecastAfterPredecessors(call, stored, objects, options);
     },
-    plan(call, policy, now) {
-      const snapshot = snapshotWith(policy);
-      const { status, decisions, blocker } = planInPlacePool(snapshot, now);
-      warnAhead(call, snapshot, absence);
-      if (blocker?.code === 'POOL_INVALID') {
-        writeLine(call.stderr, `warning: pool ${name}: ${shorten(blocker.detail)}`);
-      }
-      return { decisions: [...recording(stored, status), ...decisions] };
-    },
+    plan: (call, policy, now) => buildPlan(call, snapshotWith(policy), absence, now),
     pause: () => ({ store: 'target', resource: resources.inPlacePools, objects: [stored] }),
-    setAside: (...request) => setAsideWrite(snapshotWith(), ...request),
+    setAside: (name, decision, options) => setAsideWrite(snapshotWith(), name, decision, options),
   };
   return pool;
 }
 
-type Snapshot = ReturnType<typeof buildSnapshot>;
-
-/** What the controller would plan with. A policy that is not empty replaces the pool's own. */
-function buildSnapshot(stored: InPlacePool, objects: ClusterObjects, policy: PoolPolicy = {}) {
-  const {
-    inPlacePools = [],
-    nodes,
-    pods = [],
-    budgets = [],
-    volumes,
-    replicas,
-    resourceSlices,
-    serverVersion,
-  } = objects;
-  const pool = ifGiven(policy)
-    ? { ...stored, spec: { ...stored.spec, policy: { ...policy } } }
-    : stored;
-  const pools = inPlacePools.map((each) => (each === stored ? pool : each));
-  const review = judgeInPlacePool(pool, { pools, nodes, serverVersion });
-  const errors = review.errors.length > 0 || pool !== stored ? review.errors : errorsInStatus(pool);
-  return {
-    pool,
-    pools,
-    nodes,
-    pods,
-    budgets,
-    volumes,
-    replicas,
-    resourceSlices,
-    review: { ...review, errors },
-  };
+/** Returns the user's policy, or else that of the pool. Undefined if that policy is invalid. */
+function effectivePolicy(stored: InPlacePool, userPolicy: PoolPolicy): PoolPolicy | undefined {
+  const policy = checkPolicy(ifGiven(userPolicy) ?? stored.spec.policy ?? {});
+  return policy.ok ? policy.value : undefined;
 }
 
-/** Only the controller knows its namespace, and so which Secrets the checks and hooks may name. */
-function errorsInStatus(
-  pool: InPlacePool,
-): readonly { readonly field: string; readonly detail: string }[] {
-  const blocked = findCondition(pool, 'Blocked');
-  const policy = checkPolicy(pool.spec.policy ?? {});
-  const hasCalls = policy.ok && (policy.value.checks ?? policy.value.hooks) !== undefined;
-  const isRefused =
-    hasCalls && blocked?.reason === 'PoolInvalid' && findGenerationDoubt(pool) === undefined;
-  return isRefused
-    ? [{ field: 'status', detail: `the controller reports "${blocked.message}"` }]
-    : [];
-}
+/** Lists the nodes whose agents obey the pool. */
+function listMembers(
+  pool: Pool,
+  stored: InPlacePool,
+  { nodes, inPlacePools = [] }: ClusterObjects,
+): readonly PoolMember[] {
+  const drainPolicy = (policy: PoolPolicy): PoolPolicy | undefined =>
+    effectivePolicy(stored, policy);
+  const members: PoolMember[] = [];
+  for (const node of nodes) {
+    const { obeyed = [] } = assignmentOf(node, inPlacePools);
+    if (!obeyed.includes(stored)) continue;
 
-function findGenerationDoubt({ metadata, status }: InPlacePool): Doubt | undefined {
-  const observedGeneration = status?.observedGeneration;
-  // Only a manifest that has not been applied has no generation.
-  if (
-    metadata?.generation === undefined ||
-    (observedGeneration !== undefined && observedGeneration >= metadata.generation)
-  ) {
-    return undefined;
-  }
-  const detail = `no controller has seen ${observedGeneration === undefined ? '' : 'the last change of '}this pool`;
-  return {
-    detail,
-    help: 'check that gardener-inplace-controller is running with inPlacePools: true',
-    isStale: true,
-  };
-}
-
-function findControllerAbsence(
-  { status }: InPlacePool,
-  { lapsedController: lease }: ClusterObjects,
-): (Absence & Doubt) | undefined {
-  if (lease === undefined) return undefined;
-  // A controller without leader election may have followed the one that left the Lease behind.
-  const isAfterLease = (time = ''): boolean =>
-    Date.parse(time) > Date.parse(lease.since) + lastWritesMilliseconds;
-  if (status?.conditions?.some(({ lastTransitionTime }) => isAfterLease(lastTransitionTime))) {
-    return undefined;
-  }
-  const summary = 'no controller is active';
-  const detail = `${summary}: the Lease ${lease.namespace}/${lease.name} was last renewed at ${lease.since}`;
-  return { summary, detail, help: 'find out why', namespace: lease.namespace };
-}
-
-function buildInPlacePoolFigures(
-  snapshot: Snapshot,
-  isAuto: boolean,
-  absence: (Absence & Doubt) | undefined,
-  now: string,
-): PoolFigures {
-  const { pool, review } = snapshot;
-  const plan = planInPlacePool(snapshot, now);
-  const { budget, versions, checks, nodes } = plan;
-  const doubt = findGenerationDoubt(pool);
-  const report = {
-    budget,
-    ...summarizePlan(plan, absence ?? doubt),
-    ...(versions && { versions: knownChanges(versions) }),
-    ...(checks && { checks }),
-  };
-  const shown = new Set(nodes.map(({ node }) => node));
-  const hostReportEntries = snapshot.nodes.flatMap((node) => {
-    const hostReport = shown.has(nameOf(node))
-      ? hostReportOf(poolView(node, nameOf(pool)).node)
-      : undefined;
-    return hostReport
-      ? [
-          [
-            nameOf(node),
-            {
-              ...hostReport,
-              isCurrent: hostReport.revision === assignmentOf(node, [pool]).revision,
-            },
-          ] as const,
-        ]
-      : [];
-  });
-  const byNode = Object.fromEntries(hostReportEntries);
-  const remarks = review.warnings.filter(
-    (warning) => !report.warnings.some(({ detail }) => warning.includes(detail)),
-  );
-  const limit = isAuto ? budget.maxUnavailable + budget.surge : '';
-  return {
-    report,
-    doubt,
-    absence,
-    moreData(node) {
-      const hostReports = Object.fromEntries(
-        hostReportEntries.filter(([name]) => name === (node ?? name)),
-      );
-      return { inPlacePool: { target: pool.spec.target, warnings: review.warnings, hostReports } };
-    },
-    // It also counts the nodes that it has lost, or shares with another pool.
-    total: nodes.length,
-    away: budget.selected + budget.down,
-    limit,
-    limitLines: limitLines(report, limit),
-    target: pool.spec.target ?? '',
-    remarks,
-    cells: {
-      AGENT: ({ node }) =>
-        own(byNode, node)?.isCurrent === false ? 'superseded' : (own(byNode, node)?.state ?? ''),
-    },
-    nodeLine({ node }) {
-      const hostReport = own(byNode, node);
-      if (hostReport === undefined) return 'agent: no report';
-      const about = hostReport.isCurrent ? '' : ', for another target or other commands';
-      return `agent: reported ${hostReport.state} at ${hostReport.at}${about}${hostReport.detail ? `: ${shorten(hostReport.detail)}` : ''}`;
-    },
-  };
-}
-
-/**
- * For commands that look ahead: whether a controller is at work, what the rules warn of, and which
- * pods the new kubelets would affect.
- */
-function warnAhead(call: Call, snapshot: Snapshot, absence: Doubt | undefined): void {
-  const { stderr } = call;
-  const { pool, review } = snapshot;
-  const doubt = findGenerationDoubt(pool);
-  const note = absence?.detail ?? (doubt && `${doubt.detail}; ${doubt.help}`);
-  if (note !== undefined) writeLine(stderr, `note: pool ${nameOf(pool)}: ${note}`);
-  const refused = review.versionErrors.map(({ field, detail }) => `${field}: ${detail}`);
-  for (const warning of [
-    ...refused,
-    ...review.warnings,
-    ...lostFeatures(snapshot, commandsFor(call, '')),
-  ]) {
-    writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
-  }
-}
-
-/**
- * Forecasts the pool after those that go before it. They keep their own policy unless `isForAll`.
- */
-function forecastInOrder(
-  last: InPlacePool,
-  objects: ClusterObjects,
-  given: ForecastPoolOptions,
-  isForAll: boolean,
-): PoolForecast {
-  const ends = new Map<string, number>();
-  function forecastEndTime(name: string): number {
-    const pool = objects.inPlacePools?.find((each) => nameOf(each) === name);
-    if (pool !== undefined && !ends.has(name)) {
-      forecast(pool, isForAll ? given : { ...given, policy: undefined, changes: undefined });
-    }
-    return ends.get(name) ?? Infinity;
-  }
-  function forecast(pool: InPlacePool, options: ForecastPoolOptions): PoolForecast {
-    // A pool that is still being forecast waits for itself.
-    ends.set(nameOf(pool), Infinity);
-    const end = Math.max(...(pool.spec.after ?? []).map(forecastEndTime));
-    const afterEndsAt =
-      Number.isFinite(end) && end > new Date(options.now).getTime() ? new Date(end) : undefined;
-    const result = forecastPool(buildSnapshot(pool, objects, options.policy), {
-      ...options,
-      afterEndsAt,
+    const { phase, marks } = decodeNode(node);
+    const otherPools = obeyed.filter((other) => other !== stored);
+    members.push({
+      name: nameOf(node),
+      pool,
+      node,
+      phase: areMarksOfOtherPool(node, marks, stored, otherPools) ? 'Idle' : phase,
+      marks,
+      isAuto: pool.isAuto,
+      target: marks.claim?.target,
+      drainPolicy,
     });
-    if (result.rollout.isComplete) {
-      ends.set(nameOf(pool), Date.parse(result.rollout.endsAt ?? result.rollout.now));
-    }
-    return result;
   }
-  return forecast(last, given);
+  return members;
 }
 
 /**
- * The controller stores the record before any other write. For a control plane node, that is all
- * that the first plan does.
+ * Whether the marks of a shared node are about one of its other pools. A claim names its pool.
+ * Without a claim, the marks count for this pool only if the agent reports the node as outdated for
+ * it.
  */
-function recording(pool: InPlacePool, status: InPlacePoolStatus): readonly Decision[] {
-  if (status.record === pool.status?.record) return [];
-  const address = {
+function areMarksOfOtherPool(
+  node: Node,
+  { claim }: NodeMarks,
+  pool: InPlacePool,
+  otherPools: readonly InPlacePool[],
+): boolean {
+  if (otherPools.length === 0) return false;
+  if (claim !== undefined) {
+    return otherPools.some((other) => claim.target.startsWith(`pool:${nameOf(other)}:`));
+  }
+  return hostReportOf(poolView(node, nameOf(pool)).node)?.state !== 'outdated';
+}
+
+function buildPlan(
+  call: Call,
+  snapshot: Snapshot,
+  absence: Doubt | undefined,
+  now: string,
+): PoolPlan {
+  const { pool } = snapshot;
+  const { status, decisions, blocker } = planInPlacePool(snapshot, now);
+
+  printWarnings(call, snapshot, absence);
+  if (blocker?.code === 'POOL_INVALID') {
+    writeLine(call.stderr, `warning: pool ${nameOf(pool)}: ${shorten(blocker.detail)}`);
+  }
+
+  // The controller stores the record before any other write. For a control plane node, that is all
+  // that the first plan does.
+  const hasNewRecord = status.record !== pool.status?.record;
+  return { decisions: hasNewRecord ? [recordDecision(pool, status), ...decisions] : decisions };
+}
+
+function recordDecision(pool: InPlacePool, status: InPlacePoolStatus): Decision {
+  const write: Write = {
     store: 'target',
     resource: resources.inPlacePools,
     object: { name: nameOf(pool) },
     subresource: 'status',
-  } as const;
-  const writes: readonly Write[] = [{ ...address, verb: 'patch', type: 'merge', body: { status } }];
-  return [
-    {
-      kind: 'record',
-      subject: `InPlacePool/${nameOf(pool)}`,
-      why: 'the state of the rollout changed',
-      writes,
-    },
+    verb: 'patch',
+    type: 'merge',
+    body: { status },
+  };
+  return {
+    kind: 'record',
+    subject: `InPlacePool/${nameOf(pool)}`,
+    why: 'the state of the rollout changed',
+    writes: [write],
+  };
+}
+
+/**
+ * Prints what a user should know before trusting a plan or forecast: whether a controller is
+ * working on the pool, what validation warns of, and which pods the new kubelets would affect.
+ */
+function printWarnings(call: Call, snapshot: Snapshot, absence: Doubt | undefined): void {
+  const { stderr } = call;
+  const { pool, review } = snapshot;
+  const name = nameOf(pool);
+
+  const doubt = findGenerationDoubt(pool);
+  if (absence !== undefined) {
+    writeLine(stderr, `note: pool ${name}: ${absence.detail}`);
+  } else if (doubt !== undefined) {
+    writeLine(stderr, `note: pool ${name}: ${doubt.detail}; ${doubt.help}`);
+  }
+
+  const warnings = [
+    ...review.versionErrors.map(({ field, detail }) => `${field}: ${detail}`),
+    ...review.warnings,
+    ...lostFeatures(snapshot, commandsFor(call, '')),
   ];
+  for (const warning of warnings) writeLine(stderr, `warning: pool ${name}: ${warning}`);
+}
+
+/**
+ * Forecasts a pool after the pools that it waits for with `spec.after`. If the command names a
+ * pool, the user's policy applies only to that pool.
+ */
+function forecastAfterPredecessors(
+  call: Call,
+  requested: InPlacePool,
+  objects: ClusterObjects,
+  options: ForecastPoolOptions,
+): PoolForecast {
+  const isForAllPools = call.positionals.length === 0;
+  const predecessorOptions = isForAllPools
+    ? options
+    : { ...options, policy: undefined, changes: undefined };
+  // The end of each pool's rollout in milliseconds, or Infinity if it has none.
+  const endTimes = new Map<string, number>();
+
+  function findEndTime(name: string): number {
+    const pool = objects.inPlacePools?.find((each) => nameOf(each) === name);
+    if (pool !== undefined && !endTimes.has(name)) forecast(pool, predecessorOptions);
+    return endTimes.get(name) ?? Infinity;
+  }
+
+  function forecast(pool: InPlacePool, poolOptions: ForecastPoolOptions): PoolForecast {
+    // This entry ends the recursion if pools wait for each other in a cycle.
+    endTimes.set(nameOf(pool), Infinity);
+    const predecessorsEnd = Math.max(...(pool.spec.after ?? []).map(findEndTime));
+    const waitsForKnownEnd =
+      Number.isFinite(predecessorsEnd) && predecessorsEnd > new Date(poolOptions.now).getTime();
+
+    const result = forecastPool(buildSnapshot(pool, objects, poolOptions.policy), {
+      ...poolOptions,
+      afterEndsAt: waitsForKnownEnd ? new Date(predecessorsEnd) : undefined,
+    });
+    const { isComplete, endsAt, now } = result.rollout;
+    if (isComplete) endTimes.set(nameOf(pool), Date.parse(endsAt ?? now));
+    return result;
+  }
+
+  return forecast(requested, options);
 }

@@ -1,6 +1,5 @@
-// The one place that sorts objects into kinds of pool.
+// Sorts the objects of a cluster into the four kinds of pool, and builds a `Pool` for each.
 import { type InPlacePool, marks, type ObjectMeta } from '@gardener-inplace/api';
-import { nameOf } from '@gardener-inplace/api/helpers';
 import { type NamedPool, type NodePool, nodePools, poolSnapshots } from '@gardener-inplace/rollout';
 import { readNodesLease } from '@gardener-inplace/rollout/nodes';
 import type { ClusterObjects, LoadedPools } from '../find-pool.js';
@@ -9,48 +8,22 @@ import { leasedPool, type LeasedSource } from './leased.js';
 import { machinePool } from './machines.js';
 import { buildPoolFromNodes } from './nodes-alone.js';
 
-/** At most one of the first two lists has entries. */
+type Lease = NonNullable<ClusterObjects['leases']>[number];
+
+/** The sources of all pools. At most one of `withMachines` and `nodesAlone` has entries. */
 export interface PoolsByKind {
+  /** The pools of Gardener, if machines are visible. */
   readonly withMachines: readonly NamedPool[];
+  /** The pools of Gardener, if only their nodes are visible. */
   readonly nodesAlone: readonly NodePool[];
   readonly inPlace: readonly InPlacePool[];
+  /** The pools that a program updates with `runNodeRollout`. */
   readonly leased: readonly LeasedSource[];
-  /** Why a Lease with the label of a pool is left out. */
+  /** One message for each Lease that has the label of a pool but cannot be read. */
   readonly unreadable: readonly string[];
 }
 
-export const isLeaseOfPool = ({
-  metadata,
-}: NonNullable<ClusterObjects['leases']>[number]): boolean =>
-  metadata?.labels?.[marks.nodesPool] !== undefined;
-
-/** @param hasMachines whether machines are visible, even if there are none */
-export function poolsByKind(
-  objects: ClusterObjects,
-  hasMachines = objects.deployments.length > 0,
-): PoolsByKind {
-  const leases = (objects.leases ?? [])
-    .filter(isLeaseOfPool)
-    .map((lease) => ({
-      namespace: lease.metadata?.namespace ?? '',
-      name: lease.metadata?.name ?? '',
-      lease: { metadata: lease.metadata as ObjectMeta },
-      read: readNodesLease(lease, objects.nodes),
-    }))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
-  return {
-    withMachines: hasMachines ? poolSnapshots(objects) : [],
-    nodesAlone: hasMachines ? [] : nodePools(objects),
-    inPlace: [...(objects.inPlacePools ?? [])].sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1)),
-    leased: leases.flatMap(({ read, ...address }) =>
-      read.ok ? { ...address, ...read.value } : [],
-    ),
-    unreadable: leases.flatMap(({ namespace, name, read }) =>
-      read.ok ? [] : `Lease ${namespace}/${name} is skipped: ${read.error.detail}`,
-    ),
-  };
-}
-
+/** Builds the pools that the objects describe. */
 export const poolsIn = (objects: ClusterObjects, kinds = poolsByKind(objects)): LoadedPools => ({
   pools: [
     ...kinds.withMachines.map((pool) => machinePool(pool, objects)),
@@ -61,3 +34,48 @@ export const poolsIn = (objects: ClusterObjects, kinds = poolsByKind(objects)): 
   objects,
   unreadable: kinds.unreadable,
 });
+
+/**
+ * Finds the sources of the pools among the objects.
+ *
+ * @param hasMachines Whether machines are visible, even if there are none.
+ */
+export function poolsByKind(
+  objects: ClusterObjects,
+  hasMachines = objects.deployments.length > 0,
+): PoolsByKind {
+  const { leased, unreadable } = readLeasedPools(objects);
+  return {
+    withMachines: hasMachines ? poolSnapshots(objects) : [],
+    nodesAlone: hasMachines ? [] : nodePools(objects),
+    inPlace: (objects.inPlacePools ?? []).toSorted(byName),
+    leased,
+    unreadable,
+  };
+}
+
+function readLeasedPools({
+  leases = [],
+  nodes,
+}: ClusterObjects): Pick<PoolsByKind, 'leased' | 'unreadable'> {
+  const leased: LeasedSource[] = [];
+  const unreadable: string[] = [];
+  for (const lease of leases.filter(isLeaseOfPool).sort(byName)) {
+    const namespace = lease.metadata?.namespace ?? '';
+    const name = lease.metadata?.name ?? '';
+    const pool = readNodesLease(lease, nodes);
+    if (pool.ok) {
+      const metadata = lease.metadata as ObjectMeta;
+      leased.push({ namespace, name, lease: { metadata }, ...pool.value });
+    } else {
+      unreadable.push(`Lease ${namespace}/${name} is skipped: ${pool.error.detail}`);
+    }
+  }
+  return { leased, unreadable };
+}
+
+export const isLeaseOfPool = ({ metadata }: Lease): boolean =>
+  metadata?.labels?.[marks.nodesPool] !== undefined;
+
+const byName = (a: InPlacePool | Lease, b: InPlacePool | Lease): number =>
+  (a.metadata?.name ?? '') < (b.metadata?.name ?? '') ? -1 : 1;

@@ -1,38 +1,85 @@
-// A pool that a program of the user's rolls with `runNodeRollout`. Its Lease describes it.
-import { marks, type Node, resources } from '@gardener-inplace/api';
+// Implements `Pool` for a pool that the user's own program updates with `runNodeRollout`. That
+// program describes the pool in a Lease.
+import { marks, type Node, resources, type Result } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { decodeNode } from '@gardener-inplace/node-state';
 import {
   forecastPool,
+  type NodePool,
   nodePools,
   type NodesPlan,
+  type NodesSnapshot,
   planNodes,
   type PoolPolicy,
   rolloutHistory,
+  type SetAside,
   setAsideWrite,
+  type Timeline,
+  type Write,
 } from '@gardener-inplace/rollout';
 import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
 import { summarizePlan } from '../../output/pool-report.js';
 import { Problem } from '../../problem/problem.js';
-import { type ClusterObjects, ifGiven, type LapsedLease, uncheckedPods } from '../find-pool.js';
-import type { Absence, Doubt, Pause, Pool, PoolFigures } from '../pool.js';
+import { type ClusterObjects, ifGiven, type LapsedLease } from '../find-pool.js';
+import type { Absence, Doubt, Pause, Pool, PoolFigures, PoolMember } from '../pool.js';
 import { emptyPool } from './nodes-alone.js';
+import { uncheckedPods } from './unchecked-pods.js';
 
 export interface LeasedSource extends LeasedPool {
   readonly namespace: string;
   readonly name: string;
   readonly lease: Pause['objects'][number];
-  /** The Lease that its program renews while it calls `update`. */
+  /** Set if the program has stopped renewing the Lease that it holds while it calls `update`. */
   readonly lapsed?: LapsedLease | undefined;
 }
 
+/** A leased pool in the forms that the rollout library reads. */
+interface LeasedState {
+  readonly source: LeasedSource;
+  readonly objects: ClusterObjects;
+  readonly snapshot: NodesSnapshot;
+  /** What the nodes alone show, read in the same way as for a pool of Gardener. */
+  readonly nodePool: NodePool;
+}
+
 export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool {
-  const { namespace, name, target, record, setAside, steering, options, lease } = source;
+  const { name, namespace, options } = source;
+  const snapshot = buildSnapshot(source, objects);
+  const state: LeasedState = { source, objects, snapshot, nodePool: readAsNodePool(source) };
+
+  const pool: Pool = {
+    name,
+    kind: 'lease',
+    namespace,
+    isAuto: isAutomatic(source),
+    mayBeConducted: false,
+    policy: (userPolicy) => effectivePolicy(source, userPolicy),
+    members: () => nodesOf(source).map((node) => toMember(pool, node)),
+    unknowns: (call) => uncheckedPods(call, objects),
+    report: (policy, now) => buildFigures(state, effectivePolicy(source, policy), now),
+    history: (policy, now) => buildHistory(state, effectivePolicy(source, policy), now),
+    forecast: (_call, forecastOptions) =>
+      forecastPool({ ...snapshot, policy: source.policy, options }, forecastOptions),
+    plan: (_call, policy, now) =>
+      planNodes(snapshot, effectivePolicy(source, policy), now, options),
+    pause: () => describePause(source),
+    setAside: (subject, decision, { now }) => planSetAside(source, subject, decision, now),
+  };
+  return pool;
+}
+
+const nodesOf = (source: LeasedSource): readonly Node[] => source.nodes as readonly Node[];
+
+const isAutomatic = ({ options }: LeasedSource): boolean =>
+  options.updateStrategy !== 'ManualInPlaceUpdate';
+
+const effectivePolicy = (source: LeasedSource, userPolicy: PoolPolicy): PoolPolicy =>
+  ifGiven(userPolicy) ?? source.policy;
+
+function buildSnapshot(source: LeasedSource, objects: ClusterObjects): NodesSnapshot {
+  const { nodes, target, record, setAside, steering } = source;
   const { pods = [], budgets = [], volumes, replicas, shootInfo, resourceSlices } = objects;
-  const nodes = source.nodes as readonly Node[];
-  const isAuto = options.updateStrategy !== 'ManualInPlaceUpdate';
-  const stored = { target, record, setAside, steering };
-  const snapshot = {
+  return {
     nodes,
     otherNodes: objects.nodes,
     pods,
@@ -41,94 +88,103 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     replicas,
     shootInfo,
     resourceSlices,
-    ...stored,
+    target,
+    record,
+    setAside,
+    steering,
   };
-  const planWith = (policy: PoolPolicy, now: string) =>
-    planNodes(snapshot, ifGiven(policy) ?? source.policy, now, options);
-  // What the nodes alone show is read as in a pool of Gardener's.
-  const labelled = nodes.map((node) => ({
-    ...node,
-    metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: name } },
-  }));
-  const [alone = emptyPool(name)] = nodePools({ nodes: labelled });
-  const refuse = (
-    what = 'reads no decisions from its Lease',
-    help = 'upgrade its libraries, or hold its nodes',
-  ): never => {
-    throw new Problem('NOT_SUPPORTED', {
-      where: `pool ${name}`,
-      detail: `the pool's program ${what}`,
-      help,
-    });
-  };
-
-  function report(policy: PoolPolicy, now: string): PoolFigures {
-    const doubt = findLeasedPoolDoubt(source, objects.nodes);
-    const absence = source.lapsed && describeProgramAbsence(source.lapsed);
-    const own = summarizePlan(withHelpForLabels(planWith(policy, now), source), absence ?? doubt);
-    const unavailableCount = alone.members.filter((each) => each.away).length;
-    const limit = isAuto ? ((ifGiven(policy) ?? source.policy).maxUnavailable ?? 1) : '';
-    return {
-      report: { ...own, isComplete: own.isComplete && doubt === undefined },
-      doubt,
-      target,
-      absence,
-      unseenProgram: 'its program',
-      moreData: () => ({ nodeRollout: { target, labels: source.labels } }),
-      total: own.nodes.length,
-      away: unavailableCount,
-      limit,
-      limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${unavailableCount}`],
-      cells: {},
-    };
-  }
-
-  const drainPolicy = (policy: PoolPolicy): PoolPolicy => ifGiven(policy) ?? source.policy;
-  const pool: Pool = {
-    name,
-    kind: 'lease',
-    namespace,
-    isAuto,
-    mayBeConducted: false,
-    report,
-    policy: drainPolicy,
-    members: () =>
-      nodes.map((node) => {
-        const state = decodeNode(node);
-        return {
-          ...state,
-          name: nameOf(node),
-          pool,
-          node,
-          isAuto,
-          target: state.marks.claim?.target,
-          drainPolicy,
-        };
-      }),
-    unknowns: (call) => uncheckedPods(call, objects),
-    history(policy, now) {
-      const { total, report: figures } = report(policy, now);
-      return {
-        ...rolloutHistory(alone, { policy: ifGiven(policy) ?? source.policy, now }),
-        note: `${figures.updated} of ${total} up to date.`,
-      };
-    },
-    forecast: (_, given) => forecastPool({ ...snapshot, policy: source.policy, options }, given),
-    plan: (_, policy, now) => planWith(policy, now),
-    pause: () =>
-      steering === undefined
-        ? refuse()
-        : { store: 'target', resource: resources.leases, objects: [lease] },
-    setAside(node, decision, { now }) {
-      const result = setAsideWrite(source, node, decision, { lease, now });
-      if (setAside !== undefined && Object.hasOwn(setAside, node)) {
-        refuse(`sets ${node} aside itself`, 'change its option setAside');
-      }
-      return steering === undefined && result.ok ? refuse() : result;
-    },
-  };
-  return pool;
 }
+
+/** `nodePools` groups nodes by Gardener's pool label, so it gets copies that have this label. */
+function readAsNodePool(source: LeasedSource): NodePool {
+  const labelledNodes = nodesOf(source).map((node) => ({
+    ...node,
+    metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: source.name } },
+  }));
+  return nodePools({ nodes: labelledNodes })[0] ?? emptyPool(source.name);
+}
+
+function toMember(pool: Pool, node: Node): PoolMember {
+  const nodeState = decodeNode(node);
+  return {
+    ...nodeState,
+    name: nameOf(node),
+    pool,
+    node,
+    isAuto: pool.isAuto,
+    target: nodeState.marks.claim?.target,
+    drainPolicy: (policy) => pool.policy(policy),
+  };
+}
+
+function buildFigures(state: LeasedState, policy: PoolPolicy, now: string): PoolFigures {
+  const { source, objects, snapshot, nodePool } = state;
+  const { target, labels, lapsed, options } = source;
+  const doubt = findDoubt(source, objects.nodes);
+  const absence = lapsed ? describeProgramAbsence(lapsed) : undefined;
+  const plan = withHelpForLabels(planNodes(snapshot, policy, now, options), source);
+  const report = summarizePlan(plan, absence ?? doubt);
+
+  const isAuto = isAutomatic(source);
+  const limit = isAuto ? (policy.maxUnavailable ?? 1) : '';
+  const unavailableCount = nodePool.members.filter(({ away }) => away).length;
+  return {
+    report: { ...report, isComplete: report.isComplete && doubt === undefined },
+    doubt,
+    target,
+    absence,
+    unseenProgram: 'its program',
+    moreData: () => ({ nodeRollout: { target, labels } }),
+    total: report.nodes.length,
+    away: unavailableCount,
+    limit,
+    limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${unavailableCount}`],
+    cells: {},
+  };
+}
+
+function buildHistory(state: LeasedState, policy: PoolPolicy, now: string): Timeline {
+  const { total, report } = buildFigures(state, policy, now);
+  return {
+    ...rolloutHistory(state.nodePool, { policy, now }),
+    note: `${report.updated} of ${total} up to date.`,
+  };
+}
+
+function describePause({ name, steering, lease }: LeasedSource): Pause {
+  if (steering === undefined) throw readsNoDecisions(name);
+  return { store: 'target', resource: resources.leases, objects: [lease] };
+}
+
+function planSetAside(
+  source: LeasedSource,
+  subject: string,
+  decision: SetAside | undefined,
+  now: string,
+): Result<Write | undefined> {
+  const { name, lease, setAside = {}, steering } = source;
+  const result = setAsideWrite(source, subject, decision, { lease, now });
+
+  if (Object.hasOwn(setAside, subject)) {
+    throw notSupported(name, `sets ${subject} aside itself`, 'change its option setAside');
+  }
+  if (steering === undefined && result.ok) throw readsNoDecisions(name);
+  return result;
+}
+
+const readsNoDecisions = (pool: string): Problem =>
+  notSupported(
+    pool,
+    'reads no decisions from its Lease',
+    'upgrade its libraries, or hold its nodes',
+  );
+
+const notSupported = (pool: string, reason: string, help: string): Problem =>
+  new Problem('NOT_SUPPORTED', {
+    where: `pool ${pool}`,
+    detail: `the pool's program ${reason}`,
+    help,
+  });
 
 function describeProgramAbsence({ namespace, name, since }: LapsedLease): Absence & Doubt {
   const summary = "the pool's program is not active";
@@ -136,13 +192,15 @@ function describeProgramAbsence({ namespace, name, since }: LapsedLease): Absenc
   return { summary, detail, help: 'start it again, or read its log' };
 }
 
-/** The planner's help for an empty pool is meant for the author of a program. */
+/** Replaces the planner's help for an empty pool, which is meant for the author of a program. */
 function withHelpForLabels(plan: NodesPlan, { labels }: LeasedPool): NodesPlan {
   const { poolStatus } = plan;
   if (plan.nodes.length > 0 || poolStatus.blocker?.code !== 'NOTHING_TO_SELECT') return plan;
-  const help = `check that nodes have the labels ${Object.entries(labels)
-    .map((label) => label.join('='))
-    .join()}`;
+
+  const selector = Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',');
+  const help = `check that nodes have the labels ${selector}`;
   const blocker = { ...poolStatus.blocker, help, detail: `${poolStatus.blocker.cause}; ${help}` };
   return {
     ...plan,
@@ -150,21 +208,23 @@ function withHelpForLabels(plan: NodesPlan, { labels }: LeasedPool): NodesPlan {
   };
 }
 
-function findLeasedPoolDoubt(
-  { doubt, labels }: LeasedPool,
-  nodes: readonly Node[],
-): Doubt | undefined {
+function findDoubt({ doubt, labels }: LeasedPool, allNodes: readonly Node[]): Doubt | undefined {
   if (doubt !== undefined) {
     return {
       detail: doubt,
       help: 'check that its program is running, and upgrade it and kubectl inplace',
     };
   }
-  const isGardeners = ({ metadata: { labels: has = {} } = {} }: Node): boolean =>
-    marks.pool in has && Object.entries(labels).every(([key, value]) => has[key] === value);
-  const left = nodes.filter(isGardeners).map(nameOf);
-  const help = 'choose labels that match only nodes without a Machine';
-  return left.length === 0
-    ? undefined
-    : { detail: `Gardener updates ${listed(left)}, so the pool is never complete`, help };
+
+  // The program leaves out the nodes that Gardener updates, even if they have the pool's labels.
+  const gardenerNodes = allNodes.filter(({ metadata }) => {
+    const nodeLabels = metadata?.labels ?? {};
+    const hasPoolLabels = Object.entries(labels).every(([key, value]) => nodeLabels[key] === value);
+    return hasPoolLabels && marks.pool in nodeLabels;
+  });
+  if (gardenerNodes.length === 0) return undefined;
+  return {
+    detail: `Gardener updates ${listed(gardenerNodes.map(nameOf))}, so the pool is never complete`,
+    help: 'choose labels that match only nodes without a Machine',
+  };
 }

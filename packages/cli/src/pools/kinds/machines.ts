@@ -1,16 +1,15 @@
-// A pool of Gardener with its machines.
+// Implements `Pool` for a pool of Gardener whose MachineDeployments and Machines are visible.
 import { resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import {
   explain,
   explainNodePool,
-  forecastPool,
   type NamedPool,
+  type NodePoolReport,
   nodePools,
   planPool,
   type PoolPolicy,
-  rolloutHistory,
-  setAsideWrite,
+  type PoolSnapshot,
 } from '@gardener-inplace/rollout';
 import {
   doesGardenerSelect,
@@ -18,124 +17,132 @@ import {
   isDrainedByGardener,
   mergeConductorReport,
 } from '@gardener-inplace/rollout/internal';
-import { recordHolder, viewPool } from '@gardener-inplace/rollout/machines';
+import { type PoolView, recordHolder, viewPool } from '@gardener-inplace/rollout/machines';
 import { forGardener } from '../../files/read-policy.js';
 import { limitLines } from '../../output/pool-report.js';
 import { withConfiguredTarget } from '../../output/versions.js';
-import {
-  type ClusterObjects,
-  conductorFacts,
-  conductorPolicy,
-  ifGiven,
-  isBeingRolled,
-} from '../find-pool.js';
-import type { Pool, PoolFigures } from '../pool.js';
-import { hiddenLease } from './nodes-alone.js';
+import { type ClusterObjects, conductorFacts, ifGiven, isBeingRolled } from '../find-pool.js';
+import type { Absence, Doubt, Pause, Pool, PoolFigures, PoolMember } from '../pool.js';
+import { gardenerPoolMethods, hiddenLeaseDoubt } from './gardener-pool.js';
 
-const nobodyLeads = { summary: 'no controller is active' };
+const noActiveController: Absence = { summary: 'no controller is active' };
+
+const unreadableObjectsDoubt: Doubt = {
+  detail: 'some objects cannot be read',
+  help: 'fix what -o yaml lists under "unreadable"',
+};
 
 export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const { namespace, name, snapshot } = source;
   const view = viewPool(snapshot);
-  const facts = conductorFacts(objects, name);
-  const holder = recordHolder(snapshot.deployments);
+  const { isAuto } = view;
   const pool: Pool = {
     name,
     kind: 'machinedeployment',
     namespace,
-    isAuto: view.isAuto,
-    mayBeConducted: !view.isAuto,
-    gardenerSelects: doesGardenerSelect(snapshot, view.isAuto),
-    policy: (given) => ifGiven(given) ?? conductorPolicy(objects, name) ?? {},
-    members: () =>
-      view.members.flatMap(({ node, state, phase, isUpdated, deployment, machine }) => {
-        if (node === undefined || state === undefined) return [];
-        return {
-          name: nameOf(node),
-          pool,
-          node,
-          phase,
-          marks: state.marks,
-          isAuto: deployment.isAuto,
-          isUpdated,
-          isDrainedByGardener: isDrainedByGardener(snapshot, deployment.isAuto, state.marks),
-          target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
-          drainPolicy: (policy) =>
-            drainPolicyForMachine(snapshot, machine.spec, forGardener(policy)),
-        };
-      }),
+    isAuto,
+    mayBeConducted: !isAuto,
+    gardenerSelects: doesGardenerSelect(snapshot, isAuto),
+    ...gardenerPoolMethods(source, objects),
+    members: () => listMembers(pool, snapshot, view),
     unknowns: () => [],
-    report: (policy, now) =>
-      buildMachinePoolFigures(source, view.isAuto, objects, forGardener(policy), now),
-    history: (policy, now) =>
-      rolloutHistory(source, { ...facts, policy: ifGiven(forGardener(policy)), now }),
-    forecast: (_, options) =>
-      forecastPool(source, {
-        ...options,
-        ...facts,
-        policy: options.policy && forGardener(options.policy),
-      }),
-    plan: (_, policy, now) => ({
+    report: (policy, now) => buildFigures(source, view, objects, forGardener(policy), now),
+    plan: (_call, policy, now) => ({
       decisions: planPool(snapshot, forGardener(policy), now),
       leader: snapshot.leader,
     }),
-    pause: () => ({
-      store: 'control',
-      resource: resources.machineDeployments,
-      // Once the holder of the record is paused, no new selection can be written.
-      objects: [...snapshot.deployments].sort(
-        (a, b) => Number(b === holder) - Number(a === holder),
-      ),
-    }),
-    setAside: (...request) => setAsideWrite(source, ...request),
+    pause: () => describePause(snapshot),
   };
   return pool;
 }
 
-function buildMachinePoolFigures(
-  source: NamedPool,
-  isAuto: boolean,
+/** Lists the nodes of the pool. A machine without a node is left out. */
+function listMembers(pool: Pool, snapshot: PoolSnapshot, view: PoolView): readonly PoolMember[] {
+  const members: PoolMember[] = [];
+  for (const { node, state, phase, isUpdated, deployment, machine } of view.members) {
+    if (node === undefined || state === undefined) continue;
+    members.push({
+      name: nameOf(node),
+      pool,
+      node,
+      phase,
+      marks: state.marks,
+      isAuto: deployment.isAuto,
+      isUpdated,
+      isDrainedByGardener: isDrainedByGardener(snapshot, deployment.isAuto, state.marks),
+      target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
+      drainPolicy: (policy) => drainPolicyForMachine(snapshot, machine.spec, forGardener(policy)),
+    });
+  }
+  return members;
+}
+
+function describePause({ deployments }: PoolSnapshot): Pause {
+  // The deployment with the record comes first. Once it is paused, no new selection can be written.
+  const holder = recordHolder(deployments);
+  return {
+    store: 'control',
+    resource: resources.machineDeployments,
+    objects: [
+      ...deployments.filter((deployment) => deployment === holder),
+      ...deployments.filter((deployment) => deployment !== holder),
+    ],
+  };
+}
+
+function buildFigures(
+  { name, snapshot }: NamedPool,
+  { isAuto }: PoolView,
   objects: ClusterObjects,
   policy: PoolPolicy,
   now: string,
 ): PoolFigures {
-  const { name, snapshot } = source;
-  const facts = conductorFacts(objects, name);
-  const own = explain(snapshot, policy, now);
-  const isConducted = !isAuto && (ifGiven(policy) ?? facts.lease) !== undefined;
-  const nodePool = isConducted ? nodePools(objects).find((pool) => pool.name === name) : undefined;
-  const conducted =
-    nodePool && explainNodePool(nodePool, { ...facts, policy: ifGiven(policy), now });
+  const machineReport = explain(snapshot, policy, now);
+  const conductorReport = isAuto ? undefined : explainAsConductor(name, objects, policy, now);
   const report = withConfiguredTarget(
-    conducted ? mergeConductorReport(own, conducted) : own,
+    conductorReport ? mergeConductorReport(machineReport, conductorReport) : machineReport,
     objects.configuredVersions?.get(name),
   );
+
   const { replicas, selected, down, maxUnavailable, surge } = report.budget;
-  // Gardener allows no limit in a manual pool.
-  const limit = isAuto ? maxUnavailable + surge : (conducted?.limit ?? '');
-  const unreadable = {
-    detail: 'some objects cannot be read',
-    help: 'fix what -o yaml lists under "unreadable"',
-  };
-  const leaseDoubt = !isAuto && objects.areLeasesHidden === true ? hiddenLease : undefined;
+  // Gardener allows no limit in a manual pool, so only a conductor can have one.
+  const conductorLimit = conductorReport?.limit;
+  const limit = isAuto ? maxUnavailable + surge : (conductorLimit ?? '');
+  const limitText = isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit;
+
+  const leaseDoubt = !isAuto && objects.areLeasesHidden === true ? hiddenLeaseDoubt : undefined;
   return {
     moreData: (node) =>
-      node === undefined && conducted?.limit !== undefined
-        ? { conductorLimit: conducted.limit }
-        : {},
+      node === undefined && conductorLimit !== undefined ? { conductorLimit } : {},
     report,
     total: replicas,
     away: selected + down,
     limit,
-    limitLines: limitLines(
-      report,
-      isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit,
-    ),
-    doubt: report.unreadable.length > 0 ? unreadable : leaseDoubt,
-    absence: report.leader === 'nobody' ? nobodyLeads : undefined,
+    limitLines: limitLines(report, limitText),
+    doubt: report.unreadable.length > 0 ? unreadableObjectsDoubt : leaseDoubt,
+    absence: report.leader === 'nobody' ? noActiveController : undefined,
     unseenProgram: !isAuto && isBeingRolled(objects, name) ? 'roll' : undefined,
     cells: { MACHINE: ({ machine }) => machine },
     nodeLine: ({ machine, isUpdated }) =>
       `machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`,
   };
+}
+
+/**
+ * Reports on a manual pool as its conductor sees it. Returns undefined if there is neither a Lease
+ * of a conductor nor a policy from the user.
+ */
+function explainAsConductor(
+  name: string,
+  objects: ClusterObjects,
+  policy: PoolPolicy,
+  now: string,
+): NodePoolReport | undefined {
+  const facts = conductorFacts(objects, name);
+  const userPolicy = ifGiven(policy);
+  if (facts.lease === undefined && userPolicy === undefined) return undefined;
+
+  const nodePool = nodePools(objects).find((pool) => pool.name === name);
+  if (nodePool === undefined) return undefined;
+  return explainNodePool(nodePool, { ...facts, policy: userPolicy, now });
 }

@@ -1,14 +1,7 @@
-// A pool of Gardener whose machines are not visible: all nodes with the same pool label.
+// Implements `Pool` for a pool of Gardener whose machines are not visible. The pool then consists
+// of all nodes with the same pool label, and its strategy is unknown.
 import { isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
-import {
-  explainNodePool,
-  forecastPool,
-  holdOf,
-  type NodePool,
-  rolloutHistory,
-  setAsideWrite,
-} from '@gardener-inplace/rollout';
-import { readConductorRecord } from '@gardener-inplace/rollout/conductor';
+import { explainNodePool, holdOf, type NodePool, type PoolPolicy } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../../command-line/command.js';
 import { forGardener } from '../../files/read-policy.js';
@@ -18,25 +11,38 @@ import { holdsMayBeIgnored } from '../automatic-pools.js';
 import {
   type ClusterObjects,
   conductorFacts,
-  conductorPolicy,
+  findUnfinishedRollout,
   ifGiven,
   isBeingRolled,
-  uncheckedPods,
 } from '../find-pool.js';
-import type { Pool } from '../pool.js';
+import type { Pool, PoolFigures, PoolMember } from '../pool.js';
+import { gardenerPoolMethods, hiddenLeaseDoubt } from './gardener-pool.js';
+import { uncheckedPods } from './unchecked-pods.js';
 
 /** What a command has to assume about a pool that has no conductor either. */
-const assumptions: Readonly<Record<string, string>> = {
+const assumptionsByCommand: Readonly<Record<string, string>> = {
   simulate: 'the forecast assumes a manual pool',
   select: 'it is unknown whether the pool is manual',
 };
 
-export const hiddenLease = {
-  detail:
-    'you may not read the Lease of roll, so soaks and nodes that are degraded, lost or set aside are not shown',
-  help: 'ask for the RBAC permission to get Leases in kube-system',
-};
+export function buildPoolFromNodes(source: NodePool, objects: ClusterObjects): Pool {
+  const mayGardenerSelect = !hasOurClaim(source) && !isSelectedOnlyByRoll(source, objects);
+  const pool: Pool = {
+    name: source.name,
+    kind: undefined,
+    namespace: '',
+    isAuto: undefined,
+    mayBeConducted: true,
+    gardenerSelects: mayGardenerSelect ? 'if-automatic' : undefined,
+    ...gardenerPoolMethods(source, objects),
+    members: () => listMembers(pool, source),
+    unknowns: (call) => listUnknowns(call, pool, source, objects),
+    report: (policy, now) => buildFigures(source, objects, forGardener(policy), now),
+  };
+  return pool;
+}
 
+/** Returns the source for a pool without nodes. */
 export const emptyPool = (name: string): NodePool => ({
   name,
   members: [],
@@ -44,79 +50,7 @@ export const emptyPool = (name: string): NodePool => ({
   cluster: { nodes: [], pods: [], budgets: [] },
 });
 
-export function buildPoolFromNodes(source: NodePool, objects: ClusterObjects): Pool {
-  const { name } = source;
-  const facts = conductorFacts(objects, name);
-  const doubt = objects.areLeasesHidden === true ? hiddenLease : undefined;
-  const mayGardenerSelect = !hasOurClaim(source) && !isSelectedOnlyByRoll(source, objects);
-  const aboutHolds = (call: Call): string | undefined =>
-    mayGardenerSelect && showsHeldNode(call, source) ? holdsMayBeIgnored : undefined;
-  function withoutMachines({ command, flags }: Call): string | undefined {
-    if (source.isRolling && facts.lease === undefined && command in assumptions) {
-      return `no machines are visible, so ${assumptions[command]}`;
-    }
-    const isWide = command === 'status' && flags.output === 'wide';
-    return isWide
-      ? "no machines are visible, and nodes do not show a pool's strategy, maxUnavailable or timeouts"
-      : undefined;
-  }
-  const pool: Pool = {
-    name,
-    kind: undefined,
-    namespace: '',
-    isAuto: undefined,
-    mayBeConducted: true,
-    gardenerSelects: mayGardenerSelect ? 'if-automatic' : undefined,
-    policy: (given) => ifGiven(given) ?? conductorPolicy(objects, name) ?? {},
-    members: () =>
-      source.members.map((member) => ({
-        ...member,
-        pool,
-        isAuto: undefined,
-        // Only a claim shows that our controller is in charge. It replaces a target that is out of
-        // date.
-        target: member.marks.claim?.target,
-        drainPolicy: (policy) =>
-          resolvePolicy(forGardener(policy)).isDrainTimeoutStated || policy.onDrainTimeout
-            ? policy
-            : undefined,
-      })),
-    unknowns: (call) =>
-      [
-        withoutMachines(call) ?? [],
-        aboutHolds(call) ?? [],
-        doubt?.detail ?? [],
-        uncheckedPods(call, objects),
-      ].flat(),
-    report(policy, now) {
-      const own = explainNodePool(source, { ...facts, policy: ifGiven(forGardener(policy)), now });
-      const report = withConfiguredTarget(own, objects.configuredVersions?.get(name));
-      const { nodes, away, limit = unknown } = report;
-      return {
-        report,
-        total: nodes.length,
-        away,
-        limit,
-        doubt,
-        unseenProgram: isBeingRolled(objects, name) ? 'roll' : undefined,
-        limitLines: [`limit: ${limit}; unavailable: ${away}`],
-        cells: { MACHINE: ({ machine }) => machine },
-      };
-    },
-    history: (policy, now) =>
-      rolloutHistory(source, { ...facts, policy: ifGiven(forGardener(policy)), now }),
-    forecast: (_, options) =>
-      forecastPool(source, {
-        ...options,
-        ...facts,
-        policy: options.policy && forGardener(options.policy),
-      }),
-    setAside: (...request) => setAsideWrite(source, ...request),
-  };
-  return pool;
-}
-
-/** Our controller respects holds in a pool of either strategy. */
+/** Whether our controller has claimed a node. It respects holds in a pool of either strategy. */
 const hasOurClaim = ({ members }: NodePool): boolean =>
   members.some(({ marks }) => marks.claim !== undefined && !isTakenUpElsewhere(marks));
 
@@ -126,25 +60,102 @@ const hasOurClaim = ({ members }: NodePool): boolean =>
  * a rollout ended.
  */
 function isSelectedOnlyByRoll({ name, members }: NodePool, objects: ClusterObjects): boolean {
-  const stored = readConductorRecord(conductorFacts(objects, name).lease);
-  const record = stored.ok ? stored.value : undefined;
-  if (record === undefined || record.endedAt !== undefined) return false;
-  if (
-    [...record.slots, ...record.finished].some(({ foreignRound }) => foreignRound !== undefined)
-  ) {
-    return false;
+  const record = findUnfinishedRollout(objects, name);
+  if (record === undefined) return false;
+
+  const hasForeignSelection = [...record.slots, ...record.finished].some(
+    ({ foreignRound }) => foreignRound !== undefined,
+  );
+  if (hasForeignSelection) return false;
+
+  // The record lacks the nodes that were selected after `roll` was interrupted.
+  const recordedNodes = new Set(record.slots.map(({ node }) => node));
+  return members.every((member) => !member.marks.selected || recordedNodes.has(member.name));
+}
+
+const listMembers = (pool: Pool, { members }: NodePool): readonly PoolMember[] =>
+  members.map((member) => ({
+    ...member,
+    pool,
+    isAuto: undefined,
+    // Only a claim shows that our controller is in charge. If the claim's target is out of date,
+    // the controller replaces it.
+    target: member.marks.claim?.target,
+    drainPolicy,
+  }));
+
+/** Nodes do not show a pool's drain timeout, so only the policy can say how a drain ends. */
+function drainPolicy(policy: PoolPolicy): PoolPolicy | undefined {
+  const { isDrainTimeoutStated } = resolvePolicy(forGardener(policy));
+  return isDrainTimeoutStated || policy.onDrainTimeout ? policy : undefined;
+}
+
+function listUnknowns(
+  call: Call,
+  pool: Pool,
+  source: NodePool,
+  objects: ClusterObjects,
+): readonly string[] {
+  const notes: string[] = [];
+  const machinesNote = describeMissingMachines(call, source, objects);
+  if (machinesNote !== undefined) notes.push(machinesNote);
+  if (pool.gardenerSelects !== undefined && showsHeldNode(call, source)) {
+    notes.push(holdsMayBeIgnored);
   }
-  // The record misses what was selected after roll was interrupted.
-  const recorded = new Set(record.slots.map(({ node }) => node));
-  return members.every((member) => !member.marks.selected || recorded.has(member.name));
+  if (objects.areLeasesHidden === true) notes.push(hiddenLeaseDoubt.detail);
+  return [...notes, ...uncheckedPods(call, objects)];
+}
+
+/** Says what the lack of machines means for this command, if it matters. */
+function describeMissingMachines(
+  { command, flags }: Call,
+  { name, isRolling }: NodePool,
+  objects: ClusterObjects,
+): string | undefined {
+  const isRollingWithoutConductor = isRolling && conductorFacts(objects, name).lease === undefined;
+  if (isRollingWithoutConductor && command in assumptionsByCommand) {
+    return `no machines are visible, so ${assumptionsByCommand[command]}`;
+  }
+  if (command === 'status' && flags.output === 'wide') {
+    return "no machines are visible, and nodes do not show a pool's strategy, maxUnavailable or timeouts";
+  }
+  return undefined;
 }
 
 /** Whether the command reports that a node of the pool waits because it is held. */
 function showsHeldNode(call: Call, { name, members }: NodePool): boolean {
   if (call.command !== 'status' && call.command !== 'explain') return false;
+
   const subject = call.names?.[0]?.name ?? name;
-  const shown = subject === name ? members : members.filter((member) => member.name === subject);
-  return shown.some(
+  const reportedMembers =
+    subject === name ? members : members.filter((member) => member.name === subject);
+  return reportedMembers.some(
     ({ node, phase }) => phase === 'Candidate' && holdOf(node, nowOf(call)) !== undefined,
   );
+}
+
+function buildFigures(
+  source: NodePool,
+  objects: ClusterObjects,
+  policy: PoolPolicy,
+  now: string,
+): PoolFigures {
+  const { name } = source;
+  const facts = conductorFacts(objects, name);
+  const report = withConfiguredTarget(
+    explainNodePool(source, { ...facts, policy: ifGiven(policy), now }),
+    objects.configuredVersions?.get(name),
+  );
+
+  const { nodes, away, limit = unknown } = report;
+  return {
+    report,
+    total: nodes.length,
+    away,
+    limit,
+    doubt: objects.areLeasesHidden === true ? hiddenLeaseDoubt : undefined,
+    unseenProgram: isBeingRolled(objects, name) ? 'roll' : undefined,
+    limitLines: [`limit: ${limit}; unavailable: ${away}`],
+    cells: { MACHINE: ({ machine }) => machine },
+  };
 }

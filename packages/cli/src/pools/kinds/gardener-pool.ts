@@ -1,0 +1,46 @@
+// Implements the part of `Pool` that is the same for every pool of Gardener, whether or not its
+// machines are visible.
+import {
+  forecastPool,
+  type NamedPool,
+  type NodePool,
+  rolloutHistory,
+  setAsideWrite,
+} from '@gardener-inplace/rollout';
+import { forGardener } from '../../files/read-policy.js';
+import {
+  type ClusterObjects,
+  conductorFacts,
+  findUnfinishedRollout,
+  ifGiven,
+} from '../find-pool.js';
+import type { Doubt, Pool } from '../pool.js';
+
+export const hiddenLeaseDoubt: Doubt = {
+  detail:
+    'you may not read the Lease of roll, so soaks and nodes that are degraded, lost or set aside are not shown',
+  help: 'ask for the RBAC permission to get Leases in kube-system',
+};
+
+/**
+ * Builds the shared methods. They take the rollout of a conductor into account, if there is one.
+ */
+export function gardenerPoolMethods(
+  source: NamedPool | NodePool,
+  objects: ClusterObjects,
+): Pick<Pool, 'policy' | 'history' | 'forecast' | 'setAside'> {
+  const facts = conductorFacts(objects, source.name);
+  return {
+    policy: (userPolicy) =>
+      ifGiven(userPolicy) ?? findUnfinishedRollout(objects, source.name)?.policy ?? {},
+    history: (policy, now) =>
+      rolloutHistory(source, { ...facts, policy: ifGiven(forGardener(policy)), now }),
+    forecast: (_call, options) =>
+      forecastPool(source, {
+        ...options,
+        ...facts,
+        policy: options.policy && forGardener(options.policy),
+      }),
+    setAside: (name, decision, options) => setAsideWrite(source, name, decision, options),
+  };
+}
