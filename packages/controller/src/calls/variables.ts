@@ -68,12 +68,13 @@ export function expand(
     const isReplacedInScript = writtenName === 'NODE' || writtenName === 'POOL';
     if (place === 'script' && !isReplacedInScript) return undefined;
 
-    const value = buildVariables(call)[name] ?? '';
+    const variables = buildVariables(call);
+    const value = variables[name] ?? '';
     refuseUnsafeValue({ name, writtenName, value, template, place, isCode }, call);
 
     // A header takes only ASCII, and escaping for a chat adds other characters.
     if (place === 'header') return value;
-    const escaped = name === 'TEXT' ? escapeForChat(value) : value;
+    const escaped = withEscapedText(variables)[name] ?? '';
     return place === 'url' ? encodeURIComponent(escaped) : escaped;
   });
 }
