@@ -1,3 +1,4 @@
+// Builds the API reference with typedoc, and the page of the manual that links to it.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {

@@ -42,7 +42,11 @@ function listExportedNames(
   return module === undefined ? [] : checker.getExportsOfModule(module).map(({ name }) => name);
 }
 
-/** Replaces an entry's groups by its sections, if it has any. No export may get lost on the way. */
+/**
+ * Replaces an entry's groups by its sections, if it has any.
+ *
+ * @throws Error if an export is in no section, because the reference would not list it.
+ */
 export function groupByPurpose(entry: DeclarationReflection, sections: readonly Section[]): void {
   if (sections.length === 0) return;
   const exports = entry.children ?? [];

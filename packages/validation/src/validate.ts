@@ -1,5 +1,5 @@
 // One function for each kind of object, which runs that kind's rules. For a Shoot these are only
-// parts of the verdict, which verdict.ts has.
+// parts of the verdict; `judgeShoot` in verdict.ts reaches the whole.
 import {
   requireOptions,
   type CloudProfile,
@@ -31,9 +31,10 @@ interface ShootValidationOptions extends ValidationOptions {
 }
 
 /**
- * Returns the errors of a new Shoot, but leaves out the structure and the defaults, and without
- * `options.cloudProfile` also whether versions and machine types are offered and whether an image
- * supports in-place updates. It never throws on a malformed Shoot. For a verdict, use `judgeShoot`.
+ * Returns the errors of a new Shoot, but leaves out the structure, the defaults and, unless you
+ * pass one, the CloudProfile. Only `options.cloudProfile` shows whether versions and machine types
+ * are offered, and whether an image supports in-place updates. This function never throws on a
+ * malformed Shoot. For a verdict, use `judgeShoot`.
  */
 export function validateShootCreate(
   shoot: Input<Shoot>,
@@ -50,10 +51,11 @@ export function validateShootCreate(
 }
 
 /**
- * Returns the errors of a Shoot update, but leaves out the structure, the defaults and the
- * provider's rules, and without `options.cloudProfile` also `minVersionForUpdate`, whether an image
- * supports in-place updates, and whether versions and machine types are offered. Pools are matched
- * by name, and `status` is read from the new Shoot. For a verdict, use `judgeShoot`.
+ * Returns the errors of a Shoot update, but leaves out the structure, the defaults, the provider's
+ * rules and, unless you pass one, the CloudProfile. Only `options.cloudProfile` shows
+ * `minVersionForUpdate`, whether an image supports in-place updates, and whether versions and
+ * machine types are offered. Pools are matched by name, and `status` is read from the new Shoot.
+ * For a verdict, use `judgeShoot`.
  *
  * ```ts
  * for (const { field, detail } of validateShootUpdate(old, shoot, { cloudProfile }))

@@ -1,4 +1,4 @@
-// Runs the command of a check or hook as a child process, and leaves no process of it behind.
+// Runs the command of a check or hook as a child process, and kills its process group afterwards.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { CallFailure, formatErrorCode } from './failure.js';
 

@@ -173,7 +173,7 @@ function refuseUnreplacedVariables(action: PoolCall['action']): void {
   throw new CallFailure(`its ${field} ${detail}`);
 }
 
-/** Fails a call with such a variable in the address from its credentials, without quoting it. */
+/** Does the same for the address from a call's credentials, but does not quote the variable. */
 function refuseUnreplacedVariablesInAddress(
   url: string | undefined,
   { notification }: PoolCall['action'],

@@ -16,11 +16,11 @@ const maxRetryAfterMilliseconds = 5 * 60_000;
 /** A chat's queue fits both messages of each node in the largest supported Kubernetes cluster. */
 const maxQueueLength = 10_000;
 
-/** At shutdown, every program waits this long for its last messages. */
+/** At shutdown, every program waits up to this long for its last messages. */
 const graceMilliseconds = 10_000;
-/** A program that has time waits this long for the next delivery if a chat is throttling. */
+/** A program with an `Ending` waits this long for the next delivery if a chat is throttling. */
 const throttledGraceMilliseconds = 70_000;
-/** A program that has time keeps waiting while messages are delivered, up to this limit. */
+/** A program with an `Ending` keeps waiting while messages are delivered, up to this limit. */
 const maxShutdownMinutes = 5;
 
 /** Describes a program that ends with its rollout, and so has time for its last messages. */

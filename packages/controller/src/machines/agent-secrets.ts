@@ -93,7 +93,7 @@ export function createAgentSecrets(
     } catch (error) {
       if (signal.aborted || !isKubeError(error)) throw error;
 
-      // The code is 0 if the server did not respond.
+      // The code is 0 if there is no HTTP status, as after a network error.
       const isTransient = error.code === 0 || error.code === 429 || error.code >= 500;
       if (isTransient) return { checksum: undefined, cacheMilliseconds: checksumCacheMilliseconds };
 

@@ -139,7 +139,8 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
     const { now } = pass.facts();
     const { snapshot } = pool;
 
-    // `readSnapshot` would forget that a deployment is unreadable, so such a pool is left as it is.
+    // Adding the replicas takes another `readSnapshot`, which would forget that a deployment is
+    // unreadable. So a pool with such a deployment gets none.
     const needsReplicas = policy.waitForPods === true && !pool.isUnclear;
     const replicas = needsReplicas ? await pass.replicas(pool) : {};
     const hasReplicas = Object.keys(replicas).length > 0;

@@ -87,7 +87,7 @@ export function buildPoolSnapshot(
   const controlPlane = findOtherControlPlane(caches, pool);
   const limitingNodes = [...awayElsewhere, ...(controlPlane?.otherNodes.map(nameOf) ?? [])];
 
-  // Only a rollout needs the pods and budgets of the whole cluster, so an idle pool skips the scan.
+  // Only a rollout needs sibling pods and pods without a node, so an idle pool skips these scans.
   const isRolling = isRollingOut(pool);
   const siblingPods = isRolling ? findSiblingPods(caches, pool) : [];
   const activeBudgets = isRolling ? valuesOf(caches.budgets.list()) : [];

@@ -33,8 +33,9 @@ export function encodePatchSequence(
 export const applyPatch = (node: Node, { body }: NodePatch): Node => strategicPatch(node, body);
 
 /**
- * Returns a separate patch for the soft taint, if the effects remove it. A patch replaces the whole
- * list of taints, so without the precondition it could undo a concurrent change.
+ * Returns a separate patch for the soft taint, if the effects remove it. That patch must go first,
+ * because it replaces the whole list of taints. Without the precondition, it could undo a
+ * concurrent change.
  */
 function encodeTaintRemoval(
   node: Node,

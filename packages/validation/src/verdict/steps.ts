@@ -60,7 +60,10 @@ export function readForRules(objects: ShootObjects, settings: Settings): Subject
   return { objects, settings, change, state };
 }
 
-/** The step `rules`: Gardener's rules, then the provider's, then the caller's. */
+/**
+ * The step `rules`: Gardener's rules, then the provider's, then the caller's. The last two hold for
+ * any Gardener release, so `unknownFields` does not affect them.
+ */
 export function checkRules(
   subject: Subject,
   defaulted: DefaultedObjects,

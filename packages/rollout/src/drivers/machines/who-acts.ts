@@ -23,8 +23,8 @@ export function doesGardenerSelect(
 
 /**
  * Whether Gardener's components drain the node, or would do so despite a hold. A provider's machine
- * controller drains every node that is labeled as selected, whichever controller leads. The answer
- * is undefined if it is unknown whether that machine controller runs.
+ * controller drains the candidates that are labeled as selected, whichever controller leads. The
+ * answer is undefined if it is unknown whether that machine controller runs.
  */
 export function isDrainedByGardener(
   { leader, isMachineControllerRunning }: Controllers,
