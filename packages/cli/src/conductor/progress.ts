@@ -51,11 +51,11 @@ export function progressView(progress: Progress, height: number, width: number):
   const header = headerLines(progress, width);
   const nodes = listNotableNodes(plan, advice);
 
-  // The rows are guaranteed half of the free lines. The reasons get the others, less an empty line,
-  // and leave what they do not need to the rows.
+  // Up to half of the free lines are reserved for the rows. The reasons may use the others, less an
+  // empty line. The first reason is shown even if it needs more, and the rows get what is left.
   const freeLines = height - header.length - linesAroundRows;
-  const guaranteedRows = Math.min(nodes.length, freeLines / 2);
-  const maxReasonLines = Math.max(1, freeLines - 1 - guaranteedRows);
+  const reservedRows = Math.min(nodes.length, freeLines / 2);
+  const maxReasonLines = Math.max(1, freeLines - 1 - reservedRows);
   const reasons = fittingReasonLines(nodes, advice, maxReasonLines, width);
   const maxRows = reasons.length === 0 ? freeLines : freeLines - reasons.length - 1;
   const rows = nodes.slice(0, Math.max(0, maxRows)).map((node) => nodeRow(node, progress));

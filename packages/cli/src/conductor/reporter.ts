@@ -52,7 +52,7 @@ interface CachedForecast {
   readonly forecast: Progress['forecast'];
 }
 
-/** Reports one run of `roll`. Its public methods are called by the callbacks of the conductor. */
+/** Reports one run of `roll`. It remembers what it has printed, so that it prints only changes. */
 export class Reporter {
   private readonly view: LiveView;
   /** The latest value of each subject, such as a node's failure, so that no line is repeated. */
@@ -137,7 +137,7 @@ export class Reporter {
   /**
    * Reports the result of a check or hook, and the end of its output.
    *
-   * @example 'check alerts after node/gpu-1 failed: DETAIL'
+   * @example 'check alerts before node/gpu-1 failed: answered 401'
    */
   answered(
     { kind, name, when, node }: PolicyCall,

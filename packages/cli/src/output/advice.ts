@@ -195,7 +195,10 @@ const requestSelection = ifNamed(([node], advice) => {
   return `run ${advice.commands.select(node, pool)}`;
 });
 
-/** Builds a request whose command is only advised if there is a node or workload to name. */
+/**
+ * Builds a request whose command needs a node or workload to name. The request returns undefined if
+ * there is none, and an empty string if the name is empty.
+ */
 function ifNamed(
   describe: (subjects: readonly [string, ...string[]], advice: Advice) => string,
 ): Request {
@@ -211,7 +214,10 @@ const poolIfAmbiguous = (name: string, advice: Advice): string | undefined =>
 /** Matches the end of "to stop the rollout again, undo the decision about apps/shop". */
 const undoDecision = /undo the decision about (\S+)/;
 
-/** Adapts help that has no action to this plugin, by the code of its blocker or warning. */
+/**
+ * Rewords help for this plugin, by its code. The table applies to blockers without an action, to
+ * warnings, and to an agent's problems.
+ */
 const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
   ['UNREADABLE', (help) => `${help} in -o yaml`],
   [

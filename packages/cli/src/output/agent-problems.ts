@@ -7,7 +7,7 @@ import { atMost, grouped } from './summarize.js';
  * Formats one line for each problem, with the nodes that have it. A bad configuration causes the
  * same problem on every node of a pool, which would otherwise fill the screen.
  *
- * @example 'warning: agent on gpu-1, gpu-2: may not patch nodes (ACCESS_MISSING); grant ...'
+ * @example 'warning: agent on gpu-1, gpu-2: /opt: no space (DISK_FULL); free some'
  */
 export function agentWarnings(nodes: readonly NodeReport[], limit = Infinity): readonly string[] {
   const problems = nodes.flatMap(({ node, agentProblems = [] }) =>

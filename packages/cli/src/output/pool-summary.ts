@@ -1,5 +1,5 @@
-// Builds the compact view of `status`, for when its tables are too large for the screen. The length
-// of this view does not depend on the number of nodes.
+// Builds the compact view of `status`, for a terminal or a watch whose tables would be too large.
+// The length of this view does not depend on the number of nodes.
 import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';

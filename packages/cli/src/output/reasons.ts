@@ -69,7 +69,7 @@ function needsExplanation({ waitsFor, blocker }: NodeReport): boolean {
   return waitsFor !== 'IDLE';
 }
 
-/** Groups nodes by their code. Urgent groups come first, and among those the small ones. */
+/** Groups nodes by their code. The groups are sorted by urgency, and then smallest first. */
 const groupByCode = (nodes: readonly NodeReport[]): readonly NodeGroup[] =>
   grouped(nodes, reasonCodeOf).toSorted(
     (a, b) => rankUrgency(b[0]) - rankUrgency(a[0]) || a.length - b.length,

@@ -47,6 +47,7 @@ function countStates(nodes: readonly NodeReport[]): string {
 }
 
 function describeRequests(nodes: readonly NodeReport[]): readonly string[] {
+  // `groupBy` leaves out the nodes without a request.
   const nodesByOwner = groupBy(nodes, ({ staging }) => staging?.request?.owner);
   return [...nodesByOwner].map(([owner, group]) => {
     const names = listed(group.map(({ node }) => node));

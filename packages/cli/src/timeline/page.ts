@@ -105,8 +105,9 @@ function failuresHtml(
   return `<ul class="failures" aria-label="Failures">${items.join('')}</ul>`;
 }
 
-/** Lists the notes of the nodes in place of a chart, which would otherwise show them. */
+/** Lists the notes of the nodes. Without a chart, the page would not show them anywhere else. */
 function noUpdatesHtml({ nodes }: Timeline): string {
+  // `groupBy` leaves out the nodes without a note.
   const reasons = [...groupBy(nodes, ({ note }) => note)].map(([note, group]) => {
     const names = listed(group.map(({ name }) => name));
     return `${names}: ${note}`;
