@@ -1,3 +1,5 @@
+// Decides what the agent does about its config: start, continue or abandon a run, or wait. A change
+// that disrupts pods needs an order, which is the ready mark on the drained Node.
 import { type InputOptions, marks, type Node, toPlain } from '@gardener-inplace/api';
 import { mayStart, readiness, type Readiness } from '@gardener-inplace/node-state/agent';
 import { readMarks } from '@gardener-inplace/node-state/marks';
@@ -46,124 +48,148 @@ export type Next =
  */
 export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'node' | 'ready';
 
+export type StartDecision = Extract<Next, { readonly do: 'start' }>;
+export type WaitDecision = Extract<Next, { readonly do: 'wait' }>;
+
+/** The facts, and what the Node asks of the agent. */
+interface Situation extends Facts {
+  readonly isOtherOs: boolean;
+  /** The order on the Node, unless the agent ignores it or has already answered it. */
+  readonly openOrder: Readiness | undefined;
+}
+
 /**
  * Decides the agent's next action. The result depends only on the given facts.
  *
  * @source gardener-node-agent, `Reconcile` and `performInPlaceUpdate`
  */
-export function decideNext({
-  journal,
-  checksum,
-  node: given,
-  isInPlace,
-  isOtherOs = false,
-  plan,
-}: InputOptions<Facts, 'node'>): Next {
-  const node = toPlain<Node | undefined>(given);
+export function decideNext(facts: InputOptions<Facts, 'node'>): Next {
+  const situation = assessFacts(facts);
+  const { journal, checksum, isOtherOs, openOrder } = situation;
   const { run } = journal;
-  const order = node === undefined ? undefined : readiness(node);
-  const isReady =
-    node !== undefined && order !== undefined && mayStart(node, { despiteResult: true });
-  const isAsked = isInPlace && isReady && !isAnswered(journal, node, order);
-  if (
-    isAsked &&
-    run !== undefined &&
-    run.checksum === checksum &&
-    waitsForMirror(run) &&
-    order.result !== 'successful'
-  ) {
-    return {
-      do: 'start',
-      plan: { ...run.plan, flags: { ...noFlags, operatingSystem: isOtherOs } },
-      order,
-    };
+
+  if (run !== undefined && yieldsToOrder(run, situation)) {
+    const flags = { ...noFlags, operatingSystem: isOtherOs };
+    return { do: 'start', plan: { ...run.plan, flags }, order: openOrder };
   }
   if (run !== undefined && !run.finished) {
-    return isReplaced(run, checksum, node) ? { do: 'abandon', run } : { do: 'continue', run };
+    return isReplaced(run, situation) ? { do: 'abandon', run } : { do: 'continue', run };
   }
   if (checksum === undefined) return { do: 'wait', for: 'config' };
-  if (run?.failure !== undefined && run.checksum === checksum && !isAsked) {
-    return { do: 'wait', for: 'retry' };
-  }
-  if (isApplied(journal, checksum)) {
-    return answer(checksum, node, isAsked ? order : undefined, isOtherOs);
-  }
-  if (plan === undefined) return { do: 'wait', for: 'config' };
-  if ('code' in plan) return { do: 'wait', for: 'corrected-config', problem: plan };
-  // Only an ordered run can fail. A retry must report a result, even if the remaining work needs no
-  // drain.
-  const isRetry = isAsked && run?.failure !== undefined;
-  if (!needsEmptyNode(plan.flags) && !isRetry) return { do: 'start', plan, order: undefined };
-  if (order === undefined) return { do: 'wait', for: 'node', plan };
-  // An order is used up once it has a result, because the orchestrator may already be letting pods
-  // back onto the node.
-  if (!isAsked) return { do: 'wait', for: 'ready', plan };
-  // After a late rollback both configs name the same OS version, so comparing them finds no OS
-  // update.
-  return {
-    do: 'start',
-    plan: isOtherOs ? { ...plan, flags: { ...plan.flags, operatingSystem: true } } : plan,
-    order,
-  };
+
+  const hasConfigFailed = run?.failure !== undefined && run.checksum === checksum;
+  if (hasConfigFailed && openOrder === undefined) return { do: 'wait', for: 'retry' };
+
+  if (isApplied(journal, checksum)) return decideForAppliedConfig(situation);
+  return decideForPendingConfig(situation);
+}
+
+function assessFacts(facts: InputOptions<Facts, 'node'>): Situation {
+  const { journal, checksum, isInPlace, isOtherOs = false, plan } = facts;
+  const node = toPlain<Node | undefined>(facts.node);
+
+  const order = node === undefined ? undefined : findUnansweredOrder(journal, node);
+  const openOrder = isInPlace ? order : undefined;
+
+  return { journal, checksum, node, isInPlace, isOtherOs, plan, openOrder };
+}
+
+function findUnansweredOrder(journal: Journal, node: Node): Readiness | undefined {
+  const order = readiness(node);
+  if (!mayStart(node, { despiteResult: true })) return undefined;
+  return isAnswered(journal, node, order) ? undefined : order;
 }
 
 /**
- * A run may wait forever for a registry mirror, so an order replaces it. The ordered run does not
- * wait, and leaves the mirror for later.
+ * Whether the agent has reported a result for this order. Each order gets one result. A new claim,
+ * removing and setting the ready mark, or removing the result makes it a new order.
  */
-const waitsForMirror = ({ order, defersMirrors, done }: Run): boolean =>
-  order === undefined && defersMirrors === true && !done.includes('configure-mirrors');
+function isAnswered({ answered }: Journal, node: Node, { claim }: Readiness): boolean {
+  if (answered === undefined || answered !== claim) return false;
+  return readMarks(node).results.length > 0;
+}
+
+/**
+ * Whether an order for the same config replaces a run that waits for a registry mirror. That wait
+ * may never end. The ordered run does not wait, and leaves the mirror for later.
+ */
+function yieldsToOrder(run: Run, { checksum, openOrder }: Situation): boolean {
+  if (openOrder === undefined || openOrder.result === 'successful') return false;
+  if (run.order !== undefined || run.checksum !== checksum) return false;
+  return run.defersMirrors === true && !run.done.includes('configure-mirrors');
+}
+
+/** Whether a newer config replaces the unfinished run. */
+function isReplaced(run: Run, { checksum, node }: Situation): boolean {
+  // An ordered run is never replaced. It ends by itself, because its steps have deadlines.
+  if (run.order !== undefined) return false;
+
+  const hasNewerConfig = checksum !== undefined && checksum !== run.checksum;
+  if (!hasNewerConfig) return false;
+
+  // A run that restores lost files is replaced only if the node is marked as ready for an update.
+  if (run.restores === true) return node !== undefined && readiness(node).ready;
+  return true;
+}
+
+/** Decides what to do when the journal says that the desired config is applied. */
+function decideForAppliedConfig({ checksum, node, isOtherOs, openOrder }: Situation): Next {
+  if (node === undefined) return { do: 'wait', for: 'node' };
+
+  // The journal is trusted for files and the kubelet, but not for the operating system, which may
+  // have been rolled back since.
+  const plan = isOtherOs ? withOsUpdate(emptyPlan) : emptyPlan;
+
+  // An order gets a run even if there is nothing to change, because only a run reports a result.
+  if (openOrder !== undefined) {
+    const needsRun = isOtherOs || !readMarks(node).results.includes('successful');
+    if (needsRun) return { do: 'start', plan, order: openOrder };
+  }
+
+  const reportedChecksum = node.metadata?.annotations?.[marks.appliedChecksum];
+  if (reportedChecksum !== checksum) return { do: 'report-applied' };
+
+  // After a late rollback, the plan makes the Node show that it runs the wrong operating system.
+  return isOtherOs ? { do: 'wait', for: 'change', plan } : { do: 'wait', for: 'change' };
+}
+
+/** Decides what to do when the desired config is not applied, or not completely. */
+function decideForPendingConfig({ journal, node, plan, isOtherOs, openOrder }: Situation): Next {
+  if (plan === undefined) return { do: 'wait', for: 'config' };
+  if ('code' in plan) return { do: 'wait', for: 'corrected-config', problem: plan };
+
+  // Only an ordered run can fail. A retry must report a result, even if the remaining work needs no
+  // drain.
+  const isRetry = openOrder !== undefined && journal.run?.failure !== undefined;
+  if (!needsEmptyNode(plan.flags) && !isRetry) return { do: 'start', plan, order: undefined };
+
+  if (node === undefined) return { do: 'wait', for: 'node', plan };
+
+  // An order is used up once it has a result, because the orchestrator may already be letting pods
+  // back onto the node.
+  if (openOrder === undefined) return { do: 'wait', for: 'ready', plan };
+
+  // After a late rollback both configs name the same OS version, so the plan lacks the OS update.
+  return { do: 'start', plan: isOtherOs ? withOsUpdate(plan) : plan, order: openOrder };
+}
+
+function withOsUpdate(plan: Plan): Plan {
+  return { ...plan, flags: { ...plan.flags, operatingSystem: true } };
+}
 
 /** Whether an ordered run is unfinished. It continues whatever the Node and the Secret say. */
-export const mustFinish = ({ run }: Journal): boolean =>
-  run !== undefined && !run.finished && run.order !== undefined;
-
-/**
- * Whether a newer config replaces the run. An ordered run is never replaced: it ends by itself,
- * because its steps have deadlines. A run that restores lost files is replaced only if the node is
- * marked ready for an update.
- */
-const isReplaced = (run: Run, checksum: string | undefined, node: Node | undefined): boolean =>
-  run.order === undefined &&
-  checksum !== undefined &&
-  checksum !== run.checksum &&
-  (run.restores !== true || (node !== undefined && readiness(node).ready));
+export function mustFinish({ run }: Journal): boolean {
+  if (run === undefined || run.finished) return false;
+  return run.order !== undefined;
+}
 
 /** Whether the decision depends on a plan, which requires reading the disk. */
-export const needsPlan = (journal: Journal, checksum: string | undefined): boolean =>
-  checksum !== undefined &&
-  (journal.run === undefined || journal.run.finished) &&
-  !isApplied(journal, checksum);
+export function needsPlan(journal: Journal, checksum: string | undefined): boolean {
+  const hasUnfinishedRun = journal.run !== undefined && !journal.run.finished;
+  if (checksum === undefined || hasUnfinishedRun) return false;
+  return !isApplied(journal, checksum);
+}
 
-const isApplied = (journal: Journal, checksum: string): boolean =>
-  journal.applied === checksum && journal.leftovers === undefined;
-
-/**
- * Each order gets one result. A new claim, removing and setting the ready mark, or removing the
- * result makes it a new order.
- */
-const isAnswered = ({ answered }: Journal, node: Node, { claim }: Readiness): boolean =>
-  answered !== undefined && answered === claim && readMarks(node).results.length > 0;
-
-function answer(
-  checksum: string,
-  node: Node | undefined,
-  order: Readiness | undefined,
-  isOtherOs: boolean,
-): Next {
-  if (node === undefined) return { do: 'wait', for: 'node' };
-  // An order for a config that is already applied still gets a run, so that it gets a result. The
-  // journal is trusted for files and the kubelet, but not for the operating system, which may have
-  // been rolled back since.
-  const plan = isOtherOs
-    ? { ...emptyPlan, flags: { ...noFlags, operatingSystem: true } }
-    : emptyPlan;
-  if (order !== undefined && (isOtherOs || !readMarks(node).results.includes('successful'))) {
-    return { do: 'start', plan, order };
-  }
-  if (node.metadata?.annotations?.[marks.appliedChecksum] !== checksum) {
-    return { do: 'report-applied' };
-  }
-  // After a late rollback, the plan makes the Node show that it runs the wrong operating system.
-  return { do: 'wait', for: 'change', ...(isOtherOs && { plan }) };
+function isApplied(journal: Journal, checksum: string): boolean {
+  return journal.applied === checksum && journal.leftovers === undefined;
 }
