@@ -1,27 +1,27 @@
+// Stages a config that waits for a drain: finds out what is left to download, and removes the
+// downloads that no config needs any more.
 import { posix } from 'node:path';
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { stagingOf, type StagingReport } from '@gardener-inplace/node-state/agent';
-import type { Agent, StagingMemory } from '../agent/agent.js';
-import { type Observation, readDesired } from '../agent/observe.js';
-import type { Next } from '../decide/next.js';
+import type { Agent, AgentMemory, StagingMemory } from '../agent/agent.js';
+import type { Observation } from '../agent/observe.js';
+import type { WaitDecision } from '../decide/next.js';
 import {
   decideStaging,
-  diskShortage,
-  type StagingFailure,
-  stagingBackoff,
-  type StagingDecision,
+  describeDiskShortage,
+  type DownloadKind,
+  type OsStaging,
   type StagingFacts,
+  type StagingFailure,
 } from '../decide/staging.js';
 import { exists } from '../journal/files.js';
 import { readApplied, usable } from '../journal/last-applied.js';
-import { linkedSignal } from '../linked-signal.js';
 import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
-import type { FileSystem } from '../ports.js';
-import { errorDetail } from '../problems/error-detail.js';
-import { classifyError } from '../problems/problem.js';
-import { fetchFile, fetchSandboxImage, stageOs } from './fetch.js';
-import { listImages, type Needs, findStagingNeeds } from './needs.js';
+import type { Plan } from '../plan/plan.js';
+import type { FileSystem, Ports } from '../ports.js';
+import { nextImageOf, type StagingProgress, tryDownload } from './download.js';
+import { findStagingNeeds, listImages, type Needs } from './needs.js';
 import {
   discardAll,
   discardOthers,
@@ -31,230 +31,214 @@ import {
 } from './store.js';
 
 export interface StagingStep {
-  /** For the Node. Absent if no config is held back. */
+  /** What the Node is to show. Absent if no config is held back. */
   readonly report?: StagingReport;
-  /** The next download. It begins only once the Node shows the report. */
-  readonly work?: () => Promise<void>;
+  /** Runs the next download. Call it only after the Node shows the report. */
+  readonly download?: () => Promise<void>;
+  /** Milliseconds after which to call `nextStaging` again. */
   readonly requeueAfter?: number;
 }
 
-type WaitDecision = Extract<Next, { readonly do: 'wait' }>;
+/** A config that waits for its node to be drained. */
+interface HeldBackConfig {
+  readonly node: Node;
+  readonly checksum: string;
+  readonly config: OperatingSystemConfig;
+  readonly plan: Plan;
+}
 
-/**
- * Removes what no config needs any more, and says what an agent that is waiting has to stage next.
- */
+/** Removes what no config needs any more, and returns what a waiting agent has to stage next. */
 export async function nextStaging(
-  next: WaitDecision,
+  decision: WaitDecision,
   observation: Observation,
   agent: Agent,
 ): Promise<StagingStep> {
-  const { ports, settings, memory = {} } = agent;
-  const { node, checksum } = observation;
-  const desired = usable(observation.config);
+  const { ports, memory = {} } = agent;
   const hostName = await ports.host.hostname();
-  const applied = next.for === 'change' ? desired : usable(await readApplied(ports.files));
-  // What was staged for the last update is in use now.
-  const images = [...listImages(desired, hostName), ...listImages(applied, hostName)];
-  const isHeldBack =
-    next.for === 'ready' && next.plan !== undefined && desired !== undefined && node !== undefined;
-  if (!isHeldBack || checksum !== memory.staging?.checksum) {
-    memory.staging = undefined;
-    ports.problems?.clear('staging');
-  }
-  if (!isHeldBack || checksum === undefined) {
-    if (isOver(next, observation)) await discardAll(ports, images);
+  const desired = usable(observation.config);
+  const applied = decision.for === 'change' ? desired : usable(await readApplied(ports.files));
+
+  // The images that were staged for the applied config are in use now, so they stay too.
+  const imagesToKeep = [...listImages(desired, hostName), ...listImages(applied, hostName)];
+
+  const heldBack = findHeldBackConfig(decision, observation);
+  if (heldBack === undefined) {
+    forgetStaging(memory, ports);
+    if (areDownloadsObsolete(decision, observation)) await discardAll(ports, imagesToKeep);
     return {};
   }
-  const needs = findStagingNeeds(next.plan, applied, desired, hostName);
+  if (heldBack.checksum !== memory.staging?.checksum) forgetStaging(memory, ports);
+
+  const needs = findStagingNeeds(heldBack.plan, applied, heldBack.config, hostName);
   const staged = await discardOthers(ports, {
     files: needs.files.map(stagedPath),
-    images,
+    images: imagesToKeep,
     osVersion: needs.osVersion,
   });
+  return planStagingStep(heldBack, needs, staged, agent);
+}
+
+function findHeldBackConfig(
+  decision: WaitDecision,
+  observation: Observation,
+): HeldBackConfig | undefined {
+  const { plan } = decision;
+  if (decision.for !== 'ready' || plan === undefined) return undefined;
+
+  const { node, checksum } = observation;
+  const config = usable(observation.config);
+  if (node === undefined || checksum === undefined || config === undefined) return undefined;
+
+  return { node, checksum, config, plan };
+}
+
+function forgetStaging(memory: AgentMemory, { problems }: Ports): void {
+  memory.staging = undefined;
+  problems?.clear('staging');
+}
+
+/** Whether the staged downloads are of no further use, given that no config waits for a drain. */
+function areDownloadsObsolete(decision: WaitDecision, { journal }: Observation): boolean {
+  // The retry of a failed update uses what is staged, unless the kubelet is the cause. Its image
+  // may have been repaired since.
+  if (decision.for === 'retry') return journal.run?.failure?.code === 'KUBELET_UNHEALTHY';
+
+  return decision.for === 'change' || decision.for === 'corrected-config';
+}
+
+/** Observes what is left to download, and turns the decision into a report and a download. */
+async function planStagingStep(
+  { node, checksum }: HeldBackConfig,
+  needs: Needs,
+  staged: StagedDownloads,
+  agent: Agent,
+): Promise<StagingStep> {
+  const { ports, settings, memory = {} } = agent;
   const now = monotonic(ports.clock);
-  const isFirstLook = memory.staging === undefined;
+
+  const isFirstPass = memory.staging === undefined;
   memory.staging ??= {
     checksum,
     seenAt: now,
     failures: 0,
-    lastFailure: earlierFailure(node, checksum, now),
+    lastFailure: findReportedFailure(node, checksum, now),
   };
-  const remembered = memory.staging;
-  const file = await missingFile(needs, ports.files, remembered);
-  const sandboxImage =
-    ports.images?.pull === undefined || staged.sandboxImage === needs.sandboxImage
-      ? undefined
-      : needs.sandboxImage;
-  const os = classifyOsStaging(needs, staged, settings.osStageCommand);
-  const { seenAt, lastFailure } = remembered;
-  const missed =
-    needs.sandboxImage !== undefined && sandboxImage === undefined
-      ? staged.sandboxFailure
-      : undefined;
-  const shortage = await findDiskShortage(ports.files);
-  const facts = {
+  const progress = await observeProgress(needs, staged, memory.staging, ports);
+
+  const facts: StagingFacts = {
     node,
     checksum,
-    image: file?.image ?? sandboxImage,
-    os,
-    missed,
-    shortage,
-    lastFailure,
-    seenAt,
+    image: nextImageOf(progress),
+    os: classifyOsStaging(progress, settings.osStageCommand),
+    sandboxFailure: findSandboxFailure(progress),
+    diskShortage: await findDiskShortage(ports.files),
+    lastFailure: progress.memory.lastFailure,
+    seenAt: progress.memory.seenAt,
     now,
   };
-  const { do: kind, requeueAfter, ...said } = decideStaging(facts);
-  if (said.state !== 'failed') ports.problems?.clear('staging');
-  const fetch = async (own: Agent): Promise<void> => {
-    ports.logger.info({ checksum, what: facts.image ?? needs.osVersion }, 'staging');
-    if (kind === 'os') return stageOs(own, staged, needs.osVersion!);
-    if (file === undefined) return fetchSandboxImage(own, staged, sandboxImage!);
-    await fetchFile(own, staged, file);
-    remembered.fetched ??= new Set();
-    remembered.fetched.add(stagedPath(file));
+  const { do: kind, requeueAfter, ...status } = decideStaging(facts);
+  if (status.state !== 'failed') ports.problems?.clear('staging');
+
+  const report: StagingReport = {
+    ...status,
+    checksum,
+    applied: node.metadata?.annotations?.[marks.appliedChecksum],
+    os: describeOsProgress(facts.os, kind),
   };
-  const mayFail = kind === 'image' && needs.changesRegistries;
-  return {
-    report: {
-      ...said,
-      checksum,
-      applied: node.metadata?.annotations?.[marks.appliedChecksum],
-      os: describeOsProgress(os, kind),
-    },
-    // After the first look the Secret is watched, so that a newer config can end the download.
-    ...(kind && {
-      work: isFirstLook
-        ? async () => undefined
-        : () => tryDownload(fetch, mayFail, remembered, agent),
-    }),
-    ...(requeueAfter !== undefined && { requeueAfter }),
-  };
+  if (requeueAfter !== undefined) return { report, requeueAfter };
+  if (kind === undefined) return { report };
+
+  // The agent may begin to watch the Secret only after this pass. The download is left to the next
+  // pass, so that a newer config can end it.
+  if (isFirstPass) return { report, download: () => Promise.resolve() };
+  return { report, download: () => tryDownload(kind, progress, agent) };
 }
 
 /**
- * The retry of a failed update uses what is staged, unless the kubelet is the cause: its image may
- * have been repaired.
+ * Takes over a failure that the Node still reports. Otherwise a restart of the agent would clear
+ * the failure, and the node could be drained.
  */
-const isOver = (next: WaitDecision, { journal }: Observation): boolean =>
-  next.for === 'retry'
-    ? journal.run?.failure?.code === 'KUBELET_UNHEALTHY'
-    : next.for === 'change' || next.for === 'corrected-config';
-
-/** A restart of the agent must not open the way to a drain. */
-function earlierFailure(node: Node, checksum: string, now: number): StagingFailure | undefined {
+function findReportedFailure(
+  node: Node,
+  checksum: string,
+  now: number,
+): StagingFailure | undefined {
   const { report } = stagingOf(node);
-  return report?.checksum === checksum && report.state === 'failed'
-    ? { state: 'failed', detail: report.detail ?? '', retryAt: now }
-    : undefined;
+  if (report?.checksum !== checksum || report.state !== 'failed') return undefined;
+  return { state: 'failed', detail: report.detail ?? '', retryAt: now };
+}
+
+async function observeProgress(
+  needs: Needs,
+  staged: StagedDownloads,
+  memory: StagingMemory,
+  ports: Ports,
+): Promise<StagingProgress> {
+  const missingFile = await findMissingFile(needs, ports.files, memory);
+
+  const canPull = ports.images?.pull !== undefined;
+  const wasPullTried = staged.sandboxImage === needs.sandboxImage;
+  const missingSandboxImage = canPull && !wasPullTried ? needs.sandboxImage : undefined;
+
+  return { needs, staged, memory, missingFile, missingSandboxImage };
 }
 
 /**
- * An extractor may write where the file system port cannot see it, so a file is fetched once per
- * process at most.
+ * Finds the next file to fetch. An extractor may write where the file system port cannot see it, so
+ * a process fetches each file at most once.
  */
-async function missingFile(
+async function findMissingFile(
   needs: Needs,
   files: FileSystem,
   { fetched }: StagingMemory,
 ): Promise<FileInImage | undefined> {
   for (const file of needs.files) {
-    if (!fetched?.has(stagedPath(file)) && !(await exists(files, stagedPath(file)))) return file;
+    const path = stagedPath(file);
+    if (fetched?.has(path)) continue;
+    if (!(await exists(files, path))) return file;
   }
   return undefined;
+}
+
+/** Returns why the pull of the sandbox image failed, if one is needed and no pull is pending. */
+function findSandboxFailure(progress: StagingProgress): string | undefined {
+  const { needs, staged, missingSandboxImage } = progress;
+  if (needs.sandboxImage === undefined || missingSandboxImage !== undefined) return undefined;
+  return staged.sandboxFailure;
 }
 
 function classifyOsStaging(
-  { osVersion }: Needs,
-  { os }: StagedDownloads,
-  command: readonly string[] | undefined,
-): StagingFacts['os'] {
-  if (osVersion === undefined) return undefined;
-  if (command === undefined) return 'no-command';
-  if (os === undefined) return 'wanted';
-  return os.isDone ? 'staged' : 'begun';
-}
-
-/** The report is written before the command runs, so it says `begun` as soon as that is next. */
-function describeOsProgress(
-  os: StagingFacts['os'],
-  next: StagingDecision['do'],
-): StagingReport['os'] {
-  if (os === undefined || os === 'no-command') return undefined;
-  return os === 'wanted' && next !== 'os' ? 'wanted' : 'begun';
-}
-
-async function findDiskShortage(files: FileSystem): Promise<string | undefined> {
-  for (const path of [posix.dirname(paths.journal), '/var/lib/containerd']) {
-    const space = await files.space?.(path);
-    const shortage = space && diskShortage(path, space);
-    if (shortage !== undefined) return shortage;
-  }
-  return undefined;
+  { needs, staged }: StagingProgress,
+  osStageCommand: readonly string[] | undefined,
+): OsStaging | undefined {
+  if (needs.osVersion === undefined) return undefined;
+  if (osStageCommand === undefined) return 'no-command';
+  if (staged.os === undefined) return 'wanted';
+  return staged.os.isDone ? 'staged' : 'begun';
 }
 
 /**
- * Runs one download, which a newer config ends at once. A failure is remembered for the next
- * report.
+ * Returns what the report says about the operating system. The report is written before the command
+ * runs, so it says `begun` as soon as the command is the next download.
  */
-async function tryDownload(
-  fetch: (own: Agent) => Promise<void>,
-  mayFail: boolean,
-  remembered: StagingMemory,
-  agent: Agent,
-): Promise<void> {
-  const { ports, settings } = agent;
-  const { signal, end } = linkedSignal(agent.signal);
-  remembered.onSecretChange = () => {
-    void readDesired(ports, settings).then(
-      ({ checksum = remembered.checksum }) =>
-        checksum === remembered.checksum ? undefined : end(),
-      () => undefined,
-    );
-  };
-  try {
-    await fetch({ ...agent, signal });
-    Object.assign(remembered, { failures: 0, lastFailure: undefined });
-  } catch (error) {
-    agent.signal.throwIfAborted();
-    if (signal.aborted) return;
-    remembered.failures += 1;
-    remembered.lastFailure = toStagingFailure(error, mayFail, remembered, monotonic(ports.clock));
-    ports.logger.error({ detail: errorDetail(error) }, 'staging failed and will be retried');
-    if (remembered.lastFailure.state === 'failed') ports.problems?.report('staging', error);
-  } finally {
-    remembered.onSecretChange = undefined;
-    end();
-  }
+function describeOsProgress(
+  os: OsStaging | undefined,
+  nextDownload: DownloadKind | undefined,
+): StagingReport['os'] {
+  if (os === undefined || os === 'no-command') return undefined;
+  return os === 'wanted' && nextDownload !== 'os' ? 'wanted' : 'begun';
 }
 
-const longestDetail = 800;
+/** Staged files go to the agent's own directory, and images to that of containerd. */
+const downloadDirectories = [posix.dirname(paths.journal), '/var/lib/containerd'];
 
-function toStagingFailure(
-  error: unknown,
-  mayFail: boolean,
-  { failures }: StagingMemory,
-  now: number,
-): StagingFailure {
-  const said = errorDetail(error).replaceAll(/[\p{Cc}\s]+/gu, ' ');
-  const detail =
-    said.length <= longestDetail
-      ? said
-      : `${said.slice(0, longestDetail / 2)}…${said.slice(-longestDetail / 2)}`;
-  const retryAt = now + stagingBackoff(failures);
-  // A drain frees space, and the update brings the new registries. Without it the node would wait
-  // forever.
-  if (
-    classifyError(error, 'staging')?.code === 'DISK_FULL' ||
-    /no space left on device/iu.test(said)
-  ) {
-    return { state: 'skipped', detail: `the disk is full: ${detail}`, retryAt };
+async function findDiskShortage(files: FileSystem): Promise<string | undefined> {
+  for (const path of downloadDirectories) {
+    const space = await files.space?.(path);
+    if (space === undefined) continue;
+
+    const shortage = describeDiskShortage(path, space);
+    if (shortage !== undefined) return shortage;
   }
-  if (mayFail) {
-    return {
-      state: 'skipped',
-      detail: `the image may need the config's new registries: ${detail}`,
-      retryAt,
-    };
-  }
-  return { state: 'failed', detail, retryAt };
+  return undefined;
 }
