@@ -159,7 +159,9 @@ export function createLoop(options: LoopOptions): Loop {
     const watches = Object.values(informers).map((informer) => informer.start(watchAbort.signal));
     options.onWatching?.(informerCheck(informers));
 
-    signal.addEventListener('abort', stopCalls);
+    // If a JavaScript caller has left out `signal`, `runController` reports that. An error thrown
+    // here would leave the watches running.
+    signal?.addEventListener('abort', stopCalls);
     cancelled?.addEventListener('abort', stopCalls);
     try {
       await runController({
@@ -178,7 +180,7 @@ export function createLoop(options: LoopOptions): Loop {
       // Another process may lead from now on, and this one no longer knows the state of the pools.
       if (!options.isStatusFinal?.()) poolMetrics?.removeAll();
       watchAbort.abort();
-      signal.removeEventListener('abort', stopCalls);
+      signal?.removeEventListener('abort', stopCalls);
       cancelled?.removeEventListener('abort', stopCalls);
       await Promise.all([...watches, calls.stop()]);
     }
