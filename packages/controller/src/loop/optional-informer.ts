@@ -136,7 +136,7 @@ export function createOptionalInformer<T extends KubeObject>(
 
 /**
  * Checks with an access review, and then with a request, whether the resource can be listed. A
- * server that answers the review has loaded its roles, so a refusal after that is permanent.
+ * server that allows the review has loaded its roles, so a later refusal is not due to a restart.
  */
 async function canList(
   target: KubeClient,
