@@ -125,6 +125,7 @@ async function readPoolsOutsideGardener(
 
   const hasPools = poolNames.length > 0 || nodes.some(obeysInPlacePools);
   const isKnownNotToBeShoot = nodes.length > 0 && !isShoot;
+  // A cluster that serves InPlacePools and is not a Shoot may simply have no pool yet.
   const awaitsFirstPool = isKnownNotToBeShoot && inPlacePools.refusal === undefined;
   const namesWorkerPool = names.some(
     (name) => workerPoolNames.has(name) && !poolNames.includes(name),

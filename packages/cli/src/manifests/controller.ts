@@ -15,7 +15,10 @@ import {
 } from './generator-options.js';
 import { locatingProblems } from './locate-problems.js';
 
-/** The pod may use its node's network, so its port differs from those that are usually taken. */
+/**
+ * The pod may use its node's network, so its port differs from the webhook's and from those that
+ * are usually taken.
+ */
 const inPlacePoolsDefaults = { inPlacePools: true, probePort: 9781 };
 
 /** Generates the objects that install the controller, and warns of risks in its policy. */

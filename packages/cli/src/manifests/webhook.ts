@@ -14,7 +14,10 @@ import {
 } from './generator-options.js';
 import { locatingProblems } from './locate-problems.js';
 
-/** The pod may use its node's network, so its ports differ from those that are usually taken. */
+/**
+ * The pod may use its node's network, so its ports differ from the controller's and from those that
+ * are usually taken.
+ */
 const inPlacePoolsDefaults = { inPlacePools: true, port: 9743, probePort: 9782 };
 
 const unreachableWarning =

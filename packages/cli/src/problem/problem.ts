@@ -14,7 +14,7 @@ interface ProblemFacts {
   readonly remedies?: readonly string[];
 }
 
-/** An expected error. It is printed as three lines: what is wrong, where, and what to do. */
+/** An error for the user. It is printed as three lines: what is wrong, where, and what to do. */
 export class Problem extends Error {
   override readonly name = 'Problem';
 

@@ -32,8 +32,9 @@ export function identityKey(object: unknown): string {
 }
 
 /**
- * Finds the object with this identity. Manifests often leave the namespace to `kubectl -n`, so a
- * missing namespace matches any other, on either side, as long as only one object fits.
+ * Finds the object with this identity. Manifests often leave the namespace to `kubectl -n`. Without
+ * an exact match, an object that has no namespace therefore fits any identity, and an identity that
+ * has none fits the only object of its kind and name.
  */
 export function findObject<T extends { readonly value: Readonly<Record<string, unknown>> }>(
   objects: readonly T[],
