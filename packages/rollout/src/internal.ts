@@ -39,6 +39,8 @@ export type { Silence } from './replicas/silence.js';
 export {
   isRunningNote,
   judgePreviousCall,
+  mustWriteBeforeRead,
+  noteRenewalMilliseconds,
   type PreviousCall,
   type UpdateNote,
 } from './replicas/update-notes.js';

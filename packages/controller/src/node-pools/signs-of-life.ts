@@ -12,12 +12,13 @@ import {
 import {
   isRunningNote,
   judgePreviousCall,
+  mustWriteBeforeRead,
+  noteRenewalMilliseconds,
   type PreviousCall,
   type Silence,
   type UpdateNote,
 } from '@gardener-inplace/rollout/internal';
 
-const renewalMilliseconds = 4000;
 /** A request that hangs must end well before other replicas take this process for dead. */
 const requestMilliseconds = 8000;
 
@@ -68,7 +69,7 @@ export function createSignsOfLife(
   const pendingNotes = new Map<string, UpdateNote | null>();
   /** Aborting it wakes `renew`. */
   let wakeUp = new AbortController();
-  /** The monotonic time of the last write. -Infinity if the next write has yet to be proven. */
+  /** The monotonic time of the last write. It is -Infinity at first, and after a failed read. */
   let lastWriteAt = -Infinity;
 
   async function write(notes: Notes): Promise<void> {
@@ -107,7 +108,7 @@ export function createSignsOfLife(
     signal.addEventListener('abort', () => wakeUp.abort());
     let isLastRound = false;
     while (!isLastRound) {
-      await sleep(clock, renewalMilliseconds, wakeUp.signal);
+      await sleep(clock, noteRenewalMilliseconds, wakeUp.signal);
       isLastRound = signal.aborted;
       wakeUp = new AbortController();
 
@@ -125,13 +126,9 @@ export function createSignsOfLife(
     let silence: Silence | undefined;
 
     return async ({ started, isUpdating }) => {
-      // A server may answer reads and refuse writes. The other process would then seem silent, so
-      // its silence counts only while this process can write.
-      const hasMissedRenewal = (silence?.milliseconds ?? 0) >= 2 * renewalMilliseconds;
-      const isProofDue = clock.monotonic() - lastWriteAt >= renewalMilliseconds;
-      if (hasMissedRenewal && isProofDue) await write(new Map());
+      if (mustWriteBeforeRead({ silence, lastWriteAt }, clock.monotonic())) await write(new Map());
 
-      // The own note is taken first, because `renew` may write and forget it during the read.
+      // The pending note is taken first, because `renew` may write and forget it during the read.
       const ownNote = pendingNotes.get(node);
       const { metadata } = await read(signal);
       const storedNote = metadata?.annotations?.[noteAnnotationKey(node)];

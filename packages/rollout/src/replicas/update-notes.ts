@@ -4,6 +4,8 @@
 import { isRecord } from '@gardener-inplace/api';
 import { measureSilence, type Silence } from './silence.js';
 
+/** A process renews the notes of its running calls this often. */
+export const noteRenewalMilliseconds = 4000;
 /** Several renewals of a note fit into this, however short the timeout of an update is. */
 const shortestSilenceMilliseconds = 20_000;
 
@@ -104,6 +106,26 @@ export function judgePreviousCall(
     deaths: endsByDeath ? (note?.deaths ?? 0) + 1 : countEarlierDeaths(note, lastAttempt),
   };
   return { silence, previousCall };
+}
+
+interface WriteHistory {
+  /** The silence of the previous call so far. Undefined before the first read of its note. */
+  readonly silence: Silence | undefined;
+  /** When this process last wrote to the Lease with the notes, in monotonic milliseconds. */
+  readonly lastWriteAt: number;
+}
+
+/**
+ * Decides whether this process must write to the Lease before it reads a note again.
+ *
+ * A server may answer reads and refuse writes, so that a living process cannot renew its note. Once
+ * a renewal is overdue, the silence therefore counts only while this process can write.
+ *
+ * @param now in monotonic milliseconds
+ */
+export function mustWriteBeforeRead({ silence, lastWriteAt }: WriteHistory, now: number): boolean {
+  const isRenewalOverdue = (silence?.milliseconds ?? 0) >= 2 * noteRenewalMilliseconds;
+  return isRenewalOverdue && now - lastWriteAt >= noteRenewalMilliseconds;
 }
 
 /** Whether a note says that its call is running, so that its process has to renew it. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import {
   isRunningNote,
   judgePreviousCall,
+  mustWriteBeforeRead,
   type NoteObservation,
   type PreviousCall,
 } from '../../src/replicas/update-notes.js';
@@ -108,6 +109,17 @@ describe('the previous call', () => {
     },
   ])('$rule', ({ seconds, seen, call }) => {
     expect(watch(seconds, seen)).toMatchObject(call);
+  });
+});
+
+describe('a process that watches a note', () => {
+  it.each([
+    { rule: 'only reads until a renewal is overdue', silent: 7, sinceWrite: 60, writes: false },
+    { rule: 'then checks that the server takes writes', silent: 8, sinceWrite: 4, writes: true },
+    { rule: 'relies on a write that it has just made', silent: 60, sinceWrite: 3, writes: false },
+  ])('$rule', ({ silent, sinceWrite, writes }) => {
+    const silence = { sign: 'a', readAt: 0, milliseconds: silent * 1000 };
+    expect(mustWriteBeforeRead({ silence, lastWriteAt: 0 }, sinceWrite * 1000)).toBe(writes);
   });
 });
 
