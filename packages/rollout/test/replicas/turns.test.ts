@@ -117,6 +117,18 @@ describe('a replica with the target v1', () => {
   });
 
   it.each([
+    { rule: 'has had its turn once its question is answered', stored: newer, announced: 'v1' },
+    { rule: 'has had no turn while its question stays', stored: asked, announced: undefined },
+    {
+      rule: 'does not take a deleted Lease for an answer',
+      stored: undefined,
+      announced: undefined,
+    },
+  ])('$rule', ({ stored, announced }) => {
+    expect(decide(restarted(0), stored).replica.announcedTarget).toBe(announced);
+  });
+
+  it.each([
     {
       when: 'its target is replaced',
       replica: active,

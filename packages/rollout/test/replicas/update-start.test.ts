@@ -93,6 +93,14 @@ describe('a start', () => {
   ])('$rule', ({ start, node, isStandingBy = false, wantedTarget = 'v2', step }) => {
     expect(decideStartStep(start, { node, isStandingBy, wantedTarget }).step.kind).toBe(step);
   });
+
+  it.each([
+    { rule: 'remembers that the Node showed its attempt', node: updating, wasRecorded: true },
+    { rule: 'does not take another attempt for its own', node: takenOver, wasRecorded: undefined },
+  ])('$rule', ({ node, wasRecorded }) => {
+    const { start } = decideStartStep(sent, { node, isStandingBy: false, wantedTarget: 'v2' });
+    expect(start.wasRecorded).toBe(wasRecorded);
+  });
 });
 
 describe('a step that keeps failing', () => {
