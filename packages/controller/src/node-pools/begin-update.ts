@@ -24,7 +24,7 @@ import type { UpdateContext } from './update-context.js';
 import { summarizeError } from './warnings.js';
 
 const shortestPollMilliseconds = 2000;
-/** With many nodes, each is polled less often, so that all together cause ten polls a second. */
+/** With many nodes, each is polled less often, so that there are at most ten polls a second. */
 const pollMillisecondsPerNode = 100;
 
 /** The start of one node's update. */

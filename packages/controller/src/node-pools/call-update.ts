@@ -43,7 +43,7 @@ export async function callUpdate(
 interface Deadline {
   /** Aborts when the call is overdue. */
   readonly signal: AbortSignal;
-  /** Stops the timer. Await the result, because the node may just be being failed. */
+  /** Stops the timer, and returns the writes that may still be failing the node. Await them. */
   cancel(): Promise<void> | undefined;
 }
 
@@ -69,7 +69,8 @@ function startDeadline(
       requests.retry(failNode, () => hasCallEnded),
     );
 
-    // A retry of the node cannot begin while this call hangs, so the timer has to fail that too.
+    // If the node is retried while this call hangs, the retry cannot begin. So the timer keeps
+    // running, and fails the node again.
     timer = clock.startTimer(Math.max(timeoutMilliseconds, reminderMilliseconds), onOverdue);
   }
 

@@ -78,6 +78,7 @@ export async function runNodeRollout(
 
   let lastAlertKey: string | undefined;
   function onApplied(plan: NodesPlan, snapshot: NodesSnapshot): void {
+    // A standby's plan only reports an abandoned rollout, so its record was not stored.
     const hasStoredRecord = plan.record !== snapshot.record && !competingTargets.isStandingBy();
     if (hasStoredRecord) competingTargets.noteWrite('record', snapshot.target);
     updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);

@@ -98,8 +98,8 @@ export function createUnusedMarks({
   }
 
   async function mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>): Promise<boolean> {
-    // A forbidden eviction only prompts an access review, and proves nothing by itself. A wrong
-    // answer is costly, because the drain of a node that is only selected ends in force.
+    // A forbidden eviction only prompts an access review, and proves nothing by itself. Without
+    // the right, the conductor only selects nodes, and Gardener's drain of them ends in force.
     const isForbidden = Object.values(evictions).some(({ outcome }) => outcome === 'forbidden');
     const isInDoubt = isForbidden || !lastReview.mayEvict;
     if (isInDoubt && clock.monotonic() - lastReview.at >= retryMilliseconds) {

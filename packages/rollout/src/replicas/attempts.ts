@@ -128,8 +128,8 @@ export function buildFailurePatches(
  * @param now in milliseconds since 1970
  */
 export function buildDrainAgainPatch(node: Node, attempt: Attempt, now: number): object {
-  // The end must be later than the claim even if this clock is behind. A new attempt would start no
-  // earlier than the claim, so its start is used. The digits are below a millisecond.
+  // The end must be later than the claim and the last attempt, even if this clock is behind. The
+  // start of a new attempt is never earlier than those. `Date.parse` drops its six extra digits.
   const earliestStart = takeOrder(node, '000000', now).attempt.started;
   const ended = new Date(Date.parse(earliestStart) + 1).toISOString();
   return attemptPatch(node, { ...attempt, ended });

@@ -186,7 +186,7 @@ function chooseSilenceLimit(
   if (stored.answeredTarget === undefined) return answerMilliseconds;
 
   // A replica that has answered before, and has not said that it stopped, may only be cut off.
-  // Taking over too early would update its nodes twice.
+  // Taking over too early could update its nodes twice.
   return Math.max(answerMilliseconds, timeoutMilliseconds);
 }
 
