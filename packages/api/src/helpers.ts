@@ -11,15 +11,9 @@ export { fnv32a } from './helpers/hash.js';
 export { isMoment } from './input/time.js';
 export { editDistance } from './input/near-misses.js';
 export { durationText, readDuration } from './values/typed-duration.js';
-export {
-  isSafeInCode,
-  mayBeCode,
-  replaceVariables,
-  scriptIndex,
-  unreplacedVariables,
-  versionsText,
-  withOlderNames,
-} from './helpers/variables.js';
+export { replaceVariables, versionsText, withOlderNames } from './helpers/variables.js';
+export { isSafeInCode, mayBeCode, scriptIndex } from './helpers/scripts.js';
+export { unreplacedVariables } from './helpers/unreplaced-variables.js';
 export { kindProblem, warnOfKind } from './input/kinds.js';
 export { warnOfDroppedFields } from './input/client-classes.js';
 export { offeredProfile } from './shoot/offered-profile.js';
