@@ -1,3 +1,5 @@
+// Admits or rejects the update of a pod, as kube-apiserver's `NodeDeclaredFeatureValidator` does.
+// A pod that is bound to a node must not change in a way that needs a feature which the node lacks.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import type { Settled } from '../component.js';
 import { inferForUpdate } from '../inference.js';
@@ -5,7 +7,7 @@ import { match } from '../match.js';
 import { featuresOrWarn, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { stringOrEmpty } from '../text.js';
-import type { AdmissionRequest, AdmissionState } from './request.js';
+import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
 import {
   allowed,
   badRequest,
@@ -15,44 +17,81 @@ import {
   type AdmissionVerdict,
 } from './verdict.js';
 
-const isPod = (object: unknown): object is Pod => kindOf(object, 'Pod') === 'Pod';
+/** A change to the spec of a pod that is bound to a node. */
+interface BoundPodUpdate {
+  readonly oldPod: Pod;
+  readonly pod: Pod;
+  readonly nodeName: string;
+}
 
-/** The checks and their order decide which of several answers a request gets. @internal */
-export const admitPodUpdate = (
+/**
+ * Decides a request for the resource `pods`. The order of the checks matters: if several apply, the
+ * first one determines the verdict.
+ *
+ * @internal
+ */
+export function admitPodUpdate(
   request: AdmissionRequest,
   { nodes, isReady = true }: AdmissionState<Input<Node>>,
   server: Settled,
-): AdmissionVerdict => {
+): AdmissionVerdict {
   const { operation, subresource, object: pod, oldObject: oldPod } = request;
-  if (operation !== 'UPDATE') return allowed;
-  const isChecked =
-    !subresource ||
-    subresource === 'resize' ||
-    (subresource === 'dynamic' && isSince(server.release, '1.38'));
-  if (!isChecked) return allowed;
-  if (!isPod(pod)) return badRequest(`expected a pod but got a ${kindOf(pod, 'Pod')}`);
-  const mistake = wrongKind(pod, 'Pod');
-  if (mistake !== undefined) return badRequest(mistake);
-  const nodeName = stringOrEmpty(pod.spec?.nodeName);
-  if (!nodeName) return allowed;
-  if (!isPod(oldPod)) return badRequest(`expected an old pod but got a ${kindOf(oldPod, 'Pod')}`);
-  const oldMistake = wrongKind(oldPod, 'Pod');
-  if (oldMistake !== undefined) return badRequest(oldMistake);
-  if ((pod.metadata?.generation ?? 0) === (oldPod.metadata?.generation ?? 0)) return allowed;
+  if (operation !== 'UPDATE' || !isCheckedSubresource(subresource, server)) return allowed;
 
-  const refuse = (message: string): AdmissionVerdict =>
-    forbidden('pods', pod.metadata?.name, message);
-  if (!isReady) return refuse(notReady);
+  if (!isPod(pod)) return badRequest(`expected a pod but got a ${kindOf(pod, 'Pod')}`);
+  const podProblem = wrongKind(pod, 'Pod');
+  if (podProblem !== undefined) return badRequest(podProblem);
+
+  const nodeName = stringOrEmpty(pod.spec?.nodeName);
+  const isBound = nodeName !== '';
+  if (!isBound) return allowed;
+
+  if (!isPod(oldPod)) return badRequest(`expected an old pod but got a ${kindOf(oldPod, 'Pod')}`);
+  const oldPodProblem = wrongKind(oldPod, 'Pod');
+  if (oldPodProblem !== undefined) return badRequest(oldPodProblem);
+
+  // The API server raises the generation whenever the spec changes.
+  if (generationOf(pod) === generationOf(oldPod)) return allowed;
+
+  if (!isReady) return forbid(pod, notReady);
+  return checkNodeFeatures({ oldPod, pod, nodeName }, nodes, server);
+}
+
+/** Whether the plugin checks updates of this subresource. An empty one means the pod itself. */
+function isCheckedSubresource(
+  subresource: AdmissionRequest['subresource'],
+  server: Settled,
+): boolean {
+  if (subresource === 'dynamic') return isSince(server.release, '1.38');
+  return !subresource || subresource === 'resize';
+}
+
+/** Allows the update if the pod's node declares every feature that the update needs. */
+function checkNodeFeatures(
+  { oldPod, pod, nodeName }: BoundPodUpdate,
+  nodes: ClusterNodes<Input<Node>>,
+  server: Settled,
+): AdmissionVerdict {
   const required = inferForUpdate(oldPod, pod, server);
   if (!required.ok) {
-    return refuse(`failed to infer pod capability requirements: ${required.error.detail}`);
+    return forbid(pod, `failed to infer pod capability requirements: ${required.error.detail}`);
   }
   if (required.value.length === 0) return allowed;
+
   const node = nodes.get(nodeName);
-  if (!node) return refuse(`node "${nodeName}" not found`);
-  const answer = match(required.value, featuresOrWarn(node));
-  if (answer.isMatch) return allowed;
-  return refuse(
-    `pod update requires features ${answer.unsatisfied.join(', ')} which are not available on node "${nodeName}"`,
+  if (!node) return forbid(pod, `node "${nodeName}" not found`);
+
+  const result = match(required.value, featuresOrWarn(node));
+  if (result.isMatch) return allowed;
+  return forbid(
+    pod,
+    `pod update requires features ${result.unsatisfied.join(', ')} which are not available on node "${nodeName}"`,
   );
-};
+}
+
+const isPod = (object: unknown): object is Pod => kindOf(object, 'Pod') === 'Pod';
+
+const generationOf = (pod: Pod): number => pod.metadata?.generation ?? 0;
+
+const forbid = (pod: Pod, message: string): AdmissionVerdict =>
+  forbidden('pods', pod.metadata?.name, message);
