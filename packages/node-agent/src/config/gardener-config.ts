@@ -1,3 +1,5 @@
+// Reads the NodeAgentConfiguration that gardenlet puts on every node for gardener-node-agent. Our
+// agent takes the API server, the name of its Secret and the tokens to sync from that file.
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { durationMilliseconds } from '@gardener-inplace/api';
 import { type ConfigSchema, configTypes, defineConfig } from '@gardener-inplace/kube-runtime';
@@ -9,16 +11,20 @@ import {
 } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from '../adapters/below-root.js';
 
-/** What this agent takes from the NodeAgentConfiguration that gardenlet puts on every node. */
+/** The settings that this agent takes from the NodeAgentConfiguration. */
 export interface GardenerConfig extends GardenerTokens {
+  /** The URL of the Shoot's API server. */
   readonly apiServer?: string | undefined;
+  /** The path of the file with the API server's CA certificates. */
   readonly clusterCA?: string | undefined;
-  /** Older Gardener versions put the CAs here instead of into a file. */
+  /** Older Gardener versions put the CA certificates here instead of into a file. */
   readonly caBundle?: Uint8Array | undefined;
+  /** The name of the Secret that holds the OperatingSystemConfig. */
   readonly secretName?: string | undefined;
 }
 
-interface GardenerConfigFile {
+/** The fields of Gardener's file that this agent reads. */
+interface NodeAgentConfiguration {
   readonly apiServer?: {
     readonly server?: string;
     readonly caFile?: string;
@@ -30,92 +36,138 @@ interface GardenerConfigFile {
   };
 }
 
-const directory = '/var/lib/gardener-node-agent';
+interface ConfigFile {
+  /** The path as the node sees it. Errors name this one. */
+  readonly nodePath: string;
+  /** The path under which this process opens the file, below the agent's root. */
+  readonly localPath: string;
+  readonly sizeBytes: number;
+  /** In milliseconds since 1970. */
+  readonly modifiedAt: number;
+}
+
+const configDirectory = '/var/lib/gardener-node-agent';
+
+/** Matches `config.yaml`, and `config-VERSION.yaml` with Gardener's version. */
+const configFileName = /^config(?:-.+)?\.yaml$/u;
+
 const maximumBytes = 1024 * 1024;
 
-/** Unknown fields are allowed: the file is Gardener's, and grows with its versions. */
-const object = (
+/**
+ * Builds the schema of an object that may have unknown fields, because Gardener adds fields to its
+ * file from version to version. `writeOnly` keeps the object's values out of error messages.
+ */
+const openObject = (
   properties: Readonly<Record<string, ConfigSchema>>,
   required: readonly string[] = [],
-): ConfigSchema => ({
-  type: 'object',
-  properties,
-  required,
-  writeOnly: true,
-});
-const string = { type: 'string' };
-const token = object(
+): ConfigSchema => ({ type: 'object', properties, required, writeOnly: true });
+
+const tokenFileSchema = openObject(
   { secretName: configTypes.name('Secret.'), path: configTypes.string('File.') },
   ['secretName', 'path'],
 );
 
-const gardenerConfigFormat = defineConfig<GardenerConfigFile>(
-  object({
-    apiServer: object({ server: string, caFile: string, caBundle: { type: ['string', 'null'] } }),
-    controllers: object({
-      operatingSystemConfig: object({ secretName: string }),
-      token: object({ syncConfigs: { type: 'array', items: token }, syncPeriod: string }),
+const configFormat = defineConfig<NodeAgentConfiguration>(
+  openObject({
+    apiServer: openObject({
+      server: { type: 'string' },
+      caFile: { type: 'string' },
+      caBundle: { type: ['string', 'null'] },
+    }),
+    controllers: openObject({
+      operatingSystemConfig: openObject({ secretName: { type: 'string' } }),
+      token: openObject({
+        syncConfigs: { type: 'array', items: tokenFileSchema },
+        syncPeriod: { type: 'string' },
+      }),
     }),
   }),
 );
 
-/** Empty on a node without such a file. Rejects if the file is invalid. */
+/**
+ * Reads the settings from the newest NodeAgentConfiguration below `root`. The result is empty on a
+ * node without such a file. Rejects with `CONFIG_INVALID` if the file is invalid.
+ */
 export async function readGardenerConfig(root: string): Promise<GardenerConfig> {
-  const file = await newestFile(root);
+  const file = await findNewestConfigFile(root);
   if (file === undefined) return {};
-  const refuse = (why: string): never => {
-    const help = "restore the file from the pool's OperatingSystemConfig";
-    throw new ProblemError({
-      code: 'CONFIG_INVALID',
-      place: file.name,
-      detail: `${file.name}: ${why}`,
-      help,
-    });
-  };
-  if (file.size > maximumBytes) refuse('is larger than 1 MiB');
-  const value = await parseText(await readFile(file.path, 'utf8')).catch(() =>
-    refuse('is not valid YAML'),
-  );
-  const [problem] = gardenerConfigFormat.problems(value);
-  if (problem !== undefined) refuse(`${problem.path ?? 'the content'} ${problem.detail}`);
-  const { apiServer, controllers } = value as GardenerConfigFile;
-  const { syncConfigs, syncPeriod } = controllers?.token ?? {};
-  const period = syncPeriod === undefined ? undefined : durationMilliseconds(syncPeriod);
-  if (period !== undefined && !(period.ok && period.value > 0)) {
-    refuse('controllers.token.syncPeriod must be a positive duration');
-  }
+
+  const { apiServer = {}, controllers = {} } = await parseConfigFile(file);
+  const tokenPeriod = parseSyncPeriod(controllers.token?.syncPeriod, file);
+
+  // An empty string counts as not set.
   return {
-    apiServer: apiServer?.server || undefined,
-    clusterCA: apiServer?.caFile || undefined,
-    caBundle: apiServer?.caBundle ? Buffer.from(apiServer.caBundle, 'base64') : undefined,
-    secretName: controllers?.operatingSystemConfig?.secretName || undefined,
-    tokens: syncConfigs,
-    tokenPeriod: period?.ok ? period.value : undefined,
+    apiServer: apiServer.server || undefined,
+    clusterCA: apiServer.caFile || undefined,
+    caBundle: apiServer.caBundle ? Buffer.from(apiServer.caBundle, 'base64') : undefined,
+    secretName: controllers.operatingSystemConfig?.secretName || undefined,
+    tokens: controllers.token?.syncConfigs,
+    tokenPeriod,
   };
 }
 
-export const gardenerAuthorities = (root: string) => async (): Promise<Uint8Array | undefined> =>
-  (await readGardenerConfig(root)).caBundle;
+/** Returns a function that reads the current `caBundle` from the file each time it is called. */
+export function gardenerAuthorities(root: string): () => Promise<Uint8Array | undefined> {
+  return async () => (await readGardenerConfig(root)).caBundle;
+}
 
 /**
- * The name holds Gardener's version. During an upgrade or a rollback there are two files, and the
- * one written last counts.
+ * Finds the config file that was written last. There are two files during an upgrade or a rollback
+ * of Gardener, and after a rollback the one with the higher version is the outdated one.
  */
-async function newestFile(root: string) {
-  const names =
-    (await readdir(await belowRoot(root, directory, 'followed')).catch(ignoreMissingPath)) ?? [];
-  const files = [];
-  for (const name of names.filter((each) => /^config(?:-.+)?\.yaml$/u.test(each))) {
-    const path = await belowRoot(root, `${directory}/${name}`, 'followed');
-    const facts = await stat(path).catch(ignoreMissingPath);
-    if (facts?.isFile()) {
-      files.push({ name: `${directory}/${name}`, path, size: facts.size, written: facts.mtimeMs });
+async function findNewestConfigFile(root: string): Promise<ConfigFile | undefined> {
+  const directory = await belowRoot(root, configDirectory, 'followed');
+  const names = (await readdir(directory).catch(ignoreMissingPath)) ?? [];
+
+  const files: ConfigFile[] = [];
+  for (const name of names) {
+    if (!configFileName.test(name)) continue;
+
+    const nodePath = `${configDirectory}/${name}`;
+    const localPath = await belowRoot(root, nodePath, 'followed');
+    const stats = await stat(localPath).catch(ignoreMissingPath);
+    if (stats?.isFile()) {
+      files.push({ nodePath, localPath, sizeBytes: stats.size, modifiedAt: stats.mtimeMs });
     }
   }
-  return files.toSorted((a, b) => a.written - b.written).at(-1);
+  return files.toSorted((a, b) => a.modifiedAt - b.modifiedAt).at(-1);
 }
 
 function ignoreMissingPath(error: NodeJS.ErrnoException): undefined {
   if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return undefined;
   throw error;
+}
+
+/** Reads the file, and checks its content against the schema. */
+async function parseConfigFile(file: ConfigFile): Promise<NodeAgentConfiguration> {
+  if (file.sizeBytes > maximumBytes) throw invalidConfig(file, 'is larger than 1 MiB');
+
+  const text = await readFile(file.localPath, 'utf8');
+  const content = await parseText(text).catch(() => {
+    throw invalidConfig(file, 'is not valid YAML');
+  });
+
+  const [problem] = configFormat.problems(content);
+  if (problem !== undefined) {
+    throw invalidConfig(file, `${problem.path ?? 'the content'} ${problem.detail}`);
+  }
+  return content as NodeAgentConfiguration;
+}
+
+/** Converts a duration such as `12h` to milliseconds. */
+function parseSyncPeriod(syncPeriod: string | undefined, file: ConfigFile): number | undefined {
+  if (syncPeriod === undefined) return undefined;
+
+  const period = durationMilliseconds(syncPeriod);
+  if (period.ok && period.value > 0) return period.value;
+  throw invalidConfig(file, 'controllers.token.syncPeriod must be a positive duration');
+}
+
+function invalidConfig({ nodePath }: ConfigFile, reason: string): ProblemError {
+  return new ProblemError({
+    code: 'CONFIG_INVALID',
+    place: nodePath,
+    detail: `${nodePath}: ${reason}`,
+    help: "restore the file from the pool's OperatingSystemConfig",
+  });
 }
