@@ -1,3 +1,5 @@
+// Runs the agent's commands `install`, `update` and `uninstall`. This file reads the arguments and
+// the config, and then calls the installer for a Gardener node or the one for InPlacePools.
 import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -17,7 +19,7 @@ import {
 import { parseAgentConfig, readAgentConfigFile } from '../config/read-agent-config.js';
 import { findChildName } from './child-process.js';
 import { createDisk, type Disk } from './disk.js';
-import { install, notInstalled, uninstall, update } from './installer.js';
+import { install, notInstalled, type Release, uninstall, update } from './installer.js';
 import { layout, poolService, unitName } from './layout.js';
 import { leaveNode } from './leave-node.js';
 import { installForPools, otherMode, TryLater, uninstallForPools } from './pool-installer.js';
@@ -47,77 +49,146 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
+/** Builds the error for a command line that cannot be used. */
 export const badArguments = (detail: string, help = 'see --help'): StartError =>
   new StartError('ARGUMENTS_INVALID', { where: 'command line', detail, help });
 
-/** Resolves to what is printed. Rejects with an error for `describeStartFailure`. */
+/** The deadline for `restorecon`, and for the agent's check of its config. */
+const programDeadlineMilliseconds = 60_000;
+
+/** The agent either replaces gardener-node-agent, or runs the updates of InPlacePools. */
+type Mode = 'gardener' | 'pools';
+
+/** A command with everything that it needs to run. */
+interface Invocation {
+  readonly command: Command;
+  readonly force: boolean;
+  readonly config: AgentConfig | undefined;
+  readonly target: Target;
+  readonly release: Release;
+}
+
+interface LoadedConfig {
+  /** The config that `--config` names, or else the installed one, if there is any. */
+  readonly config: AgentConfig | undefined;
+  /** The content of the file that `--config` names. */
+  readonly text?: string;
+}
+
+/**
+ * Runs a command, and resolves to the text to print. Rejects with an error for
+ * `describeStartFailure`.
+ */
 export async function runInstaller(
   command: Command,
   args: readonly string[],
   executable: string,
 ): Promise<string> {
-  const { values } = parseArgs({ args: [...args], options });
-  if (values.help) return commandsHelp;
-  const foreign = command === 'uninstall' ? 'config' : 'force';
-  if (values[foreign]) throw badArguments(`${command} has no option --${foreign}`);
-  // Checked before it is resolved: an empty value, as from an unset variable, must not mean the
-  // current directory.
-  if (!(await stat(values.root ?? '/').catch(() => undefined))?.isDirectory()) {
-    throw badArguments('--root must be an existing directory');
-  }
-  const root = resolve(values.root ?? '/');
+  const { values: flags } = parseArgs({ args: [...args], options });
+  if (flags.help) return commandsHelp;
+
+  const unsupportedFlag = command === 'uninstall' ? 'config' : 'force';
+  if (flags[unsupportedFlag]) throw badArguments(`${command} has no option --${unsupportedFlag}`);
+
+  const root = await resolveRoot(flags.root);
   const disk = createDisk(root);
   try {
-    // Read once, because the file may be a pipe.
-    const given =
-      values.config === undefined
-        ? undefined
-        : { file: values.config, text: await readConfigFile(values.config) };
-    const config = await (given
-      ? parseAgentConfig(given.text, given.file)
-      : installedConfig(command, disk));
-    const target = createInstallTarget(root, disk, config);
-    const release = { executable, config: given?.text };
-    const hasPoolUnit = await disk.has(poolService.unit);
-    if (config?.inPlacePools !== true && hasPoolUnit && command !== 'uninstall') {
-      throw otherMode('obeys InPlacePools');
-    }
-    if (config?.inPlacePools !== true && !hasPoolUnit) {
-      return await locked(disk, StartError, () =>
-        command === 'uninstall'
-          ? uninstall(target, values.force)
-          : { install, update }[command](target, release),
-      );
-    }
-    if (command === 'update' && !hasPoolUnit) throw notInstalled(poolService.name);
-    if (command !== 'uninstall' && config !== undefined && target.services !== undefined) {
-      await requireKubeconfig(config, disk);
-    }
-    const forPools = { ...target, service: poolService };
-    return await locked(disk, TryLater, () =>
-      command === 'uninstall'
-        ? uninstallForPools(forPools, values.force)
-        : installForPools(forPools, release),
-    );
+    const { config, text } = await loadConfig(command, flags.config, disk);
+    const invocation: Invocation = {
+      command,
+      force: flags.force,
+      config,
+      target: createInstallTarget(root, disk, config),
+      release: { executable, config: text },
+    };
+
+    const mode = await chooseMode(invocation);
+    return await (mode === 'pools' ? runForPools(invocation) : runForGardener(invocation));
   } catch (error) {
-    const { syscall, path = root } = error as NodeJS.ErrnoException;
-    if (syscall === undefined) throw error;
-    const help =
-      'run the command as root, and check that the file system is writable and has space';
-    throw new StartError('FILE_UNWRITABLE', { where: path, detail: messageOf(error), help });
+    throw explainSystemError(error, root);
   }
 }
 
+/** Returns the absolute path of the directory that `--root` names. */
+async function resolveRoot(directory = '/'): Promise<string> {
+  // The check comes first, because `resolve` would turn an empty value, as from an unset shell
+  // variable, into the current directory.
+  const stats = await stat(directory).catch(() => undefined);
+  if (!stats?.isDirectory()) throw badArguments('--root must be an existing directory');
+  return resolve(directory);
+}
+
+async function loadConfig(
+  command: Command,
+  file: string | undefined,
+  disk: Disk,
+): Promise<LoadedConfig> {
+  if (file === undefined) return { config: await readInstalledConfig(command, disk) };
+
+  // The file may be a pipe, which can be read only once, so its text is kept for the installer.
+  const text = await readConfigFile(file);
+  return { config: await parseAgentConfig(text, file), text };
+}
+
+async function readInstalledConfig(command: Command, disk: Disk): Promise<AgentConfig | undefined> {
+  if (!(await disk.has(layout.config))) return undefined;
+
+  const installed = readAgentConfigFile(await disk.locate(layout.config));
+  // A broken config must not prevent the agent's removal.
+  return command === 'uninstall' ? installed.catch(() => undefined) : installed;
+}
+
+/** Decides which installer runs the command. Rejects if the config does not fit the machine. */
+async function chooseMode({ command, config, target }: Invocation): Promise<Mode> {
+  const hasPoolUnit = await target.disk.has(poolService.unit);
+
+  if (config?.inPlacePools === true) {
+    if (command === 'update' && !hasPoolUnit) throw notInstalled(poolService.name);
+    return 'pools';
+  }
+  if (!hasPoolUnit) return 'gardener';
+
+  // An agent for InPlacePools is installed, but the config is missing, broken or not for pools.
+  if (command === 'uninstall') return 'pools';
+  throw otherMode('obeys InPlacePools');
+}
+
+function runForGardener({ command, force, target, release }: Invocation): Promise<string> {
+  return withInstallerLock(target.disk, 'gardener', () => {
+    switch (command) {
+      case 'install':
+        return install(target, release);
+      case 'update':
+        return update(target, release);
+      case 'uninstall':
+        return uninstall(target, force);
+    }
+  });
+}
+
+async function runForPools(invocation: Invocation): Promise<string> {
+  const { command, force, config, release } = invocation;
+  const target = { ...invocation.target, service: poolService };
+  if (command === 'uninstall') {
+    return withInstallerLock(target.disk, 'pools', () => uninstallForPools(target, force));
+  }
+
+  const isMachineRunning = target.services !== undefined;
+  if (isMachineRunning && config !== undefined) await requireKubeconfig(config, target.disk);
+  return withInstallerLock(target.disk, 'pools', () => installForPools(target, release));
+}
+
 /**
- * An agent without one would wait in silence. A host that kubeadm has yet to join gets its file
- * later.
+ * Rejects if the host has no kubeconfig for the agent, which would then wait without any sign. A
+ * host that has yet to run `kubeadm join` is accepted, because it gets its kubeconfig later.
  */
 async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void> {
   const willJoin =
     (await disk.has('/usr/bin/kubeadm')) && !(await disk.has('/var/lib/kubelet/pods'));
-  if ((await withKubeconfig(config)) || (config.kubeconfig === kubeadmKubeconfig && willJoin)) {
-    return;
-  }
+  const hasKubeconfig = (await withKubeconfig(config)) !== undefined;
+  const willGetKubeconfig = willJoin && config.kubeconfig === kubeadmKubeconfig;
+  if (hasKubeconfig || willGetKubeconfig) return;
+
   throw new StartError('KUBECONFIG_NOT_FOUND', {
     where: 'kubeconfig',
     detail: `nothing was installed, because there is no kubeconfig at ${listKubeconfigPaths(config).join(', ')}`,
@@ -125,74 +196,107 @@ async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void>
   });
 }
 
-async function installedConfig(command: Command, disk: Disk): Promise<AgentConfig | undefined> {
-  if (!(await disk.has(layout.config))) return undefined;
-  const installed = readAgentConfigFile(await disk.locate(layout.config));
-  // A broken config must not block the way back.
-  return command === 'uninstall' ? installed.catch(() => undefined) : installed;
-}
-
 /**
- * With SELinux, systemd starts only a file with the label of a program, which a new /opt/bin lacks.
- * Other hosts have no restorecon.
+ * Runs `work` while no other installer can run. The lock is of the same kind as the agent's, but in
+ * a directory of its own.
  */
-const relabel = (): Promise<unknown> =>
-  execute(['restorecon'], [dirname(layout.executable), layout.executable], {
-    deadlineMilliseconds: 60_000,
-  }).catch(() => undefined);
-
-/**
- * Below another root, this machine's systemd and containerd are never used: only the replacements
- * that a config for that root names.
- */
-function createInstallTarget(root: string, disk: Disk, config: AgentConfig | undefined): Target {
-  const configured = resolve(config?.root ?? '/');
-  if (configured !== '/' && configured !== root) {
-    throw badArguments(
-      `the config is for the root ${configured}`,
-      'name that directory with --root',
-    );
-  }
-  const isRunning = configured === root;
-  const { systemctl, ctr } = config ?? {};
-  const images = {
-    ...createContainerdImages({ root, program: ctr }),
-    removeMounts: () => removeImageMounts({ root, program: ctr }),
-  };
-  return {
-    disk,
-    sleep,
-    findChildName: root === '/' ? findChildName : undefined,
-    relabel: root === '/' ? relabel : undefined,
-    leaveNode: isRunning ? () => leaveNode(config) : undefined,
-    services: isRunning
-      ? createSystemctl({ root, ...(systemctl && { program: systemctl }) })
-      : undefined,
-    images: isRunning && (root === '/' || ctr) ? images : undefined,
-    check: async (executable, file) =>
-      execute([await disk.locate(executable)], ['--config', await disk.locate(file), '--check'], {
-        deadlineMilliseconds: 60_000,
-      }).then(() => undefined, messageOf),
-  };
-}
-
-/** The same kind of lock as the agent's, in a directory of its own. */
-async function locked(
+async function withInstallerLock(
   disk: Disk,
-  Refusal: typeof StartError,
+  mode: Mode,
   work: () => Promise<string>,
 ): Promise<string> {
   const lock = await acquireAgentLock(await disk.locate(layout.runtime));
   if (!lock.isHeld) {
-    throw new Refusal('INSTALLER_RUNNING', {
-      where: `process ${lock.pid}`,
-      detail: `another installer is running${Refusal === TryLater ? ', or the agent is beginning an update' : ''}`,
-      help: 'wait for it to end',
-    });
+    const where = `process ${lock.pid}`;
+    const help = 'wait for it to end';
+    if (mode === 'pools') {
+      // An agent for InPlacePools also takes this lock when it begins an update.
+      const detail = 'another installer is running, or the agent is beginning an update';
+      throw new TryLater('INSTALLER_RUNNING', { where, detail, help });
+    }
+    const detail = 'another installer is running';
+    throw new StartError('INSTALLER_RUNNING', { where, detail, help });
   }
+
   try {
     return await work();
   } finally {
     await lock.release();
+  }
+}
+
+/** Turns a failed system call into `FILE_UNWRITABLE`. Any other error is returned as it is. */
+function explainSystemError(error: unknown, root: string): unknown {
+  const { syscall, path = root } = error as NodeJS.ErrnoException;
+  if (syscall === undefined) return error;
+
+  return new StartError('FILE_UNWRITABLE', {
+    where: path,
+    detail: messageOf(error),
+    help: 'run the command as root, and check that the file system is writable and has space',
+  });
+}
+
+/**
+ * Connects the installer to the machine below `root`. For any root but `/`, it never uses this
+ * machine's systemd and containerd, only the replacements that a config for that root names.
+ */
+function createInstallTarget(root: string, disk: Disk, config: AgentConfig | undefined): Target {
+  const configuredRoot = resolve(config?.root ?? '/');
+  if (configuredRoot !== '/' && configuredRoot !== root) {
+    throw badArguments(
+      `the config is for the root ${configuredRoot}`,
+      'name that directory with --root',
+    );
+  }
+
+  const isThisMachine = root === '/';
+  // If the roots differ, `root` holds a machine image, whose agent starts only after a boot.
+  const isRunning = configuredRoot === root;
+  const { systemctl, ctr } = config ?? {};
+  const hasContainerd = isThisMachine || Boolean(ctr);
+  const images = {
+    ...createContainerdImages({ root, program: ctr }),
+    removeMounts: () => removeImageMounts({ root, program: ctr }),
+  };
+
+  return {
+    disk,
+    sleep,
+    findChildName: isThisMachine ? findChildName : undefined,
+    relabel: isThisMachine ? relabelExecutable : undefined,
+    leaveNode: isRunning ? () => leaveNode(config) : undefined,
+    services: isRunning
+      ? createSystemctl({ root, ...(systemctl && { program: systemctl }) })
+      : undefined,
+    images: isRunning && hasContainerd ? images : undefined,
+    check: (executable, configFile) => checkConfig(disk, executable, configFile),
+  };
+}
+
+/**
+ * Gives the executable its SELinux label. systemd starts only files that are labeled as programs,
+ * and a newly created /opt/bin lacks that label. A failure is ignored, because hosts without
+ * SELinux have no `restorecon`.
+ */
+function relabelExecutable(): Promise<unknown> {
+  return execute(['restorecon'], [dirname(layout.executable), layout.executable], {
+    deadlineMilliseconds: programDeadlineMilliseconds,
+  }).catch(() => undefined);
+}
+
+/** Has an executable check a config file. Resolves to its error message, if it has one. */
+async function checkConfig(
+  disk: Disk,
+  executable: string,
+  configFile: string,
+): Promise<string | undefined> {
+  const program = await disk.locate(executable);
+  const args = ['--config', await disk.locate(configFile), '--check'];
+  try {
+    await execute([program], args, { deadlineMilliseconds: programDeadlineMilliseconds });
+    return undefined;
+  } catch (error) {
+    return messageOf(error);
   }
 }
