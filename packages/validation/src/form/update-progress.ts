@@ -1,12 +1,15 @@
-import { kindProblem } from '@gardener-inplace/api/helpers';
+// Derives the progress of an update from a Shoot's status, for display on a page. A status that
+// leaves any doubt is never reported as a finished update.
+import { kindProblem, own } from '@gardener-inplace/api/helpers';
 import { entriesOf, isMembers, memberAt, textOf } from '../model/input.js';
 import { rotationPhase } from '../model/operations.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 
-/** Where an update stands. Only `done` means that the nodes match the spec. */
+/** The state of an update. Only `done` means that the nodes match the spec. */
 export interface Progress {
   /**
-   * `waiting` needs manual action or another event. `unknown` means that the Shoot does not tell.
+   * `waiting` means that the update needs a manual action or another event. `unknown` means that
+   * the Shoot does not show the state.
    */
   readonly state:
     | 'unknown'
@@ -62,7 +65,9 @@ export interface UpdateProgress extends Progress {
 
 type Code = Progress['code'];
 
-const meanings: Readonly<Record<Code, readonly [Progress['state'], string]>> = {
+// The manual's table of codes is generated from the text of these rows, by a pattern in
+// tools/generators/src/pages/code-tables.ts.
+const meanings: Readonly<Record<Code, readonly [state: Progress['state'], detail: string]>> = {
   NO_STATUS: ['unknown', 'Gardener has not reported on this Shoot yet.'],
   STATUS_UNREADABLE: ['unknown', 'The Shoot or its status cannot be read, or contradicts itself.'],
   STATUS_STALE: ['unknown', 'Gardener has not reported on the latest change yet.'],
@@ -93,30 +98,8 @@ const meanings: Readonly<Record<Code, readonly [Progress['state'], string]>> = {
   UP_TO_DATE: ['done', 'All nodes match the spec.'],
 };
 
-const describeProgress = (code: Code): Progress => ({
-  state: meanings[code][0],
-  code,
-  detail: meanings[code][1],
-});
-
-const statusAt = ({ object }: ShootView, ...names: readonly string[]): unknown =>
-  memberAt(object, 'status', ...names);
-
-/**
- * The names in every list of pending pools, in either spelling, or undefined if one is unreadable.
- * `pendingWorkersOf` skips such lists and those of a newer Gardener, which here would pass for a
- * finished update.
- */
-function pendingNames(shoot: ShootView): readonly unknown[] | undefined {
-  const pending = statusAt(shoot, 'inPlaceUpdates', 'pendingWorkerUpdates') ?? {};
-  if (!isMembers(statusAt(shoot, 'inPlaceUpdates') ?? {}) || !isMembers(pending)) return undefined;
-  const lists = [...Object.values(pending), statusAt(shoot, 'pendingWorkersInPlaceUpdate')].map(
-    (list) => list ?? [],
-  );
-  return lists.every((list) => Array.isArray(list)) ? lists.flat() : undefined;
-}
-
-const unfinished: Readonly<Record<string, Code>> = {
+/** The code for each state of a last operation that has not succeeded. */
+const unfinishedCodes: Readonly<Record<string, Code>> = {
   Pending: 'OPERATION_PENDING',
   Processing: 'RECONCILING',
   Error: 'RETRYING',
@@ -124,107 +107,8 @@ const unfinished: Readonly<Record<string, Code>> = {
   Failed: 'OPERATION_FAILED',
 };
 
-/** What the last operation says about the current spec. */
-function operationCode(shoot: ShootView): Code {
-  const [type, state = ''] = ['type', 'state'].map((name) =>
-    textOf(statusAt(shoot, 'lastOperation', name)),
-  );
-  if (shoot.isInDeletion || type === 'Delete') return 'DELETING';
-  if (statusAt(shoot, 'lastOperation') === undefined) return 'NO_STATUS';
-  if (shoot.defects.length + shoot.conflicts.length > 0 || !pendingNames(shoot)) {
-    return 'STATUS_UNREADABLE';
-  }
-  const generation = memberAt(shoot.object, 'metadata', 'generation');
-  if (typeof generation !== 'number' || generation !== statusAt(shoot, 'observedGeneration')) {
-    return 'STATUS_STALE';
-  }
-  const isLeaving = type === 'Migrate' || type === 'LiveMigrate';
-  if (
-    state === 'Processing' ? isLeaving || type === 'Restore' : state === 'Succeeded' && isLeaving
-  ) {
-    return 'MIGRATING';
-  }
-  if (state !== 'Succeeded') {
-    return (Object.hasOwn(unfinished, state) && unfinished[state]) || 'STATUS_UNREADABLE';
-  }
-  if (type !== 'Create' && type !== 'Reconcile' && type !== 'Restore') return 'STATUS_UNREADABLE';
-  const isAsleep = statusAt(shoot, 'hibernated') === true;
-  if (isAsleep !== (memberAt(shoot.spec, 'hibernation', 'enabled') === true)) return 'STATUS_STALE';
-  if (isAsleep) return 'HIBERNATED';
-  // Such a Shoot keeps its generation when its spec changes.
-  return memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') === true
-    ? 'MAINTENANCE_WINDOW'
-    : 'UP_TO_DATE';
-}
-
-/** The credentials that nodes hold. */
+/** The credentials whose rotation affects nodes, by their keys in `status.credentials.rotation`. */
 const nodeCredentials = ['certificateAuthorities', 'serviceAccountKey'];
-
-/** What the status lists as still to do for a pool. */
-function listedCode(shoot: ShootView, { name, isManual }: Pool): Code | undefined {
-  const isListedIn = (...path: readonly string[]): boolean =>
-    entriesOf(statusAt(shoot, ...path, 'pendingWorkersRollouts')).some(
-      (entry) => memberAt(entry, 'name') === name,
-    );
-  const { auto = [], manual = [] } = shoot.pending ?? {};
-  if (auto.includes(name) || manual.includes(name)) {
-    return isManual ? 'MANUAL_SELECTION' : 'IN_PLACE_UPDATE';
-  }
-  if (isListedIn('manualWorkerPoolRollout')) return 'ROLLING_UPDATE';
-  if (nodeCredentials.some((credential) => isListedIn('credentials', 'rotation', credential))) {
-    return 'ROLLOUT_DEFERRED';
-  }
-  const isConstrained = entriesOf(statusAt(shoot, 'constraints')).some(
-    (constraint) =>
-      memberAt(constraint, 'type') === 'ManualInPlaceWorkersUpdated' &&
-      memberAt(constraint, 'status') !== 'True',
-  );
-  return (isManual && isConstrained && manual.length === 0) || pendingNames(shoot)?.includes(name)
-    ? 'NOT_REPORTED'
-    : undefined;
-}
-
-/**
- * Whether Gardener's health check found nodes behind the spec. It names no pool. This can follow an
- * operation that has succeeded: with the annotation skip-readiness, that does not wait for the
- * nodes.
- */
-const hasOutdatedNodes = (shoot: ShootView): boolean =>
-  entriesOf(statusAt(shoot, 'conditions')).some(
-    (condition) =>
-      memberAt(condition, 'type') === 'EveryNodeReady' &&
-      /^(?:NodesRollOut|OperatingSystemConfigOutdated|KubeletVersionMismatch)/.test(
-        textOf(memberAt(condition, 'reason')) ?? '',
-      ),
-  );
-
-const hasSucceeded = (code: Code): boolean =>
-  code === 'UP_TO_DATE' || code === 'MAINTENANCE_WINDOW';
-
-function poolCode(operation: Code, listed: Code | undefined, isOutdated: boolean): Code {
-  if (hasSucceeded(operation)) return listed ?? (isOutdated ? 'NOT_REPORTED' : operation);
-  if (!Object.values(unfinished).includes(operation)) return operation;
-  // An operation lists its in-place pools only when it gets to them, and most rolled pools never.
-  if (listed === undefined) return 'NOT_REPORTED';
-  return operation !== 'RECONCILING' && meanings[listed][0] === 'updating' ? operation : listed;
-}
-
-/** After an operation has succeeded, the Shoot is as far as its slowest pool. */
-function shootCode(
-  shoot: ShootView,
-  operation: Code,
-  pools: readonly Progress[],
-  isOutdated: boolean,
-): Code {
-  const first = (state: Progress['state']): Code | undefined =>
-    pools.find((pool) => pool.state === state)?.code;
-  const isRotating = nodeCredentials.some(
-    (credential) => !['', 'Prepared', 'Completed'].includes(rotationPhase(shoot, credential)),
-  );
-  const rest = pendingNames(shoot)?.length ? 'NOT_REPORTED' : operation;
-  const unlisted = isOutdated ? 'NODES_OUTDATED' : (first('unknown') ?? rest);
-  return first('updating') ?? first('waiting') ?? (isRotating ? 'CREDENTIALS_ROTATION' : unlisted);
-}
 
 /**
  * Tells from a Shoot alone how far its update is, overall and for each pool. A status that is
@@ -246,26 +130,198 @@ export function updateProgress(shoot: unknown): UpdateProgress {
       pools: [],
     };
   }
+
   const view = readShoot(shoot, 'shipped');
-  const operation = operationCode(view);
-  const isOutdated = hasOutdatedNodes(view);
+  const operationCode = judgeLastOperation(view);
   const pools = view.pools.map((pool) => ({
     name: pool.name,
-    ...describeProgress(poolCode(operation, listedCode(view, pool), isOutdated)),
+    ...describeProgress(judgePool(view, pool, operationCode)),
   }));
-  const code = hasSucceeded(operation) ? shootCode(view, operation, pools, isOutdated) : operation;
-  const reported = statusAt(view, 'lastOperation', 'progress');
-  const isMoving =
-    code === 'MIGRATING' && statusAt(view, 'lastOperation', 'state') === 'Processing';
-  const isMeasured =
-    (isMoving || Object.values(unfinished).includes(code)) &&
-    typeof reported === 'number' &&
-    reported >= 0 &&
-    reported <= 100;
-  const measuredPercent = isMeasured ? reported : undefined;
-  return {
-    ...describeProgress(code),
-    percent: code === 'UP_TO_DATE' ? 100 : measuredPercent,
-    pools,
-  };
+  const code = judgeWholeShoot(view, pools, operationCode);
+  return { ...describeProgress(code), percent: readPercent(view, code), pools };
 }
+
+/** Decides what `status.lastOperation` says about the current spec. */
+function judgeLastOperation(shoot: ShootView): Code {
+  const type = textOf(statusAt(shoot, 'lastOperation', 'type')) ?? '';
+  const state = textOf(statusAt(shoot, 'lastOperation', 'state')) ?? '';
+
+  if (shoot.isInDeletion || type === 'Delete') return 'DELETING';
+  if (statusAt(shoot, 'lastOperation') === undefined) return 'NO_STATUS';
+  if (!isReadable(shoot)) return 'STATUS_UNREADABLE';
+  if (!isGenerationObserved(shoot)) return 'STATUS_STALE';
+  if (isMigrating(type, state)) return 'MIGRATING';
+  if (state !== 'Succeeded') return own(unfinishedCodes, state) ?? 'STATUS_UNREADABLE';
+
+  const hasAppliedSpec = ['Create', 'Reconcile', 'Restore'].includes(type);
+  return hasAppliedSpec ? judgeAppliedSpec(shoot) : 'STATUS_UNREADABLE';
+}
+
+function isReadable(shoot: ShootView): boolean {
+  const isWellFormed = shoot.defects.length === 0 && shoot.conflicts.length === 0;
+  return isWellFormed && listPendingPools(shoot) !== undefined;
+}
+
+function isGenerationObserved(shoot: ShootView): boolean {
+  const generation = memberAt(shoot.object, 'metadata', 'generation');
+  return typeof generation === 'number' && generation === statusAt(shoot, 'observedGeneration');
+}
+
+/**
+ * Whether the control plane is moving to another seed. A migration that has succeeded is only the
+ * first half of the move, which ends with the next operation.
+ */
+function isMigrating(type: string, state: string): boolean {
+  if (type === 'Restore') return state === 'Processing';
+  const isMigration = type === 'Migrate' || type === 'LiveMigrate';
+  return isMigration && (state === 'Processing' || state === 'Succeeded');
+}
+
+/** Decides the code of a Shoot whose current generation Gardener has applied successfully. */
+function judgeAppliedSpec(shoot: ShootView): Code {
+  const isHibernated = statusAt(shoot, 'hibernated') === true;
+  const shouldHibernate = memberAt(shoot.spec, 'hibernation', 'enabled') === true;
+  if (isHibernated !== shouldHibernate) return 'STATUS_STALE';
+  if (isHibernated) return 'HIBERNATED';
+
+  // With this setting, a Shoot keeps its generation when its spec changes, so a change may be
+  // waiting although the generation has been observed.
+  const isConfined = memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') === true;
+  return isConfined ? 'MAINTENANCE_WINDOW' : 'UP_TO_DATE';
+}
+
+/** Decides the code of a pool from the last operation and from the work that is listed for it. */
+function judgePool(shoot: ShootView, pool: Pool, operationCode: Code): Code {
+  const pendingWork = findPendingWork(shoot, pool);
+
+  if (hasSucceeded(operationCode)) {
+    if (pendingWork !== undefined) return pendingWork;
+    return hasOutdatedNodes(shoot) ? 'NOT_REPORTED' : operationCode;
+  }
+  if (!isUnfinished(operationCode)) return operationCode;
+
+  // An operation lists its in-place pools only when it gets to them, and most rolled pools never.
+  if (pendingWork === undefined) return 'NOT_REPORTED';
+
+  // A pool is shown as being updated only while the operation is running.
+  const isPoolUpdating = describeProgress(pendingWork).state === 'updating';
+  return isPoolUpdating && operationCode !== 'RECONCILING' ? operationCode : pendingWork;
+}
+
+/** Returns the code for the work that the status lists for a pool, if there is any. */
+function findPendingWork(shoot: ShootView, { name, isManual }: Pool): Code | undefined {
+  const { auto = [], manual = [] } = shoot.pending ?? {};
+  if (auto.includes(name) || manual.includes(name)) {
+    return isManual ? 'MANUAL_SELECTION' : 'IN_PLACE_UPDATE';
+  }
+
+  const hasPendingRollout = (...path: readonly string[]): boolean =>
+    entriesOf(statusAt(shoot, ...path, 'pendingWorkersRollouts')).some(
+      (rollout) => memberAt(rollout, 'name') === name,
+    );
+  if (hasPendingRollout('manualWorkerPoolRollout')) return 'ROLLING_UPDATE';
+  if (nodeCredentials.some((key) => hasPendingRollout('credentials', 'rotation', key))) {
+    return 'ROLLOUT_DEFERRED';
+  }
+
+  // The constraint names no pool, so without a list it may be about any manual pool.
+  const hasUnlistedManualUpdate = manual.length === 0 && hasManualUpdateConstraint(shoot);
+  if (isManual && hasUnlistedManualUpdate) return 'NOT_REPORTED';
+
+  const isInUnknownList = listPendingPools(shoot)?.includes(name);
+  return isInUnknownList ? 'NOT_REPORTED' : undefined;
+}
+
+/** Decides the overall code. After a successful operation, the slowest pool determines it. */
+function judgeWholeShoot(shoot: ShootView, pools: readonly Progress[], operationCode: Code): Code {
+  if (!hasSucceeded(operationCode)) return operationCode;
+
+  const findPool = (state: Progress['state']) => pools.find((pool) => pool.state === state);
+  const unfinishedPool = findPool('updating') ?? findPool('waiting');
+  if (unfinishedPool !== undefined) return unfinishedPool.code;
+
+  if (isRotatingNodeCredentials(shoot)) return 'CREDENTIALS_ROTATION';
+  if (hasOutdatedNodes(shoot)) return 'NODES_OUTDATED';
+
+  const unknownPool = findPool('unknown');
+  if (unknownPool !== undefined) return unknownPool.code;
+
+  // The status may still list a pool that the spec no longer has.
+  const pendingPools = listPendingPools(shoot) ?? [];
+  return pendingPools.length > 0 ? 'NOT_REPORTED' : operationCode;
+}
+
+/** Returns the `percent` that goes with the Shoot's overall code. */
+function readPercent(shoot: ShootView, code: Code): number | undefined {
+  if (code === 'UP_TO_DATE') return 100;
+
+  const isMigrationRunning =
+    code === 'MIGRATING' && statusAt(shoot, 'lastOperation', 'state') === 'Processing';
+  if (!isMigrationRunning && !isUnfinished(code)) return undefined;
+
+  const progress = statusAt(shoot, 'lastOperation', 'progress');
+  return isPercentage(progress) ? progress : undefined;
+}
+
+/**
+ * Lists the names in every list of pools with a pending in-place update, in both vocabularies.
+ * Returns undefined if a list is unreadable. `pendingWorkersOf` would skip such a list, and also
+ * the lists of a newer Gardener, and the update would then seem to have finished.
+ */
+function listPendingPools(shoot: ShootView): readonly unknown[] | undefined {
+  const inPlaceUpdates = statusAt(shoot, 'inPlaceUpdates') ?? {};
+  const listsByStrategy = memberAt(inPlaceUpdates, 'pendingWorkerUpdates') ?? {};
+  if (!isMembers(inPlaceUpdates) || !isMembers(listsByStrategy)) return undefined;
+
+  const gepList = statusAt(shoot, 'pendingWorkersInPlaceUpdate');
+  const lists = [...Object.values(listsByStrategy), gepList].map((list) => list ?? []);
+  return lists.every((list) => Array.isArray(list)) ? lists.flat() : undefined;
+}
+
+/** Whether a constraint says that some manual pool has nodes left to update. */
+function hasManualUpdateConstraint(shoot: ShootView): boolean {
+  return entriesOf(statusAt(shoot, 'constraints')).some(
+    (constraint) =>
+      memberAt(constraint, 'type') === 'ManualInPlaceWorkersUpdated' &&
+      memberAt(constraint, 'status') !== 'True',
+  );
+}
+
+/** Matches the reasons of the condition `EveryNodeReady` that mean that nodes are outdated. */
+const outdatedNodesReason =
+  /^(?:NodesRollOut|OperatingSystemConfigOutdated|KubeletVersionMismatch)/;
+
+/**
+ * Whether Gardener's health check found nodes that do not match the spec. The check names no pool.
+ * It can find such nodes after a successful operation, because with the annotation skip-readiness
+ * an operation does not wait for the nodes.
+ */
+function hasOutdatedNodes(shoot: ShootView): boolean {
+  return entriesOf(statusAt(shoot, 'conditions')).some(
+    (condition) =>
+      memberAt(condition, 'type') === 'EveryNodeReady' &&
+      outdatedNodesReason.test(textOf(memberAt(condition, 'reason')) ?? ''),
+  );
+}
+
+function isRotatingNodeCredentials(shoot: ShootView): boolean {
+  // The phase is empty if the credentials have never been rotated.
+  const idlePhases = ['', 'Prepared', 'Completed'];
+  return nodeCredentials.some((key) => !idlePhases.includes(rotationPhase(shoot, key)));
+}
+
+function describeProgress(code: Code): Progress {
+  const [state, detail] = meanings[code];
+  return { state, code, detail };
+}
+
+const statusAt = (shoot: ShootView, ...path: readonly string[]): unknown =>
+  memberAt(shoot.object, 'status', ...path);
+
+const hasSucceeded = (code: Code): boolean =>
+  code === 'UP_TO_DATE' || code === 'MAINTENANCE_WINDOW';
+
+const isUnfinished = (code: Code): boolean => Object.values(unfinishedCodes).includes(code);
+
+const isPercentage = (value: unknown): value is number =>
+  typeof value === 'number' && value >= 0 && value <= 100;
