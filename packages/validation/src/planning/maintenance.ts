@@ -1,5 +1,6 @@
+// Forecasts the updates that Gardener's maintenance will make to a Shoot. It simulates one
+// maintenance window after another, and collects the updates of each version that the Shoot uses.
 import {
-  comparisonResult,
   requireTime,
   toPlain,
   type CloudProfile,
@@ -8,45 +9,24 @@ import {
 } from '@gardener-inplace/api';
 import { offeredProfile, warnOfKind } from '@gardener-inplace/api/helpers';
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';
-import { withValueAt } from '../defaulting/edits.js';
-import { withImage } from '../defaulting/chosen-shoot.js';
-import {
-  isOfferedFor,
-  isReachableFrom,
-  isUsableInPlace,
-  readImageCatalog,
-  runsKubelet,
-  findRuntimes,
-  runtimeTypesOf,
-  type ImageCatalog,
-  type ImageVersion,
-} from '../model/cloud-profile.js';
-import { memberAt, membersOf, textOf } from '../model/input.js';
-import { byName, machineTypesIn, type MachineTypes } from '../model/machine-types.js';
-import { immediateOperations, maintenanceOperations } from '../model/operations.js';
-import { holds } from '../model/shoot-update.js';
-import { isUnmanaged, readShoot, type Pool, type ShootView } from '../model/shoot.js';
-import {
-  parseInstant,
-  parseKubernetesMinor,
-  compareVersionTexts,
-  classifyVersion,
-} from '../model/versions.js';
+import { readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
+import { memberAt } from '../model/input.js';
+import { immediateOperations } from '../model/operations.js';
+import { readShoot, type ShootView } from '../model/shoot.js';
+import { parseInstant, parseKubernetesMinor } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
-import { judgeShoot } from '../verdict.js';
 import {
-  chooseVersion,
-  isHigherVersion,
   windowFrom,
   type Choice,
   type MaintenanceReason,
   type Window,
 } from './maintenance-choice.js';
 import {
-  inLaterWindow,
-  refusesOperation,
-  withMaintenanceOperations,
-} from './maintenance-operations.js';
+  runMaintenance,
+  type MaintenanceInput,
+  type MaintenanceResult,
+} from './maintenance-run.js';
+import { findUnreachableImage, type UnreachableImage } from './unreachable-image.js';
 
 /** What maintenance does to one version. */
 export interface MaintenanceUpdate {
@@ -80,23 +60,32 @@ export interface MaintainedVersion {
   /** Absent if nothing in the CloudProfile ever moves it. */
   readonly next?: MaintenanceUpdate;
   /**
-   * If `next` is a patch or fails: what follows it, up to the first new image or minor, or else the
-   * last failure. Absent without either.
+   * The updates that follow `next` if that is a patch or fails. The list ends with the first new
+   * image or minor, or else with the last failure. Absent if neither of those follows.
    */
   readonly later?: readonly MaintenanceUpdate[];
   /**
-   * Set if an in-place pool can reach none of the newer versions of its image: the nearest one, and
-   * why the server refuses it.
+   * Set if an in-place pool can reach none of the newer versions of its image. It has the nearest
+   * of those versions, and the reasons why the API server refuses it.
    */
   readonly unreachable?: { readonly version: string; readonly reasons: readonly FieldError[] };
 }
 
-/** Bounds the forecast for profiles with thousands of dates. */
+/** The updates that the simulation has found for one version so far, in the order of time. */
+interface Forecast {
+  readonly current: MaintainedVersion;
+  readonly updates: MaintenanceUpdate[];
+}
+
+/** A maintenance window, and the result of the maintenance in it. */
+type SimulatedWindow = Window & MaintenanceResult;
+
+/** Bounds the simulation for profiles with thousands of dates. */
 const maxWindows = 1000;
 
 /**
- * Which version will Gardener's maintenance move the control plane and each pool to, and when?
- * Assumes that the Shoot and the CloudProfile stay as they are.
+ * Forecasts to which version Gardener's maintenance will move the control plane and each pool, and
+ * when. Assumes that the Shoot and the CloudProfile stay as they are.
  *
  * ```ts
  * nextMaintenance({ shoot, cloudProfile, now: new Date() })[0];
@@ -124,139 +113,90 @@ export function nextMaintenance(request: {
   if (request.shoot === undefined || request.cloudProfile === undefined) {
     throw new TypeError('nextMaintenance: shoot and cloudProfile are required.');
   }
+
   const cloudProfile = toPlain<CloudProfile>(offeredProfile(request.cloudProfile) as CloudProfile);
   warnOfKind(request.shoot, 'Shoot');
   warnOfKind(cloudProfile, 'CloudProfile');
   const catalog = readImageCatalog(cloudProfile, { vocabulary: 'shipped' });
-  let shoot = readShoot(
-    completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, { now: request.now }),
-    'shipped',
-  );
-  const versions = listMaintainedVersions(shoot);
-  const stored = shoot;
-  const courses = versions.map((): MaintenanceUpdate[] => []);
-  const isTold = (version: MaintainedVersion, index: number): boolean =>
-    isBeyondPatch(version, courses[index]!.at(-1)?.to);
-  const timeWindow = memberAt(shoot.spec, 'maintenance', 'timeWindow');
-  const dates = datesIn(catalog);
-  const isRequested = immediateOperations(shoot).some(({ name }) => name === 'maintain');
-  let upcoming: Window = isRequested ? { begin: now, end: now } : windowFrom(timeWindow, now);
-  for (
-    let count = 0;
-    count < maxWindows && !versions.every(isTold) && !shoot.isInDeletion;
-    count += 1
-  ) {
-    const { begin, end } = upcoming;
-    const { choices, changed } = maintain(shoot, cloudProfile, catalog, begin);
-    const moves = choices.some((choice) => choice?.to !== undefined);
-    const hasWork = moves || maintenanceOperations(shoot).length > 0;
-    const errors = hasWork
-      ? maintenanceRefusals(
-          shoot,
-          withMaintenanceOperations(shoot, changed, moves),
-          cloudProfile,
-          begin,
-        )
-      : [];
-    const blockedBy = moves ? errors : [];
-    for (const [index, choice] of choices.entries()) {
-      const version = versions[index]!;
-      const last = courses[index]!.at(-1);
-      if (choice === undefined || isTold(version, index) || (last && last.to === choice.to)) {
-        continue;
-      }
-      const drains = hasNodes(stored, version) && isBeyondPatch(version, choice.to);
-      courses[index]!.push({
+  const stored = completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, {
+    now: request.now,
+  });
+  const today = { shoot: readShoot(stored, 'shipped'), cloudProfile, catalog, time: now };
+
+  return forecastVersions(today).map((forecast) => describeForecast(forecast, today));
+}
+
+/** Collects the updates of each version, until every forecast is complete or no window is left. */
+function forecastVersions(today: MaintenanceInput): readonly Forecast[] {
+  const forecasts = listMaintainedVersions(today.shoot).map((current): Forecast => ({
+    current,
+    updates: [],
+  }));
+
+  for (const { begin, end, choices, blockedBy } of simulateWindows(today)) {
+    for (const [index, forecast] of forecasts.entries()) {
+      const choice = choices[index];
+      if (choice === undefined || isComplete(forecast) || isRepeated(choice, forecast)) continue;
+
+      const { current, updates } = forecast;
+      const drains = hasNodes(today.shoot, current) && isBeyondPatch(current, choice.to);
+      updates.push({
         ...choice,
-        window: { begin: format(begin), end: format(end) },
+        window: { begin: formatTime(begin), end: formatTime(end) },
         blockedBy,
         ...(drains && { drains }),
       });
     }
-    const hasMoved = moves && blockedBy.length === 0;
-    shoot = readShoot(
-      inLaterWindow(shoot, hasMoved ? changed : shoot.object, errors.length > 0),
-      'shipped',
-    );
-    const later = hasMoved || (moves && count === 0) ? end : dates.find((date) => date > begin);
-    if (later === undefined) break;
-    upcoming = windowFrom(timeWindow, later);
+    if (forecasts.every(isComplete)) break;
   }
-  return versions.map((version, index) => {
-    const [next, ...following] = courses[index]!;
-    const later = following.slice(
-      0,
-      following.findLastIndex(({ to }) => to === undefined || isBeyondPatch(version, to)) + 1,
-    );
-    const pool =
-      version.image === undefined || isTold(version, index)
-        ? undefined
-        : stored.poolsByName.get(version.pool!);
-    const unreachable =
-      pool?.isInPlace && unreachableImage(stored, pool, cloudProfile, catalog, now);
-    return {
-      ...version,
-      ...(next && { next }),
-      ...(later.length > 0 && { later }),
-      ...(unreachable && { unreachable }),
-    };
-  });
+  return forecasts;
 }
 
-function hasNodes({ spec, poolsByName }: ShootView, { pool }: MaintainedVersion): boolean {
-  if (pool === undefined || memberAt(spec, 'hibernation', 'enabled') === true) return false;
-  return memberAt(poolsByName.get(pool)?.worker, 'maximum') !== 0;
+/** Lists the versions in use, in the same order as the `choices` of a maintenance. */
+function listMaintainedVersions(shoot: ShootView): readonly MaintainedVersion[] {
+  const poolVersions = shoot.pools.flatMap(({ name, version, image }) => [
+    { pool: name, version },
+    { pool: name, image: image?.name ?? '', version: image?.version ?? '' },
+  ]);
+  return [{ version: shoot.version }, ...poolVersions];
 }
-
-const isBeyondPatch = ({ image, version }: MaintainedVersion, to: string | undefined): boolean =>
-  to !== undefined &&
-  (image !== undefined || parseKubernetesMinor(to) !== parseKubernetesMinor(version));
 
 /**
- * Maintenance passes over versions that do not fit, so such a pool looks as if it were up to date.
+ * Yields the result of each maintenance window from today on. It skips the windows that would only
+ * repeat the previous result.
  */
-function unreachableImage(
-  shoot: ShootView,
-  pool: Pool,
-  cloudProfile: CloudProfile,
-  catalog: ImageCatalog,
-  time: number,
-) {
-  const { name = '', version: current = '' } = pool.image ?? {};
-  const types = machineTypesIn(cloudProfile);
-  // A twin that differs only in its suffix is not newer.
-  const newer = catalog.versions
-    .filter((offer) => offer.image === name && holds(comparisonResult(offer.version, '>', current)))
-    .filter((offer) => !['preview', 'unavailable'].includes(classifyVersion(offer, time)))
-    .sort((a, b) => compareVersionTexts(a.version, b.version));
-  const usable = newer.filter(
-    (offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64'),
-  );
-  const nearest = usable.find((offer) => isReachableFrom(offer, current)) ?? usable[0] ?? newer[0];
-  if (nearest === undefined || newer.some((offer) => fits(offer, pool, types))) return undefined;
-  const { version } = nearest;
-  const reasons = refusals(
-    shoot.object,
-    withImage(shoot, pool, name, version).object,
-    cloudProfile,
-    time,
-  ).filter(isAboutSpec);
-  return reasons.length === 0 ? undefined : { version, reasons };
+function* simulateWindows(today: MaintenanceInput): Generator<SimulatedWindow> {
+  let { shoot } = today;
+  if (shoot.isInDeletion) return;
+
+  const timeWindow = memberAt(shoot.spec, 'maintenance', 'timeWindow');
+  const lifecycleDates = listLifecycleDates(today.catalog);
+  const isRequestedNow = immediateOperations(shoot).some(({ name }) => name === 'maintain');
+  let upcoming = isRequestedNow
+    ? { begin: today.time, end: today.time }
+    : windowFrom(timeWindow, today.time);
+
+  for (let count = 0; count < maxWindows; count += 1) {
+    const { begin, end } = upcoming;
+    const result = runMaintenance({ ...today, shoot, time: begin });
+    yield { ...result, begin, end };
+
+    // One update can lead to another in the very next window. An update that is blocked in the
+    // first window gets a second try, because today's in-place updates will have ended by then.
+    // Otherwise nothing changes until a version enters another stage of its lifecycle.
+    const getsSecondTry = result.outcome === 'blocked' && count === 0;
+    const isNextWindowDue = result.outcome === 'updated' || getsSecondTry;
+    const nextChange = isNextWindowDue ? end : lifecycleDates.find((date) => date > begin);
+    if (nextChange === undefined) return;
+
+    shoot = result.nextShoot;
+    upcoming = windowFrom(timeWindow, nextChange);
+  }
 }
 
-const format = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
-
-const listMaintainedVersions = ({ version, pools }: ShootView): readonly MaintainedVersion[] => [
-  { version },
-  ...pools.flatMap((pool) => [
-    { pool: pool.name, version: pool.version },
-    { pool: pool.name, image: pool.image?.name ?? '', version: pool.image?.version ?? '' },
-  ]),
-];
-
-/** Every time at which a version changes its stage, in order. */
-const datesIn = ({ kubernetes, versions }: ImageCatalog): readonly number[] =>
-  [...kubernetes, ...versions]
+/** Lists every time at which a version expires or enters another stage, in ascending order. */
+function listLifecycleDates({ kubernetes, versions }: ImageCatalog): readonly number[] {
+  return [...kubernetes, ...versions]
     .flatMap(({ expirationDate, lifecycle }) => [
       expirationDate,
       ...lifecycle.map(({ start }) => start),
@@ -264,115 +204,60 @@ const datesIn = ({ kubernetes, versions }: ImageCatalog): readonly number[] =>
     .map(parseInstant)
     .filter(Number.isFinite)
     .sort((a, b) => a - b);
+}
 
-/**
- * One maintenance: its choices in the order of `listMaintainedVersions`, and the Shoot with them
- * applied.
- */
-function maintain(
-  shoot: ShootView,
-  cloudProfile: CloudProfile,
-  catalog: ImageCatalog,
-  time: number,
-) {
-  // In an autoUpdate section that is given, an omitted kubernetesVersion is false and an omitted
-  // machineImageVersion is true.
-  const automatic = membersOf(memberAt(shoot.spec, 'maintenance', 'autoUpdate'));
-  const types = machineTypesIn(cloudProfile);
-  const images = byName(memberAt(cloudProfile, 'spec', 'machineImages'));
-  const kubernetes = (version: string): Choice | undefined =>
-    catalog.kubernetes.length === 0
-      ? undefined
-      : chooseVersion(version, catalog.kubernetes, {
-          strategy: 'kubernetes',
-          autoUpdate: automatic['kubernetesVersion'] === true,
-          time,
-        });
-  const controlPlane = kubernetes(shoot.version);
-  const ceiling = controlPlane?.to ?? shoot.version;
-  const pinned = (version: string): Choice | undefined => {
-    const choice = kubernetes(version);
-    if (choice?.to === undefined || !isHigherVersion(choice.to, ceiling)) return choice;
-    return ceiling === version ? undefined : { ...choice, to: ceiling };
-  };
-  const image = (pool: Pool): Choice | undefined => {
-    const { name = '', version = '' } = pool.image ?? {};
-    const offers = catalog.versions.filter(
-      (offer) => offer.image === name && fits(offer, pool, types),
-    );
-    const strategy = textOf(memberAt(images.get(name), 'updateStrategy')) ?? 'major';
-    return chooseVersion(version, offers, {
-      strategy,
-      autoUpdate: automatic['machineImageVersion'] !== false,
-      time,
-    });
-  };
-  const hasImages = !isUnmanaged(shoot);
-  const pools = shoot.pools.map((pool) => {
-    const own = pool.pinnedVersion === undefined ? undefined : pinned(pool.version);
-    const system = hasImages ? image(pool) : undefined;
-    const worker = applied(
-      applied(pool.worker, ['kubernetes', 'version'], own),
-      ['machine', 'image', 'version'],
-      system,
-    );
-    return { worker, choices: [pool.pinnedVersion === undefined ? controlPlane : own, system] };
-  });
-  const withPools = withValueAt(
-    shoot.object,
-    ['spec', 'provider', 'workers'],
-    pools.map(({ worker }) => worker),
+function describeForecast(forecast: Forecast, today: MaintenanceInput): MaintainedVersion {
+  const { current, updates } = forecast;
+  const [next, ...following] = updates;
+
+  // Patches are listed only if they lead to a new image, a new minor or a failure.
+  const lastNotable = following.findLastIndex(
+    ({ to }) => to === undefined || isBeyondPatch(current, to),
   );
+  const later = following.slice(0, lastNotable + 1);
+  const unreachable = isComplete(forecast) ? undefined : explainMissingUpdate(current, today);
+
   return {
-    choices: [controlPlane, ...pools.flatMap(({ choices }) => choices)],
-    changed: applied(withPools, ['spec', 'kubernetes', 'version'], controlPlane),
+    ...current,
+    ...(next && { next }),
+    ...(later.length > 0 && { later }),
+    ...(unreachable && { unreachable }),
   };
 }
 
-const applied = (object: unknown, path: readonly string[], choice: Choice | undefined): unknown =>
-  choice?.to === undefined ? object : withValueAt(object, path, choice.to);
-
-/** Gardener: `FilterMachineImageVersions`. */
-function fits(offer: ImageVersion, pool: Pool, types: MachineTypes): boolean {
-  const current = pool.image?.version ?? '';
-  const runtimes = findRuntimes(offer, pool.cri ?? 'containerd');
-  const wanted = runtimeTypesOf(memberAt(pool.worker, 'cri'));
-  return (
-    isOfferedFor(offer, pool.architecture ?? 'amd64') &&
-    (types.find(pool.machineType)?.canRun(offer) ?? !types.areListed) &&
-    runtimes !== undefined &&
-    wanted.every((runtime) => runtimes.includes(runtime)) &&
-    runsKubelet(offer, pool.version) &&
-    (!pool.isInPlace ||
-      (offer.version === current ? isUsableInPlace(offer) : isReachableFrom(offer, current)))
-  );
+/** For the image of an in-place pool, looks for a newer version that the pool cannot reach. */
+function explainMissingUpdate(
+  current: MaintainedVersion,
+  today: MaintenanceInput,
+): UnreachableImage | undefined {
+  if (current.pool === undefined || current.image === undefined) return undefined;
+  const pool = today.shoot.poolsByName.get(current.pool);
+  return pool?.isInPlace ? findUnreachableImage(pool, today) : undefined;
 }
 
-/** What maintenance itself removes or migrates when a new minor no longer takes it. */
-const migrated =
-  /featureGates|admissionPlugins|secretBindingName|cloudProfileName|addons|secretName|Anonymous|watchCacheSizes|kubeMaxPDVols/;
+/** A forecast goes on past patches and failures, and ends with the first new image or minor. */
+const isComplete = ({ current, updates }: Forecast): boolean =>
+  isBeyondPatch(current, updates.at(-1)?.to);
 
-const isAboutSpec = ({ field }: FieldError): boolean => !field.startsWith('metadata');
-
-function refusals(
-  old: unknown,
-  shoot: unknown,
-  cloudProfile: CloudProfile,
-  time: number,
-): readonly FieldError[] {
-  const { errors } = judgeShoot(
-    { old, shoot, cloudProfile },
-    { now: new Date(time), unknownFields: 'ignore', defaults: false },
-  );
-  return errors.filter(({ field }) => !migrated.test(field));
+/** Whether a choice repeats the last update, as it does after that was blocked or has failed. */
+function isRepeated(choice: Choice, { updates }: Forecast): boolean {
+  const lastUpdate = updates.at(-1);
+  return lastUpdate !== undefined && lastUpdate.to === choice.to;
 }
 
-const maintenanceRefusals = (
-  shoot: ShootView,
-  maintained: unknown,
-  cloudProfile: CloudProfile,
-  time: number,
-): readonly FieldError[] =>
-  refusals(shoot.object, maintained, cloudProfile, time).filter(
-    (error) => isAboutSpec(error) || refusesOperation(shoot, error),
-  );
+/** Whether an update to the version `to` brings a new image or a new Kubernetes minor. */
+function isBeyondPatch(current: MaintainedVersion, to: string | undefined): boolean {
+  if (to === undefined) return false;
+  if (current.image !== undefined) return true;
+  return parseKubernetesMinor(to) !== parseKubernetesMinor(current.version);
+}
+
+/** Whether a version belongs to a pool that can have nodes. */
+function hasNodes(shoot: ShootView, { pool }: MaintainedVersion): boolean {
+  const isHibernated = memberAt(shoot.spec, 'hibernation', 'enabled') === true;
+  if (pool === undefined || isHibernated) return false;
+  return memberAt(shoot.poolsByName.get(pool)?.worker, 'maximum') !== 0;
+}
+
+/** Formats a time as RFC 3339, without fractions of a second. */
+const formatTime = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
