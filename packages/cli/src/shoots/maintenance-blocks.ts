@@ -79,13 +79,11 @@ export function formatWindow(window: MaintenanceWindow, shoot: Shoot): string {
   if (window.begin === window.end) return 'now';
 
   const offset = utcOffsetOf(shoot);
-  const begin = formatInOffset(window.begin, offset);
-  const end = formatInOffset(window.end, offset);
-  const lastsWholeDays = (Date.parse(window.end) - Date.parse(window.begin)) % oneDay === 0;
-  return lastsWholeDays ? `within a day of ${begin}` : `${begin} to ${end}`;
+  const begin = toLocalTime(window.begin, offset);
+  const end = toLocalTime(window.end, offset);
+  const lastsWholeDay = begin.timeOfDay === end.timeOfDay;
+  return lastsWholeDay ? `within a day of ${begin.text}` : `${begin.text} to ${end.text}`;
 }
-
-const oneDay = 24 * 60 * 60 * 1000;
 
 /** Returns `+01:00` for a window that begins at `220000+0100`. The default is `+00:00`. */
 function utcOffsetOf({ spec }: Shoot): string {
@@ -97,13 +95,23 @@ function utcOffsetOf({ spec }: Shoot): string {
   return `${hours}:${minutes}`;
 }
 
-/** Formats a time as RFC 3339 in whole seconds, with an offset such as `+01:00`. */
-function formatInOffset(time: string, offset: string): string {
+interface LocalTime {
+  /** RFC 3339 in whole seconds, with the offset. */
+  readonly text: string;
+  /** The part after the date. */
+  readonly timeOfDay: string;
+}
+
+/** Expresses a time in an offset such as `+01:00`. */
+function toLocalTime(time: string, offset: string): LocalTime {
   // Midnight at +01:00 is an hour before midnight in UTC, so the sign has to be reversed.
   const offsetMilliseconds = -Date.parse(`1970-01-01T00:00:00${offset}`);
   const shifted = new Date(Date.parse(time) + offsetMilliseconds).toISOString();
-  const localTime = shifted.slice(0, 'YYYY-MM-DDThh:mm:ss'.length);
-  return localTime + (offsetMilliseconds === 0 ? 'Z' : offset);
+  const suffix = offsetMilliseconds === 0 ? 'Z' : offset;
+  return {
+    text: shifted.slice(0, 'YYYY-MM-DDThh:mm:ss'.length) + suffix,
+    timeOfDay: shifted.slice('YYYY-MM-DDT'.length),
+  };
 }
 
 function updateTable(shoot: Shoot, versions: readonly MaintainedVersion[], isWide: boolean): Block {
