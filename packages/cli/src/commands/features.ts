@@ -31,14 +31,16 @@ async function printDeclaredFeatures(call: Call): Promise<void> {
   const objects = await nodesAndPods(call, false);
   const groups = groupByFeatures(objects.nodes);
 
-  const rows = groups.map(({ features, nodes }) => [
-    nodes.length,
-    features.join(','),
-    nodes.join(','),
-  ]);
   print(call, {
     data: { groups },
-    blocks: () => [table(['COUNT', 'FEATURES', 'NODES'], rows)],
+    blocks() {
+      const rows = groups.map(({ features, nodes }) => [
+        nodes.length,
+        features.join(','),
+        nodes.join(','),
+      ]);
+      return [table(['COUNT', 'FEATURES', 'NODES'], rows)];
+    },
     names: groups.flatMap(({ nodes }) => nodes).map((name) => `node/${name}`),
   });
 }

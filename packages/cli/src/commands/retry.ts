@@ -28,9 +28,10 @@ export async function execute(call: Call): Promise<void> {
     refuseDepartedNodes(call, loaded, names);
     const members = names.map(indexMembers(call, loaded));
     const timedOut = findTimedOut(members, nowOf(call));
+    const timedOutSteps = new Set(timedOut.map(stepKey));
 
     const planPatch = (member: PoolMember): PatchWrite | undefined =>
-      planRetry(call, failIfTimedOut(member, timedOut), nowOf(call));
+      planRetry(call, failIfTimedOut(member, timedOutSteps), nowOf(call));
     const patches = members.map(planPatch);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
 
@@ -90,9 +91,8 @@ function findTimedOut(members: readonly PoolMember[], now: string): readonly Poo
  * Gives a node that has timed out the phase `Failed`, so that it can be retried. A node is read
  * again after a conflict. If it has moved on by then, its timeout no longer applies.
  */
-function failIfTimedOut(member: PoolMember, timedOut: readonly PoolMember[]): PoolMember {
-  const isStillTimedOut = timedOut.some((earlier) => stepKey(earlier) === stepKey(member));
-  return isStillTimedOut ? { ...member, phase: 'Failed' } : member;
+function failIfTimedOut(member: PoolMember, timedOutSteps: ReadonlySet<string>): PoolMember {
+  return timedOutSteps.has(stepKey(member)) ? { ...member, phase: 'Failed' } : member;
 }
 
 /** Identifies a node together with the step that its update has reached. */
