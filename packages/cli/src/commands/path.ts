@@ -73,7 +73,7 @@ function parseVersions(call: Call, flag: 'from' | 'to'): Versions {
   if (name !== undefined && version !== undefined) {
     return { ...(kubernetes !== undefined && { kubernetes }), image: { name, version } };
   }
-  // A single word that does not begin with a digit is probably an image without its version.
+  // The pattern takes any single word for a Kubernetes version, even `gardenlinux`.
   if (kubernetes !== undefined && /^\d/.test(kubernetes)) return { kubernetes };
 
   throw usage(

@@ -139,7 +139,7 @@ function warnAboutNode({ stderr }: Call, pool: ReportedPool, report: NodeReport)
   for (const note of notes) writeLine(stderr, `warning: node/${node}: ${note}`);
 }
 
-/** Whether the objects leave open if the pool is automatic or manual. */
+/** Whether the visible objects do not show if the pool is automatic or manual. */
 const hasUnknownStrategy = ({ isAuto }: Pool): boolean => isAuto === undefined;
 
 const usage = (detail: string, help: string): Problem =>

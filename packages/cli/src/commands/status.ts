@@ -101,9 +101,8 @@ function buildStatusAnswer(
 
   // A view that is redrawn drops the lines that do not fit the terminal, so it gets no commands
   // below its tables.
-  const isRedrawn = call.flags.watch && call.stdout.isTTY;
-  const remedies = isRedrawn ? [] : pools.flatMap(remedyBlocks);
-  const tablePools = isRedrawn ? pools : pools.map(withWayBackBelow);
+  const remedies = isRedrawn(call) ? [] : pools.flatMap(remedyBlocks);
+  const tablePools = isRedrawn(call) ? pools : pools.map(withWayBackBelow);
 
   return {
     data: { pools: pools.map(buildPoolData), ...(others.length > 0 && { otherPools: others }) },
@@ -121,6 +120,9 @@ function buildStatusAnswer(
   };
 }
 
+/** Whether each status replaces the previous one on a terminal. */
+const isRedrawn = ({ flags, stdout }: Call): boolean => Boolean(flags.watch && stdout.isTTY);
+
 const remedyBlocks = (pool: ReportedPool): readonly Block[] => [
   ...cancelDrainBlocks(pool),
   ...wayBackBlocks(pool),
@@ -130,10 +132,8 @@ const remedyBlocks = (pool: ReportedPool): readonly Block[] => [
  * Returns a line for each node, or a summary if that is too much for a terminal or a watch. A
  * script that reads the table once always gets every node.
  */
-function tablesOrSummary(
-  { stdout, flags }: Call,
-  pools: readonly ReportedPool[],
-): readonly Block[] {
+function tablesOrSummary(call: Call, pools: readonly ReportedPool[]): readonly Block[] {
+  const { stdout, flags } = call;
   const nodeCount = pools.reduce((sum, { report }) => sum + report.nodes.length, 0);
   const maySummarize = stdout.isTTY || flags.watch;
   if (maySummarize && nodeCount > maxListedNodes) {
@@ -141,8 +141,7 @@ function tablesOrSummary(
   }
 
   const tables = statusBlocks(pools);
-  const isRedrawn = flags.watch && stdout.isTTY;
-  if (isRedrawn && !fitsTerminal(stdout, [...headlineBlocks(pools), ...tables])) {
+  if (isRedrawn(call) && !fitsTerminal(stdout, [...headlineBlocks(pools), ...tables])) {
     return summaryBlocks(pools);
   }
   return tables;

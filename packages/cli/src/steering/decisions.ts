@@ -66,7 +66,7 @@ export function planRetry(call: Call, member: PoolMember, now: string): PatchWri
     phase,
     updateStrategy: updateStrategyOf(member),
     target,
-    // A member has no target if Gardener's components drain it.
+    // Without a target the node cannot be claimed, so Gardener's components have to drain it.
     leader: target === undefined ? 'machine-controller-manager' : undefined,
   });
   if (result.ok) return result.value;
