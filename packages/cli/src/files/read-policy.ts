@@ -30,7 +30,7 @@ export async function readPolicy(call: PolicySource): Promise<PoolPolicy> {
   const overrides = Object.fromEntries(
     usedFlags.map((flag) => [toPolicyKey(flag), parseFlagValue(flag, flags[flag])]),
   );
-  // `--canary 0` also turns off a soak from the file.
+  // A soak without a canary is invalid, so `--canary 0` also turns off a soak from the file.
   const impliedOverrides = overrides['canary'] === 0 ? { soak: '0s' } : {};
 
   return requireValidPolicy({ ...filePolicy, ...impliedOverrides, ...overrides }, (field) => {

@@ -100,7 +100,7 @@ function findPendingRisks(
 }
 
 /**
- * Reduces checks and hooks to their name and time, as a rollout's record does. Users share
+ * Reduces checks and hooks to `name` and `when`, as a rollout's record does. Users share
  * forecasts, so a forecast should not reveal more than that.
  */
 function redactActions(policy: PoolForecast['policy']): PoolForecast['policy'] {

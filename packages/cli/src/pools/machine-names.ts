@@ -1,5 +1,5 @@
 // Translates the names of Machines, MachineSets and MachineDeployments into those of nodes and
-// pools. Commands work on the latter, but `plan`, `pause` and `explain` print the former.
+// pools. `plan`, `pause` and `explain` print such names, but commands work on nodes and pools.
 import { type MachineDeployment, marks, type ObjectMeta } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';

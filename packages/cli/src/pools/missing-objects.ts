@@ -1,5 +1,4 @@
-// Words the notes about objects that a command needs but does not have, and says how to export
-// them.
+// Says which objects a command needs but does not find in its files, and how to export them.
 import { marks } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
 import type { ClusterObjects, LoadedPools } from './find-pool.js';
@@ -54,11 +53,9 @@ function hasLeasedPoolWithoutMachines({
   return nodes.length > 0 && leases.some(isLeaseOfPool);
 }
 
-function describeMissingForInPlacePools({
-  nodes,
-  inPlacePools = [],
-}: ClusterObjects): string | undefined {
-  if (nodes.length === 0) return `the files contain no Node. ${howToSavePools}`;
+function describeMissingForInPlacePools(objects: ClusterObjects): string | undefined {
+  const { nodes, inPlacePools = [] } = objects;
+  if (nodes.length === 0) return describeMissingNodes(objects);
   if (inPlacePools.length === 0) return `the files contain no InPlacePool. ${howToSavePools}`;
   return undefined;
 }

@@ -16,10 +16,7 @@ import {
   stringAt,
 } from '../validation/identity.js';
 
-/**
- * Looks up profiles. If `--cloudprofile` is set, each function throws a `Problem` that names what
- * is missing from its files.
- */
+/** Looks up profiles in the files of a call. A `Problem` names what is missing from them. */
 export interface Profiles {
   /**
    * Returns the profile that a Shoot refers to. Without `--cloudprofile`, the result is undefined
@@ -28,7 +25,7 @@ export interface Profiles {
   readonly ofShoot: (shoot: unknown) => CloudProfile | undefined;
   /** Does the same for the parent of a NamespacedCloudProfile. */
   readonly parentOf: (namespaced: unknown) => CloudProfile | undefined;
-  /** Returns the profile of that name from `--cloudprofile`, or else the only one. */
+  /** Returns the profile of that name from `--cloudprofile`, or without a name the only one. */
   readonly choose: (name: string | undefined) => CloudProfile;
 }
 

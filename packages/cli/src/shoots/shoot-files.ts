@@ -12,7 +12,7 @@ const maxListedShoots = 20;
 const maxListedFields = 3;
 
 /**
- * Returns the Shoot of that name, or else the only one.
+ * Returns the Shoot of that name. Without a name, it returns the only Shoot that fits `-n`.
  *
  * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN` or `SEVERAL_OBJECTS`.
  */

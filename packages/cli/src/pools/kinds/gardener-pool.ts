@@ -16,7 +16,7 @@ import {
 } from '../find-pool.js';
 import type { Doubt, Pool } from '../pool.js';
 
-export const hiddenLeaseDoubt: Doubt = {
+const hiddenLeaseDoubt: Doubt = {
   detail:
     'you may not read the Lease of roll, so soaks and nodes that are degraded, lost or set aside are not shown',
   help: 'ask for the RBAC permission to get Leases in kube-system',
@@ -44,3 +44,7 @@ export function gardenerPoolMethods(
     setAside: (name, decision, options) => setAsideWrite(source, name, decision, options),
   };
 }
+
+/** Returns a doubt if the user may not read the Leases of conductors. */
+export const findLeaseDoubt = ({ areLeasesHidden }: ClusterObjects): Doubt | undefined =>
+  areLeasesHidden === true ? hiddenLeaseDoubt : undefined;

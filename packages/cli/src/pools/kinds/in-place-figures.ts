@@ -12,7 +12,7 @@ import { limitLines, summarizePlan } from '../../output/pool-report.js';
 import { shorten } from '../../output/sanitize.js';
 import { knownChanges } from '../../output/versions.js';
 import type { Absence, Doubt, PoolFigures } from '../pool.js';
-import { findGenerationDoubt, type Snapshot } from './in-place-snapshot.js';
+import { findGenerationDoubt, isAutomatic, type Snapshot } from './in-place-snapshot.js';
 
 interface AgentReport extends HostReport {
   /** Whether the report is about the pool's current target and commands. */
@@ -38,8 +38,7 @@ export function buildInPlacePoolFigures(
   };
 
   const agentReports = readAgentReports(snapshot, plan);
-  const limit =
-    pool.spec.orchestrationType === 'Manual' ? '' : budget.maxUnavailable + budget.surge;
+  const limit = isAutomatic(pool) ? budget.maxUnavailable + budget.surge : '';
   const isInReport = (warning: string): boolean =>
     report.warnings.some(({ detail }) => warning.includes(detail));
   return {

@@ -31,6 +31,7 @@ import {
   buildSnapshot,
   findControllerAbsence,
   findGenerationDoubt,
+  isAutomatic,
   type Snapshot,
 } from './in-place-snapshot.js';
 import { uncheckedPods } from './unchecked-pods.js';
@@ -43,7 +44,7 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
     name: nameOf(stored),
     kind: 'inplacepool',
     namespace: '',
-    isAuto: stored.spec.orchestrationType !== 'Manual',
+    isAuto: isAutomatic(stored),
     mayBeConducted: false,
     policy: (userPolicy) => effectivePolicy(stored, userPolicy) ?? {},
     members: () => listMembers(pool, stored, objects),

@@ -22,6 +22,9 @@ export interface Snapshot extends InPlacePoolSnapshot {
 /** How long a leader may still write after the last renewal of its Lease. */
 const lastWritesMilliseconds = 15_000;
 
+/** Whether the controller selects the pool's nodes by itself, which is the default. */
+export const isAutomatic = ({ spec }: InPlacePool): boolean => spec.orchestrationType !== 'Manual';
+
 /** Builds what the controller would plan with. A policy from the user replaces that of the pool. */
 export function buildSnapshot(
   stored: InPlacePool,

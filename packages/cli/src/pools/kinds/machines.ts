@@ -23,7 +23,7 @@ import { limitLines } from '../../output/pool-report.js';
 import { withConfiguredTarget } from '../../output/versions.js';
 import { type ClusterObjects, conductorFacts, ifGiven, isBeingRolled } from '../find-pool.js';
 import type { Absence, Doubt, Pause, Pool, PoolFigures, PoolMember } from '../pool.js';
-import { gardenerPoolMethods, hiddenLeaseDoubt } from './gardener-pool.js';
+import { findLeaseDoubt, gardenerPoolMethods } from './gardener-pool.js';
 
 const noActiveController: Absence = { summary: 'no controller is active' };
 
@@ -110,7 +110,7 @@ function buildFigures(
   const limit = isAuto ? maxUnavailable + surge : (conductorLimit ?? '');
   const limitText = isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit;
 
-  const leaseDoubt = !isAuto && objects.areLeasesHidden === true ? hiddenLeaseDoubt : undefined;
+  const leaseDoubt = isAuto ? undefined : findLeaseDoubt(objects);
   return {
     moreData: (node) =>
       node === undefined && conductorLimit !== undefined ? { conductorLimit } : {},

@@ -16,7 +16,7 @@ import {
   isBeingRolled,
 } from '../find-pool.js';
 import type { Pool, PoolFigures, PoolMember } from '../pool.js';
-import { gardenerPoolMethods, hiddenLeaseDoubt } from './gardener-pool.js';
+import { findLeaseDoubt, gardenerPoolMethods } from './gardener-pool.js';
 import { uncheckedPods } from './unchecked-pods.js';
 
 /** What a command has to assume about a pool that has no conductor either. */
@@ -102,7 +102,8 @@ function listUnknowns(
   if (pool.gardenerSelects !== undefined && showsHeldNode(call, source)) {
     notes.push(holdsMayBeIgnored);
   }
-  if (objects.areLeasesHidden === true) notes.push(hiddenLeaseDoubt.detail);
+  const leaseDoubt = findLeaseDoubt(objects);
+  if (leaseDoubt !== undefined) notes.push(leaseDoubt.detail);
   return [...notes, ...uncheckedPods(call, objects)];
 }
 
@@ -153,7 +154,7 @@ function buildFigures(
     total: nodes.length,
     away,
     limit,
-    doubt: objects.areLeasesHidden === true ? hiddenLeaseDoubt : undefined,
+    doubt: findLeaseDoubt(objects),
     unseenProgram: isBeingRolled(objects, name) ? 'roll' : undefined,
     limitLines: [`limit: ${limit}; unavailable: ${away}`],
     cells: { MACHINE: ({ machine }) => machine },

@@ -1,4 +1,4 @@
-// Words the note for a pool whose pods or PodDisruptionBudgets could not be checked.
+// Builds the note for a pool whose pods or PodDisruptionBudgets could not be checked.
 import type { Call } from '../../command-line/command.js';
 import { type ClusterObjects, hasPlacedPods } from '../find-pool.js';
 
