@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { kubeconfigContexts } from '../src/cluster/context-namespace.js';
+import { kubeconfigContexts } from '../src/cluster/kubeconfig-contexts.js';
 import { kubeconfig } from './kubeconfig.js';
 import { runCommand } from './run-command.js';
 

@@ -11,10 +11,12 @@ import {
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call, Name } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { isAboutProgram, reportPools, summarizeState, waitLines } from '../output/pool-report.js';
+import { summarizeState, waitLines } from '../output/pool-lines.js';
+import { isAboutProgram, reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
-import { knownPools, type LoadedPools, narrowPools, type NeededPods } from '../pools/find-pool.js';
-import { hiddenPools } from '../pools/pool-objects.js';
+import type { LoadedPools, NeededPods } from '../pools/cluster-objects.js';
+import { knownPools, narrowPools } from '../pools/find-pool.js';
+import { hiddenPools } from '../pools/load-pools.js';
 import type { Doubt, ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { parseTimeLimit, withCluster } from './cluster.js';

@@ -12,7 +12,7 @@ import { versionsText } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { type NodePool, nodePools } from '@gardener-inplace/rollout';
 import { readObjects } from '../files/read-objects.js';
-import type { ConfiguredVersions } from '../pools/find-pool.js';
+import type { ConfiguredVersions } from '../pools/cluster-objects.js';
 import { Problem } from '../problem/problem.js';
 import type { Cluster } from './cluster.js';
 

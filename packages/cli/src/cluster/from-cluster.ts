@@ -9,7 +9,7 @@ import {
   resources,
 } from '@gardener-inplace/api';
 import type { Call } from '../command-line/command.js';
-import type { LoadedPools, MachineObjects, NeededPods } from '../pools/find-pool.js';
+import type { LoadedPools, MachineObjects, NeededPods } from '../pools/cluster-objects.js';
 import { refuseGarden, withCluster } from './cluster.js';
 import { withLister } from './lists.js';
 import { type Leaders, readLeaders } from './program-leases.js';

@@ -7,7 +7,7 @@ import {
   type KubeObject,
   type Resource,
 } from '@gardener-inplace/kube-runtime';
-import { slimmed } from '../pools/slim.js';
+import { slimmed } from '../pools/trim-object.js';
 import type { Lister, Selection } from './lists.js';
 import { isHidden } from './visible.js';
 

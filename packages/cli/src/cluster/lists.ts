@@ -8,7 +8,7 @@ import {
   type Resource,
 } from '@gardener-inplace/kube-runtime';
 import { withProgress } from '../output/progress.js';
-import { slimmed } from '../pools/slim.js';
+import { slimmed } from '../pools/trim-object.js';
 import type { Output } from '../run-options.js';
 import type { Cluster } from './cluster.js';
 

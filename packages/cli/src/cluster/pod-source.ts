@@ -2,7 +2,7 @@
 import { type LabelSelector, type Pod, resources } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { PodQuery, PodSource } from '@gardener-inplace/rollout/reading';
-import { slimmed } from '../pools/slim.js';
+import { slimmed } from '../pools/trim-object.js';
 import type { Cluster } from './cluster.js';
 import type { Lister } from './lists.js';
 import { ifVisible } from './visible.js';

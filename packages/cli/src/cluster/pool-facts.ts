@@ -2,28 +2,18 @@
 // and the size of workloads. What the user may not read is left out.
 import { marks, resources, type Secret } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import {
-  isKubeError,
-  type KubeClient,
-  type KubeObject,
-  listAll,
-  type ListOptions,
-  readReplicas,
-  readServerVersion,
-  type Resource,
-} from '@gardener-inplace/kube-runtime';
+import { type KubeObject, readReplicas, readServerVersion } from '@gardener-inplace/kube-runtime';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { NamedPool } from '@gardener-inplace/rollout';
-import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { agentSecretOf, needsChecksum } from '@gardener-inplace/rollout/machines';
 import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import {
   type ClusterObjects,
-  conductorFacts,
   type LoadedPools,
   type NeededPods,
   shootInfoName,
-} from '../pools/find-pool.js';
+} from '../pools/cluster-objects.js';
+import { conductorFacts } from '../pools/conductor-state.js';
 import { poolsIn, type PoolsByKind } from '../pools/kinds/kinds.js';
 import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';
@@ -37,14 +27,6 @@ import {
 import { ifVisible } from './visible.js';
 
 type ConfigMap = KubeObject & { readonly data?: Record<string, string> };
-
-type ConductorLeases = Required<Pick<ClusterObjects, 'leases' | 'areLeasesHidden'>>;
-
-type LeaseLister = (
-  client: KubeClient,
-  resource: Resource,
-  selection: ListOptions,
-) => Promise<readonly KubeObject[]>;
 
 /** Whether the command reports on the pool with this name. */
 type PoolFilter = (pool: string) => boolean;
@@ -99,51 +81,6 @@ export async function withFacts(
     snapshot: { ...pool.snapshot, ...snapshotFacts },
   }));
   return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines, leased });
-}
-
-/** Reads the Leases of the pools' conductors, and notes whether the user was refused any. */
-export async function readConductorLeases(
-  { target, options }: Cluster,
-  pools: readonly { readonly name: string }[],
-): Promise<ConductorLeases> {
-  let areLeasesHidden = false;
-
-  function noteRefusal(error: unknown): never {
-    if (isKubeError(error) && error.code === 403) areLeasesHidden = true;
-    throw error;
-  }
-  const getLease = (pool: string) =>
-    ifVisible(target.get(resources.leases, conductorLease(pool), options).catch(noteRefusal));
-
-  const poolNames = new Set(pools.map(({ name }) => name));
-  const leases = await Promise.all([...poolNames].map(getLease));
-  return { leases: leases.filter((lease) => lease !== undefined), areLeasesHidden };
-}
-
-/**
- * Lists the Leases of pools under `runNodeRollout`. A user who may not list them in all namespaces
- * may still see those in the namespace of `-n`.
- */
-export async function listPoolLeases(
-  cluster: Cluster,
-  list: LeaseLister = createLeaseLister(cluster),
-): Promise<readonly KubeObject[]> {
-  const listIn = (namespace: string | undefined) =>
-    ifVisible(
-      list(cluster.target, resources.leases, { namespace, labelSelector: marks.nodesPool }),
-    );
-
-  const all = await listIn(undefined);
-  if (all !== undefined) return all;
-  if (cluster.namespace === undefined) return [];
-  return (await listIn(cluster.namespace)) ?? [];
-}
-
-function createLeaseLister({ options }: Cluster): LeaseLister {
-  return async (client, resource, selection) => {
-    const { items } = await listAll(client, resource, { ...options, ...selection });
-    return items;
-  };
 }
 
 /** Whether the command reports on rollouts, as opposed to checking drains or reading no pods. */

@@ -5,7 +5,7 @@ import { nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeClient, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { leaderLeases, leadersOf, type LeaseFacts } from '@gardener-inplace/rollout/machines';
-import type { ClusterObjects, LapsedLease } from '../pools/find-pool.js';
+import type { ClusterObjects, LapsedLease } from '../pools/cluster-objects.js';
 import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';
 import { ifVisible } from './visible.js';

@@ -9,12 +9,12 @@ import {
 } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
+import type { LoadedPools, NeededPods } from '../pools/cluster-objects.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import type { Output } from '../run-options.js';
+import { listLeasesUnlessShoot, loadPools } from './assemble-pools.js';
 import type { Cluster } from './cluster.js';
 import { type Lister, withLister } from './lists.js';
-import { listLeasesUnlessShoot, loadPools } from './load-pools.js';
 import { explainMissingMachines } from './missing-machines.js';
 import { ifVisible, listOrRefusal, type VisibleList } from './visible.js';
 

@@ -1,7 +1,7 @@
 // The loop of `status --watch`: it shows the pools again whenever their objects change.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Call } from '../command-line/command.js';
-import type { LoadedPools } from '../pools/find-pool.js';
+import type { LoadedPools } from '../pools/cluster-objects.js';
 import { withCluster } from './cluster.js';
 import { createInformerCache } from './informer-cache.js';
 import { listVisiblePools } from './read-pools.js';

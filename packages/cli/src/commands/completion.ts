@@ -1,6 +1,6 @@
 // `kubectl inplace completion` prints the completion script for a shell or for kubectl.
 import type { Call } from '../command-line/command.js';
-import { completionScripts, shells } from '../help/completion.js';
+import { completionScripts, shells } from '../help/completion-scripts.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 

@@ -7,6 +7,7 @@ import { refuseRepeatedJsonKeys } from '../files/documents.js';
 import { type FileObject, objectsIn, onlyObject } from '../files/read-objects.js';
 import { readTexts } from '../files/read-text.js';
 import { formatYamlDocument, formatJson } from '../output/data.js';
+import { isPoolName } from '../pools/pool-name.js';
 import { Problem, writeProblems } from '../problem/problem.js';
 import { stringAt } from '../validation/identity.js';
 import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
@@ -23,7 +24,7 @@ const poolNameHelp = 'use at most 63 lowercase letters, digits and hyphens';
 export async function execute(call: Call): Promise<number> {
   const format = requireFormat(call);
   const { pool } = call.flags;
-  if (pool !== undefined && !isDnsLabel(pool)) {
+  if (pool !== undefined && !isPoolName(pool)) {
     throw usage(`${JSON.stringify(pool)} is not the name of a pool`, poolNameHelp);
   }
   const file = await readNodeConfig(call);
@@ -72,7 +73,7 @@ async function readNodeConfig(call: Call): Promise<FileObject> {
 function readPoolLabel(file: FileObject): string | undefined {
   const pool = stringAt(file.value, 'metadata', 'labels', marks.pool);
   if (pool === '') return undefined;
-  if (isDnsLabel(pool)) return pool;
+  if (isPoolName(pool)) return pool;
   throw problemAt(file, {
     code: 'CONFIG_INVALID',
     field: `metadata.labels[${marks.pool}]`,
@@ -142,9 +143,6 @@ function checkSize(call: Call, file: FileObject, secret: Secret): void {
     warnAbout(call, file, [warning]);
   }
 }
-
-/** Whether a name is a DNS label of RFC 1123, as the name of a pool has to be. */
-const isDnsLabel = (name: string): boolean => /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(name);
 
 /** Whether a name is a DNS subdomain of RFC 1123, as the name of a Secret has to be. */
 const isDnsSubdomain = (name: string): boolean =>

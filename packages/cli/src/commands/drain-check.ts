@@ -8,10 +8,11 @@ import { readPolicy } from '../files/read-policy.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
+import { hasPlacedPods, type LoadedPools } from '../pools/cluster-objects.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { type DrainTarget, howToSaveObjects, selectDrainTargets } from '../pools/drain-targets.js';
-import { hasPlacedPods, type LoadedPools, withoutSameNamedPools } from '../pools/find-pool.js';
-import { loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
+import { withoutSameNamedPools } from '../pools/find-pool.js';
+import { loadObjects, noteMissingVolumes } from '../pools/load-pools.js';
 import { Problem } from '../problem/problem.js';
 
 /**

@@ -4,20 +4,21 @@ import type { NodeReport } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { describeNode, describePool, type NodeInPool, nodeNameOf } from '../output/explanations.js';
+import { describeNode, describePool, type NodeInPool } from '../output/explanations.js';
+import { nodeNameOf } from '../output/node-report.js';
 import { withPodProblems } from '../output/pod-problems.js';
 import { buildPoolData, isAboutProgram, reportPools } from '../output/pool-report.js';
 import { type Answer, print, requireOutputFormat } from '../output/print.js';
 import { cancelDrainBlocks } from '../output/stuck-drains.js';
 import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
+import type { LoadedPools } from '../pools/cluster-objects.js';
 import {
-  type LoadedPools,
   meansNode,
   refuseStranded,
   unknownNodeHelp,
   withoutSameNamedPools,
 } from '../pools/find-pool.js';
-import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
+import { loadPools, tellUnknowns } from '../pools/load-pools.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';

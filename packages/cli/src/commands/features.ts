@@ -2,11 +2,11 @@
 // pod can run, and with `--kubelet-version` what a kubelet update would do to pods.
 import type { Call } from '../command-line/command.js';
 import { groupByFeatures } from '../features/groups.js';
-import { whatUpdatingDoes } from '../features/what-updating-does.js';
-import { whereItRuns } from '../features/where-it-runs.js';
+import { whatUpdatingDoes } from '../features/kubelet-preflight.js';
+import { whereItRuns } from '../features/matching-nodes.js';
 import { table } from '../output/block.js';
 import { print, requireOutputFormat } from '../output/print.js';
-import { nodesAndPods } from '../pools/pool-objects.js';
+import { nodesAndPods } from '../pools/load-pools.js';
 import { Problem } from '../problem/problem.js';
 
 export async function execute(call: Call): Promise<number> {

@@ -18,10 +18,10 @@ import type { PoolMember } from '../pools/pool.js';
 import { requireCancelable, writeCancellation } from '../steering/cancel-drain.js';
 import { classifyDrain, type DrainState } from '../steering/drain-state.js';
 import { type DryRunMode, formatOutcome, parseDryRunMode } from '../steering/dry-run.js';
+import { exitCodeFor } from '../steering/exit-code.js';
 import { parseHold } from '../steering/hold-flags.js';
 import { nodeNames } from '../steering/node-names.js';
 import { releaseFailedNodes } from '../steering/release-failed.js';
-import { exitCodeFor } from '../steering/unchanged.js';
 
 export async function execute(call: Call): Promise<number> {
   const names = nodeNames(call);

@@ -4,7 +4,7 @@ import type { Shoot } from '@gardener-inplace/api';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
-import { required } from '../command-line/required.js';
+import { required } from '../command-line/require-flag.js';
 import { ofKind, typed, typedWithWarning } from '../files/kinds.js';
 import { isFolder } from '../files/list-files.js';
 import type { FileObject } from '../files/read-objects.js';
@@ -14,7 +14,6 @@ import { Problem } from '../problem/problem.js';
 import { changedShoot } from '../shoots/apply.js';
 import {
   forEachShoot,
-  isInNamespace,
   readShootFiles,
   severalShoots,
   type ShootAnswer,
@@ -28,6 +27,7 @@ import {
   chooseShoot,
   earlierShoot,
   formatShootName,
+  isInNamespace,
   listShootVersions,
   withoutProfile,
 } from '../shoots/shoot-files.js';

@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/api';
 import { planUpdatePath, type PoolVersions, type UpdatePath } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { required } from '../command-line/required.js';
+import { required } from '../command-line/require-flag.js';
 import { typedWithWarning } from '../files/kinds.js';
 import { readFiles } from '../files/read-objects.js';
 import { type Block, table } from '../output/block.js';

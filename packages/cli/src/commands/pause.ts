@@ -5,13 +5,14 @@ import { readPools } from '../cluster/read-pools.js';
 import type { Call, Name } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { warnOfLimitsOfPause } from '../pools/automatic-pools.js';
-import { isBeingRolled, onlyPool } from '../pools/find-pool.js';
+import { isBeingRolled } from '../pools/conductor-state.js';
+import { onlyPool } from '../pools/find-pool.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { parseDryRunMode } from '../steering/dry-run.js';
+import { exitCodeFor } from '../steering/exit-code.js';
 import { setPaused } from '../steering/pause.js';
 import { requirePauseRights } from '../steering/require-rights.js';
-import { exitCodeFor } from '../steering/unchanged.js';
 
 type PausablePool = Pool & Required<Pick<Pool, 'pause'>>;
 

@@ -5,12 +5,13 @@ import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import type { Advice } from '../output/advice.js';
 import { type Block, table } from '../output/block.js';
-import { listManualActions, reportPools } from '../output/pool-report.js';
+import { listManualActions } from '../output/pool-lines.js';
+import { reportPools } from '../output/pool-report.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { wayBackBlocks } from '../output/way-back.js';
 import { narrowPools } from '../pools/find-pool.js';
-import { loadPlannablePools, tellUnknowns } from '../pools/pool-objects.js';
+import { loadPlannablePools, tellUnknowns } from '../pools/load-pools.js';
 import type { PoolPlan, ReportedPool } from '../pools/pool.js';
 import { nowOf } from '../run-options.js';
 

@@ -9,17 +9,18 @@ import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
-import { indexMembers, type LoadedPools, narrowPools } from '../pools/find-pool.js';
+import type { LoadedPools } from '../pools/cluster-objects.js';
+import { indexMembers, narrowPools } from '../pools/find-pool.js';
 import { inPlacePool } from '../pools/kinds/in-place-pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { type DryRunMode, formatOutcome, parseDryRunMode } from '../steering/dry-run.js';
+import { exitCodeFor } from '../steering/exit-code.js';
 import { nodeNames } from '../steering/node-names.js';
 import { readReasonFlag } from '../steering/reason.js';
 import { requireNodeRights } from '../steering/require-rights.js';
 import { retryOnConflict } from '../steering/retry-on-conflict.js';
-import { exitCodeFor } from '../steering/unchanged.js';
 
 /**
  * The next value of a node's request annotation. As in a merge patch, null removes the annotation

@@ -7,7 +7,6 @@ import { type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplac
 import { type Cluster, refuseGarden, withCluster } from '../cluster/cluster.js';
 import { describeTarget } from '../cluster/configured-versions.js';
 import type { Call } from '../command-line/command.js';
-import { isPoolName } from '../conductor/access.js';
 import { refuseCommands, withoutCalls } from '../conductor/calls.js';
 import {
   type Probes,
@@ -15,15 +14,11 @@ import {
   withEvents,
   withProbes,
 } from '../conductor/deployment.js';
+import { throwWithAdvice } from '../conductor/error-advice.js';
+import { requireRights } from '../conductor/permissions.js';
+import { refuseOtherKinds, requireManual, rolledByOthers } from '../conductor/refuse-pools.js';
 import { effectiveDrainPolicy, type ObjectsOf, Reporter } from '../conductor/reporter.js';
-import {
-  outlastRestart,
-  refuseOtherKinds,
-  requireManual,
-  requireRights,
-  rolledByOthers,
-  throwWithAdvice,
-} from '../conductor/start.js';
+import { outlastRestart } from '../conductor/server-restart.js';
 import { throwIfStopped } from '../conductor/stop.js';
 import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
 import { commandsFor } from '../output/advised-commands.js';
@@ -33,6 +28,7 @@ import { writeBlocks } from '../output/text.js';
 import { noteThatRollMayNotLead } from '../pools/automatic-pools.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
+import { isPoolName } from '../pools/pool-name.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
 import { choosePolicy } from '../steering/continued-policy.js';

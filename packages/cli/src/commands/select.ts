@@ -8,18 +8,19 @@ import { shortSentence } from '../output/advice.js';
 import { reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import { grouped } from '../output/summarize.js';
-import { indexMembers, type LoadedPools, membersOf, narrowPools } from '../pools/find-pool.js';
-import { tellUnknowns } from '../pools/pool-objects.js';
+import type { LoadedPools } from '../pools/cluster-objects.js';
+import { indexMembers, membersOf, narrowPools } from '../pools/find-pool.js';
+import { tellUnknowns } from '../pools/load-pools.js';
 import type { Pool, PoolMember, ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { planSelection } from '../steering/decisions.js';
 import { formatOutcome, parseDryRunMode } from '../steering/dry-run.js';
+import { exitCodeFor } from '../steering/exit-code.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
-import { exitCodeFor } from '../steering/unchanged.js';
 
 /** A node of a manual pool normally waits for one of these, so they need no note. */
 const usualBlockers = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);

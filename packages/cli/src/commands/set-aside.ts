@@ -3,14 +3,15 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { SetAside, Write } from '@gardener-inplace/rollout';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
+import { readLease } from '../cluster/pool-leases.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
-import { readLease } from '../conductor/start.js';
 import { writeLine } from '../output/sanitize.js';
 import { warnIfIgnored } from '../pools/automatic-pools.js';
 import { findSelectingPools } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { type DryRunMode, formatOutcome, parseDryRunMode } from '../steering/dry-run.js';
+import { exitCodeFor } from '../steering/exit-code.js';
 import { nodeNames } from '../steering/node-names.js';
 import {
   choosePlan,
@@ -21,7 +22,6 @@ import {
   type SetAsideRequest,
   unknownSubjectProblem,
 } from '../steering/set-aside-pools.js';
-import { exitCodeFor } from '../steering/unchanged.js';
 
 const becauseValues: readonly SetAside['as'][] = ['gone', 'repair', 'accepted'];
 const maxReasonLength = 200;

@@ -12,7 +12,7 @@ import { counted, grouped } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { forecastPools, type SimulatedPool } from '../pools/forecasts.js';
-import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
+import { loadPools, tellUnknowns } from '../pools/load-pools.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { contextName, forecastPage } from '../timeline/pools.js';

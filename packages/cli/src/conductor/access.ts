@@ -50,8 +50,3 @@ export function systemRules(pool: string, needsShootInfo: boolean): readonly Acc
   };
   return needsShootInfo ? [leaseRule, shootInfoRule] : [leaseRule];
 }
-
-const dnsLabel = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/;
-
-/** Whether a pool's name is valid. It becomes part of a label selector and of a Lease's name. */
-export const isPoolName = (name: string): boolean => dnsLabel.test(name);

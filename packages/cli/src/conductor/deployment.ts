@@ -15,10 +15,10 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import type { Cluster } from '../cluster/cluster.js';
+import { readLease } from '../cluster/pool-leases.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { readLease } from './start.js';
 
 /** The options that `--probe-port` adds to a conductor. */
 export type Probes = Pick<ConductorOptions, 'onWatching'> & { readonly metrics?: Metrics };

@@ -11,7 +11,7 @@ import type { FileObject } from './read-objects.js';
 /** A kind that has a schema. */
 export type CheckedKind = Parameters<typeof checkStructure>[0];
 
-type UncheckedObject = FileObject['value'];
+export type UncheckedObject = FileObject['value'];
 
 const knownResources = [
   resources.shoots,

@@ -27,8 +27,11 @@ const bracketItemsKey = /[{,]\s*"?items"?\s*:\s*\[/;
  */
 const blockItemsKey = /^(["']?items["']?:(?:[ \t]*(?:#.*)?\r?\n)+)( *)-\s/m;
 
+/** `kubectl cluster-info dump` writes the logs of each container between the lists. */
+export const logStart = '==== START logs for ';
+
 /** Matches `---`, `...` or the first line of a log, at the start of a line. */
-const documentBoundary = /(?<![^\n])(?:(?:---|\.\.\.)\s|==== START logs for )/g;
+const documentBoundary = new RegExp(String.raw`(?<![^\n])(?:(?:---|\.\.\.)\s|${logStart})`, 'g');
 
 /** Recognizes a List in JSON, or as `kubectl get -o kyaml` writes it. */
 export function findBracketLayout(reader: FileReader, parse: ParsePart): ListLayout | undefined {

@@ -175,3 +175,7 @@ export function forGardener(policy: PoolPolicy): PoolPolicy {
     help: 'remove it; it belongs in the policy of an InPlacePool',
   });
 }
+
+/** Returns undefined for an empty policy, which means that the user gave none. */
+export const ifGiven = (policy: PoolPolicy): PoolPolicy | undefined =>
+  Object.keys(policy).length > 0 ? policy : undefined;

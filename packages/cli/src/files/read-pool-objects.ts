@@ -12,8 +12,8 @@ import {
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { type ClusterObjects, shootInfoName } from '../pools/find-pool.js';
-import { slimmed } from '../pools/slim.js';
+import { type ClusterObjects, shootInfoName } from '../pools/cluster-objects.js';
+import { slimmed } from '../pools/trim-object.js';
 import { identityOf, identityKey, formatObjectName, stringAt } from '../validation/identity.js';
 import { cutOff } from './documents.js';
 import { type CheckedKind, kindError, recognizeKind, structureProblem, typed } from './kinds.js';

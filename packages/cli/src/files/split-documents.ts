@@ -8,7 +8,7 @@ import {
   tryParseJson,
 } from './documents.js';
 import { findValueEnd } from './json-text.js';
-import { findDocumentBoundary } from './list-layouts.js';
+import { findDocumentBoundary, logStart } from './list-layouts.js';
 import { readListItems } from './long-lists.js';
 import type { FileReader } from './read-text.js';
 
@@ -21,8 +21,7 @@ const maxShortDocumentBytes = 128 * 1024;
  */
 const filler = /^(?:\xEF\xBB\xBF|(?:(?:---|\.\.\.)(?=\s))?[ \t]*(?:#[\t -~]*)?\r?\n){1,1000}/;
 
-/** `kubectl cluster-info dump` writes the logs of each container between the lists. */
-const logStart = '==== START logs for ';
+/** Marks the end of the log that begins with `logStart`. */
 const logEnd = '==== END logs for ';
 
 /**

@@ -16,13 +16,13 @@ import {
   type Resource,
 } from '@gardener-inplace/kube-runtime';
 import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
-import { kubeconfigContexts } from '../cluster/context-namespace.js';
-import { listPoolLeases } from '../cluster/pool-facts.js';
+import { kubeconfigContexts } from '../cluster/kubeconfig-contexts.js';
+import { listPoolLeases } from '../cluster/pool-leases.js';
 import { ifVisible } from '../cluster/visible.js';
 import type { Call } from '../command-line/command.js';
 import { readFiles } from '../files/read-objects.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
-import type { ClusterObjects } from '../pools/find-pool.js';
+import type { ClusterObjects } from '../pools/cluster-objects.js';
 import { poolsIn } from '../pools/kinds/kinds.js';
 
 /** The objects that describe pools, apart from the nodes. */

@@ -12,6 +12,7 @@ import {
 } from '@gardener-inplace/rollout';
 import type { PoolKind } from '../command-line/command.js';
 import type { Commands } from './advised-commands.js';
+import { nodeNameOf } from './node-report.js';
 import { shorten } from './sanitize.js';
 
 /** The facts about a pool that advice depends on. The functions are called only when needed. */
@@ -252,12 +253,9 @@ const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
 ]);
 
 /** Returns a key that is equal for nodes whose blockers one sentence can describe. */
-export function sentenceKey({
-  node,
-  missingNode = node,
-  blocker: { cause, help, action },
-}: NodeReport): string {
-  const otherNode = action?.node === missingNode ? undefined : action?.node;
+export function sentenceKey(node: NodeReport): string {
+  const { cause, help, action } = node.blocker;
+  const otherNode = action?.node === nodeNameOf(node) ? undefined : action?.node;
   return JSON.stringify([cause, help, action?.type, otherNode]);
 }
 
@@ -279,7 +277,7 @@ export function advisedReport<Report extends NodesAndWarnings>(
 }
 
 function advisedNode(node: NodeReport, advice: Advice): NodeReport {
-  const detail = formatBlocker(node.blocker, advice, [node.missingNode ?? node.node]);
+  const detail = formatBlocker(node.blocker, advice, [nodeNameOf(node)]);
   if (node.agentProblems === undefined) return { ...node, detail };
 
   const agentProblems = node.agentProblems.map((problem) => advisedProblem(problem, advice));

@@ -7,10 +7,10 @@ import { type Advice, formatBlocker, sentenceKey, shortSentence } from './advice
 import { agentWarnings, problemText } from './agent-problems.js';
 import { ReasonWriter } from './causes.js';
 import { isStopped } from './headlines.js';
+import { displayName, nodeNameOf, reasonCodeOf } from './node-report.js';
 import { podProblemLines } from './pod-problems.js';
-import { checkLines, needLines, reasonCodeOf, targetPhrases, waitLines } from './pool-report.js';
+import { checkLines, needLines, targetPhrases, waitLines } from './pool-lines.js';
 import { joinedWarnings } from './pool-warnings.js';
-import { displayName } from './reasons.js';
 import { softTaintLines } from './soft-taints.js';
 import { describeNodeStaging, describePoolStaging } from './staging.js';
 import { atMost, counted, grouped, moreLine } from './summarize.js';
@@ -32,9 +32,6 @@ interface NodeDetails {
   /** The transitions to list, if any. */
   readonly transitions: readonly Transition[];
 }
-
-/** Returns the name of the node that a report is about, even if that Node no longer exists. */
-export const nodeNameOf = ({ node, missingNode }: NodeReport): string => missingNode ?? node;
 
 /**
  * Explains a pool.

@@ -11,9 +11,8 @@ import {
 import type { ReportedPool } from '../pools/pool.js';
 import type { Block } from './block.js';
 import { cutShort, findFailure, isBeingResolved, shortCause, wordSeparator } from './failure.js';
-import { reasonCodeOf } from './pool-report.js';
+import { displayName, nodeNameOf, reasonCodeOf } from './node-report.js';
 import { poolTitles } from './pool-titles.js';
-import { displayName, nodeNameOf } from './reasons.js';
 import { isStuck } from './stuck-drains.js';
 import { counted } from './summarize.js';
 

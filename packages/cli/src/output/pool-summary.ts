@@ -4,7 +4,7 @@ import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
-import { statusVersions, summarizeState } from './pool-report.js';
+import { statusVersions, summarizeState } from './pool-lines.js';
 import { poolTitles } from './pool-titles.js';
 import { requestLines, warningLines } from './pool-warnings.js';
 import { poolReasonLines } from './reasons.js';

@@ -6,7 +6,8 @@ import type { Blocker, BlockerAction, NodeReport } from '@gardener-inplace/rollo
 import type { ReportedPool } from '../pools/pool.js';
 import { formatHelp, sentenceKey } from './advice.js';
 import { remedyList, ShownCauses } from './causes.js';
-import { adviceForNeed, needLinesWithName, reasonCodeOf, waitLines } from './pool-report.js';
+import { nodeNameOf, reasonCodeOf } from './node-report.js';
+import { adviceForNeed, needLinesWithName, waitLines } from './pool-lines.js';
 import { shorten } from './sanitize.js';
 import { counted, grouped, withoutNodeName } from './summarize.js';
 import { textWidth } from './wrap.js';
@@ -232,12 +233,6 @@ function manualActionLines(pool: ReportedPool, shownReasons: readonly Reason[]):
   const newCause = shownCauses.findNewPart(need);
   return [newCause === '' ? title : `${title}: ${newCause}`];
 }
-
-/** Returns the name of the Node object, or that of the Machine if there is no Node. */
-export const displayName = ({ node, machine }: NodeReport): string => node || machine;
-
-/** Returns the node's name, even if only its Machine still has that name. */
-export const nodeNameOf = ({ node, missingNode }: NodeReport): string => missingNode ?? node;
 
 const nodeOrMachineNames = (nodes: readonly NodeReport[]): readonly string[] =>
   nodes.map((node) => nodeNameOf(node) || node.machine);

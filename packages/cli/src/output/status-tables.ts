@@ -4,18 +4,18 @@ import type { ReportedPool } from '../pools/pool.js';
 import { shortSentence } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, type Table, table } from './block.js';
+import { nodeNameOf, reasonCodeOf } from './node-report.js';
 import {
   activeLeaderOf,
   describeKernels,
   needLinesWithName,
-  reasonCodeOf,
   statusVersions,
   summarizeState,
   waitLines,
-} from './pool-report.js';
+} from './pool-lines.js';
 import { poolTitles, spansNamespaces } from './pool-titles.js';
 import { isRequest, requestLines, warningLines } from './pool-warnings.js';
-import { nodeNameOf, poolReasonLines } from './reasons.js';
+import { poolReasonLines } from './reasons.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { describePoolStaging } from './staging.js';

@@ -1,6 +1,6 @@
 // Formats the versions that nodes and pools run, and the versions that they are updated to.
 import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
-import type { ConfiguredVersions } from '../pools/find-pool.js';
+import type { ConfiguredVersions } from '../pools/cluster-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
 
 type Versions = NonNullable<PoolReport['versions']>;

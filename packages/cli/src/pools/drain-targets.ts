@@ -2,11 +2,13 @@
 import { nameOf } from '@gardener-inplace/api/helpers';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
+import { ifGiven } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
-import { ifGiven, knownPools, type LoadedPools, meansNode } from './find-pool.js';
+import type { LoadedPools } from './cluster-objects.js';
+import { knownPools, meansNode } from './find-pool.js';
 import type { Pool, PoolMember } from './pool.js';
 
 export interface DrainTarget {

@@ -10,8 +10,8 @@ import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
 import { advisedForecast } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
+import type { LoadedPools } from './cluster-objects.js';
 import { drainRisks } from './drain-risks.js';
-import type { LoadedPools } from './find-pool.js';
 import { adviceFor } from './pool-advice.js';
 import type { Pool } from './pool.js';
 

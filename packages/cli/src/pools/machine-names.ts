@@ -7,7 +7,7 @@ import type { Call, Name } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import type { Input } from '../run-options.js';
-import type { MachineObjects } from './find-pool.js';
+import type { MachineObjects } from './cluster-objects.js';
 
 type KubeObject = { readonly metadata?: ObjectMeta };
 

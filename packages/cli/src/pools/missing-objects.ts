@@ -1,7 +1,7 @@
 // Says which objects a command needs but does not find in its files, and how to export them.
 import { marks } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
-import type { ClusterObjects, LoadedPools } from './find-pool.js';
+import type { ClusterObjects, LoadedPools } from './cluster-objects.js';
 import { obeysInPlacePools } from './in-place-facts.js';
 import { isLeaseOfPool } from './kinds/kinds.js';
 

@@ -3,7 +3,7 @@
 import { listed } from '@gardener-inplace/api/helpers';
 import type { Leader } from '@gardener-inplace/node-state';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
-import type { LoadedPools } from './find-pool.js';
+import type { LoadedPools } from './cluster-objects.js';
 
 /** A pool with a strategy other than `InPlaceUpdate`. */
 export interface OtherPool {

@@ -13,9 +13,10 @@ import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
+import { nodeNameOf } from '../output/node-report.js';
 import { nowOf } from '../run-options.js';
 import { classifyDrain } from '../steering/drain-state.js';
-import type { ClusterObjects, LoadedPools } from './find-pool.js';
+import type { ClusterObjects, LoadedPools } from './cluster-objects.js';
 import type { Pool, PoolFigures, PoolMember } from './pool.js';
 
 type Failure = BlockerAction & { readonly node: string };
@@ -100,10 +101,11 @@ function listFailures({ nodes, poolStatus }: PoolFigures['report']): readonly Fa
   );
 
   const failures: Failure[] = [];
-  for (const { node, missingNode, blocker } of nodes) {
-    const name = missingNode ?? node;
-    if (failedNames.has(name) && blocker.action !== undefined) {
-      failures.push({ ...blocker.action, node: name });
+  for (const node of nodes) {
+    const name = nodeNameOf(node);
+    const { action } = node.blocker;
+    if (failedNames.has(name) && action !== undefined) {
+      failures.push({ ...action, node: name });
     }
   }
   return failures;

@@ -3,7 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { PoolPolicy, PoolWarning } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
-import { type ClusterObjects, hasPlacedPods } from './find-pool.js';
+import { type ClusterObjects, hasPlacedPods } from './cluster-objects.js';
 
 /** Returns one warning for each entry that is known to match no pod. */
 export function namespaceWarnings(

@@ -8,7 +8,7 @@ import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { identityOf, identityKey, stringAt } from '../validation/identity.js';
-import { chooseShoot, formatShootName } from './shoot-files.js';
+import { chooseShoot, formatShootName, isInNamespace } from './shoot-files.js';
 
 /** The outcome of a command for one Shoot. It has either `answer` or `error`. */
 export interface ShootAnswer<T> {
@@ -125,11 +125,4 @@ export function severalShoots(
   const shoots = ofKind(objects, 'Shoot').filter((shoot) => isInNamespace(call, shoot));
   const identities = new Set(shoots.map(({ value }) => identityKey(value)));
   return identities.size > 1 || shoots.some(isListed) ? shoots : undefined;
-}
-
-/** Whether an object fits `-n`. An object without a namespace fits any. */
-export function isInNamespace({ flags }: Call, { value }: FileObject): boolean {
-  if (flags.namespace === undefined) return true;
-  const { namespace } = identityOf(value);
-  return namespace === '' || namespace === flags.namespace;
 }

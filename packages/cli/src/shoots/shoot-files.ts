@@ -6,7 +6,7 @@ import { ofKind } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { findObject, identityOf, identityKey, stringAt } from '../validation/identity.js';
+import { findObject, identityKey, identityOf, stringAt } from '../validation/identity.js';
 
 const maxListedShoots = 20;
 const maxListedFields = 3;
@@ -17,17 +17,14 @@ const maxListedFields = 3;
  * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN` or `SEVERAL_OBJECTS`.
  */
 export function chooseShoot(
-  { flags }: Call,
+  call: Call,
   objects: readonly FileObject[],
   name: string | undefined,
 ): FileObject {
   const shoots = ofKind(objects, 'Shoot');
-  const [shoot, second] = shoots.filter(({ value }) => {
-    const identity = identityOf(value);
-    const fitsName = name === undefined || identity.name === name;
-    const fitsNamespace =
-      flags.namespace === undefined || ['', flags.namespace].includes(identity.namespace);
-    return fitsName && fitsNamespace;
+  const [shoot, second] = shoots.filter((candidate) => {
+    const fitsName = name === undefined || identityOf(candidate.value).name === name;
+    return fitsName && isInNamespace(call, candidate);
   });
 
   const help = 'add the name of one to this command, and its namespace with -n';
@@ -134,4 +131,11 @@ export function assumedVersions(
   const assumed = new Set(completed.filter((version, index) => version !== configured[index]));
   if (assumed.size === 0) return undefined;
   return `assuming that the Shoot runs ${[...assumed].join(', ')} today, which its file does not specify; pass the stored Shoot to be sure`;
+}
+
+/** Whether an object fits `-n`. An object without a namespace fits any. */
+export function isInNamespace({ flags }: Call, { value }: FileObject): boolean {
+  if (flags.namespace === undefined) return true;
+  const { namespace } = identityOf(value);
+  return namespace === '' || namespace === flags.namespace;
 }

@@ -4,9 +4,9 @@
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
 import type { Cluster } from '../cluster/cluster.js';
+import { readLease } from '../cluster/pool-leases.js';
 import type { Call } from '../command-line/command.js';
 import { warnOfDroppedCalls, warnOfUnknownCalls } from '../conductor/calls.js';
-import { readLease } from '../conductor/start.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 

@@ -2,14 +2,15 @@
 import type { Result } from '@gardener-inplace/api';
 import type { SetAside, Write } from '@gardener-inplace/rollout';
 import type { Cluster } from '../cluster/cluster.js';
+import { readLease } from '../cluster/pool-leases.js';
 import { ifVisible } from '../cluster/visible.js';
 import type { Call } from '../command-line/command.js';
-import { isPoolName } from '../conductor/access.js';
-import { readLease } from '../conductor/start.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { reportPools } from '../output/pool-report.js';
-import { knownPools, type LoadedPools, onlyPool } from '../pools/find-pool.js';
+import type { LoadedPools } from '../pools/cluster-objects.js';
+import { knownPools, onlyPool } from '../pools/find-pool.js';
 import { buildPoolFromNodes, emptyPool } from '../pools/kinds/nodes-alone.js';
+import { isPoolName } from '../pools/pool-name.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';

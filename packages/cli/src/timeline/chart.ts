@@ -5,7 +5,7 @@ import type { Timeline } from '@gardener-inplace/rollout';
 import { htmlText } from '../output/html.js';
 import type { Scale } from './scale.js';
 
-type TimelineNode = Timeline['nodes'][number];
+export type TimelineNode = Timeline['nodes'][number];
 type NodePhase = TimelineNode['phases'][number];
 type Interval = Pick<NodePhase, 'from' | 'to'>;
 

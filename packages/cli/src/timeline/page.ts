@@ -3,11 +3,9 @@ import { groupBy, listed } from '@gardener-inplace/api/helpers';
 import type { Timeline } from '@gardener-inplace/rollout';
 import { htmlText } from '../output/html.js';
 import { changeText, versionPhrases } from '../output/versions.js';
-import { chartHtml, formatNodeCount } from './chart.js';
+import { chartHtml, formatNodeCount, type TimelineNode } from './chart.js';
 import { createScale, type Scale } from './scale.js';
 import { timelineStyle } from './style.js';
-
-type TimelineNode = Timeline['nodes'][number];
 
 /**
  * Draws rollouts as one HTML page that runs no script and loads nothing. Names and reasons are

@@ -4,15 +4,15 @@ import type { PoolPolicy, RolloutForecast, Timeline } from '@gardener-inplace/ro
 import type { Call } from '../command-line/command.js';
 import type { Block } from '../output/block.js';
 import { blocksHtml } from '../output/html.js';
-import { reportPools, targetPhrases } from '../output/pool-report.js';
+import { nodeNameOf } from '../output/node-report.js';
+import { targetPhrases } from '../output/pool-lines.js';
+import { reportPools } from '../output/pool-report.js';
 import { poolTitles } from '../output/pool-titles.js';
-import { nodeNameOf } from '../output/reasons.js';
-import type { LoadedPools } from '../pools/find-pool.js';
+import type { LoadedPools } from '../pools/cluster-objects.js';
 import type { SimulatedPool } from '../pools/forecasts.js';
 import type { ReportedPool } from '../pools/pool.js';
+import type { TimelineNode } from './chart.js';
 import { timelinePage } from './page.js';
-
-type TimelineNode = Timeline['nodes'][number];
 
 /**
  * Draws what has happened in each pool so far, for `status`.
@@ -121,7 +121,7 @@ function withTargetSentence(pool: ReportedPool | undefined, note = ''): string {
 export async function contextName(call: Call): Promise<string | undefined> {
   if (call.flags.output !== 'html' || call.flags.filename !== undefined) return undefined;
 
-  const { kubeconfigContexts } = await import('../cluster/context-namespace.js');
+  const { kubeconfigContexts } = await import('../cluster/kubeconfig-contexts.js');
   return (await kubeconfigContexts(call)).current;
 }
 

@@ -19,13 +19,16 @@ import {
   type JudgeShootOptions,
 } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
-import { type CheckedKind, kindError, recognizeKind } from '../files/kinds.js';
+import {
+  type CheckedKind,
+  kindError,
+  recognizeKind,
+  type UncheckedObject,
+} from '../files/kinds.js';
 import { changedShoot } from '../shoots/apply.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { assumedVersions, listShootVersions, withoutProfile } from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
-
-type UncheckedObject = Readonly<Record<string, unknown>>;
 
 /** The result of checking one object. */
 export interface Checked {

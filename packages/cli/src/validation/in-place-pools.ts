@@ -3,13 +3,11 @@
 import { judgeInPlacePool } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, isRecord, type Node, type Pod } from '@gardener-inplace/api';
 import { checkPolicy } from '@gardener-inplace/rollout';
-import type { FileObject } from '../files/read-objects.js';
+import type { UncheckedObject } from '../files/kinds.js';
 import type { Commands } from '../output/advised-commands.js';
 import { lostFeatures } from '../pools/in-place-facts.js';
 import { unmatchedAmong } from '../pools/workload-namespaces.js';
 import type { Checked } from './check-object.js';
-
-type UncheckedObject = FileObject['value'];
 
 /** Checks a pool. `old` is the stored pool, if this is an update. */
 export type PoolCheck = (object: UncheckedObject, old: UncheckedObject | undefined) => Checked;

@@ -6,7 +6,7 @@ import { marks, resources } from '@gardener-inplace/api';
 import { type KubeClient, KubeError } from '@gardener-inplace/kube-runtime';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { withEvents } from '../../src/conductor/deployment.js';
-import { throwWithAdvice } from '../../src/conductor/start.js';
+import { throwWithAdvice } from '../../src/conductor/error-advice.js';
 import { explainFailure } from '../../src/problem/explain-failure.js';
 import {
   candidate,

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import type { ClusterObjects } from '../../src/pools/find-pool.js';
+import type { ClusterObjects } from '../../src/pools/cluster-objects.js';
 import { describeMissingForPlan } from '../../src/pools/missing-objects.js';
 import { poolFixture } from '../landscape/pools.js';
 import { plainNode, plainPool } from '../plain-pools/plain-cluster.js';

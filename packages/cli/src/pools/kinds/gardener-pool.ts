@@ -7,13 +7,9 @@ import {
   rolloutHistory,
   setAsideWrite,
 } from '@gardener-inplace/rollout';
-import { forGardener } from '../../files/read-policy.js';
-import {
-  type ClusterObjects,
-  conductorFacts,
-  findUnfinishedRollout,
-  ifGiven,
-} from '../find-pool.js';
+import { forGardener, ifGiven } from '../../files/read-policy.js';
+import type { ClusterObjects } from '../cluster-objects.js';
+import { conductorFacts, findUnfinishedRollout } from '../conductor-state.js';
 import type { Doubt, Pool } from '../pool.js';
 
 const hiddenLeaseDoubt: Doubt = {

@@ -8,7 +8,8 @@ import {
   poolView,
 } from '@gardener-inplace/node-state/agent';
 import { type InPlacePoolPlan, planInPlacePool } from '@gardener-inplace/rollout/nodes';
-import { limitLines, summarizePlan } from '../../output/pool-report.js';
+import { limitLines } from '../../output/pool-lines.js';
+import { summarizePlan } from '../../output/pool-report.js';
 import { shorten } from '../../output/sanitize.js';
 import { knownChanges } from '../../output/versions.js';
 import type { Absence, Doubt, PoolFigures } from '../pool.js';

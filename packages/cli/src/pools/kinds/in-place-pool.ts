@@ -21,9 +21,10 @@ import {
 } from '@gardener-inplace/rollout';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import type { Call } from '../../command-line/command.js';
+import { ifGiven } from '../../files/read-policy.js';
 import { commandsFor } from '../../output/advised-commands.js';
 import { shorten, writeLine } from '../../output/sanitize.js';
-import { type ClusterObjects, ifGiven } from '../find-pool.js';
+import type { ClusterObjects } from '../cluster-objects.js';
 import { lostFeatures } from '../in-place-facts.js';
 import type { Doubt, Pool, PoolMember, PoolPlan } from '../pool.js';
 import { buildInPlacePoolFigures } from './in-place-figures.js';

@@ -5,7 +5,8 @@ import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import type { InPlacePoolSnapshot } from '@gardener-inplace/rollout/nodes';
-import { type ClusterObjects, ifGiven } from '../find-pool.js';
+import { ifGiven } from '../../files/read-policy.js';
+import type { ClusterObjects } from '../cluster-objects.js';
 import type { Absence, Doubt } from '../pool.js';
 
 type PoolError = { readonly field: string; readonly detail: string };

@@ -2,13 +2,11 @@
 import { type InPlacePool, marks, type ObjectMeta } from '@gardener-inplace/api';
 import { type NamedPool, type NodePool, nodePools, poolSnapshots } from '@gardener-inplace/rollout';
 import { readNodesLease } from '@gardener-inplace/rollout/nodes';
-import type { ClusterObjects, LoadedPools } from '../find-pool.js';
+import type { ClusterObjects, Lease, LoadedPools } from '../cluster-objects.js';
 import { inPlacePool } from './in-place-pool.js';
 import { leasedPool, type LeasedSource } from './leased.js';
 import { machinePool } from './machines.js';
 import { buildPoolFromNodes } from './nodes-alone.js';
-
-type Lease = NonNullable<ClusterObjects['leases']>[number];
 
 /** The sources of all pools. At most one of `withMachines` and `nodesAlone` has entries. */
 export interface PoolsByKind {

@@ -18,9 +18,10 @@ import {
   type Write,
 } from '@gardener-inplace/rollout';
 import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
+import { ifGiven } from '../../files/read-policy.js';
 import { summarizePlan } from '../../output/pool-report.js';
 import { Problem } from '../../problem/problem.js';
-import { type ClusterObjects, ifGiven, type LapsedLease } from '../find-pool.js';
+import type { ClusterObjects, LapsedLease } from '../cluster-objects.js';
 import type { Absence, Doubt, Pause, Pool, PoolFigures, PoolMember } from '../pool.js';
 import { emptyPool } from './nodes-alone.js';
 import { uncheckedPods } from './unchecked-pods.js';

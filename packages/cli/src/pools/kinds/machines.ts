@@ -18,10 +18,11 @@ import {
   mergeConductorReport,
 } from '@gardener-inplace/rollout/internal';
 import { type PoolView, recordHolder, viewPool } from '@gardener-inplace/rollout/machines';
-import { forGardener } from '../../files/read-policy.js';
-import { limitLines } from '../../output/pool-report.js';
+import { forGardener, ifGiven } from '../../files/read-policy.js';
+import { limitLines } from '../../output/pool-lines.js';
 import { withConfiguredTarget } from '../../output/versions.js';
-import { type ClusterObjects, conductorFacts, ifGiven, isBeingRolled } from '../find-pool.js';
+import type { ClusterObjects } from '../cluster-objects.js';
+import { conductorFacts, isBeingRolled } from '../conductor-state.js';
 import type { Absence, Doubt, Pause, Pool, PoolFigures, PoolMember } from '../pool.js';
 import { findLeaseDoubt, gardenerPoolMethods } from './gardener-pool.js';
 

@@ -4,17 +4,12 @@ import { isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
 import { explainNodePool, holdOf, type NodePool, type PoolPolicy } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../../command-line/command.js';
-import { forGardener } from '../../files/read-policy.js';
+import { forGardener, ifGiven } from '../../files/read-policy.js';
 import { unknown, withConfiguredTarget } from '../../output/versions.js';
 import { nowOf } from '../../run-options.js';
 import { holdsMayBeIgnored } from '../automatic-pools.js';
-import {
-  type ClusterObjects,
-  conductorFacts,
-  findUnfinishedRollout,
-  ifGiven,
-  isBeingRolled,
-} from '../find-pool.js';
+import type { ClusterObjects } from '../cluster-objects.js';
+import { conductorFacts, findUnfinishedRollout, isBeingRolled } from '../conductor-state.js';
 import type { Pool, PoolFigures, PoolMember } from '../pool.js';
 import { findLeaseDoubt, gardenerPoolMethods } from './gardener-pool.js';
 import { uncheckedPods } from './unchecked-pods.js';

@@ -1,6 +1,6 @@
 // Builds the note for a pool whose pods or PodDisruptionBudgets could not be checked.
 import type { Call } from '../../command-line/command.js';
-import { type ClusterObjects, hasPlacedPods } from '../find-pool.js';
+import { type ClusterObjects, hasPlacedPods } from '../cluster-objects.js';
 
 /** Returns the note, or an empty list if nothing is missing. */
 export function uncheckedPods({ flags }: Call, objects: ClusterObjects): readonly string[] {

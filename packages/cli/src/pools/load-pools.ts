@@ -11,9 +11,9 @@ import {
   type ClusterObjects,
   hasClaims,
   type LoadedPools,
-  membersOf,
   type NeededPods,
-} from './find-pool.js';
+} from './cluster-objects.js';
+import { membersOf } from './find-pool.js';
 import { obeysInPlacePools } from './in-place-facts.js';
 import { poolsIn } from './kinds/kinds.js';
 import {

@@ -20,15 +20,17 @@ import { type PodSource, readNeededPods } from '@gardener-inplace/rollout/readin
 import {
   type ClusterObjects,
   hasClaims,
+  type Lease,
   type LoadedPools,
   type NeededPods,
-} from '../pools/find-pool.js';
+} from '../pools/cluster-objects.js';
 import { poolsByKind } from '../pools/kinds/kinds.js';
 import { type Cluster, refuseGarden } from './cluster.js';
 import { readEmptyNamespaces } from './empty-namespaces.js';
 import type { Lister } from './lists.js';
 import { createPodSource } from './pod-source.js';
-import { listPoolLeases, readConductorLeases, withFacts } from './pool-facts.js';
+import { withFacts } from './pool-facts.js';
+import { listPoolLeases, readConductorLeases } from './pool-leases.js';
 import { ifVisible, type VisibleList } from './visible.js';
 
 /** The objects that describe pools, which the caller has already listed. */
@@ -45,8 +47,6 @@ interface BaseObjects {
   readonly budgets: readonly PodDisruptionBudget[] | undefined;
   readonly poolNames: readonly string[];
 }
-
-type Lease = NonNullable<ClusterObjects['leases']>[number];
 
 /** Reads the rest of the objects, and builds the pools from them. */
 export async function loadPools(

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { slimmed } from '../src/pools/slim.js';
+import { slimmed } from '../src/pools/trim-object.js';
 
 it('keeps only the taints of the devices in a ResourceSlice', () => {
   const taints = [{ key: 'xid', effect: 'NoSchedule' }];

@@ -6,7 +6,7 @@ import type { Call } from '../command-line/command.js';
 import { readPods } from '../files/read-pod.js';
 import { print } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
-import { nodesAndPods } from '../pools/pool-objects.js';
+import { nodesAndPods } from '../pools/load-pools.js';
 import { Problem } from '../problem/problem.js';
 import { type Group, newestKubelet } from './groups.js';
 

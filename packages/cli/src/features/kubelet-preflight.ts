@@ -2,7 +2,7 @@
 import { preflight } from '@gardener-inplace/declared-features';
 import type { Call } from '../command-line/command.js';
 import { print } from '../output/print.js';
-import { nodesAndPods } from '../pools/pool-objects.js';
+import { nodesAndPods } from '../pools/load-pools.js';
 import { preflightBlocks } from './preflight-blocks.js';
 
 /**
