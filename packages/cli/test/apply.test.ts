@@ -1,6 +1,6 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
-import { appliedTo, changedShoot } from '../src/shoots/apply.js';
+import { applyManifest, shootAfterApply } from '../src/shoots/apply.js';
 
 const key = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -11,7 +11,7 @@ interface Part {
 
 function apply(last: Part, stored: Part, manifest: Part): Shoot | undefined {
   const annotations = { ...stored.metadata?.annotations, [key]: JSON.stringify(last) };
-  return appliedTo(
+  return applyManifest(
     { ...stored, metadata: { ...stored.metadata, annotations } } as Shoot,
     manifest as Shoot,
   );
@@ -137,7 +137,9 @@ it("merges the metadata, and keeps the server's own", () => {
 
 it.each(['', '{', '[]'])('merges nothing if the last applied configuration is %j', (text) => {
   const spec = { kubernetes: { version: '1.35.4' }, provider: { type: 'metal' } };
-  expect(appliedTo({ metadata: { annotations: { [key]: text } }, spec }, { spec })).toBeUndefined();
+  expect(
+    applyManifest({ metadata: { annotations: { [key]: text } }, spec }, { spec }),
+  ).toBeUndefined();
 });
 
 it("leaves a file's pools at their indexes, where errors point to", () => {
@@ -155,5 +157,5 @@ it("leaves a file's pools at their indexes, where errors point to", () => {
     ...shootWith(a, b, c),
     metadata: { annotations: { [key]: JSON.stringify(manifest) } },
   };
-  expect(changedShoot(stored, manifest)).toMatchObject(shootWith(b, c, a));
+  expect(shootAfterApply(stored, manifest)).toMatchObject(shootWith(b, c, a));
 });

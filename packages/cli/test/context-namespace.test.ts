@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { kubeconfigContexts } from '../src/cluster/kubeconfig-contexts.js';
+import { readContexts } from '../src/cluster/kubeconfig-contexts.js';
 import { kubeconfig } from './kubeconfig.js';
 import { runCommand } from './run-command.js';
 
@@ -50,7 +50,7 @@ describe('the namespace', () => {
 });
 
 it('the contexts are those of the kubeconfig, and --context names the current one', async () => {
-  expect(await kubeconfigContexts({ flags: { context: 'there' }, env })).toEqual({
+  expect(await readContexts({ flags: { context: 'there' }, env })).toEqual({
     current: 'there',
     names: ['bare', 'here', 'there'],
   });

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { slimmed } from '../src/pools/trim-object.js';
+import { trimObject } from '../src/pools/trim-object.js';
 
 it('keeps only the taints of the devices in a ResourceSlice', () => {
   const taints = [{ key: 'xid', effect: 'NoSchedule' }];
@@ -9,7 +9,7 @@ it('keeps only the taints of the devices in a ResourceSlice', () => {
       devices: [{ name: 'gpu-0', attributes: {} }, { name: 'gpu-1', taints }, null],
     },
   };
-  expect(slimmed(slice, 'ResourceSlice').spec).toEqual({
+  expect(trimObject(slice, 'ResourceSlice').spec).toEqual({
     nodeName: 'a',
     devices: [{}, { taints }, {}],
   });

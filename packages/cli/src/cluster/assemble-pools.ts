@@ -19,17 +19,17 @@ import { readRecord } from '@gardener-inplace/rollout/machines';
 import { type PodSource, readNeededPods } from '@gardener-inplace/rollout/reading';
 import {
   type ClusterObjects,
-  hasClaims,
+  hasVolumeClaims,
   type Lease,
   type LoadedPools,
   type NeededPods,
 } from '../pools/cluster-objects.js';
-import { poolsByKind } from '../pools/kinds/kinds.js';
+import { findPoolsByKind } from '../pools/kinds/kinds.js';
 import { type Cluster, refuseGarden } from './cluster.js';
 import { readEmptyNamespaces } from './empty-namespaces.js';
 import type { Lister } from './lists.js';
 import { createPodSource } from './pod-source.js';
-import { withFacts } from './pool-facts.js';
+import { buildPoolsWithFacts } from './pool-facts.js';
 import { listPoolLeases, readConductorLeases } from './pool-leases.js';
 import { ifVisible, type VisibleList } from './visible.js';
 
@@ -49,7 +49,7 @@ interface BaseObjects {
 }
 
 /** Reads the rest of the objects, and builds the pools from them. */
-export async function loadPools(
+export async function assemblePools(
   cluster: Cluster,
   list: Lister,
   needed: NeededPods,
@@ -59,7 +59,7 @@ export async function loadPools(
 
   const podSource = createPodSource(cluster, list);
   const pods = await optionalWithoutMachines(listed, readPods(cluster, podSource, needed, base));
-  const volumes = hasClaims(pods ?? []) ? await podSource.volumes() : [];
+  const volumes = hasVolumeClaims(pods ?? []) ? await podSource.volumes() : [];
   const needsResourceSlices = needed !== 'none' && isAnyPoolRolling(base.objects);
   const resourceSlices = needsResourceSlices
     ? await ifVisible(list(cluster.target, resources.resourceSlices))
@@ -72,8 +72,8 @@ export async function loadPools(
     ...(pods && { pods }),
     ...(base.budgets && { budgets: base.budgets }),
   };
-  const kinds = poolsByKind(objects, listed.deployments !== undefined);
-  const loaded = await withFacts(cluster, objects, kinds, needed);
+  const kinds = findPoolsByKind(objects, listed.deployments !== undefined);
+  const loaded = await buildPoolsWithFacts(cluster, objects, kinds, needed);
   if (needed === 'all') return loaded;
 
   // Not all pods were read, so they cannot show that a namespace has none.
@@ -123,7 +123,7 @@ async function readBaseObjects(
     inPlacePools: inPlacePools.items,
     areInPlacePoolsHidden: inPlacePools.refusal !== undefined,
   };
-  const { withMachines, nodesAlone } = poolsByKind(objects, hasMachines);
+  const { withMachines, nodesAlone } = findPoolsByKind(objects, hasMachines);
   const workerPools = [...withMachines, ...nodesAlone];
 
   const [conductors, poolLeases] = await Promise.all([

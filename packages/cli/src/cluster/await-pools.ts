@@ -12,11 +12,11 @@ import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call, Name } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { summarizeState, waitLines } from '../output/pool-lines.js';
-import { isAboutProgram, reportPools } from '../output/pool-report.js';
+import { isAboutMissingLeader, reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools, NeededPods } from '../pools/cluster-objects.js';
-import { knownPools, narrowPools } from '../pools/find-pool.js';
-import { hiddenPools } from '../pools/load-pools.js';
+import { availablePoolsHelp, narrowPools } from '../pools/find-pool.js';
+import { describeHiddenPools } from '../pools/load-pools.js';
 import type { Doubt, ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { parseTimeLimit, withCluster } from './cluster.js';
@@ -141,11 +141,13 @@ function findDoubt(
   loaded: LoadedPools,
   pools: readonly ReportedPool[],
 ): Doubt | undefined {
-  if (pools.length === 0) return { detail: 'there is no pool to wait for', help: knownPools([]) };
+  if (pools.length === 0) {
+    return { detail: 'there is no pool to wait for', help: availablePoolsHelp([]) };
+  }
 
   const awaitsAllPools = call.positionals.length === 0;
   if (awaitsAllPools) {
-    const hidden = hiddenPools(call, loaded);
+    const hidden = describeHiddenPools(call, loaded);
     if (hidden !== undefined) {
       const help = 'ask for the RBAC permission to list inplacepools, or name a pool';
       return { detail: hidden, help };
@@ -167,7 +169,7 @@ function describeProgress(reported: ReportedPool): string {
   const { pool, report, total, doubt, absence } = reported;
 
   // If the pool's program is not running, that matters more than the numbers.
-  const warning = absence === undefined ? undefined : report.warnings.find(isAboutProgram);
+  const warning = absence === undefined ? undefined : report.warnings.find(isAboutMissingLeader);
   if (warning !== undefined) return `pool ${pool} (${warning.detail}; ${warning.help})`;
   if (doubt?.isStale) return `pool ${pool} (${doubt.detail})`;
 

@@ -3,7 +3,7 @@ import { type Pod, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { PodSource } from '@gardener-inplace/rollout/reading';
-import { namespacesOf, unmatchedAmong } from '../pools/workload-namespaces.js';
+import { namespacesOf, unmatchedNamespaceWarnings } from '../pools/workload-namespaces.js';
 import type { Cluster } from './cluster.js';
 import type { Lister } from './lists.js';
 import { ifVisible } from './visible.js';
@@ -29,7 +29,7 @@ export async function readEmptyNamespaces(
 
   const namespacesWithPods = namespacesOf(knownPods);
   const unmatchedEntries = [...new Set(entries)].filter(
-    (entry) => unmatchedAmong([entry], namespacesWithPods).length > 0,
+    (entry) => unmatchedNamespaceWarnings([entry], namespacesWithPods).length > 0,
   );
   const allNamespaces = unmatchedEntries.some(isPrefix)
     ? await ifVisible(list<KubeObject>(target, resources.namespaces))

@@ -21,23 +21,25 @@ interface NodesAndPods {
 }
 
 /** Reads the pools with all pods. Gardener's pools need their machines to be visible. */
-export const poolsFromCluster = (call: Call): Promise<LoadedPools> =>
-  withCluster(call, (cluster) =>
-    readPools(call.command, cluster, 'all', call.positionals.slice(0, 1), call.stderr),
+export function readPoolsFromCluster(call: Call): Promise<LoadedPools> {
+  const { command, positionals, stderr } = call;
+  return withCluster(call, (cluster) =>
+    readPools(cluster, { command, needed: 'all', names: positionals.slice(0, 1) }, stderr),
   );
+}
 
 /** Reads the pools that the user can see, even if their machines are not visible. */
-export const visiblePoolsFromCluster = (call: Call, needed: NeededPods): Promise<LoadedPools> =>
+export const readVisiblePoolsFromCluster = (call: Call, needed: NeededPods): Promise<LoadedPools> =>
   withCluster(call, (cluster) => readVisiblePools(cluster, needed, call.stderr));
 
 /** Reads which controllers run in the command's namespace. With `-A`, the result is empty. */
-export const leadersFromCluster = (call: Call): Promise<Leaders> =>
+export const readLeadersFromCluster = (call: Call): Promise<Leaders> =>
   withCluster(call, async (cluster) =>
     cluster.namespace === undefined ? {} : readLeaders(cluster, cluster.namespace),
   );
 
 /** Lists the MachineDeployments, MachineSets and Machines in the command's namespace. */
-export const machinesFromCluster = (call: Call): Promise<MachineObjects> =>
+export const readMachinesFromCluster = (call: Call): Promise<MachineObjects> =>
   withCluster(call, (cluster) =>
     withLister(cluster, call.stderr, async (list) => {
       const { control, namespace } = cluster;
@@ -52,13 +54,16 @@ export const machinesFromCluster = (call: Call): Promise<MachineObjects> =>
   );
 
 /** Lists all nodes and, if the caller wants them, all pods. */
-export const nodesFromCluster = (call: Call, wantsPods: boolean): Promise<NodesAndPods> =>
+export const readNodesFromCluster = (
+  call: Call,
+  { withPods }: { readonly withPods: boolean },
+): Promise<NodesAndPods> =>
   withCluster(call, (cluster) =>
     withLister(cluster, call.stderr, async (list) => {
       const { target } = cluster;
       const [nodes, pods] = await Promise.all([
         list<Node>(target, resources.nodes),
-        wantsPods ? list<Pod>(target, resources.pods) : [],
+        withPods ? list<Pod>(target, resources.pods) : [],
       ]);
       if (nodes.length === 0) await refuseGarden(cluster);
       return { nodes, pods };

@@ -2,7 +2,7 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { isKubeError, listAll } from '@gardener-inplace/kube-runtime';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 import type { Cluster } from './cluster.js';
 
 /**
@@ -18,7 +18,7 @@ export async function getNode(cluster: Cluster, name: string): Promise<Node> {
 
     // A failure to list the nodes must not hide that this node was not found.
     const nodeNames = await listNodeNames(cluster).catch(() => []);
-    const help = suggesting(name, nodeNames, 'kubectl get nodes lists them');
+    const help = helpWithSuggestion(name, nodeNames, 'kubectl get nodes lists them');
     throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'node not found', help });
   }
 }

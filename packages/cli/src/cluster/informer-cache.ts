@@ -7,7 +7,7 @@ import {
   type KubeObject,
   type Resource,
 } from '@gardener-inplace/kube-runtime';
-import { slimmed } from '../pools/trim-object.js';
+import { trimObject } from '../pools/trim-object.js';
 import type { Lister, Selection } from './lists.js';
 import { isHidden } from './visible.js';
 
@@ -55,7 +55,7 @@ export function createInformerCache(options: InformerCacheOptions): InformerCach
     const informer = createInformer(client, resource, {
       namespace,
       labelSelector,
-      transform: (object) => slimmed(object, resource.kind),
+      transform: (object) => trimObject(object, resource.kind),
       onFailure: (error): void => {
         if (informer.hasSynced()) onFailure(error);
         else syncFailed.abort(error);

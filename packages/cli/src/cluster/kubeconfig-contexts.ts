@@ -9,10 +9,7 @@ interface Contexts {
 }
 
 /** Reads the contexts. An invalid kubeconfig is not reported here, but when a command connects. */
-export async function kubeconfigContexts({
-  flags,
-  env,
-}: Pick<Call, 'flags' | 'env'>): Promise<Contexts> {
+export async function readContexts({ flags, env }: Pick<Call, 'flags' | 'env'>): Promise<Contexts> {
   const { current, names } = await readKubeconfigContexts({
     kubeconfig: flags.kubeconfig || undefined,
     env,

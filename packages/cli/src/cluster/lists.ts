@@ -8,7 +8,7 @@ import {
   type Resource,
 } from '@gardener-inplace/kube-runtime';
 import { withProgress } from '../output/progress.js';
-import { slimmed } from '../pools/trim-object.js';
+import { trimObject } from '../pools/trim-object.js';
 import type { Output } from '../run-options.js';
 import type { Cluster } from './cluster.js';
 
@@ -42,7 +42,7 @@ export function withLister<Result>(
       const transform = (object: T): T => {
         countByResource.set(resource.plural, (countByResource.get(resource.plural) ?? 0) + 1);
         reportProgress(progressLine);
-        return slimmed(object, resource.kind);
+        return trimObject(object, resource.kind);
       };
       const { items } = await listAll<T>(client, resource, { ...options, ...selection, transform });
       return items;

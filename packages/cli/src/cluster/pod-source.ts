@@ -2,7 +2,7 @@
 import { type LabelSelector, type Pod, resources } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { PodQuery, PodSource } from '@gardener-inplace/rollout/reading';
-import { slimmed } from '../pools/trim-object.js';
+import { trimObject } from '../pools/trim-object.js';
 import type { Cluster } from './cluster.js';
 import type { Lister } from './lists.js';
 import { ifVisible } from './visible.js';
@@ -24,7 +24,7 @@ export function createPodSource({ target, options }: Cluster, list: Lister): Pod
 
     // The lister would read all pages, but a query with a limit wants only the first.
     const page = await target.list<Pod>(resources.pods, { ...options, ...query });
-    return page.items.map((pod) => slimmed(pod, 'Pod'));
+    return page.items.map((pod) => trimObject(pod, 'Pod'));
   }
 
   return {

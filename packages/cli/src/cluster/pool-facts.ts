@@ -14,7 +14,7 @@ import {
   shootInfoName,
 } from '../pools/cluster-objects.js';
 import { conductorFacts } from '../pools/conductor-state.js';
-import { poolsIn, type PoolsByKind } from '../pools/kinds/kinds.js';
+import { buildPools, type PoolsByKind } from '../pools/kinds/kinds.js';
 import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';
 import { readConfiguredVersions } from './configured-versions.js';
@@ -35,7 +35,7 @@ type PoolFilter = (pool: string) => boolean;
  * Builds the pools with the facts that not every user may read: the leaders, the maintenance
  * window, the agents' configuration and the size of awaited workloads.
  */
-export async function withFacts(
+export async function buildPoolsWithFacts(
   cluster: Cluster,
   objects: ClusterObjects,
   kinds: PoolsByKind,
@@ -80,7 +80,7 @@ export async function withFacts(
     ...pool,
     snapshot: { ...pool.snapshot, ...snapshotFacts },
   }));
-  return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines, leased });
+  return buildPools({ ...objects, ...facts }, { ...kinds, withMachines, leased });
 }
 
 /** Whether the command reports on rollouts, as opposed to checking drains or reading no pods. */

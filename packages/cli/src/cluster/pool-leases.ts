@@ -68,7 +68,7 @@ function createLeaseLister({ options }: Cluster): LeaseLister {
 }
 
 /** Reads the conductor's Lease. Returns undefined if the pool has none yet. */
-export async function readLease(
+export async function readConductorLease(
   { target, options }: Cluster,
   pool: string,
 ): Promise<KubeObject | undefined> {

@@ -12,7 +12,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { LoadedPools, NeededPods } from '../pools/cluster-objects.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import type { Output } from '../run-options.js';
-import { listLeasesUnlessShoot, loadPools } from './assemble-pools.js';
+import { assemblePools, listLeasesUnlessShoot } from './assemble-pools.js';
 import type { Cluster } from './cluster.js';
 import { type Lister, withLister } from './lists.js';
 import { explainMissingMachines } from './missing-machines.js';
@@ -27,6 +27,7 @@ interface PoolLists {
 interface PoolRequest {
   readonly command: string;
   readonly needed: NeededPods;
+  /** The pools that the user has named. */
   readonly names: readonly string[];
 }
 
@@ -36,26 +37,24 @@ const silent: Output = { write: () => undefined };
  * Reads the pools for a command that needs the machines of Gardener's pools, and cannot work from
  * their nodes alone.
  *
- * @param names the pools that the user has named
  * @param stderr receives the progress of a long read
  */
 export function readPools(
-  command: string,
   cluster: Cluster,
-  needed: NeededPods,
-  names: readonly string[],
+  request: PoolRequest,
   stderr = silent,
 ): Promise<LoadedPools> {
+  const { command, needed } = request;
   return withLister(cluster, stderr, async (list) => {
-    const lists = await listPoolObjects(cluster, list);
+    const lists = await listPoolDefinitions(cluster, list);
     const { deployments, inPlacePools } = lists;
     if (deployments.refusal === undefined) {
-      return loadPools(cluster, list, needed, { inPlacePools, deployments: deployments.items });
+      return assemblePools(cluster, list, needed, { inPlacePools, deployments: deployments.items });
     }
     if (expectsMachines(cluster)) {
       throw explainMissingMachines(deployments.refusal, { command, isShoot: false });
     }
-    return readPoolsOutsideGardener(cluster, list, { command, needed, names }, lists);
+    return readPoolsOutsideGardener(cluster, list, request, lists);
   });
 }
 
@@ -76,13 +75,13 @@ export async function listVisiblePools(
   list: Lister,
   needed: NeededPods,
 ): Promise<LoadedPools> {
-  const { deployments, inPlacePools } = await listPoolObjects(cluster, list);
+  const { deployments, inPlacePools } = await listPoolDefinitions(cluster, list);
   if (expectsMachines(cluster) && deployments.refusal !== undefined) throw deployments.refusal;
   if (expectsMachines(cluster) || deployments.items.length > 0) {
-    return loadPools(cluster, list, needed, { inPlacePools, deployments: deployments.items });
+    return assemblePools(cluster, list, needed, { inPlacePools, deployments: deployments.items });
   }
 
-  const loaded = await loadPools(cluster, list, needed, { inPlacePools });
+  const loaded = await assemblePools(cluster, list, needed, { inPlacePools });
   const isAboutDrains = typeof needed !== 'string' && needed.about === 'drains';
   if (loaded.pools.length > 0 || isAboutDrains) return loaded;
 
@@ -96,7 +95,7 @@ export async function listVisiblePools(
 /** A user who names separate clusters for machines and nodes expects to find machines. */
 const expectsMachines = ({ control, target }: Cluster): boolean => control !== target;
 
-async function listPoolObjects(
+async function listPoolDefinitions(
   { control, target, namespace }: Cluster,
   list: Lister,
 ): Promise<PoolLists> {
@@ -134,7 +133,7 @@ async function readPoolsOutsideGardener(
   if (needsMachines) throw explainMissingMachines(deployments.refusal, { command, isShoot });
   if (poolNames.length === 0 && inPlacePools.refusal !== undefined) throw inPlacePools.refusal;
 
-  return loadPools(cluster, reusingNodes(list, nodes), needed, { inPlacePools });
+  return assemblePools(cluster, reusingNodes(list, nodes), needed, { inPlacePools });
 }
 
 function workerPoolNamesOf(nodes: readonly Node[]): ReadonlySet<string> {

@@ -11,7 +11,7 @@ const minPauseMilliseconds = 250;
 /** Holds, windows and Leases change without an event, so the pools are also redrawn this often. */
 const refreshMilliseconds = 5000;
 /** A pause lasts this many times as long as the last redraw, so that no whole CPU is occupied. */
-const pausePerRedraw = 3;
+const pauseToRedrawRatio = 3;
 
 export interface PoolWatcher {
   show(pools: LoadedPools): void;
@@ -22,7 +22,8 @@ export interface PoolWatcher {
  * Shows the pools now and after every change, until the call is interrupted. Broken watches are
  * resumed.
  *
- * @throws KubeError if the first lists fail.
+ * @throws KubeError if the first lists fail. An interrupt aborts the pause between two redraws, so
+ *   the promise then rejects with an AbortError. It never resolves.
  */
 export function watchPools(call: Call, watcher: PoolWatcher): Promise<void> {
   return withCluster(call, async (cluster) => {
@@ -37,6 +38,16 @@ export function watchPools(call: Call, watcher: PoolWatcher): Promise<void> {
     };
     const cache = createInformerCache({ signal, onChange, onFailure });
 
+    /** Resolves to undefined after a failure, so that the last view stays until the next redraw. */
+    async function listPoolsOrWarn(): Promise<LoadedPools | undefined> {
+      try {
+        return await listVisiblePools(cluster, cache.list, 'all');
+      } catch (error) {
+        onFailure(error);
+        return undefined;
+      }
+    }
+
     try {
       watcher.show(await listVisiblePools(cluster, cache.list, 'all'));
       while (true) {
@@ -46,8 +57,8 @@ export function watchPools(call: Call, watcher: PoolWatcher): Promise<void> {
 
         hasChanges = false;
         lastReadAt = performance.now();
-        const pools = await listVisiblePools(cluster, cache.list, 'all').catch(onFailure);
-        if (pools) watcher.show(pools);
+        const pools = await listPoolsOrWarn();
+        if (pools !== undefined) watcher.show(pools);
         redrawMilliseconds = performance.now() - lastReadAt;
       }
     } finally {
@@ -57,7 +68,7 @@ export function watchPools(call: Call, watcher: PoolWatcher): Promise<void> {
 }
 
 function pauseAfter(redrawMilliseconds: number): number {
-  const pause = Math.max(minPauseMilliseconds, pausePerRedraw * redrawMilliseconds);
+  const pause = Math.max(minPauseMilliseconds, pauseToRedrawRatio * redrawMilliseconds);
   return Math.min(pause, refreshMilliseconds);
 }
 

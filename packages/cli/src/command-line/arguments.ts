@@ -1,7 +1,7 @@
 // Checks a command line against what its command accepts, and returns the flags and positional
 // arguments. Every mistake is thrown as a `USAGE` problem.
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 import { type Command, maxPositionals } from './command.js';
 import { flagDefinition, type FlagName, flagNames, type FlagValues, globalFlags } from './flags.js';
 import { type Token, tokenize } from './tokens.js';
@@ -162,7 +162,7 @@ function unknownFlag(
   return new Problem('USAGE', {
     where,
     detail: `unknown option '${rawName}'`,
-    help: suggesting(typed, candidates, `see ${where} --help`),
+    help: helpWithSuggestion(typed, candidates, `see ${where} --help`),
   });
 }
 

@@ -1,7 +1,7 @@
 // Defines how a command is declared and what it receives when it is called, with a few functions
 // that read a declaration.
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 import type { RunOptions } from '../run-options.js';
 import { flagDefinition, type FlagName, type FlagValues, type Switches } from './flags.js';
 
@@ -92,7 +92,7 @@ export function commandNamed(commands: readonly Command[], name: string): Comman
   throw new Problem('USAGE', {
     where: 'kubectl inplace',
     detail: `unknown command ${JSON.stringify(name)}`,
-    help: suggesting(name, names, `commands: ${names.join(', ')}`),
+    help: helpWithSuggestion(name, names, `commands: ${names.join(', ')}`),
   });
 }
 

@@ -8,7 +8,7 @@ import { type FlagName, flagUsage } from './flags.js';
  *
  * @throws Problem `USAGE` if the flag is missing.
  */
-export function required<Name extends FlagName>(
+export function requireFlag<Name extends FlagName>(
   { flags, command }: Pick<Call, 'flags' | 'command'>,
   name: Name,
 ): NonNullable<Call['flags'][Name]> {

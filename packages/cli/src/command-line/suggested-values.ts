@@ -1,7 +1,7 @@
 // Adds "did you mean" to a command's complaint about the value of a flag. Doing that here spares
 // each command from making its own suggestions.
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 import { allowedValues, type Command } from './command.js';
 import type { FlagValues } from './flags.js';
 
@@ -21,7 +21,11 @@ export function withSuggestedValue(error: unknown, command: Command, flags: Flag
     const isInvalid = values.length > 0 && !values.includes(typed);
     const isAboutFlag = where.endsWith(`--${name}`) || detail.includes(JSON.stringify(typed));
     if (isInvalid && isAboutFlag) {
-      return new Problem(error.code, { where, detail, help: suggesting(typed, values, help) });
+      return new Problem(error.code, {
+        where,
+        detail,
+        help: helpWithSuggestion(typed, values, help),
+      });
     }
   }
   return error;

@@ -2,7 +2,7 @@
 import type { Call } from '../command-line/command.js';
 import { completionScripts, shells } from '../help/completion-scripts.js';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 
 export async function execute({ positionals: [argument = ''], stdout }: Call): Promise<void> {
   const shell = shells.find((name) => name === argument);
@@ -10,7 +10,7 @@ export async function execute({ positionals: [argument = ''], stdout }: Call): P
     throw new Problem('USAGE', {
       where: 'kubectl inplace completion',
       detail: 'missing or unsupported shell',
-      help: suggesting(argument, shells, `one of ${shells.join(', ')}`),
+      help: helpWithSuggestion(argument, shells, `one of ${shells.join(', ')}`),
     });
   }
   stdout.write(completionScripts[shell]);

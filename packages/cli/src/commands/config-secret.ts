@@ -4,13 +4,13 @@ import { marks, type OperatingSystemConfig, type Secret } from '@gardener-inplac
 import { nodeAgentSecretOf, type NodeConfigProblem } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import { refuseRepeatedJsonKeys } from '../files/documents.js';
-import { type FileObject, objectsIn, onlyObject } from '../files/read-objects.js';
+import { type FileObject, parseObjects, requireSingleObject } from '../files/read-objects.js';
 import { readTexts } from '../files/read-text.js';
 import { formatYamlDocument, formatJson } from '../output/data.js';
 import { isPoolName } from '../pools/pool-name.js';
 import { Problem, writeProblems } from '../problem/problem.js';
 import { stringAt } from '../validation/identity.js';
-import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
+import { printConfigWarnings, reviewConfigFile } from '../validation/node-config.js';
 
 /** The API server's limit for the data of a Secret. */
 const maxDataBytes = 1024 * 1024;
@@ -25,12 +25,12 @@ export async function execute(call: Call): Promise<number> {
   const format = requireFormat(call);
   const { pool } = call.flags;
   if (pool !== undefined && !isPoolName(pool)) {
-    throw usage(`${JSON.stringify(pool)} is not the name of a pool`, poolNameHelp);
+    throw usageProblem(`${JSON.stringify(pool)} is not the name of a pool`, poolNameHelp);
   }
   const file = await readNodeConfig(call);
 
   const { errors, warnings } = reviewConfigFile(file);
-  warnAbout(call, file, warnings);
+  printConfigWarnings(call, file, warnings);
   if (errors.length > 0) {
     const problems = errors.map((error) => problemAt(file, error));
     writeProblems(call.stderr, problems);
@@ -45,19 +45,24 @@ export async function execute(call: Call): Promise<number> {
 
 function requireFormat({ flags: { output = 'yaml' } }: Call): 'yaml' | 'json' {
   if (output === 'yaml' || output === 'json') return output;
-  throw usage(`a Secret cannot be printed as ${JSON.stringify(output)}`, 'use -o yaml or -o json');
+  throw usageProblem(
+    `a Secret cannot be printed as ${JSON.stringify(output)}`,
+    'use -o yaml or -o json',
+  );
 }
 
 /** Reads the one config. It may leave out `apiVersion` and `kind`, as it may for the agent. */
 async function readNodeConfig(call: Call): Promise<FileObject> {
   const [path, ...others] = [...(call.flags.filename ?? []), ...call.positionals];
-  if (path === undefined) throw usage('no file specified', 'pass -f FILE, or -f - for stdin');
+  if (path === undefined) {
+    throw usageProblem('no file specified', 'pass -f FILE, or -f - for stdin');
+  }
   if (others.length > 0) {
-    throw usage('a Secret holds only one config', 'run the command once for each file');
+    throw usageProblem('a Secret holds only one config', 'run the command once for each file');
   }
 
   const texts = await readTexts(call, path);
-  const file = onlyObject(objectsIn(texts, path));
+  const file = requireSingleObject(parseObjects(texts, path));
   texts.forEach(refuseRepeatedJsonKeys);
 
   const kind = stringAt(file.value, 'kind');
@@ -101,7 +106,7 @@ function buildSecret(call: Call, file: FileObject, pool: string | undefined): Se
       detail: `the roles from "kubectl inplace manifests" for pool ${pool} cover only the Secret ${usualName}`,
       help: 'use that name, or extend the roles',
     };
-    warnAbout(call, file, [warning]);
+    printConfigWarnings(call, file, [warning]);
   }
   return secret;
 }
@@ -140,7 +145,7 @@ function checkSize(call: Call, file: FileObject, secret: Secret): void {
       detail: 'the Secret is too large for the annotation that kubectl apply writes',
       help: 'use kubectl apply --server-side',
     };
-    warnAbout(call, file, [warning]);
+    printConfigWarnings(call, file, [warning]);
   }
 }
 
@@ -153,5 +158,5 @@ function problemAt({ where }: FileObject, problem: NodeConfigProblem): Problem {
   return new Problem(code, { where: `${where(field)} ${field}`, detail, help });
 }
 
-const usage = (detail: string, help: string): Problem =>
+const usageProblem = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace config-secret', detail, help });

@@ -54,7 +54,7 @@ export async function execute(call: Call): Promise<number> {
   print(call, {
     data: { nodes: nodeNamesOf(targets), risks, notes },
     blocks: ({ isWide }) => [
-      ...riskBlocks(risks, isWide),
+      ...riskBlocks(risks, { isWide }),
       [...notes.map((note) => `note: ${note}`), summarize(call, loaded, check)],
     ],
     names: affectedNodes.map((node) => `node/${node}`),
@@ -66,7 +66,7 @@ export async function execute(call: Call): Promise<number> {
 
 function parseFailOn({ flags: { 'fail-on': failOn = 'blocks' } }: Call): string {
   if (failOnLevels.includes(failOn)) return failOn;
-  throw usage(
+  throw usageProblem(
     `${JSON.stringify(failOn)} is not a valid value for --fail-on`,
     `one of ${failOnLevels.join(', ')}`,
   );
@@ -74,7 +74,7 @@ function parseFailOn({ flags: { 'fail-on': failOn = 'blocks' } }: Call): string 
 
 function checkKubernetesVersion({ flags: { 'kubernetes-version': version } }: Call): void {
   if (version === undefined || parseVersion(version).ok) return;
-  throw usage(
+  throw usageProblem(
     `${JSON.stringify(version)} is not a version`,
     'for example --kubernetes-version 1.36.2',
   );
@@ -208,5 +208,5 @@ function describeStayingPods(
 const nodeNamesOf = (targets: readonly DrainTarget[]): readonly string[] =>
   targets.map(({ node }) => node);
 
-const usage = (detail: string, help: string): Problem =>
+const usageProblem = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace drain-check', detail, help });

@@ -7,18 +7,18 @@ import { commandsFor } from '../output/advised-commands.js';
 import { describeNode, describePool, type NodeInPool } from '../output/explanations.js';
 import { nodeNameOf } from '../output/node-report.js';
 import { withPodProblems } from '../output/pod-problems.js';
-import { buildPoolData, isAboutProgram, reportPools } from '../output/pool-report.js';
+import { buildPoolData, isAboutMissingLeader, reportPools } from '../output/pool-report.js';
 import { type Answer, print, requireOutputFormat } from '../output/print.js';
 import { cancelDrainBlocks } from '../output/stuck-drains.js';
 import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
 import {
-  meansNode,
+  isNodeArgument,
   refuseStranded,
   unknownNodeHelp,
   withoutSameNamedPools,
 } from '../pools/find-pool.js';
-import { loadPools, tellUnknowns } from '../pools/load-pools.js';
+import { loadPools, printVisibilityNotes } from '../pools/load-pools.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
@@ -39,14 +39,14 @@ export async function execute(call: Call): Promise<void> {
     .map(withWayBackBelow);
 
   // If a pool and a node have the same name, the pool is meant unless the user wrote `node/`.
-  const pool = meansNode(call) ? undefined : pools.find((each) => each.pool === subject);
+  const pool = isNodeArgument(call) ? undefined : pools.find((each) => each.pool === subject);
   const answer = pool === undefined ? explainNode(subject, pools) : explainPool(pool);
   if (answer === undefined) {
     if (!call.flags.filename) refuseStranded(call, loaded, subject);
     throw unknownSubjectProblem(call, loaded, pools, subject);
   }
 
-  tellUnknowns(call, loaded);
+  printVisibilityNotes(call, loaded);
   print(call, answer);
 }
 
@@ -80,7 +80,7 @@ function explainNode(name: string, pools: readonly ReportedPool[]): Answer | und
   const { pool, report } = node;
   const transitions = possibleTransitions(report.phase);
   const warnings = pool.report.warnings.filter(
-    (warning) => warning.nodes?.includes(name) || isAboutProgram(warning),
+    (warning) => warning.nodes?.includes(name) || isAboutMissingLeader(warning),
   );
   return {
     data: {
@@ -126,7 +126,7 @@ function unknownSubjectProblem(
   const knownNames = pools.flatMap(({ pool, report }) => [pool, ...report.nodes.map(nodeNameOf)]);
   const nodeExists = loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
   const isInNoPool = nodeExists && pools.length > 0;
-  const subjectKind = meansNode(call) ? 'node' : 'in-place pool or node';
+  const subjectKind = isNodeArgument(call) ? 'node' : 'in-place pool or node';
   return new Problem('NODE_UNKNOWN', {
     where: subject,
     detail: isInNoPool ? 'no in-place pool has this node' : `no ${subjectKind} has this name`,

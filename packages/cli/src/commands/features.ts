@@ -2,11 +2,11 @@
 // pod can run, and with `--kubelet-version` what a kubelet update would do to pods.
 import type { Call } from '../command-line/command.js';
 import { groupByFeatures } from '../features/groups.js';
-import { whatUpdatingDoes } from '../features/kubelet-preflight.js';
-import { whereItRuns } from '../features/matching-nodes.js';
+import { printKubeletPreflight } from '../features/kubelet-preflight.js';
+import { printMatchingNodes } from '../features/matching-nodes.js';
 import { table } from '../output/block.js';
 import { print, requireOutputFormat } from '../output/print.js';
-import { nodesAndPods } from '../pools/load-pools.js';
+import { loadNodes } from '../pools/load-pools.js';
 import { Problem } from '../problem/problem.js';
 
 export async function execute(call: Call): Promise<number> {
@@ -20,15 +20,15 @@ export async function execute(call: Call): Promise<number> {
     });
   }
 
-  if (pod !== undefined) return whereItRuns(call, pod);
-  if (kubeletVersion !== undefined) return whatUpdatingDoes(call, kubeletVersion);
+  if (pod !== undefined) return printMatchingNodes(call, pod);
+  if (kubeletVersion !== undefined) return printKubeletPreflight(call, kubeletVersion);
   await printDeclaredFeatures(call);
   return 0;
 }
 
 /** Prints one row for each set of features, with the nodes that declare exactly that set. */
 async function printDeclaredFeatures(call: Call): Promise<void> {
-  const objects = await nodesAndPods(call, false);
+  const objects = await loadNodes(call);
   const groups = groupByFeatures(objects.nodes);
 
   print(call, {

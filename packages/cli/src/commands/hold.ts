@@ -140,11 +140,11 @@ function printOutcome(call: Call, node: Node, hold: Hold | undefined, dryRun: Dr
 /** Says why a plain hold comes too late for a node. Returns undefined if the hold works. */
 function describeLateHold(call: Call, node: Node, hold: Hold): string | undefined {
   const state = classifyDrain(node);
-  if (state === 'none' || state === 'conducted') return undefined;
+  if (state === 'none' || state === 'by-conductor') return undefined;
   if (state === 'failed') {
     return 'has failed, and a hold does not change that; retry it, or set it aside';
   }
-  if (state === 'ours') {
+  if (state === 'by-controller') {
     const command = commandsFor(call, '').cancelDrain(nameOf(node), hold);
     return `is being drained, and a plain hold does not stop an update that has begun; to get the node back, run ${command}`;
   }
@@ -154,7 +154,7 @@ function describeLateHold(call: Call, node: Node, hold: Hold): string | undefine
 function describeCancellation(state: DrainState, dryRun: DryRunMode): string {
   if (state === 'none') return 'is not being drained';
   if (dryRun !== 'none') return 'is being drained, and the hold would cancel that';
-  if (state === 'conducted') {
+  if (state === 'by-conductor') {
     return 'is uncordoned once roll has seen the hold; the next node is then drained, unless you stop roll';
   }
   return 'is uncordoned once its controller has seen the hold; the next node is then drained, unless you pause the pool';

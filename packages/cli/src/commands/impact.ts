@@ -4,18 +4,18 @@ import type { Shoot } from '@gardener-inplace/api';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
-import { required } from '../command-line/require-flag.js';
-import { ofKind, typed, typedWithWarning } from '../files/kinds.js';
+import { requireFlag } from '../command-line/require-flag.js';
+import { requireObjectsOfKind, requireStructure, requireStructureAndWarn } from '../files/kinds.js';
 import { isFolder } from '../files/list-files.js';
 import type { FileObject } from '../files/read-objects.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { changedShoot } from '../shoots/apply.js';
+import { shootAfterApply } from '../shoots/apply.js';
 import {
+  findSeveralShoots,
   forEachShoot,
   readShootFiles,
-  severalShoots,
   type ShootAnswer,
 } from '../shoots/each-shoot.js';
 import { impactBlocks } from '../shoots/impact-blocks.js';
@@ -23,13 +23,13 @@ import { buildSummaryAnswer, isAllowed } from '../shoots/impact-summary.js';
 import { assessShootChange, type ShootChange } from '../shoots/lost-features.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
 import {
-  assumedVersions,
   chooseShoot,
-  earlierShoot,
+  describeAssumedVersions,
+  findOldShoot,
   formatShootName,
   isInNamespace,
   listShootVersions,
-  withoutProfile,
+  missingProfileHelp,
 } from '../shoots/shoot-files.js';
 import { identityOf, formatObjectName } from '../validation/identity.js';
 import { ruleOptions } from '../validation/rule-options.js';
@@ -56,20 +56,20 @@ export async function execute(call: Call): Promise<number> {
 function requireNewPaths(call: Call): readonly string[] {
   const { flags } = call;
   if (flags.filename !== undefined) {
-    if (flags.new !== undefined) throw usage('-f and --new both name the new Shoot');
+    if (flags.new !== undefined) throw usageProblem('-f and --new both name the new Shoot');
     return flags.filename;
   }
-  if (flags.old === undefined) throw usage('--old FILE is missing');
-  return [required(call, 'new')];
+  if (flags.old === undefined) throw usageProblem('--old FILE is missing');
+  return [requireFlag(call, 'new')];
 }
 
 async function compareWithGarden(call: Call, { objects, options }: Proposal): Promise<number> {
   if (call.flags.cloudprofile !== undefined) {
-    throw usage('--cloudprofile needs --old: the garden uses its own profiles');
+    throw usageProblem('--cloudprofile needs --old: the garden uses its own profiles');
   }
 
   const [name] = call.positionals;
-  const manifests = severalShoots(call, objects, name);
+  const manifests = findSeveralShoots(call, objects, name);
   if (manifests === undefined) {
     const manifest = chooseShoot(call, objects, name);
     return printOne(call, await assessInGarden(call, manifest, options));
@@ -85,14 +85,19 @@ async function compareFiles(call: Call, oldPath: string, proposal: Proposal): Pr
   const { paths, objects, options } = proposal;
   const [name] = call.positionals;
   const oldObjects = await readShootFiles(call, [oldPath], name);
-  const oldShoots = ofKind(oldObjects, 'Shoot');
+  const oldShoots = requireObjectsOfKind(oldObjects, 'Shoot');
   const isAdded = (manifest: FileObject): boolean =>
     !oldShoots.some((old) => mayBeSameShoot(old, manifest));
 
   // Two files with one Shoot each are compared even if the names differ. In folders, a Shoot with
   // a new name is a new Shoot.
   const matchesByName = name === undefined && (await areFolders(oldPath, paths));
-  const manifests = severalShoots(call, objects, name, (each) => matchesByName && isAdded(each));
+  const manifests = findSeveralShoots(
+    call,
+    objects,
+    name,
+    (each) => matchesByName && isAdded(each),
+  );
 
   if (manifests === undefined) {
     const manifest = chooseShoot(call, objects, name);
@@ -101,13 +106,13 @@ async function compareFiles(call: Call, oldPath: string, proposal: Proposal): Pr
     if (matchesByName && removed.length > 0) {
       writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
     }
-    const old = earlierShoot(call, oldObjects, manifest);
+    const old = findOldShoot(call, oldObjects, manifest);
     return printOne(call, assessFromFiles(call, old, manifest, profiles, options));
   }
 
   const profiles = await readProfiles(call, objects);
   const impacts = await forEachShoot(call, manifests, (shootCall, manifest) => {
-    const old = isAdded(manifest) ? undefined : earlierShoot(shootCall, oldObjects, manifest);
+    const old = isAdded(manifest) ? undefined : findOldShoot(shootCall, oldObjects, manifest);
     return assessFromFiles(shootCall, old, manifest, profiles, options);
   });
   return printSeveral(call, impacts, findRemovedShoots(call, oldShoots, manifests));
@@ -147,12 +152,13 @@ function assessFromFiles(
   profiles: Profiles,
   options: JudgeShootOptions,
 ): ShootChange {
-  const old = oldFile === undefined ? undefined : typedWithWarning<Shoot>(call, oldFile, 'Shoot');
-  const shoot = typed<Shoot>(newFile, 'Shoot');
+  const old =
+    oldFile === undefined ? undefined : requireStructureAndWarn<Shoot>(call, oldFile, 'Shoot');
+  const shoot = requireStructure<Shoot>(newFile, 'Shoot');
   const cloudProfile = profiles.ofShoot(newFile.value);
-  const review = reviewShoot({ old, shoot: changedShoot(old, shoot), cloudProfile }, options);
+  const review = reviewShoot({ old, shoot: shootAfterApply(old, shoot), cloudProfile }, options);
 
-  const assumed = assumedVersions(old, listShootVersions(review.old));
+  const assumed = describeAssumedVersions(old, listShootVersions(review.old));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
   if (old === undefined) {
     writeLine(
@@ -166,7 +172,7 @@ function assessFromFiles(
     );
   }
   if (cloudProfile === undefined) {
-    writeLine(call.stderr, `note: ${withoutProfile(review.unresolved)}`);
+    writeLine(call.stderr, `note: ${missingProfileHelp(review.unresolved)}`);
   }
   return assessShootChange(review);
 }
@@ -177,7 +183,7 @@ async function assessInGarden(
   file: FileObject,
   options: JudgeShootOptions,
 ): Promise<ShootChange> {
-  const manifest = typed<Shoot>(file, 'Shoot');
+  const manifest = requireStructure<Shoot>(file, 'Shoot');
   const name = manifest.metadata?.name;
   if (!name) {
     throw new Problem('STRUCTURE', {
@@ -188,8 +194,8 @@ async function assessInGarden(
   }
 
   // This import is dynamic, so that a run on files does not load the Kubernetes client.
-  const { dryRun } = await import('../shoots/garden.js');
-  const { old, shoot, cloudProfile, namespace, errors } = await dryRun(call, name, manifest);
+  const { dryRunShoot } = await import('../shoots/garden.js');
+  const { old, shoot, cloudProfile, namespace, errors } = await dryRunShoot(call, name, manifest);
   if (old === undefined) {
     writeLine(
       call.stderr,
@@ -223,7 +229,7 @@ function printSeveral(
   return impacts.every(isAllowed) ? 0 : 1;
 }
 
-const usage = (detail: string): Problem =>
+const usageProblem = (detail: string): Problem =>
   new Problem('USAGE', {
     where: 'kubectl inplace impact',
     detail,

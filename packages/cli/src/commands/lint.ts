@@ -13,8 +13,8 @@ import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools, NeededPods } from '../pools/cluster-objects.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
-import { loadLeader, loadObjects, nodesAndPods, noteMissingNodes } from '../pools/load-pools.js';
-import { explainFailure, isRefusal } from '../problem/explain-failure.js';
+import { loadLeader, loadNodes, loadObjects, noteMissingNodes } from '../pools/load-pools.js';
+import { explainFailure, isFailedRequest } from '../problem/explain-failure.js';
 import type { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 
@@ -62,7 +62,7 @@ async function tryLoadPools(call: Call, neededPods: NeededPods): Promise<PoolsOr
   try {
     return { loaded: await loadObjects(call, neededPods) };
   } catch (error) {
-    if (isRefusal(error)) return { refusal: explainFailure(error) };
+    if (isFailedRequest(error)) return { refusal: explainFailure(error) };
     throw error;
   }
 }
@@ -70,7 +70,7 @@ async function tryLoadPools(call: Call, neededPods: NeededPods): Promise<PoolsOr
 /** Returns the nodes that were loaded with the pools, or else reads the nodes alone. */
 async function readNodes(call: Call, { loaded }: PoolsOrRefusal): Promise<readonly Node[]> {
   if (loaded === undefined) {
-    const { nodes } = await nodesAndPods(call, false);
+    const { nodes } = await loadNodes(call);
     return nodes;
   }
   noteMissingNodes(call, loaded.objects);

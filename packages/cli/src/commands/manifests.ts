@@ -4,7 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { components } from '../manifests/components.js';
 import { formatYamlDocument, formatJson } from '../output/data.js';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 
 export async function execute(call: Call): Promise<void> {
   const name = call.positionals.join(' ');
@@ -25,23 +25,26 @@ function unknownComponentProblem(name: string): Problem {
   const names = Object.keys(components);
   const detail =
     name === '' ? 'a component is required' : `there is no component ${JSON.stringify(name)}`;
-  return usage(detail, suggesting(name, names, `use one of ${names.join(', ')}`));
+  return usageProblem(detail, helpWithSuggestion(name, names, `use one of ${names.join(', ')}`));
 }
 
 function requireFormat({ flags: { output = 'yaml' } }: Call): 'yaml' | 'json' {
   if (output === 'yaml' || output === 'json') return output;
-  throw usage(`manifests cannot be printed as ${JSON.stringify(output)}`, 'use -o yaml or -o json');
+  throw usageProblem(
+    `manifests cannot be printed as ${JSON.stringify(output)}`,
+    'use -o yaml or -o json',
+  );
 }
 
 /** The command accepts the flags of all components. This refuses those of the other ones. */
 function refuseOtherFlags({ flags }: Call, component: string, allowed: readonly string[]): void {
   const flag = Object.keys(flags).find((name) => name !== 'output' && !allowed.includes(name));
   if (flag === undefined) return;
-  throw usage(
+  throw usageProblem(
     `--${flag} does not apply to the ${component}`,
     `its flags are --${allowed.join(', --')}`,
   );
 }
 
-const usage = (detail: string, help: string): Problem =>
+const usageProblem = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace manifests', detail, help });

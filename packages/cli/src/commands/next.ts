@@ -3,16 +3,16 @@
 import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 import { type MaintainedVersion, nextMaintenance } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { typedWithWarning } from '../files/kinds.js';
+import { requireStructureAndWarn } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import {
+  findSeveralShoots,
   forEachShoot,
   readShootFiles,
-  severalShoots,
   type ShootAnswer,
   shootBlocks,
 } from '../shoots/each-shoot.js';
@@ -25,7 +25,7 @@ import {
 } from '../shoots/maintenance-blocks.js';
 import { profileReference, readProfiles } from '../shoots/profiles.js';
 import { operationLines, scheduledOperations } from '../shoots/scheduled-operations.js';
-import { assumedVersions, chooseShoot } from '../shoots/shoot-files.js';
+import { chooseShoot, describeAssumedVersions } from '../shoots/shoot-files.js';
 
 /** A profile that offers no real version, so that every Shoot is due for a forced update. */
 const profileThatForcesUpdate: CloudProfile = {
@@ -44,7 +44,7 @@ export async function execute(call: Call): Promise<number> {
   if (paths === undefined) return printOne(call, await forecastFromGarden(call, shootName));
 
   const objects = await readShootFiles(call, paths, shootName);
-  const files = severalShoots(call, objects, shootName);
+  const files = findSeveralShoots(call, objects, shootName);
   if (files === undefined) return printOne(call, await forecastOne(call, objects, shootName));
   return printSeveral(call, await forecastSeveral(call, objects, files));
 }
@@ -63,13 +63,14 @@ async function forecastFromGarden(
   call: Call,
   name: string | undefined,
 ): Promise<MaintenanceForecast> {
-  if (name === undefined) throw usage('no Shoot specified');
+  if (name === undefined) throw usageProblem('no Shoot specified');
 
   // This import is dynamic, so that a run on files does not load the Kubernetes client.
-  const { shootFromGarden, profileFromGarden } = await import('../shoots/garden.js');
-  const shoot = await shootFromGarden(call, name);
+  const { readShootFromGarden, readProfileFromGarden } = await import('../shoots/garden.js');
+  const shoot = await readShootFromGarden(call, name);
   const profilesFromFlag = await readProfiles(call);
-  const cloudProfile = profilesFromFlag.ofShoot(shoot) ?? (await profileFromGarden(call, shoot));
+  const cloudProfile =
+    profilesFromFlag.ofShoot(shoot) ?? (await readProfileFromGarden(call, shoot));
   return forecastMaintenance(call, shoot, cloudProfile);
 }
 
@@ -80,9 +81,9 @@ async function forecastOne(
 ): Promise<MaintenanceForecast> {
   const file = chooseShoot(call, objects, name);
   const profiles = await readProfiles(call, objects);
-  const shoot = typedWithWarning<Shoot>(call, file, 'Shoot');
+  const shoot = requireStructureAndWarn<Shoot>(call, file, 'Shoot');
   const cloudProfile = profiles.ofShoot(shoot);
-  if (cloudProfile === undefined) throw usage('--cloudprofile FILE is missing');
+  if (cloudProfile === undefined) throw usageProblem('--cloudprofile FILE is missing');
   return forecastMaintenance(call, shoot, cloudProfile);
 }
 
@@ -94,7 +95,7 @@ async function forecastSeveral(
 ): Promise<readonly ShootAnswer<MaintenanceForecast>[]> {
   const profiles = await readProfiles(call, objects);
   return forEachShoot(call, files, (shootCall, file) => {
-    const shoot = typedWithWarning<Shoot>(shootCall, file, 'Shoot');
+    const shoot = requireStructureAndWarn<Shoot>(shootCall, file, 'Shoot');
     const cloudProfile = profiles.ofShoot(shoot);
     if (cloudProfile === undefined) {
       throw new Problem('PROFILE_UNKNOWN', {
@@ -121,7 +122,7 @@ function forecastMaintenance(
   const now = nowOf(call);
   const versions = nextMaintenance({ shoot, cloudProfile, now });
   const runningVersions = versions.map(({ version }) => version);
-  const assumed = assumedVersions(shoot, runningVersions);
+  const assumed = describeAssumedVersions(shoot, runningVersions);
   if (assumed !== undefined) note(assumed);
 
   const operations = describeOperations(shoot, versions, now);
@@ -191,7 +192,7 @@ function printSeveral(call: Call, forecasts: readonly ShootAnswer<MaintenanceFor
   return forecasts.some(({ error }) => error !== undefined) ? 1 : 0;
 }
 
-const usage = (detail: string): Problem =>
+const usageProblem = (detail: string): Problem =>
   new Problem('USAGE', {
     where: 'kubectl inplace next',
     detail,

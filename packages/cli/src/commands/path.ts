@@ -9,14 +9,14 @@ import {
 } from '@gardener-inplace/api';
 import { planUpdatePath, type PoolVersions, type UpdatePath } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { required } from '../command-line/require-flag.js';
-import { typedWithWarning } from '../files/kinds.js';
+import { requireFlag } from '../command-line/require-flag.js';
+import { requireStructureAndWarn } from '../files/kinds.js';
 import { readFiles } from '../files/read-objects.js';
 import { type Block, table } from '../output/block.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 import { nowOf } from '../run-options.js';
 import { readProfiles } from '../shoots/profiles.js';
 import { chooseShoot } from '../shoots/shoot-files.js';
@@ -68,7 +68,7 @@ export async function execute(call: Call): Promise<number> {
 
 /** Parses a flag of the form KUBERNETES, IMAGE:VERSION or KUBERNETES,IMAGE:VERSION. */
 function parseVersions(call: Call, flag: 'from' | 'to'): Versions {
-  const text = required(call, flag);
+  const text = requireFlag(call, flag);
   const { kubernetes, name, version } = versionsPattern.exec(text.trim())?.groups ?? {};
   if (name !== undefined && version !== undefined) {
     return { ...(kubernetes !== undefined && { kubernetes }), image: { name, version } };
@@ -76,7 +76,7 @@ function parseVersions(call: Call, flag: 'from' | 'to'): Versions {
   // The pattern takes any single word for a Kubernetes version, even `gardenlinux`.
   if (kubernetes !== undefined && /^\d/.test(kubernetes)) return { kubernetes };
 
-  throw usage(
+  throw usageProblem(
     `--${flag}`,
     `${JSON.stringify(text)} is not a version or a pair of versions`,
     'write KUBERNETES, IMAGE:VERSION or both, for example 1.31.1,gardenlinux:1592.1.0',
@@ -85,9 +85,9 @@ function parseVersions(call: Call, flag: 'from' | 'to'): Versions {
 
 async function startFromFlags(call: Call, from: Versions): Promise<Start> {
   if (call.flags.pool !== undefined) {
-    throw usage('--pool', '--pool needs a Shoot', 'pass the Shoot with -f');
+    throw usageProblem('--pool', '--pool needs a Shoot', 'pass the Shoot with -f');
   }
-  required(call, 'cloudprofile');
+  requireFlag(call, 'cloudprofile');
 
   const profiles = await readProfiles(call);
   return { current: from, cloudProfile: profiles.choose(call.positionals[0]) };
@@ -101,12 +101,12 @@ async function startFromShoot(
 ): Promise<Start> {
   const objects = await readFiles(call, paths);
   const file = chooseShoot(call, objects, call.positionals[0]);
-  const shoot = typedWithWarning<Shoot>(call, file, 'Shoot');
+  const shoot = requireStructureAndWarn<Shoot>(call, file, 'Shoot');
 
   const profiles = await readProfiles(call, objects);
   const cloudProfile = profiles.ofShoot(shoot);
   if (cloudProfile === undefined) {
-    throw usage(
+    throw usageProblem(
       '--cloudprofile',
       '--cloudprofile FILE is missing',
       "pass the Shoot's CloudProfile",
@@ -133,10 +133,10 @@ function requireSharedVersions(shoot: Shoot, name: string | undefined): Versions
     throw new Problem('POOL_UNKNOWN', {
       where: `pool ${name}`,
       detail: 'the Shoot has no such pool',
-      help: suggesting(name, names, help),
+      help: helpWithSuggestion(name, names, help),
     });
   }
-  throw usage(
+  throw usageProblem(
     '--pool',
     pools.length === 0
       ? 'the Shoot has no in-place pool'
@@ -166,12 +166,12 @@ function requireCurrentVersions(call: Call, start: Start, target: Versions): Poo
   const { kubernetes, image } = start.current;
   const help = 'write --from KUBERNETES,IMAGE:VERSION, or pass the stored Shoot with -f';
   if (kubernetes === undefined) {
-    throw usage('--from', 'the current Kubernetes version is unknown', help);
+    throw usageProblem('--from', 'the current Kubernetes version is unknown', help);
   }
   if (image !== undefined) return { kubernetes, image };
 
   if (target.image !== undefined) {
-    throw usage('--from', 'the current image version is unknown', help);
+    throw usageProblem('--from', 'the current image version is unknown', help);
   }
   if (start.shoot === undefined) {
     writeLine(
@@ -238,5 +238,5 @@ function formatBrokenRule({ step, rule, field, detail }: UpdatePath['reasons'][n
   return `  step ${step + 1}: ${message} (${rule})`;
 }
 
-const usage = (flag: string, detail: string, help: string): Problem =>
+const usageProblem = (flag: string, detail: string, help: string): Problem =>
   new Problem('USAGE', { where: `kubectl inplace path ${flag}`, detail, help });

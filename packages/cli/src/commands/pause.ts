@@ -6,7 +6,7 @@ import type { Call, Name } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { warnOfLimitsOfPause } from '../pools/automatic-pools.js';
 import { isBeingRolled } from '../pools/conductor-state.js';
-import { onlyPool } from '../pools/find-pool.js';
+import { filterPoolsByName } from '../pools/find-pool.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { parseDryRunMode } from '../steering/dry-run.js';
@@ -22,7 +22,11 @@ export async function execute(call: Call): Promise<number> {
   const paused = call.command === 'pause';
 
   return withCluster(call, async (cluster) => {
-    const loaded = await readPools(call.command, cluster, 'none', call.positionals);
+    const loaded = await readPools(cluster, {
+      command: call.command,
+      needed: 'none',
+      names: call.positionals,
+    });
     const pausable = loaded.pools.filter(isPausable);
     const pools = [...new Set(names.flatMap((name) => findPools(call, pausable, name)))];
     const pauses = pools.map((pool) => pool.pause());
@@ -60,7 +64,7 @@ function findPools(
   pools: readonly PausablePool[],
   wanted: Name,
 ): readonly PausablePool[] {
-  const matches = onlyPool(pools, wanted);
+  const matches = filterPoolsByName(pools, wanted);
   const otherKinds = matches.filter(({ kind }) => kind !== 'inplacepool');
   const isNameShared = otherKinds.length > 0 && otherKinds.length < matches.length;
   if (!isNameShared) return matches;

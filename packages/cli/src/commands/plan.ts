@@ -11,7 +11,7 @@ import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { wayBackBlocks } from '../output/way-back.js';
 import { narrowPools } from '../pools/find-pool.js';
-import { loadPlannablePools, tellUnknowns } from '../pools/load-pools.js';
+import { loadPlannablePools, printVisibilityNotes } from '../pools/load-pools.js';
 import type { PoolPlan, ReportedPool } from '../pools/pool.js';
 import { nowOf } from '../run-options.js';
 
@@ -26,7 +26,7 @@ export async function execute(call: Call): Promise<void> {
   const policy = await readPolicy(call);
   const now = nowOf(call);
   const loaded = narrowPools(await loadPlannablePools(call), call.names?.[0]);
-  tellUnknowns(call, loaded);
+  printVisibilityNotes(call, loaded);
 
   const reports = reportPools(call, loaded, policy, now);
   const plans: PlannedPool[] = [];

@@ -11,7 +11,7 @@ import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
 import { indexMembers, narrowPools } from '../pools/find-pool.js';
-import { inPlacePool } from '../pools/kinds/in-place-pool.js';
+import { buildInPlacePool } from '../pools/kinds/in-place-pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
@@ -132,7 +132,7 @@ function withRequest(node: Node, value: string): Node {
 
 /** Throws if the pool would report that it ignores the request which the node carries. */
 function refuseIfIgnored(call: Call, loaded: LoadedPools, pool: InPlacePool, node: Node): void {
-  const poolWithNode = inPlacePool(pool, { ...loaded.objects, nodes: [node] });
+  const poolWithNode = buildInPlacePool(pool, { ...loaded.objects, nodes: [node] });
   const { report } = poolWithNode.report({}, nowOf(call));
   const warning = report.warnings.find(({ code }) => code === 'REQUEST_IGNORED');
   if (warning !== undefined) throw refusal(node, warning.detail, warning.help);

@@ -8,7 +8,7 @@ import { formatHelp } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
 import { indexMembers, membersOf } from '../pools/find-pool.js';
-import { tellUnknowns } from '../pools/load-pools.js';
+import { printVisibilityNotes } from '../pools/load-pools.js';
 import { adviceFor } from '../pools/pool-advice.js';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
@@ -36,7 +36,7 @@ export async function execute(call: Call): Promise<void> {
     const patches = members.map(planPatch);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
 
-    tellUnknowns(call, loaded);
+    printVisibilityNotes(call, loaded);
     for (const { name } of timedOut) {
       writeLine(
         call.stderr,

@@ -16,18 +16,18 @@ import {
 } from '../conductor/deployment.js';
 import { throwWithAdvice } from '../conductor/error-advice.js';
 import { requireRights } from '../conductor/permissions.js';
-import { refuseOtherKinds, requireManual, rolledByOthers } from '../conductor/refuse-pools.js';
+import { otherKindProblem, refuseOtherKinds, requireManual } from '../conductor/refuse-pools.js';
 import { effectiveDrainPolicy, type ObjectsOf, Reporter } from '../conductor/reporter.js';
 import { outlastRestart } from '../conductor/server-restart.js';
 import { throwIfStopped } from '../conductor/stop.js';
-import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
+import { readPolicy, requireGardenerPolicy, warnOfPolicy } from '../files/read-policy.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { writeBlocks } from '../output/text.js';
 import { noteThatRollMayNotLead } from '../pools/automatic-pools.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
-import { onlyPool } from '../pools/find-pool.js';
+import { filterPoolsByName } from '../pools/find-pool.js';
 import { isPoolName } from '../pools/pool-name.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
@@ -86,10 +86,12 @@ async function readRollout(call: Call, probes: Probes): Promise<Rollout> {
 function requirePoolName(call: Call): string {
   const { name: pool, kind } = call.names?.[0] ?? {};
   const help = `to list the pools, run ${commandsFor(call).status()}`;
-  if (pool === undefined) throw usage('exactly one pool is required', help);
-  if (!isPoolName(pool)) throw usage(`${JSON.stringify(pool)} is not a valid pool name`, help);
+  if (pool === undefined) throw usageProblem('exactly one pool is required', help);
+  if (!isPoolName(pool)) {
+    throw usageProblem(`${JSON.stringify(pool)} is not a valid pool name`, help);
+  }
   // Otherwise a worker pool of Gardener with the same name would be rolled.
-  if (kind === 'inplacepool' || kind === 'lease') throw rolledByOthers(call, pool, kind);
+  if (kind === 'inplacepool' || kind === 'lease') throw otherKindProblem(call, pool, kind);
   return pool;
 }
 
@@ -97,7 +99,7 @@ function requirePoolName(call: Call): string {
 function parseWait({ flags: { wait = '0s' } }: Call): number {
   const milliseconds = readDuration(wait);
   if (milliseconds !== undefined) return milliseconds;
-  throw usage(
+  throw usageProblem(
     `--wait ${JSON.stringify(wait)} is not a duration`,
     'use a value such as 90s, 15m or 2d',
   );
@@ -124,7 +126,7 @@ async function prepareAndRoll(
 
     policy = await despiteRestart(() => choosePolicy(call, cluster, pool, policy));
     // Only ignored keys are reported here. The conductor itself warns of deletions.
-    warnOfPolicy(call, forGardener(policy), 'KEY_IGNORED');
+    warnOfPolicy(call, requireGardenerPolicy(policy), 'KEY_IGNORED');
     if (dryRun !== 'client') await despiteRestart(() => requireRights(cluster, pool, policy));
     if (dryRun !== 'none') policy = withoutCalls(call, policy);
 
@@ -181,9 +183,9 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout): Promise<num
       hadWork ||= plan.state !== 'done';
       reporter.beforeWrites(plan, objectsOf);
     },
-    onWrite: (write) => reporter.written(write, dryRunSuffixes[dryRun]),
+    onWrite: (write) => reporter.reportWrite(write, dryRunSuffixes[dryRun]),
     onApplied: (plan, snapshot) => reporter.show(plan, snapshot),
-    onAnswer: (...answered) => reporter.answered(...answered),
+    onAnswer: (...args) => reporter.reportAnswer(...args),
     onWarning: (text) => reporter.warn(text),
   };
 
@@ -193,7 +195,7 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout): Promise<num
   );
 
   if (finalPlan === undefined) {
-    if (isRolling) reporter.interrupted();
+    if (isRolling) reporter.reportInterruption();
     throw signal.reason;
   }
   throwIfStopped(call, pool, finalPlan);
@@ -233,11 +235,11 @@ async function requireRollable(
   if (!isStrategyKnown && mayUpdateNodes) noteThatRollMayNotLead(call, pool);
   if (call.flags.follow) return;
 
-  // `onlyPool` throws the usual error for an unknown pool.
-  if (!hasNodes) onlyPool(nodePools(objectsOf([])), pool);
+  // `filterPoolsByName` throws the usual error for an unknown pool.
+  if (!hasNodes) filterPoolsByName(nodePools(objectsOf([])), pool);
   // Nothing that happens in the cluster can end this wait, so a pipeline would hang.
   if (plan.maxUnavailable === 0 && plan.nodes.some(({ state }) => state === 'waiting')) {
-    throw usage(
+    throw usageProblem(
       'maxUnavailable is 0, so no node could ever start',
       'pass --max-unavailable 1 or more',
     );
@@ -256,7 +258,7 @@ async function confirmRollout(
 
   const names = plan.nodes.filter(willBeDrained).map(({ name }) => name);
   const risks = drainRisks(call, objectsOf(names), names, effectiveDrainPolicy(plan, policy));
-  writeBlocks(call.stderr, riskBlocks(risks, false));
+  writeBlocks(call.stderr, riskBlocks(risks));
 
   const nodes =
     names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');
@@ -297,5 +299,5 @@ function printResult(
   return 0;
 }
 
-const usage = (detail: string, help: string): Problem =>
+const usageProblem = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace roll', detail, help });

@@ -10,7 +10,7 @@ import { writeLine } from '../output/sanitize.js';
 import { grouped } from '../output/summarize.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
 import { indexMembers, membersOf, narrowPools } from '../pools/find-pool.js';
-import { tellUnknowns } from '../pools/load-pools.js';
+import { printVisibilityNotes } from '../pools/load-pools.js';
 import type { Pool, PoolMember, ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
@@ -69,10 +69,10 @@ export async function execute(call: Call): Promise<number> {
 /** Returns the nodes that `--all` selects: the candidates of manual pools, unless they are held. */
 function findAllCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
   if (call.positionals.length > 0) {
-    throw usage('node names cannot be combined with --all', 'use one or the other');
+    throw usageProblem('node names cannot be combined with --all', 'use one or the other');
   }
   if (loaded.pools.some(hasUnknownStrategy) && call.flags.pool === undefined) {
-    throw usage(
+    throw usageProblem(
       '--all needs --pool here, because nodes do not show which pools are manual',
       'add --pool, or use roll',
     );
@@ -101,7 +101,7 @@ function refuseContestedNodes(
 ): void {
   const member = members.find(({ name }) => contested.has(name));
   if (member === undefined) return;
-  throw usage(`node/${member.name} waits in several manual pools`, 'name one with --pool');
+  throw usageProblem(`node/${member.name} waits in several manual pools`, 'name one with --pool');
 }
 
 /** Keeps only the pools of these members. Without any member, it keeps all pools. */
@@ -111,7 +111,7 @@ function narrowToMembers(loaded: LoadedPools, members: readonly PoolMember[]): L
 }
 
 function warnOfConsequences(call: Call, loaded: LoadedPools, names: ReadonlySet<string>): void {
-  tellUnknowns(call, loaded);
+  printVisibilityNotes(call, loaded);
 
   for (const pool of reportPools(call, loaded, {}, nowOf(call))) {
     const reports = pool.report.nodes.filter(({ node }) => names.has(node));
@@ -143,5 +143,5 @@ function warnAboutNode({ stderr }: Call, pool: ReportedPool, report: NodeReport)
 /** Whether the visible objects do not show if the pool is automatic or manual. */
 const hasUnknownStrategy = ({ isAuto }: Pool): boolean => isAuto === undefined;
 
-const usage = (detail: string, help: string): Problem =>
+const usageProblem = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace select', detail, help });

@@ -3,7 +3,7 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { SetAside, Write } from '@gardener-inplace/rollout';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
-import { readLease } from '../cluster/pool-leases.js';
+import { readConductorLease } from '../cluster/pool-leases.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
@@ -60,18 +60,21 @@ export async function execute(call: Call): Promise<number> {
 function parseDecision({ flags: { because, reason, undo } }: Call): SetAside | undefined {
   if (undo) {
     if (because === undefined && reason === undefined) return undefined;
-    throw usage('--undo cannot be combined with --because or --reason', 'leave them out');
+    throw usageProblem('--undo cannot be combined with --because or --reason', 'leave them out');
   }
 
   const help = 'pass --because gone (for good), --because repair, or --because accepted (as it is)';
-  if (because === undefined) throw usage('--because is required', help);
+  if (because === undefined) throw usageProblem('--because is required', help);
   const as = becauseValues.find((value) => value === because);
   if (as === undefined) {
-    throw usage(`${JSON.stringify(because)} is not a valid value for --because`, help);
+    throw usageProblem(`${JSON.stringify(because)} is not a valid value for --because`, help);
   }
 
   if (reason !== undefined && reason.length > maxReasonLength) {
-    throw usage(`the reason has ${reason.length} characters`, `use at most ${maxReasonLength}`);
+    throw usageProblem(
+      `the reason has ${reason.length} characters`,
+      `use at most ${maxReasonLength}`,
+    );
   }
   return { as, reason };
 }
@@ -129,7 +132,7 @@ async function requireAccepted(
   { pool, hasLease, result }: SetAsidePlan,
 ): Promise<Write | undefined> {
   // The plan treats a Lease that the user may not read as missing. This read throws in that case.
-  if (!hasLease && pool.mayBeConducted) await readLease(cluster, pool.name);
+  if (!hasLease && pool.mayBeConducted) await readConductorLease(cluster, pool.name);
   if (result.ok) return result.value;
 
   const { code, detail } = result.error;
@@ -170,11 +173,11 @@ function warnIfDecisionIsIgnored(call: Call, subject: string, plan: SetAsidePlan
   if (!isWorkload(subject)) warnIfIgnored(call, [pool], 'this decision');
 }
 
-const usage = (detail: string, help: string): Problem =>
+const usageProblem = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace set-aside', detail, help });
 
 const severalPoolsProblem = (subject: string): Problem =>
-  usage(
+  usageProblem(
     `several pools know ${formatSubject(subject)}`,
     'name one with --pool, and its namespace with -n',
   );

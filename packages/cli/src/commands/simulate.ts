@@ -12,7 +12,7 @@ import { counted, grouped } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { forecastPools, type SimulatedPool } from '../pools/forecasts.js';
-import { loadPools, tellUnknowns } from '../pools/load-pools.js';
+import { loadPools, printVisibilityNotes } from '../pools/load-pools.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { contextName, forecastPage } from '../timeline/pools.js';
@@ -32,7 +32,7 @@ export async function execute(call: Call): Promise<void> {
   const minutesPerNode = parseMinutesPerNode(call);
   const policy = await readPolicy(call);
   const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.names?.[0]);
-  tellUnknowns(call, loaded);
+  printVisibilityNotes(call, loaded);
 
   const assumptions = { now, ...(minutesPerNode !== undefined && { minutesPerNode }) };
   const pools = forecastPools(call, loaded, policy, assumptions);
@@ -97,7 +97,7 @@ function simulationBlocks(
 ): readonly Block[] {
   const summaries = pools.map(summarizeRollout).filter((lines) => lines.length > 0);
   const risks = pools.flatMap((pool) => pool.risks);
-  return [waveTable(pools, formatAfter), ...summaries, ...riskBlocks(risks, isWide)];
+  return [waveTable(pools, formatAfter), ...summaries, ...riskBlocks(risks, { isWide })];
 }
 
 function waveTable(pools: readonly SimulatedPool[], formatAfter: MinutesFormat): Block {

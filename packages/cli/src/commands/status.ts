@@ -17,8 +17,8 @@ import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
 import { wrapWidth } from '../output/wrap.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
 import { narrowPools } from '../pools/find-pool.js';
-import { loadPools, noPools, tellUnknowns } from '../pools/load-pools.js';
-import { otherPoolLines, otherPools } from '../pools/other-pools.js';
+import { loadPools, noPoolsMessage, printVisibilityNotes } from '../pools/load-pools.js';
+import { findOtherPools, otherPoolLines } from '../pools/other-pools.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf, type Output } from '../run-options.js';
@@ -39,10 +39,10 @@ export async function execute(call: Call): Promise<void> {
   const { loaded, problem } = await loadOrAwaitPools(call, policy);
   const answer = buildStatusAnswer(call, loaded, policy, await contextName(call));
 
-  tellUnknowns(call, loaded);
+  printVisibilityNotes(call, loaded);
   // A list of names has no place for the pools that are not updated in place.
   if (format === 'name') {
-    for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
+    for (const line of otherPoolLines(findOtherPools(loaded))) writeLine(call.stderr, line);
   }
   print(call, answer);
   if (problem !== undefined) throw problem;
@@ -51,13 +51,17 @@ export async function execute(call: Call): Promise<void> {
 function checkFlags({ flags }: Call): void {
   if (flags.filename !== undefined && (flags.watch || flags.wait)) {
     const flag = flags.watch ? '--watch' : '--wait';
-    throw usage(flag, `${flag} cannot be used with files`, `leave out -f or ${flag}`);
+    throw usageProblem(flag, `${flag} cannot be used with files`, `leave out -f or ${flag}`);
   }
   if (flags.watch && flags.wait) {
-    throw usage('--wait', '--wait cannot be combined with --watch', 'leave out one of them');
+    throw usageProblem('--wait', '--wait cannot be combined with --watch', 'leave out one of them');
   }
   if (flags.timeout !== undefined && !flags.wait) {
-    throw usage('--timeout', '--timeout needs --wait', 'add --wait, or use --request-timeout');
+    throw usageProblem(
+      '--timeout',
+      '--timeout needs --wait',
+      'add --wait, or use --request-timeout',
+    );
   }
 }
 
@@ -92,7 +96,7 @@ function buildStatusAnswer(
 ): Answer {
   const [name] = call.positionals;
   // The other pools are not updated in place. Naming one of them is not an error.
-  const others = otherPools(all).filter(({ pool }) => name === undefined || pool === name);
+  const others = findOtherPools(all).filter(({ pool }) => name === undefined || pool === name);
   const isOtherPoolNamed = name !== undefined && others.length > 0;
   const isOnlyOtherPoolNamed = isOtherPoolNamed && !all.pools.some((pool) => pool.name === name);
   const loaded = isOnlyOtherPoolNamed ? { ...all, pools: [] } : narrowPools(all, call.names?.[0]);
@@ -167,8 +171,8 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
       const text = printToString(call, buildStatusAnswer(call, loaded, policy, context));
       const isFirst = previousText === undefined;
       if (isFirst) {
-        tellUnknowns(call, loaded);
-        if (text === '') writeLine(call.stderr, noPools);
+        printVisibilityNotes(call, loaded);
+        if (text === '') writeLine(call.stderr, noPoolsMessage);
       }
 
       if (view !== undefined) {
@@ -199,5 +203,5 @@ function chooseSeparator(call: Call): string {
   return requireOutputFormat(call) === 'yaml' ? '---\n' : '\n';
 }
 
-const usage = (flag: string, detail: string, help: string): Problem =>
+const usageProblem = (flag: string, detail: string, help: string): Problem =>
   new Problem('USAGE', { where: `kubectl inplace status ${flag}`, detail, help });

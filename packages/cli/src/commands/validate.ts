@@ -9,10 +9,10 @@ import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
-import { checkObject, type Checked } from '../validation/check-object.js';
+import { checkObject, type ObjectCheck } from '../validation/check-object.js';
 import { formatObjectName } from '../validation/identity.js';
 import type { PoolCheck } from '../validation/in-place-pools.js';
-import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
+import { printConfigWarnings, reviewConfigFile } from '../validation/node-config.js';
 import { type OldObjects, readOldObjects } from '../validation/old-objects.js';
 import { PoolSurroundings } from '../validation/pool-surroundings.js';
 import { ruleOptions } from '../validation/rule-options.js';
@@ -22,7 +22,7 @@ interface ObjectReport {
   readonly where: string;
   /** Such as `shoot/demo`. */
   readonly object: string;
-  readonly checked: Checked['depth'];
+  readonly checked: ObjectCheck['depth'];
   /** In the order of their lines. */
   readonly errors: readonly (FieldError & { readonly where: string; readonly line: number })[];
 }
@@ -148,7 +148,7 @@ function check(context: CheckContext, object: FileObject): CheckResult {
   return { report: buildReport(object, checked), notes };
 }
 
-function printWarnings(call: Call, object: FileObject, checked: Checked): void {
+function printWarnings(call: Call, object: FileObject, checked: ObjectCheck): void {
   const { errors, depth, note, warnings = [] } = checked;
   const name = formatObjectName(object.value);
 
@@ -169,10 +169,10 @@ function warnAboutNodeConfig(call: Call, object: FileObject): void {
   const { errors, warnings } = reviewConfigFile(object);
   // Gardener's extension for the operating system adds the update command later.
   const relevantWarnings = warnings.filter(({ code }) => code !== 'OS_COMMAND_MISSING');
-  warnAbout(call, object, [...errors, ...relevantWarnings]);
+  printConfigWarnings(call, object, [...errors, ...relevantWarnings]);
 }
 
-function buildReport(object: FileObject, { errors, depth }: Checked): ObjectReport {
+function buildReport(object: FileObject, { errors, depth }: ObjectCheck): ObjectReport {
   return {
     where: object.where(),
     object: formatObjectName(object.value),

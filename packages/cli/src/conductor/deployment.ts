@@ -15,7 +15,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import type { Cluster } from '../cluster/cluster.js';
-import { readLease } from '../cluster/pool-leases.js';
+import { readConductorLease } from '../cluster/pool-leases.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -89,7 +89,7 @@ export async function warnOfMissingLease(
   cluster: Cluster,
   pool: string,
 ): Promise<void> {
-  if ((await readLease(cluster, pool)) !== undefined) return;
+  if ((await readConductorLease(cluster, pool)) !== undefined) return;
 
   const { namespace, name } = conductorLease(pool);
   if (!(await lacksAccess(cluster, createLeaseRules, namespace))) return;

@@ -38,9 +38,9 @@ export async function refuseOtherKinds(
   );
   if (workerPoolNodes?.items.length) return;
 
-  if (inPlacePool === undefined) throw rolledByOthers(call, name, 'lease');
+  if (inPlacePool === undefined) throw otherKindProblem(call, name, 'lease');
   const isManual = inPlacePool.spec.orchestrationType === 'Manual';
-  throw rolledByOthers(call, name, 'inplacepool', isManual);
+  throw otherKindProblem(call, name, 'inplacepool', { isManual });
 }
 
 async function hasPoolLease(cluster: Cluster, name: string): Promise<boolean> {
@@ -48,12 +48,12 @@ async function hasPoolLease(cluster: Cluster, name: string): Promise<boolean> {
   return leases.some(({ metadata }) => metadata?.name === name);
 }
 
-/** Builds the error for a pool that another program updates. */
-export function rolledByOthers(
+/** Builds the error for an InPlacePool or a pool under `runNodeRollout`. */
+export function otherKindProblem(
   call: Pick<Call, 'flags'>,
   name: string,
   kind: 'inplacepool' | 'lease',
-  isManual = false,
+  { isManual = false } = {},
 ): Problem {
   // An InPlacePool has no namespace, so the commands for it need no namespace flag.
   const noNamespace = '';

@@ -85,7 +85,7 @@ export class Reporter {
   beforeWrites(plan: ConductorPlan, objectsOf: ObjectsOf): void {
     this.warnAbout(plan);
 
-    // A node that starts now is reported by `written`, once its write has succeeded.
+    // A node that starts now is reported by `reportWrite`, once its write has succeeded.
     const starting = plan.writes
       .filter((write) => this.startsDrain(write))
       .map(({ object }) => object.name);
@@ -103,7 +103,7 @@ export class Reporter {
    *
    * @param dryRunSuffix the words that mark a dry run, or an empty string
    */
-  written({ purpose, object: { name } }: ConductorWrite, dryRunSuffix = ''): void {
+  reportWrite({ purpose, object: { name } }: ConductorWrite, dryRunSuffix = ''): void {
     switch (purpose) {
       case 'select':
       case 'cordon': {
@@ -139,7 +139,7 @@ export class Reporter {
    *
    * @example 'check alerts before node/gpu-1 failed: answered 401'
    */
-  answered(
+  reportAnswer(
     { kind, name, when, node }: PolicyCall,
     { isOk, detail }: CallAnswer,
     output = '',
@@ -189,7 +189,7 @@ export class Reporter {
    *
    * @example 'Interrupted. 1 update will still finish: gpu-1. Run the same command again to ...'
    */
-  interrupted(): void {
+  reportInterruption(): void {
     const finishing = [...this.running].filter((name) => !this.latest.has(`blocked/${name}`));
     const hooks = this.policy.hooks?.map(({ name }) => name) ?? [];
 

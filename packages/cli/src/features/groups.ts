@@ -3,13 +3,13 @@ import { type Node, orderVersions } from '@gardener-inplace/api';
 import { groupBy, nameOf } from '@gardener-inplace/api/helpers';
 
 /** Nodes with the features that they all have, or all lack. */
-export interface Group {
+export interface FeatureGroup {
   readonly features: readonly string[];
   readonly nodes: readonly string[];
 }
 
 /** Groups the nodes that declare the same features. The largest group comes first. */
-export function groupByFeatures(nodes: readonly Node[]): readonly Group[] {
+export function groupByFeatures(nodes: readonly Node[]): readonly FeatureGroup[] {
   const nodesByFeatures = groupBy(nodes, (node) => featuresOf(node).join());
   return [...nodesByFeatures.values()]
     .map((group) => ({ features: featuresOf(group[0]), nodes: group.map(nameOf) }))
@@ -19,7 +19,7 @@ export function groupByFeatures(nodes: readonly Node[]): readonly Group[] {
 const featuresOf = ({ status }: Node): readonly string[] =>
   [...new Set(status?.declaredFeatures ?? [])].sort();
 
-function compareGroups(a: Group, b: Group): number {
+function compareGroups(a: FeatureGroup, b: FeatureGroup): number {
   if (a.nodes.length !== b.nodes.length) return b.nodes.length - a.nodes.length;
   return a.features.join() < b.features.join() ? -1 : 1;
 }

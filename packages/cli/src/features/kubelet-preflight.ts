@@ -2,7 +2,7 @@
 import { preflight } from '@gardener-inplace/declared-features';
 import type { Call } from '../command-line/command.js';
 import { print } from '../output/print.js';
-import { nodesAndPods } from '../pools/load-pools.js';
+import { loadNodes } from '../pools/load-pools.js';
 import { preflightBlocks } from './preflight-blocks.js';
 
 /**
@@ -10,9 +10,8 @@ import { preflightBlocks } from './preflight-blocks.js';
  *
  * @returns the exit code, which is 1 if some pod would have no node left to run on
  */
-export async function whatUpdatingDoes(call: Call, kubeletVersion: string): Promise<number> {
-  const wantsPods = true;
-  const { nodes, pods } = await nodesAndPods(call, wantsPods);
+export async function printKubeletPreflight(call: Call, kubeletVersion: string): Promise<number> {
+  const { nodes, pods } = await loadNodes(call, { withPods: true });
   const controlPlaneVersion = call.flags['kubernetes-version'];
   const result = preflight({
     nodes,

@@ -1,4 +1,4 @@
-// Tells the user on which nodes the pods of a file can run, judged by the declared features.
+// Prints the nodes on which the pods of a file can run, judged by the declared features.
 import type { Pod } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { createNodeFeatureIndex, requiredForScheduling } from '@gardener-inplace/declared-features';
@@ -6,9 +6,9 @@ import type { Call } from '../command-line/command.js';
 import { readPods } from '../files/read-pod.js';
 import { print } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
-import { nodesAndPods } from '../pools/load-pools.js';
+import { loadNodes } from '../pools/load-pools.js';
 import { Problem } from '../problem/problem.js';
-import { type Group, newestKubelet } from './groups.js';
+import { type FeatureGroup, newestKubelet } from './groups.js';
 
 /** The result, which `-o json` prints as it is. */
 interface Placement {
@@ -17,7 +17,7 @@ interface Placement {
   /** The nodes that declare all required features. */
   readonly nodes: readonly string[];
   /** The other nodes, grouped by the features that they lack. */
-  readonly missing: readonly Group[];
+  readonly missing: readonly FeatureGroup[];
 }
 
 /**
@@ -25,10 +25,9 @@ interface Placement {
  *
  * @returns the exit code, which is 1 if no node fits
  */
-export async function whereItRuns(call: Call, file: string): Promise<number> {
+export async function printMatchingNodes(call: Call, file: string): Promise<number> {
   const pods = await readPods(call, file);
-  const wantsPods = false;
-  const { nodes } = await nodesAndPods(call, wantsPods);
+  const { nodes } = await loadNodes(call);
 
   const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
   const required = [...new Set(pods.flatMap((pod) => neededFeatures(pod, version, file)))].sort();

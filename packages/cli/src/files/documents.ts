@@ -119,7 +119,7 @@ const notYaml = (where: string, detail: string): Problem =>
   new Problem('NOT_YAML', { where, detail, help: 'fix the YAML syntax' });
 
 /** Builds the error for a file that ends too early, as it does after an interrupted download. */
-export const cutOff = (where: string, detail: string): Problem =>
+export const truncatedFileProblem = (where: string, detail: string): Problem =>
   new Problem('NOT_YAML', {
     where,
     detail: `${detail}, so the file seems to be cut off`,

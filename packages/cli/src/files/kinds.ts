@@ -42,7 +42,7 @@ export function recognizeKind(object: UncheckedObject): CheckedKind | undefined 
  * Reports a missing or misspelt kind. If such an object were skipped, its file would pass without
  * having been checked.
  */
-export function kindError(object: UncheckedObject): FieldError | undefined {
+export function findKindError(object: UncheckedObject): FieldError | undefined {
   const { kind } = object;
   const place = { rule: 'STRUCTURE-01', field: 'kind' };
   if (typeof kind !== 'string' || kind === '') {
@@ -97,7 +97,7 @@ function isSimilar(input: string, name: string): boolean {
  *
  * @throws Problem `WRONG_KIND` if there is none.
  */
-export function ofKind(
+export function requireObjectsOfKind(
   objects: readonly FileObject[],
   ...kinds: readonly CheckedKind[]
 ): readonly [FileObject, ...FileObject[]] {
@@ -130,22 +130,22 @@ export const structureProblem = ({ where }: FileObject, { field, detail }: Field
  *
  * @throws Problem `STRUCTURE`.
  */
-export function typed<T>(object: FileObject, kind: CheckedKind): T {
+export function requireStructure<T>(object: FileObject, kind: CheckedKind): T {
   const [error] = checkStructure(kind, object.value, { unknownFields: 'ignore' });
   if (error !== undefined) throw structureProblem(object, error);
   return object.value as T;
 }
 
 /**
- * Works like {@link typed}, but warns of unknown fields. Such a field may come from a newer
- * Gardener, but it may also be a misspelt `expirationDate`.
+ * Works like {@link requireStructure}, but warns of unknown fields. Such a field may come from a
+ * newer Gardener, but it may also be a misspelt `expirationDate`.
  */
-export function typedWithWarning<T>(
+export function requireStructureAndWarn<T>(
   call: Pick<Call, 'stderr'>,
   object: FileObject,
   kind: CheckedKind,
 ): T {
-  const value = typed<T>(object, kind);
+  const value = requireStructure<T>(object, kind);
   const [firstError, ...otherErrors] = checkStructure(kind, object.value);
   if (firstError === undefined) return value;
 

@@ -130,7 +130,7 @@ async function readSortedEntries(folder: string): Promise<readonly Dirent[]> {
     const entries = await readdir(folder, { withFileTypes: true });
     return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
   } catch (error) {
-    throw unreadable(folder, error as NodeJS.ErrnoException);
+    throw unreadableFileProblem(folder, error as NodeJS.ErrnoException);
   }
 }
 
@@ -144,7 +144,7 @@ const exists = async (path: string): Promise<boolean> => (await tryStat(path)) !
 
 const tryStat = (path: string): Promise<Stats | undefined> => stat(path).catch(() => undefined);
 
-export const unreadable = (path: string, { code }: NodeJS.ErrnoException): Problem =>
+export const unreadableFileProblem = (path: string, { code }: NodeJS.ErrnoException): Problem =>
   new Problem('FILE_UNREADABLE', {
     where: path,
     detail: `the file cannot be read (${code ?? 'unknown'})`,

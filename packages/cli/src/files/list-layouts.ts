@@ -1,6 +1,6 @@
 // Cuts the text of a List into its head, its items and its tail, without parsing the List as a
 // whole. There is one layout for text with brackets, such as JSON, and one for block-style YAML.
-import { cutOff, type FileDocument } from './documents.js';
+import { type FileDocument, truncatedFileProblem } from './documents.js';
 import { findValueEnd } from './json-text.js';
 import type { FileReader, TextPart } from './read-text.js';
 
@@ -62,7 +62,10 @@ async function takeBracketItem(reader: FileReader): Promise<TextPart | undefined
 async function takeValue(reader: FileReader, prefix = ''): Promise<TextPart> {
   const end = await reader.seek((bytes) => findValueEnd(prefix + bytes) - prefix.length);
   if (end < 0) {
-    throw cutOff(`${reader.name}:${reader.line}`, 'a bracket or a quote is never closed');
+    throw truncatedFileProblem(
+      `${reader.name}:${reader.line}`,
+      'a bracket or a quote is never closed',
+    );
   }
   const part = await reader.take(() => end);
   return { ...part, text: prefix + part.text };

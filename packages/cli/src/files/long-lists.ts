@@ -2,7 +2,13 @@
 import { isRecord } from '@gardener-inplace/api';
 import { createAnchors } from '@gardener-inplace/kube-runtime/yaml';
 import { CompressedQueue } from './compressed-queue.js';
-import { cutOff, type FileDocument, parseYaml, startsLikeJson, tryParseJson } from './documents.js';
+import {
+  type FileDocument,
+  parseYaml,
+  startsLikeJson,
+  truncatedFileProblem,
+  tryParseJson,
+} from './documents.js';
 import {
   findBlockLayout,
   findBracketLayout,
@@ -76,7 +82,9 @@ async function* streamItems(
 
   const tail = parse(await layout.takeTail())[0]?.value;
   const list: ListFields = { ...head, ...(isRecord(tail) && tail), items: [] };
-  if (!('kind' in list)) throw cutOff(`${reader.name}:${listLine}`, 'the list has no kind');
+  if (!('kind' in list)) {
+    throw truncatedFileProblem(`${reader.name}:${listLine}`, 'the list has no kind');
+  }
 
   for (const part of waiting ?? []) yield* addItemKinds(list, layout.parseItem(part));
   yield { value: list, line: () => listLine, size: 0 };

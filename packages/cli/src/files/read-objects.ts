@@ -169,7 +169,7 @@ export async function readFiles(
 }
 
 /** Works like {@link readObjects}, for files that have been read already. */
-export function objectsIn(
+export function parseObjects(
   files: readonly TextFile[],
   path: string,
   options?: YamlOptions,
@@ -185,7 +185,7 @@ export function objectsIn(
  *
  * @throws Problem `SEVERAL_OBJECTS` if there are more.
  */
-export function onlyObject([object, second]: Objects): FileObject {
+export function requireSingleObject([object, second]: Objects): FileObject {
   if (second === undefined) return object;
   throw new Problem('SEVERAL_OBJECTS', {
     where: second.where(),
@@ -201,17 +201,17 @@ export function onlyObject([object, second]: Objects): FileObject {
  *
  * @param findInvalidFields Returns the fields that are wrong in a value, such as `window[0].days`.
  */
-export function settingsIn(
+export function parseSettings(
   files: readonly TextFile[],
   path: string,
   findInvalidFields: (value: FileObject['value']) => readonly string[],
 ): FileObject {
-  const withBooleans = onlyObject(objectsIn(files, path, { isString: () => false }));
+  const withBooleans = requireSingleObject(parseObjects(files, path, { isString: () => false }));
   const invalidFields = findInvalidFields(withBooleans.value).map(splitFieldPath);
 
   const isString = (field: readonly string[]): boolean =>
     invalidFields.some((invalidField) => isWithin(field, invalidField));
-  return onlyObject(objectsIn(files, path, { isString }));
+  return requireSingleObject(parseObjects(files, path, { isString }));
 }
 
 const isWithin = (field: readonly string[], parent: readonly string[]): boolean =>

@@ -7,7 +7,7 @@ import { policyFlags } from '../command-line/flags.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { parseDocuments } from './documents.js';
-import { type FileObject, settingsIn } from './read-objects.js';
+import { type FileObject, parseSettings } from './read-objects.js';
 import { readTexts, type TextFile } from './read-text.js';
 
 type PolicySource = Pick<Call, 'flags' | 'stdin' | 'stderr'>;
@@ -99,7 +99,7 @@ function refuseEmptyPolicy(files: readonly TextFile[], fileName: string): void {
 
 function parsePolicyObject(files: readonly TextFile[], path: string): FileObject {
   try {
-    return settingsIn(files, path, findInvalidFields);
+    return parseSettings(files, path, findInvalidFields);
   } catch (error) {
     if (!(error instanceof Problem) || error.code !== 'NOT_AN_OBJECT') throw error;
     // The usual help describes Kubernetes objects, which a policy is not.
@@ -165,7 +165,7 @@ export function warnOfVariables(
  *
  * @throws Problem `POLICY_INVALID` if the policy lets pods stay on a node during its update.
  */
-export function forGardener(policy: PoolPolicy): PoolPolicy {
+export function requireGardenerPolicy(policy: PoolPolicy): PoolPolicy {
   if (policy.drainPodSelector === undefined) return policy;
   const detail =
     "drainPodSelector is not allowed for Gardener's pools: GEP-0031 updates only drained nodes";
@@ -177,5 +177,5 @@ export function forGardener(policy: PoolPolicy): PoolPolicy {
 }
 
 /** Returns undefined for an empty policy, which means that the user gave none. */
-export const ifGiven = (policy: PoolPolicy): PoolPolicy | undefined =>
+export const policyUnlessEmpty = (policy: PoolPolicy): PoolPolicy | undefined =>
   Object.keys(policy).length > 0 ? policy : undefined;

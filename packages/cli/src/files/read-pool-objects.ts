@@ -13,10 +13,16 @@ import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { type ClusterObjects, shootInfoName } from '../pools/cluster-objects.js';
-import { slimmed } from '../pools/trim-object.js';
+import { trimObject } from '../pools/trim-object.js';
 import { identityOf, identityKey, formatObjectName, stringAt } from '../validation/identity.js';
-import { cutOff } from './documents.js';
-import { type CheckedKind, kindError, recognizeKind, structureProblem, typed } from './kinds.js';
+import { truncatedFileProblem } from './documents.js';
+import {
+  type CheckedKind,
+  findKindError,
+  recognizeKind,
+  requireStructure,
+  structureProblem,
+} from './kinds.js';
 import { type FileObject, visitObjects } from './read-objects.js';
 
 const poolObjectKinds = [
@@ -107,7 +113,7 @@ function collect(collection: Collection, object: FileObject): object | undefined
     return undefined;
   }
 
-  const trimmed = slimmed(value);
+  const trimmed = trimObject(value);
   objects.set(key, trimmed);
   return trimmed;
 }
@@ -137,7 +143,7 @@ function checkKind(object: FileObject, warnings: MessageTally): Kind | undefined
 
   const poolObjectKind = poolObjectKinds.find((each) => each === recognizedKind);
   if (poolObjectKind === undefined) return undefined;
-  typed(object, poolObjectKind);
+  requireStructure(object, poolObjectKind);
   if (poolObjectKind === 'Node' && name === '') {
     warnings.add(() => `${where()}: the Node has no metadata.name`);
   }
@@ -147,12 +153,14 @@ function checkKind(object: FileObject, warnings: MessageTally): Kind | undefined
 /** Throws for a misspelt kind, and warns of a missing one. */
 function reportKindError(object: FileObject, warnings: MessageTally): void {
   const { value, where } = object;
-  const error = kindError(value);
+  const error = findKindError(value);
   if (error === undefined) return;
   if (error.type === 'NotSupported') throw structureProblem(object, error);
 
   // kubectl writes the kind of a List last, so a List without a kind has been cut off.
-  if ('apiVersion' in value && 'items' in value) throw cutOff(where(), 'the list has no kind');
+  if ('apiVersion' in value && 'items' in value) {
+    throw truncatedFileProblem(where(), 'the list has no kind');
+  }
   warnings.add(() => `${where()}: skipping an object without a kind`);
 }
 

@@ -2,7 +2,12 @@
 import { createReadStream } from 'node:fs';
 import { Problem } from '../problem/problem.js';
 import { decodeText, detectEncoding } from './decode-text.js';
-import { type ListedFile, listFiles, type FileSource, unreadable } from './list-files.js';
+import {
+  type FileSource,
+  type ListedFile,
+  listFiles,
+  unreadableFileProblem,
+} from './list-files.js';
 import { mebibyte, requireRoomToParse } from './memory.js';
 
 /** A file, or a part of one, with its text. */
@@ -170,7 +175,7 @@ async function* readChunks(
     }
   } catch (error) {
     if (signal?.aborted) throw error;
-    throw unreadable(name, error as NodeJS.ErrnoException);
+    throw unreadableFileProblem(name, error as NodeJS.ErrnoException);
   }
 }
 

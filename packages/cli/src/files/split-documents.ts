@@ -1,10 +1,10 @@
 // Splits a YAML or JSON file into its documents while the file is being read.
 import {
-  cutOff,
   type FileDocument,
   parseDocuments,
   parseYaml,
   startsLikeJson,
+  truncatedFileProblem,
   tryParseJson,
 } from './documents.js';
 import { findValueEnd } from './json-text.js';
@@ -89,7 +89,7 @@ async function skipLog(reader: FileReader): Promise<void> {
     reader.skip(Math.max(reader.bytes.length - logEnd.length, 0));
     const hasMore = await reader.fill(reader.bytes.length + 1);
     if (!hasMore) {
-      throw cutOff(`${reader.name}:${line}`, 'the log that begins here has no end');
+      throw truncatedFileProblem(`${reader.name}:${line}`, 'the log that begins here has no end');
     }
   }
 

@@ -16,14 +16,14 @@ import {
   type Resource,
 } from '@gardener-inplace/kube-runtime';
 import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
-import { kubeconfigContexts } from '../cluster/kubeconfig-contexts.js';
+import { readContexts } from '../cluster/kubeconfig-contexts.js';
 import { listPoolLeases } from '../cluster/pool-leases.js';
 import { ifVisible } from '../cluster/visible.js';
 import type { Call } from '../command-line/command.js';
 import { readFiles } from '../files/read-objects.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import type { ClusterObjects } from '../pools/cluster-objects.js';
-import { poolsIn } from '../pools/kinds/kinds.js';
+import { buildPools } from '../pools/kinds/kinds.js';
 
 /** The objects that describe pools, apart from the nodes. */
 type PoolSources = Required<Pick<ClusterObjects, 'deployments' | 'inPlacePools' | 'leases'>>;
@@ -37,7 +37,7 @@ export async function readCompletionNames(
   call: Call,
   placeholders: readonly string[],
 ): Promise<readonly string[]> {
-  if (placeholders.includes('CONTEXT')) return (await kubeconfigContexts(call)).names;
+  if (placeholders.includes('CONTEXT')) return (await readContexts(call)).names;
   if (placeholders.includes('NAMESPACE')) return withAnyCluster(call, listNamespaceNames);
 
   // For `path`, a pool is a worker pool of a Shoot.
@@ -79,7 +79,7 @@ async function readPoolAndNodeNames(
   const objects = filename
     ? await readPoolObjects(call, filename)
     : await withAnyCluster(call, (cluster) => listPoolsAndNodes(cluster, placeholders));
-  const { pools } = poolsIn({ ...objects, machineSets: [], machines: [] });
+  const { pools } = buildPools({ ...objects, machineSets: [], machines: [] });
 
   const poolNames = placeholders.includes('POOL') ? pools.map(({ name }) => name) : [];
   const nodeNames = placeholders.includes('NODE') ? objects.nodes.map(nameOf) : [];

@@ -4,13 +4,13 @@ import { clusterFlags } from '../command-groups/flag-sets.js';
 import { type Command, flagDescription } from '../command-line/command.js';
 import { type FlagName, flagUsage } from '../command-line/flags.js';
 import {
-  filled,
-  joined,
+  fillLines,
+  joinLines,
   textWidth,
-  wrapWidth,
   wrapAfter,
   wrapLines,
   wrapRow,
+  wrapWidth,
 } from '../output/wrap.js';
 import type { Output } from '../run-options.js';
 
@@ -35,7 +35,7 @@ export function overview(commands: readonly Command[], output: Output): string {
   const footer =
     'Run kubectl inplace COMMAND --help for details. Exit codes: 0 success, 1 error, 130 interrupted.';
 
-  return joined([
+  return joinLines([
     ...wrapLines(['kubectl inplace: check, follow and control in-place node updates'], width),
     '',
     'examples:',
@@ -55,7 +55,7 @@ export function commandHelp(command: Command, output: Output): string {
   const connectionFlags = findConnectionFlags(command);
   const otherFlags = command.flags.filter((name) => !connectionFlags.includes(name));
 
-  return joined([
+  return joinLines([
     ...wrapParagraph(summarySentence(command), width),
     '',
     'examples:',
@@ -90,7 +90,7 @@ export const summarySentence = ({ summary }: Command): string =>
 export function exampleLines({ example }: Command, width: number): readonly string[] {
   const spaceBeforeFlag = / (?=-)/;
   return example.split('\n').flatMap((commandLine) => {
-    const parts = filled(commandLine.split(spaceBeforeFlag), width - exampleMargin);
+    const parts = fillLines(commandLine.split(spaceBeforeFlag), width - exampleMargin);
     return parts.join(' \\\n  ').split('\n');
   });
 }

@@ -2,7 +2,7 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { type Command, flagDescription } from '../command-line/command.js';
 import { type FlagName, flagUsage } from '../command-line/flags.js';
-import { filled, textWidth } from '../output/wrap.js';
+import { fillLines, textWidth } from '../output/wrap.js';
 import { exampleLines, groupedList, summarySentence, usageLine } from './help.js';
 
 /** The column at which the Markdown source is wrapped, not counting the indent of a list. */
@@ -96,4 +96,4 @@ const paragraph = (text: string): readonly string[] => ['', ...wrap(text)];
 const listItem = (text: string): string => `- ${wrap(text).join('\n  ')}`;
 
 /** Breaks at any space, even inside a command, because Markdown joins the lines again. */
-const wrap = (text: string): readonly string[] => filled(text.split(' '), sourceWidth);
+const wrap = (text: string): readonly string[] => fillLines(text.split(' '), sourceWidth);

@@ -6,7 +6,7 @@ import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { type ProgramConfig, readProgramConfig, splitList } from './generator-options.js';
-import { locatingProblems } from './locate-problems.js';
+import { withProblemLocations } from './locate-problems.js';
 
 /** Generates the agent's roles and, with `--in-place-pools`, its DaemonSet. */
 export async function generateAgent(call: Call): Promise<readonly Manifest[]> {
@@ -20,7 +20,7 @@ export async function generateAgent(call: Call): Promise<readonly Manifest[]> {
 
   if (!call.flags['in-place-pools']) {
     checkFlagsWithoutDaemonSet(call);
-    return locatingProblems(call, undefined, () => agentManifests(roleOptions));
+    return withProblemLocations(call, undefined, () => agentManifests(roleOptions));
   }
 
   const generate = (config?: ProgramConfig) =>
@@ -29,7 +29,7 @@ export async function generateAgent(call: Call): Promise<readonly Manifest[]> {
       inPlacePools: { image, namespace, config, uninstall },
     } as AgentManifestOptions);
   const file = await readProgramConfig(call, generate);
-  return locatingProblems(call, file, () => generate(file?.value));
+  return withProblemLocations(call, file, () => generate(file?.value));
 }
 
 /** Refuses or comments on the flags that only the DaemonSet uses. */

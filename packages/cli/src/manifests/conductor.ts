@@ -20,10 +20,10 @@ import {
   workloadRules,
 } from '../conductor/access.js';
 import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';
-import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
+import { readPolicy, requireGardenerPolicy, warnOfPolicy } from '../files/read-policy.js';
 import { conductorAdmission } from './conductor-admission.js';
 import { parseMebibytes } from './generator-options.js';
-import { locatingProblems } from './locate-problems.js';
+import { withProblemLocations } from './locate-problems.js';
 
 interface ConductorOptions {
   readonly image: string;
@@ -72,7 +72,7 @@ export async function generateConductor(call: Call): Promise<readonly Manifest[]
 
   const policy = await readPolicy(call);
   refuseCommands(policy, '--policy');
-  warnOfPolicy(call, forGardener(policy));
+  warnOfPolicy(call, requireGardenerPolicy(policy));
   warnOfUnmountedDirectories(call, policy);
 
   return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
@@ -86,7 +86,7 @@ function readOptions(call: Call): ConductorOptions {
     pools: pools?.split(','),
     memoryMebibytes: parseMebibytes(memory),
   };
-  return locatingProblems(call, undefined, () => optionsFormat.check(unchecked, 'conductor'));
+  return withProblemLocations(call, undefined, () => optionsFormat.check(unchecked, 'conductor'));
 }
 
 function poolManifests(

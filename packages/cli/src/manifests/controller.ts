@@ -13,7 +13,7 @@ import {
   selectCluster,
   splitList,
 } from './generator-options.js';
-import { locatingProblems } from './locate-problems.js';
+import { withProblemLocations } from './locate-problems.js';
 
 /**
  * The pod may use its node's network, so its port differs from the webhook's and from those that
@@ -29,7 +29,7 @@ export async function generateController(call: Call): Promise<readonly Manifest[
     controllerManifests(buildOptions(call, config, flagPolicy));
 
   const file = await readProgramConfig(call, generate);
-  const manifests = locatingProblems(call, file, () => generate(file?.value));
+  const manifests = withProblemLocations(call, file, () => generate(file?.value));
 
   // `readPolicy` has already warned of the variables in the policy of `--policy`.
   const configPolicy = (file?.value['policy'] ?? {}) as PoolPolicy;

@@ -3,7 +3,7 @@
 import type { ControllerManifests } from '@gardener-inplace/controller';
 import { ConfigError, type Manifest } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
-import { type FileObject, settingsIn } from '../files/read-objects.js';
+import { type FileObject, parseSettings } from '../files/read-objects.js';
 import { readTexts } from '../files/read-text.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -25,7 +25,7 @@ export async function readProgramConfig(
   if (path === undefined) return undefined;
 
   const texts = await readTexts(call, path);
-  return settingsIn(texts, path, (config) => findRefusedFields(generate, config));
+  return parseSettings(texts, path, (config) => findRefusedFields(generate, config));
 }
 
 /** Returns the paths of the fields in the configuration that the generator refuses. */

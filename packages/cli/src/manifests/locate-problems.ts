@@ -24,7 +24,7 @@ const flagByOption = new Map<string, FlagName>([
 ]);
 
 /** Runs a generator, and rethrows its problems with the flag or the line that caused each. */
-export function locatingProblems<T>(
+export function withProblemLocations<T>(
   call: Call,
   configFile: FileObject | undefined,
   generate: () => T,

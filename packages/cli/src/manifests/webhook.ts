@@ -12,7 +12,7 @@ import {
   readProgramConfig,
   selectCluster,
 } from './generator-options.js';
-import { locatingProblems } from './locate-problems.js';
+import { withProblemLocations } from './locate-problems.js';
 
 /**
  * The pod may use its node's network, so its ports differ from the controller's and from those that
@@ -43,7 +43,7 @@ export async function generateWebhook(call: Call): Promise<readonly Manifest[]> 
     writeLine(call.stderr, `warning: ${warning}`);
   }
 
-  const manifests = locatingProblems(call, file, () => generate(file?.value));
+  const manifests = withProblemLocations(call, file, () => generate(file?.value));
   if (namespace !== 'garden' && manifests.target.some(checksGardenKinds)) {
     writeLine(call.stderr, unreachableWarning);
   }

@@ -158,7 +158,7 @@ function describeAction(
   subjects: readonly string[],
   advice: Advice,
 ): string | undefined {
-  const request = requests[action.type](subjects, advice);
+  const request = requestsByAction[action.type](subjects, advice);
   const intro = action.intro?.replace(wayBackReference, () => referToWayBack(advice));
   if (!request || intro === undefined) return request;
   return `${intro} ${request}`;
@@ -173,7 +173,7 @@ function referToWayBack(advice: Advice): string {
 type Request = (subjects: readonly string[], advice: Advice) => string | undefined;
 
 /** The request for each type of action. An action about the whole pool has no subjects. */
-export const requests: Readonly<Record<BlockerAction['type'], Request>> = {
+export const requestsByAction: Readonly<Record<BlockerAction['type'], Request>> = {
   retry: ifNamed((nodes, { commands }) => `run ${commands.retry(nodes)}`),
   resume: (_, advice) => `run ${advice.commands.resume(advice.argument())}`,
   release: ifNamed((nodes, { commands }) => `run ${commands.release(nodes)}`),
@@ -233,7 +233,7 @@ const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
     (help, advice) =>
       help.replace(
         undoDecision,
-        (_, name: string) => requests['undo-set-aside']([name], advice) ?? '',
+        (_, name: string) => requestsByAction['undo-set-aside']([name], advice) ?? '',
       ),
   ],
   ['POLICY_UNKNOWN', (help) => `${help} with --policy`],
@@ -265,7 +265,7 @@ interface NodesAndWarnings {
 }
 
 /** Adds commands to the sentences of a pool's report. */
-export function advisedReport<Report extends NodesAndWarnings>(
+export function addAdviceToReport<Report extends NodesAndWarnings>(
   report: Report,
   advice: Advice,
 ): Report {
@@ -289,7 +289,7 @@ function advisedProblem<T extends PoolWarning | AgentProblem>(problem: T, advice
 }
 
 /** Adds commands to the reasons of a forecast. Nodes with the same reason get the same sentence. */
-export function advisedForecast(rollout: RolloutForecast, advice: Advice): RolloutForecast {
+export function addAdviceToForecast(rollout: RolloutForecast, advice: Advice): RolloutForecast {
   const unselected = rollout.nodes
     .filter(({ blocker }) => blocker?.action?.type === 'select')
     .map(({ name }) => name);

@@ -1,7 +1,7 @@
 // Formats the problems that node agents report about themselves and their hosts.
 import { listed } from '@gardener-inplace/api/helpers';
 import type { AgentProblem, NodeReport } from '@gardener-inplace/rollout';
-import { atMost, grouped } from './summarize.js';
+import { grouped, truncateLines } from './summarize.js';
 
 /**
  * Formats one line for each problem, with the nodes that have it. A bad configuration causes the
@@ -17,7 +17,7 @@ export function agentWarnings(nodes: readonly NodeReport[], limit = Infinity): r
     const names = listed(group.map(({ node }) => node));
     return `warning: agent on ${names}: ${group[0].text}`;
   });
-  return atMost(lines, limit);
+  return truncateLines(lines, limit);
 }
 
 /** Formats a problem as `place: detail (CODE); help`. The place is optional. */

@@ -1,7 +1,7 @@
 // Commands describe their human-readable output as blocks, which are tables or lists of lines.
 // text.ts renders blocks for a terminal or a pipe, and html.ts renders them as a page.
 import { sanitize } from './sanitize.js';
-import { joined, wrapLines } from './wrap.js';
+import { joinLines, wrapLines } from './wrap.js';
 
 /** A table with column titles. An empty cell is printed as `<none>`. */
 export interface Table {
@@ -31,7 +31,7 @@ export const isTable = (block: Block): block is Table => 'titles' in block;
 
 /** Formats lines for display: sanitized, wrapped at `width`, and each with its line break. */
 export const formatLines = (lines: readonly string[], width = Infinity): string =>
-  joined(wrapLines(lines.map(forDisplay), width));
+  joinLines(wrapLines(lines.map(forDisplay), width));
 
 /** Formats the cells of a table for display, row by row. */
 export const formatCells = ({ rows }: Table): readonly (readonly string[])[] =>

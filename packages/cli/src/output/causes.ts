@@ -16,9 +16,14 @@ export class ReasonWriter {
    *
    * @param title the start of the line, such as the code and its nodes
    * @param sentence the blocker's cause, followed by what to do
-   * @param refersBack whether a line without a new cause says "same cause as" an earlier title
+   * @param options.refersBack whether a line with no new cause says "same cause as" an earlier one
    */
-  lines(title: string, blocker: Cause, sentence: string, refersBack = true): readonly string[] {
+  formatReason(
+    title: string,
+    blocker: Cause,
+    sentence: string,
+    { refersBack = true } = {},
+  ): readonly string[] {
     const newCause = this.shownCauses.findNewPart(blocker);
     const earlierTitle = this.shownCauses.findTitle(blocker.cause);
     const help = sentence.slice(`${blocker.cause}; `.length);

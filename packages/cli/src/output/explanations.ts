@@ -9,11 +9,11 @@ import { ReasonWriter } from './causes.js';
 import { isStopped } from './headlines.js';
 import { displayName, nodeNameOf, reasonCodeOf } from './node-report.js';
 import { podProblemLines } from './pod-problems.js';
-import { checkLines, needLines, targetPhrases, waitLines } from './pool-lines.js';
-import { joinedWarnings } from './pool-warnings.js';
+import { checkLines, manualActionLines, targetPhrases, waitLines } from './pool-lines.js';
+import { joinSimilarWarnings } from './pool-warnings.js';
 import { softTaintLines } from './soft-taints.js';
 import { describeNodeStaging, describePoolStaging } from './staging.js';
-import { atMost, counted, grouped, moreLine } from './summarize.js';
+import { counted, grouped, moreLine, truncateLines } from './summarize.js';
 import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from './versions.js';
 
 type Lines = readonly string[];
@@ -48,7 +48,7 @@ export function describePool(pool: ReportedPool, limit: number): Lines {
   );
   const versions = versionPhrases((component) => poolVersionText(pool, component));
   const warnings = [
-    ...joinedWarnings(report.warnings, limit).map(formatWarning),
+    ...joinSimilarWarnings(report.warnings, limit).map(formatWarning),
     ...remarks.map((remark) => `warning: ${remark}`),
   ];
 
@@ -56,7 +56,7 @@ export function describePool(pool: ReportedPool, limit: number): Lines {
     poolHeading(pool),
     ...indent([
       ...versionLines(pool, nodes, versions),
-      ...needLines(pool, [], writer),
+      ...manualActionLines(pool, [], writer),
       ...waitLines(pool),
       ...pool.limitLines,
       ...softTaintLines(nodes),
@@ -64,12 +64,12 @@ export function describePool(pool: ReportedPool, limit: number): Lines {
     // These lines are already indented.
     ...checkLines(report),
     ...indent([
-      ...atMost(warnings, limit),
+      ...truncateLines(warnings, limit),
       ...describePoolStaging(nodes),
       ...agentWarnings(nodes, limit),
       ...reasons,
       ...drainNoteLines(pool),
-      ...atMost(nextStepLines(pool), limit),
+      ...truncateLines(nextStepLines(pool), limit),
     ]),
   ];
 }
@@ -85,10 +85,10 @@ export function describeNode({ pool, report }: NodeInPool, details: NodeDetails)
   const otherFindings = findings.filter(({ code }) => code !== waitsFor);
 
   const lines = [
-    ...writer.lines(reasonCodeOf(report), blocker, sentence),
+    ...writer.formatReason(reasonCodeOf(report), blocker, sentence),
     ...(blocker.until === undefined ? [] : [`until: ${blocker.until}`]),
     ...podProblemLines(pool, report, writer),
-    ...needLines(pool, [report], writer, 'its pool '),
+    ...manualActionLines(pool, [report], writer, 'its pool '),
     ...agentProblemLines(report),
     ...describeNodeStaging(report),
     ...versionLines(pool, [report], versions),
@@ -135,7 +135,7 @@ function reasonParagraphs(
     const { reports, sentence } = paragraph[0];
     const names = paragraph.flatMap((reason) => reason.reports.map(displayName));
     const title = `${reasonCodeOf(reports[0])}: ${listed(names, limit)}`;
-    return writer.lines(title, reports[0].blocker, sentence);
+    return writer.formatReason(title, reports[0].blocker, sentence);
   });
   return paragraphs.length <= limit ? lines : [...lines, moreLine(paragraphs.length - limit)];
 }

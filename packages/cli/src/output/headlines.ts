@@ -12,7 +12,7 @@ import type { ReportedPool } from '../pools/pool.js';
 import type { Block } from './block.js';
 import { cutShort, findFailure, isBeingResolved, shortCause, wordSeparator } from './failure.js';
 import { displayName, nodeNameOf, reasonCodeOf } from './node-report.js';
-import { poolTitles } from './pool-titles.js';
+import { createPoolTitleFormatter } from './pool-titles.js';
 import { isStuck } from './stuck-drains.js';
 import { counted } from './summarize.js';
 
@@ -32,7 +32,7 @@ const maxNamesInHeadline = 3;
  * @example 'reboot: stopped. Deployment default/web crashes on updated node metal-1.'
  */
 export function headlineBlocks(pools: readonly ReportedPool[]): readonly Block[] {
-  const titleOf = poolTitles(pools);
+  const titleOf = createPoolTitleFormatter(pools);
   const lines = pools
     .filter(isUnfinished)
     .map((pool) => ({ pool, ...describePool(pool) }))

@@ -1,7 +1,7 @@
 // Shows progress that is redrawn in place on a terminal, and appended to any other output.
 import type { Output } from '../run-options.js';
 import { sanitize, writeLine } from './sanitize.js';
-import { joined, wrapWidth } from './wrap.js';
+import { joinLines, wrapWidth } from './wrap.js';
 
 export interface LiveView {
   /** Shows these lines instead of the previous ones. Does nothing if they are the same. */
@@ -26,13 +26,13 @@ export function createLiveView(output: Output): LiveView {
     update(text) {
       const allLines = splitIntoLines(text).map(sanitize);
       const lines = output.isTTY ? fitToScreen(allLines, output) : allLines;
-      if (joined(lines) === joined(current)) return;
+      if (joinLines(lines) === joinLines(current)) return;
 
       if (output.isTTY) {
         output.write(erase(current, output) + draw(lines, output));
       } else {
         const separator = current.length > 1 ? '\n' : '';
-        output.write(separator + joined(lines));
+        output.write(separator + joinLines(lines));
       }
       current = lines;
     },
@@ -64,7 +64,7 @@ function draw(lines: readonly string[], output: Output): string {
   const drawn = lines.map((line) =>
     line.length > width ? enableWrapping + line + disableWrapping : line,
   );
-  return disableWrapping + joined(drawn) + enableWrapping;
+  return disableWrapping + joinLines(drawn) + enableWrapping;
 }
 
 /** Cuts a view to the terminal's size. The cursor cannot return to lines that have scrolled off. */

@@ -61,5 +61,5 @@ function poolWaitLines(
   if (isExplainedElsewhere || !waitsForPod) return [];
 
   const title = `its pool waits (${blocker.shownAs ?? blocker.code})`;
-  return writer.lines(title, blocker, formatBlocker(blocker, advice));
+  return writer.formatReason(title, blocker, formatBlocker(blocker, advice));
 }

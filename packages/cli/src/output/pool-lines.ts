@@ -14,7 +14,7 @@ import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
  * @param subject the words in front of "needs manual action"
  * @example 'needs manual action (FAILED): on m1, the disk is full; fix the cause, then run ...'
  */
-export function needLines(
+export function manualActionLines(
   { report, advice }: ReportedPool,
   shownNodes: readonly NodeReport[] = [],
   writer = new ReasonWriter(),
@@ -29,23 +29,23 @@ export function needLines(
   if (isShownByNode) return [];
 
   const title = `${subject}needs manual action (${need.code})`;
-  const sentence = formatBlocker(need, adviceForNeed(advice));
-  const refersBack = false;
-  return writer.lines(title, need, sentence, refersBack);
+  const sentence = formatBlocker(need, adviceForManualAction(advice));
+  return writer.formatReason(title, need, sentence, { refersBack: false });
 }
 
-/** Does the same as `needLines`, and starts with the pool's name. */
-export const needLinesWithName = (
+/** Does the same as `manualActionLines`, and starts with the pool's name. */
+export const manualActionLinesWithName = (
   pool: ReportedPool,
   shownNodes?: readonly NodeReport[],
-): readonly string[] => needLines(pool, shownNodes, new ReasonWriter(), `pool ${pool.pool} `);
+): readonly string[] =>
+  manualActionLines(pool, shownNodes, new ReasonWriter(), `pool ${pool.pool} `);
 
 /** Says which of the pools need manual action, and why. */
 export const listManualActions = (pools: readonly ReportedPool[]): readonly string[] =>
-  pools.flatMap((pool) => needLinesWithName(pool));
+  pools.flatMap((pool) => manualActionLinesWithName(pool));
 
 /** Adapts the advice to a wait that has lasted so long that it needs manual action. */
-export const adviceForNeed = (advice: Advice): Advice => ({
+export const adviceForManualAction = (advice: Advice): Advice => ({
   ...advice,
   wait: 'find out why this does not end',
 });
@@ -112,7 +112,7 @@ export const targetPhrases = (pool: ReportedPool | undefined): readonly string[]
  *
  * @example 'kubelet 1.35.4 -> 1.36.2; OS Garden Linux 1592.1 -> 1592.4'
  */
-export function statusVersions(pool: ReportedPool): string {
+export function formatPoolVersions(pool: ReportedPool): string {
   const phrases = [
     ...targetPhrases(pool),
     ...versionPhrases((component) => poolVersionText(pool, component)),

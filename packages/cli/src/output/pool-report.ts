@@ -5,7 +5,7 @@ import type { LoadedPools } from '../pools/cluster-objects.js';
 import { adviceFor } from '../pools/pool-advice.js';
 import type { Doubt, Pool, PoolFigures, ReportedPool } from '../pools/pool.js';
 import { namespaceWarnings } from '../pools/workload-namespaces.js';
-import { type Advice, advisedReport } from './advice.js';
+import { addAdviceToReport, type Advice } from './advice.js';
 import { findFailure } from './failure.js';
 
 /** Builds the report of each loaded pool. */
@@ -33,7 +33,7 @@ export const reportPools = (
       pool: pool.name,
       orchestration: describeOrchestration(pool),
       advice,
-      report: advisedReport({ ...report, warnings }, advice),
+      report: addAdviceToReport({ ...report, warnings }, advice),
     };
   });
 
@@ -66,12 +66,12 @@ function describeWaitCondition(
 
 /** Ranks a warning. A higher number is more important. */
 function rankWarning(warning: PoolWarning): number {
-  if (isAboutProgram(warning)) return 2;
+  if (isAboutMissingLeader(warning)) return 2;
   return warning.code === 'DELETES_PROTECTED_PODS' ? 1 : 0;
 }
 
 /** Whether the warning says that the program which updates the pool may not be running. */
-export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
+export const isAboutMissingLeader = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
 
 function describeOrchestration({ isAuto }: Pool): ReportedPool['orchestration'] {
   if (isAuto === undefined) return 'Unknown';

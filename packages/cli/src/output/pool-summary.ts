@@ -4,8 +4,8 @@ import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
-import { statusVersions, summarizeState } from './pool-lines.js';
-import { poolTitles } from './pool-titles.js';
+import { formatPoolVersions, summarizeState } from './pool-lines.js';
+import { createPoolTitleFormatter } from './pool-titles.js';
 import { requestLines, warningLines } from './pool-warnings.js';
 import { poolReasonLines } from './reasons.js';
 import { describePoolStaging } from './staging.js';
@@ -34,7 +34,7 @@ export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] 
  * @example 'gpu  Failed   [########--------] 2500/5000 updated, 1 failed, 1 unavailable'
  */
 function progressLines(pools: readonly ReportedPool[]): readonly string[] {
-  const titleOf = poolTitles(pools);
+  const titleOf = createPoolTitleFormatter(pools);
   const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));
 
   return pools.flatMap((pool) => {
@@ -45,13 +45,13 @@ function progressLines(pools: readonly ReportedPool[]): readonly string[] {
     const bar = progressBar(updated, total, barWidth);
     const line = `${title}  ${state} ${bar} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
 
-    const versions = statusVersions(pool);
+    const versions = formatPoolVersions(pool);
     return versions === '' ? [line] : [line, `  ${versions}`];
   });
 }
 
 function reasonBlocks(pools: readonly ReportedPool[]): readonly (readonly string[])[] {
-  const titleOf = poolTitles(pools);
+  const titleOf = createPoolTitleFormatter(pools);
 
   // A small terminal loses the last lines, so the pools that need manual action come first.
   const urgentFirst = pools.toSorted(

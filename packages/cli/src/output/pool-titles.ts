@@ -11,7 +11,7 @@ interface Namespaced {
  *
  * @example 'gpu', or 'shoot--dev--lab/gpu'
  */
-export function poolTitles(
+export function createPoolTitleFormatter(
   pools: readonly Namespaced[],
 ): (pool: Namespaced & { readonly pool: string }) => string {
   const needsNamespace = spansNamespaces(pools);

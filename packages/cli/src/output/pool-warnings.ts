@@ -3,7 +3,7 @@
 import { listed } from '@gardener-inplace/api/helpers';
 import type { PoolWarning } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
-import { atMost, grouped, withoutNodeName } from './summarize.js';
+import { grouped, truncateLines, withoutNodeName } from './summarize.js';
 
 interface NamedWarning extends PoolWarning {
   readonly pool: string;
@@ -29,13 +29,13 @@ export function warningLines(
       const text = isAdvisedIn(linesAbove, warning) ? warning.detail : formatWarning(warning);
       return `warning: ${noun} ${names}: ${text}`;
     });
-    return atMost(lines, maxLinesPerCode);
+    return truncateLines(lines, maxLinesPerCode);
   });
 }
 
 function listWarnings({ pool, report }: ReportedPool): readonly NamedWarning[] {
-  const warnings = report.warnings.filter((warning) => !isRequest(warning));
-  return joinedWarnings(warnings).map((warning) => ({ ...warning, pool }));
+  const warnings = report.warnings.filter((warning) => !isUpdateRequest(warning));
+  return joinSimilarWarnings(warnings).map((warning) => ({ ...warning, pool }));
 }
 
 /** Matches from the first command in a warning's help to the end of the help. */
@@ -48,7 +48,7 @@ function isAdvisedIn(lines: readonly string[], { help }: PoolWarning): boolean {
 }
 
 /** Whether the warning only reports that the update of a node was requested. */
-export const isRequest = ({ code }: PoolWarning): boolean => code === 'UPDATE_REQUESTED';
+export const isUpdateRequest = ({ code }: PoolWarning): boolean => code === 'UPDATE_REQUESTED';
 
 /**
  * Formats the update requests of a pool. A line says what its request waits for only if the node's
@@ -58,20 +58,20 @@ export const isRequest = ({ code }: PoolWarning): boolean => code === 'UPDATE_RE
  */
 export function requestLines({ pool, report }: ReportedPool, maxLines: number): readonly string[] {
   const causesByNode = new Map(report.nodes.map(({ node, blocker }) => [node, blocker.cause]));
-  const requests = report.warnings.filter(isRequest).map((request) => {
+  const requests = report.warnings.filter(isUpdateRequest).map((request) => {
     const cause = causesByNode.get(request.nodes?.[0] ?? '');
     const repeatsCause = cause !== undefined && request.help.endsWith(`: ${cause}`);
     return repeatsCause ? { ...request, help: '' } : request;
   });
 
-  const lines = joinedWarnings(requests).map(
+  const lines = joinSimilarWarnings(requests).map(
     (request) => `pool ${pool}: ${formatWarning(request)}`,
   );
-  return atMost(lines, maxLines);
+  return truncateLines(lines, maxLines);
 }
 
 /** Joins the warnings that differ only in their node. */
-export function joinedWarnings(
+export function joinSimilarWarnings(
   warnings: readonly PoolWarning[],
   maxNames?: number,
 ): readonly PoolWarning[] {

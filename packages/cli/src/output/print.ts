@@ -7,7 +7,7 @@ import { formatJson, formatYaml } from './data.js';
 import { sanitize } from './sanitize.js';
 import { renderHtmlPage } from './html.js';
 import { writeBlocks } from './text.js';
-import { joined } from './wrap.js';
+import { joinLines } from './wrap.js';
 
 /** The result of a command, in every form that `-o` can ask for. */
 export interface Answer {
@@ -32,7 +32,7 @@ export function print(call: Call, { data, blocks, names, html }: Answer): void {
     call.stdout.write(formatYaml(data));
   } else if (format === 'name') {
     if (names === undefined) throw namesNotSupported(call);
-    call.stdout.write(joined(names.map(sanitize)));
+    call.stdout.write(joinLines(names.map(sanitize)));
   } else if (format === 'html') {
     const page = html ? html() : renderHtmlPage(pageTitle(call), blocks({ isWide: true }));
     call.stdout.write(page);

@@ -7,7 +7,7 @@ import type { ReportedPool } from '../pools/pool.js';
 import { formatHelp, sentenceKey } from './advice.js';
 import { remedyList, ShownCauses } from './causes.js';
 import { nodeNameOf, reasonCodeOf } from './node-report.js';
-import { adviceForNeed, needLinesWithName, waitLines } from './pool-lines.js';
+import { adviceForManualAction, manualActionLinesWithName, waitLines } from './pool-lines.js';
 import { shorten } from './sanitize.js';
 import { counted, grouped, withoutNodeName } from './summarize.js';
 import { textWidth } from './wrap.js';
@@ -155,7 +155,7 @@ function formatSharedHelp(
   }
 
   const needsManualAction = cause === report.poolStatus.needsPerson?.cause;
-  const fittingAdvice = needsManualAction ? adviceForNeed(advice) : advice;
+  const fittingAdvice = needsManualAction ? adviceForManualAction(advice) : advice;
   return formatHelp(blocker, fittingAdvice, nodes.map(nodeNameOf));
 }
 
@@ -220,7 +220,7 @@ function manualActionLines(pool: ReportedPool, shownReasons: readonly Reason[]):
   if (need === undefined) return [];
 
   const title = `pool ${pool.pool} needs manual action (${need.code})`;
-  const fullLines = needLinesWithName(pool, pool.report.nodes);
+  const fullLines = manualActionLinesWithName(pool, pool.report.nodes);
   const isShownByFailedNode = fullLines.length === 0;
   if (isShownByFailedNode) return [title];
 

@@ -1,10 +1,10 @@
 // Makes untrusted text from clusters, files and agents safe to print.
 import type { Output } from '../run-options.js';
-import { joined, wrapWidth, wrapLines } from './wrap.js';
+import { joinLines, wrapLines, wrapWidth } from './wrap.js';
 
 /** Writes one human-readable line, which may contain untrusted text. A terminal gets it wrapped. */
 export function writeLine(output: Output, line: string): void {
-  output.write(joined(wrapLines([sanitize(line)], wrapWidth(output))));
+  output.write(joinLines(wrapLines([sanitize(line)], wrapWidth(output))));
 }
 
 /** Matches C0 and C1 controls, line separators, and bidirectional controls, which reorder text. */

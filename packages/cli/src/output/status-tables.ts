@@ -8,18 +8,18 @@ import { nodeNameOf, reasonCodeOf } from './node-report.js';
 import {
   activeLeaderOf,
   describeKernels,
-  needLinesWithName,
-  statusVersions,
+  formatPoolVersions,
+  manualActionLinesWithName,
   summarizeState,
   waitLines,
 } from './pool-lines.js';
-import { poolTitles, spansNamespaces } from './pool-titles.js';
-import { isRequest, requestLines, warningLines } from './pool-warnings.js';
+import { createPoolTitleFormatter, spansNamespaces } from './pool-titles.js';
+import { isUpdateRequest, requestLines, warningLines } from './pool-warnings.js';
 import { poolReasonLines } from './reasons.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { describePoolStaging } from './staging.js';
-import { kernelsText, poolVersionText, unknown } from './versions.js';
+import { kernelsText, poolVersionText, unknownPlaceholder } from './versions.js';
 
 type ReportedPools = readonly ReportedPool[];
 type Lines = readonly string[];
@@ -65,9 +65,9 @@ const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] =>
 
 /** Formats each pool's sentences under a heading such as `pool gpu: kubelet 1.35.4 -> 1.36.2`. */
 function poolParagraphs(pools: ReportedPools): readonly Lines[] {
-  const titleOf = poolTitles(pools);
+  const titleOf = createPoolTitleFormatter(pools);
   return pools.map((pool) => {
-    const versions = statusVersions(pool);
+    const versions = formatPoolVersions(pool);
     const lines = [
       ...leaderLines(pool),
       ...requestLines(pool, maxLinesOfOneKind),
@@ -85,11 +85,11 @@ function linesAboveWideTables(reported: ReportedPool): Lines {
   const { pool, report } = reported;
   const warnings = report.warnings.map((warning) => {
     const line = `pool ${pool}: ${warning.detail}; ${warning.help}`;
-    return isRequest(warning) ? line : `warning: ${line}`;
+    return isUpdateRequest(warning) ? line : `warning: ${line}`;
   });
   return [
     ...leaderLines(reported),
-    ...needLinesWithName(reported, report.nodes),
+    ...manualActionLinesWithName(reported, report.nodes),
     ...waitLines(reported).map((line) => `pool ${pool} ${line}`),
     ...warnings,
     ...stagingLines(reported),
@@ -122,7 +122,8 @@ function poolTable(pools: ReportedPools, { isWide }: Layout): Table {
     { title: 'NAME', cell: ({ pool }) => pool },
     {
       title: 'STRATEGY',
-      cell: ({ orchestration }) => (orchestration === 'Unknown' ? unknown : orchestration),
+      cell: ({ orchestration }) =>
+        orchestration === 'Unknown' ? unknownPlaceholder : orchestration,
     },
     { title: 'NODES', cell: ({ total }) => total },
     { title: 'UPDATED', cell: ({ report }) => report.updated },
@@ -132,13 +133,17 @@ function poolTable(pools: ReportedPools, { isWide }: Layout): Table {
     { title: 'STATE', cell: summarizeState },
     {
       title: 'KUBELET',
-      cell: (pool) => poolVersionText(pool, 'kubelet') ?? unknown,
+      cell: (pool) => poolVersionText(pool, 'kubelet') ?? unknownPlaceholder,
       isShown: isWide,
     },
-    { title: 'OS', cell: (pool) => poolVersionText(pool, 'os') ?? unknown, isShown: isWide },
+    {
+      title: 'OS',
+      cell: (pool) => poolVersionText(pool, 'os') ?? unknownPlaceholder,
+      isShown: isWide,
+    },
     {
       title: 'KERNEL',
-      cell: ({ report }) => kernelsText(report.nodes) ?? unknown,
+      cell: ({ report }) => kernelsText(report.nodes) ?? unknownPlaceholder,
       isShown: isWide && pools.some(showsKernels),
     },
     {
@@ -169,11 +174,15 @@ function nodeTable(pools: ReportedPools, { isWide }: Layout): Table {
     { title: 'POOL', cell: ({ pool }) => pool.pool },
     { title: 'ZONE', cell: ({ node }) => node.zone, isShown: isWide },
     optionalColumn('MACHINE'),
-    { title: 'KUBELET', cell: ({ node }) => node.versions?.kubelet ?? unknown, isShown: isWide },
-    { title: 'OS', cell: ({ node }) => node.versions?.os ?? unknown, isShown: isWide },
+    {
+      title: 'KUBELET',
+      cell: ({ node }) => node.versions?.kubelet ?? unknownPlaceholder,
+      isShown: isWide,
+    },
+    { title: 'OS', cell: ({ node }) => node.versions?.os ?? unknownPlaceholder, isShown: isWide },
     {
       title: 'KERNEL',
-      cell: ({ node }) => node.versions?.kernel ?? unknown,
+      cell: ({ node }) => node.versions?.kernel ?? unknownPlaceholder,
       isShown: isWide && pools.some(showsKernels),
     },
     optionalColumn('AGENT'),

@@ -25,7 +25,11 @@ export function chunked<T>(items: readonly T[], size: number): readonly (readonl
 }
 
 /** Keeps the first `limit` lines, and adds a line that counts the others. */
-export function atMost(lines: readonly string[], limit: number, indent = ''): readonly string[] {
+export function truncateLines(
+  lines: readonly string[],
+  limit: number,
+  indent = '',
+): readonly string[] {
   if (lines.length <= limit) return lines;
   return [...lines.slice(0, limit), indent + moreLine(lines.length - limit)];
 }

@@ -1,7 +1,7 @@
 // Renders blocks as plain text, with tables in the style of kubectl.
 import type { Output } from '../run-options.js';
 import { type Block, formatCells, formatLines, isTable, type Table } from './block.js';
-import { joined, wrapWidth, wrapRow } from './wrap.js';
+import { joinLines, wrapRow, wrapWidth } from './wrap.js';
 
 /** Writes blocks as human-readable text. On a terminal, sentences are wrapped. */
 export function writeBlocks(output: Output, blocks: readonly Block[]): void {
@@ -30,5 +30,5 @@ function formatTable(table: Table, width: number): string {
       .map((cell, column) => cell.padEnd(columnWidths[column] ?? 0) + columnGap);
     return wrapRow(paddedCells.join(''), row[lastColumn] ?? '', width);
   });
-  return joined(lines.map((line) => line.trimEnd()));
+  return joinLines(lines.map((line) => line.trimEnd()));
 }

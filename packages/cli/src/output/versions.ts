@@ -7,7 +7,7 @@ type Versions = NonNullable<PoolReport['versions']>;
 type Component = keyof Versions;
 type VersionChange = Versions[Component];
 
-export const unknown = '<unknown>';
+export const unknownPlaceholder = '<unknown>';
 
 const components = ['kubelet', 'os'] as const;
 const labels: Readonly<Record<Component, string>> = { kubelet: 'kubelet', os: 'OS' };
@@ -72,7 +72,7 @@ export function changeText({ from, to }: VersionChange = { from: [] }): string |
   const [first] = oldVersions;
   if (first === undefined) return to;
 
-  const newVersion = to === undefined ? unknown : withoutRepeatedName(to, first);
+  const newVersion = to === undefined ? unknownPlaceholder : withoutRepeatedName(to, first);
   return `${listVersions(oldVersions)} -> ${newVersion}`;
 }
 

@@ -15,7 +15,7 @@ export function wrapWidth({ isTTY, columns }: Pick<Output, 'isTTY' | 'columns'>)
 }
 
 /** Joins lines into one string, with a line break after each. */
-export const joined = (lines: readonly string[]): string =>
+export const joinLines = (lines: readonly string[]): string =>
   lines.map((line) => `${line}\n`).join('');
 
 const continuationIndent = 2;
@@ -66,7 +66,7 @@ export function wrapAfter(
 ): readonly string[] {
   if (head.length + sentence.length <= width) return [head + sentence];
 
-  const lines = filled(splitIntoPieces(sentence), width - indent, width - head.length);
+  const lines = fillLines(splitIntoPieces(sentence), width - indent, width - head.length);
   return lines.map((line, index) => {
     const prefix = index === 0 ? head : ' '.repeat(indent);
     return (prefix + line).trimEnd();
@@ -74,7 +74,7 @@ export function wrapAfter(
 }
 
 /** Fills lines with pieces, separated by spaces. A piece that is too wide gets its own line. */
-export function filled(
+export function fillLines(
   pieces: readonly string[],
   width: number,
   firstWidth = width,

@@ -85,5 +85,5 @@ export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
 }
 
 /** Whether any of the pods has a PersistentVolumeClaim. */
-export const hasClaims = (pods: readonly Pod[]): boolean =>
+export const hasVolumeClaims = (pods: readonly Pod[]): boolean =>
   pods.some(({ spec }) => spec?.volumes?.some((volume) => volume.persistentVolumeClaim));

@@ -71,7 +71,7 @@ const effectTitles: Readonly<Record<DrainRisk['effect'], string>> = {
 const maxPodsPerGroup = 10;
 
 /** Formats one paragraph for each kind of risk. */
-export function riskBlocks(risks: readonly DrainRisk[], isWide: boolean): readonly Block[] {
+export function riskBlocks(risks: readonly DrainRisk[], { isWide = false } = {}): readonly Block[] {
   const groups = Object.keys(effectTitles).flatMap((effect) => {
     const risksWithEffect = risks.filter((risk) => risk.effect === effect);
     return grouped(risksWithEffect, ({ kind, help }) => kind + help);

@@ -2,13 +2,13 @@
 import { nameOf } from '@gardener-inplace/api/helpers';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
-import { ifGiven } from '../files/read-policy.js';
+import { policyUnlessEmpty } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 import type { LoadedPools } from './cluster-objects.js';
-import { knownPools, meansNode } from './find-pool.js';
+import { availablePoolsHelp, isNodeArgument } from './find-pool.js';
 import type { Pool, PoolMember } from './pool.js';
 
 export interface DrainTarget {
@@ -40,7 +40,7 @@ export function selectDrainTargets(
   const outsidePools = targetsOutsidePools(loaded, inPools, policy);
 
   const inWantedPools = byPool.flatMap(dueForUpdate).filter(({ pool }) => isWanted(pool));
-  if (!meansNode(call) && inWantedPools.length > 0) {
+  if (!isNodeArgument(call) && inWantedPools.length > 0) {
     if (subject === undefined && outsidePools.length > 0) {
       writeLine(
         call.stderr,
@@ -77,7 +77,12 @@ function targetsOutsidePools(
   const names = new Set(objects.nodes.map(nameOf));
   return [...names]
     .filter((node) => node !== '' && !memberNames.has(node))
-    .map((node) => ({ node, pool: undefined, needsUpdate: false, policy: ifGiven(policy) }));
+    .map((node) => ({
+      node,
+      pool: undefined,
+      needsUpdate: false,
+      policy: policyUnlessEmpty(policy),
+    }));
 }
 
 /**
@@ -96,12 +101,12 @@ function noTargetsProblem(
 ): Problem {
   const [subject] = call.positionals;
   const knownNames = allNodes.flatMap(({ pool, node }) => [pool ?? node, node]);
-  const help = pools.length > 0 ? knownPools(pools) : noNodesHelp(call);
+  const help = pools.length > 0 ? availablePoolsHelp(pools) : noNodesHelp(call);
   return new Problem('POOL_UNKNOWN', {
     where: subject ?? 'kubectl inplace drain-check',
     detail:
       subject === undefined ? 'found no nodes to check' : 'found no nodes to check under this name',
-    help: suggesting(subject ?? '', knownNames, help),
+    help: helpWithSuggestion(subject ?? '', knownNames, help),
   });
 }
 

@@ -4,7 +4,7 @@ import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { Call, Name } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 import type { LoadedPools } from './cluster-objects.js';
 import type { Pool, PoolMember } from './pool.js';
 import { findStrandedNodes } from './stranded-nodes.js';
@@ -19,7 +19,7 @@ export const narrowPools = (
   wanted: Name | string | undefined,
 ): LoadedPools => ({
   ...loaded,
-  pools: onlyPool(loaded.pools, wanted),
+  pools: filterPoolsByName(loaded.pools, wanted),
 });
 
 /**
@@ -27,7 +27,7 @@ export const narrowPools = (
  *
  * @throws Problem `POOL_UNKNOWN` if none matches.
  */
-export function onlyPool<Named extends NamedPool>(
+export function filterPoolsByName<Named extends NamedPool>(
   pools: readonly Named[],
   argument: Name | string | undefined,
 ): readonly Named[] {
@@ -42,7 +42,7 @@ export function onlyPool<Named extends NamedPool>(
     detail: names.includes(wanted.name)
       ? 'the pool of this name has another kind or namespace'
       : 'no in-place pool has this name',
-    help: suggesting(wanted.name, names, knownPools(pools)),
+    help: helpWithSuggestion(wanted.name, names, availablePoolsHelp(pools)),
   });
 }
 
@@ -66,10 +66,10 @@ function matchesName(pool: NamedPool, { name, kind = 'pool', namespace }: Name):
 }
 
 /** Whether the first argument has the form `node/NAME`, and so cannot mean a pool. */
-export const meansNode = ({ names }: Call): boolean => names?.[0]?.kind === 'node';
+export const isNodeArgument = ({ names }: Call): boolean => names?.[0]?.kind === 'node';
 
 /** Returns the help for a pool name that was not found. */
-export function knownPools(pools: readonly { readonly name: string }[]): string {
+export function availablePoolsHelp(pools: readonly { readonly name: string }[]): string {
   const names = pools.map(({ name }) => name);
   return names.length === 0
     ? 'no in-place pools were found; check the namespace (-n) and the context (--context)'
@@ -136,8 +136,8 @@ export function unknownNodeHelp(
 ): string {
   const isInNoPool = pools.length > 0 && objects.nodes.some((node) => nameOf(node) === name);
   return isInNoPool
-    ? `check the node's labels; ${knownPools(pools)}`
-    : suggesting(name, knownNames, knownPools(pools));
+    ? `check the node's labels; ${availablePoolsHelp(pools)}`
+    : helpWithSuggestion(name, knownNames, availablePoolsHelp(pools));
 }
 
 /** Returns the names of the InPlacePools that select the node. */

@@ -8,7 +8,7 @@ import type {
 } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
-import { advisedForecast } from '../output/advice.js';
+import { addAdviceToForecast } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools } from './cluster-objects.js';
 import { drainRisks } from './drain-risks.js';
@@ -73,7 +73,7 @@ function simulatePool(
     pool: pool.name,
     isConducted,
     policy: redactActions(policy),
-    rollout: advisedForecast(rollout, advice),
+    rollout: addAdviceToForecast(rollout, advice),
     risks,
   };
 }

@@ -26,7 +26,7 @@ interface PoolInCluster {
 }
 
 /** Returns a warning if pods need a declared feature that the pool's new kubelets lack. */
-export function lostFeatures(
+export function lostFeatureWarnings(
   { pool, pools, nodes, pods }: PoolInCluster,
   commands: Commands,
 ): readonly string[] {

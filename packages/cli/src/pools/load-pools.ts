@@ -9,13 +9,13 @@ import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import {
   type ClusterObjects,
-  hasClaims,
+  hasVolumeClaims,
   type LoadedPools,
   type NeededPods,
 } from './cluster-objects.js';
 import { membersOf } from './find-pool.js';
 import { obeysInPlacePools } from './in-place-facts.js';
-import { poolsIn } from './kinds/kinds.js';
+import { buildPools } from './kinds/kinds.js';
 import {
   describeMissingForPlan,
   describeMissingForReport,
@@ -24,7 +24,7 @@ import {
 } from './missing-objects.js';
 import { findStrandedNodes } from './stranded-nodes.js';
 
-export const noPools = 'No in-place pools found.';
+export const noPoolsMessage = 'No in-place pools found.';
 
 /** The Kubernetes client is loaded on demand, because commands that read files do not need it. */
 const importClusterReader = () => import('../cluster/from-cluster.js');
@@ -57,8 +57,8 @@ export async function loadPools(
 export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
   const { filename } = call.flags;
   const loaded = filename
-    ? poolsIn(await readPoolObjects(call, filename))
-    : await (await importClusterReader()).poolsFromCluster(call);
+    ? buildPools(await readPoolObjects(call, filename))
+    : await (await importClusterReader()).readPoolsFromCluster(call);
 
   const plannable = { ...loaded, pools: loaded.pools.filter((pool) => 'plan' in pool) };
   reportGaps(call, plannable, filename ? describeMissingForPlan(loaded.objects) : undefined);
@@ -77,21 +77,24 @@ export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
 /** Works like {@link loadPools} without its notes, for a command that also works without pools. */
 export async function loadObjects(call: Call, neededPods: NeededPods): Promise<LoadedPools> {
   const { filename } = call.flags;
-  if (filename) return poolsIn(await readPoolObjects(call, filename));
+  if (filename) return buildPools(await readPoolObjects(call, filename));
 
-  const { visiblePoolsFromCluster } = await importClusterReader();
-  return visiblePoolsFromCluster(call, neededPods);
+  const { readVisiblePoolsFromCluster } = await importClusterReader();
+  return readVisiblePoolsFromCluster(call, neededPods);
 }
 
-/** Loads only nodes and pods, so it also works for a cluster that has no machines. */
-export async function nodesAndPods(
+/**
+ * Loads the nodes without their pools, so it also works for a cluster that has no machines. The
+ * pods of a cluster are listed only with `withPods`.
+ */
+export async function loadNodes(
   call: Call,
-  wantsPods: boolean,
+  { withPods = false } = {},
 ): Promise<{ readonly nodes: readonly Node[]; readonly pods: readonly Pod[] }> {
   const { filename } = call.flags;
   if (filename === undefined) {
-    const { nodesFromCluster } = await importClusterReader();
-    return nodesFromCluster(call, wantsPods);
+    const { readNodesFromCluster } = await importClusterReader();
+    return readNodesFromCluster(call, { withPods });
   }
 
   const objects = await readPoolObjects(call, filename);
@@ -106,8 +109,8 @@ export async function nodesAndPods(
 export async function loadLeader(call: Call): Promise<Leader | undefined> {
   if (call.flags.filename !== undefined) return undefined;
 
-  const { leadersFromCluster } = await importClusterReader();
-  const { leader } = await leadersFromCluster(call);
+  const { readLeadersFromCluster } = await importClusterReader();
+  const { leader } = await readLeadersFromCluster(call);
   return leader;
 }
 
@@ -121,7 +124,7 @@ function reportGaps(
 ): void {
   for (const line of unreadable) writeLine(stderr, `warning: ${line}`);
   if (missing !== undefined) writeLine(stderr, `note: ${missing}`);
-  else if (pools.length === 0) writeLine(stderr, noPools);
+  else if (pools.length === 0) writeLine(stderr, noPoolsMessage);
 }
 
 /** If the files have only the nodes of a Shoot, prints how many of them belong to no pool. */
@@ -142,7 +145,7 @@ export function noteMissingVolumes(
   { stderr }: Call,
   { objects: { pods = [], volumes = [] } }: LoadedPools,
 ): void {
-  if (volumes.length === 0 && hasClaims(pods)) {
+  if (volumes.length === 0 && hasVolumeClaims(pods)) {
     writeLine(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
   }
 }
@@ -154,8 +157,8 @@ export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObject
 }
 
 /** Prints what the command could not see, and warns of failed nodes whose pool is gone. */
-export function tellUnknowns(call: Call, loaded: LoadedPools): void {
-  const hiddenPoolsNote = hiddenPools(call, loaded);
+export function printVisibilityNotes(call: Call, loaded: LoadedPools): void {
+  const hiddenPoolsNote = describeHiddenPools(call, loaded);
   if (hiddenPoolsNote !== undefined) writeLine(call.stderr, `note: ${hiddenPoolsNote}`);
 
   const poolNotes = new Set(loaded.pools.flatMap((pool) => pool.unknowns(call)));
@@ -169,7 +172,10 @@ export function tellUnknowns(call: Call, loaded: LoadedPools): void {
 }
 
 /** Returns a note if nodes obey InPlacePools that are not among the objects. */
-export function hiddenPools({ flags }: Call, { pools, objects }: LoadedPools): string | undefined {
+export function describeHiddenPools(
+  { flags }: Call,
+  { pools, objects }: LoadedPools,
+): string | undefined {
   const areMissingFromFiles = flags.filename !== undefined && !objects.inPlacePools?.length;
   const areHidden = objects.areInPlacePoolsHidden === true || areMissingFromFiles;
   if (!areHidden || pools.length === 0) return undefined;

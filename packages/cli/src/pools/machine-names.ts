@@ -32,8 +32,8 @@ async function loadMachines(call: Call): Promise<MachineObjects> {
     // Warnings are dropped here, because the command reads the files again and prints them then.
     return readPoolObjects({ ...call, stderr: { write: () => undefined } }, filename);
   }
-  const { machinesFromCluster } = await import('../cluster/from-cluster.js');
-  return machinesFromCluster(call);
+  const { readMachinesFromCluster } = await import('../cluster/from-cluster.js');
+  return readMachinesFromCluster(call);
 }
 
 function translateName(name: Name, { deployments, machineSets, machines }: MachineObjects): Name {

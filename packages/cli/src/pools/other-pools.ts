@@ -17,7 +17,7 @@ export interface OtherPool {
 const maxListedPools = 10;
 
 /** Lists those pools, except in namespaces where machine-controller-manager is known to run. */
-export function otherPools({ objects }: LoadedPools): readonly OtherPool[] {
+export function findOtherPools({ objects }: LoadedPools): readonly OtherPool[] {
   // A pool has one MachineDeployment for each zone, but is listed once.
   const poolsByKey = new Map<string, OtherPool>();
   for (const deployment of objects.deployments) {

@@ -65,10 +65,10 @@ export function adviceFor(
 /** Whether the command would cancel a drain that the node's current hold does not cancel. */
 function wouldCancelDrain(member: PoolMember, hold: Hold | undefined): boolean {
   switch (classifyDrain(member.node, member)) {
-    case 'conducted':
+    case 'by-conductor':
       // Any hold cancels the drain of a conductor.
       return hold === undefined;
-    case 'ours':
+    case 'by-controller':
       return hold?.cancelDrain !== true;
     default:
       return false;

@@ -21,7 +21,7 @@ const readPod = createPodReader({ keepsLocalVolumes: true, needsFeatures });
  *
  * @param kind Pass it for the items of a list from the server, which have no field `kind`.
  */
-export function slimmed<T extends object>(
+export function trimObject<T extends object>(
   object: T,
   kind: unknown = (object as { readonly kind?: unknown }).kind,
 ): T {

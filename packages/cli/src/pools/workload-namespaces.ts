@@ -16,12 +16,12 @@ export function namespaceWarnings(
   const { emptyNamespaces, pods = [] } = objects;
   if (emptyNamespaces !== undefined) {
     const emptyEntries = workloadNamespaces.filter((entry) => emptyNamespaces.includes(entry));
-    return unmatchedAmong(emptyEntries, []);
+    return unmatchedNamespaceWarnings(emptyEntries, []);
   }
 
   // Without the pods of this cluster, every entry would seem to match nothing.
   if (!hasPlacedPods(objects)) return [];
-  return unmatchedAmong(workloadNamespaces, namespacesOf(pods));
+  return unmatchedNamespaceWarnings(workloadNamespaces, namespacesOf(pods));
 }
 
 export const namespacesOf = (pods: readonly Pod[]): readonly string[] => [
@@ -29,7 +29,7 @@ export const namespacesOf = (pods: readonly Pod[]): readonly string[] => [
 ];
 
 /** Returns one warning for each entry that matches none of these namespaces. */
-export const unmatchedAmong = (
+export const unmatchedNamespaceWarnings = (
   workloadNamespaces: readonly string[],
   podNamespaces: readonly string[],
 ): readonly PoolWarning[] =>

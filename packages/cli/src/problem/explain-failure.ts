@@ -3,7 +3,7 @@
 import { Problem } from './problem.js';
 
 /** A `KubeError`: the API server refused a request, or could not be reached. */
-interface Refusal {
+interface FailedRequest {
   readonly name: 'KubeError';
   /** The HTTP status, or `noHttpStatus` if the request failed in the client. */
   readonly code: number;
@@ -43,7 +43,7 @@ export function explainFailure(error: unknown): Problem {
       help: error.help,
     });
   }
-  if (isRefusal(error)) {
+  if (isFailedRequest(error)) {
     return new Problem(error.reason, {
       where: 'API server',
       detail: error.message,
@@ -57,13 +57,13 @@ export function explainFailure(error: unknown): Problem {
   });
 }
 
-export const isRefusal = (error: unknown): error is Refusal =>
+export const isFailedRequest = (error: unknown): error is FailedRequest =>
   error instanceof Error && error.name === 'KubeError' && 'reason' in error;
 
 const isMissingAccess = (error: unknown): error is MissingAccess =>
   error instanceof Error && error.name === 'MissingAccessError' && 'help' in error;
 
-function refusalHelp({ code, reason, message }: Refusal): string {
+function refusalHelp({ code, reason, message }: FailedRequest): string {
   const mentionsProxy = /through the proxy|^HTTPS?_PROXY/.test(message);
   if (code === noHttpStatus && mentionsProxy) {
     const otherCause = reason === 'ClientTimeout' ? '--request-timeout' : 'the server';

@@ -1,6 +1,6 @@
 // The one type of error that the plugin shows to its user, and how it is printed.
 import { sanitize } from '../output/sanitize.js';
-import { joined, wrapWidth, wrapLines } from '../output/wrap.js';
+import { joinLines, wrapLines, wrapWidth } from '../output/wrap.js';
 import type { Output } from '../run-options.js';
 
 interface ProblemFacts {
@@ -36,7 +36,7 @@ export function describeProblem({ code, facts }: Problem, width = Infinity): str
     `  help: ${help}`,
     ...remedies.map((remedy) => `    - ${remedy}`),
   ];
-  return joined(wrapLines(lines.map(sanitize), width));
+  return joinLines(wrapLines(lines.map(sanitize), width));
 }
 
 /** Prints the problems, wrapped to the width of the terminal if the output is one. */

@@ -11,9 +11,10 @@ const maxComparedLength = 300;
 /**
  * Puts a suggestion before the help of a problem, if the typed word is close to a known one.
  *
- * @example suggesting('stauts', ['status'], 'see --help') // 'did you mean status? (see --help)'
+ * @example
+ * helpWithSuggestion('stauts', ['status'], 'see --help'); // 'did you mean status? (see --help)'
  */
-export function suggesting(typed: string, known: readonly string[], help: string): string {
+export function helpWithSuggestion(typed: string, known: readonly string[], help: string): string {
   const similar = findSimilarWords(typed, known);
   if (similar.length === 0 || similar.length > maxSuggestions) return help;
   return `did you mean ${similar.join(' or ')}? (${help})`;

@@ -4,7 +4,7 @@ import { check } from '@gardener-inplace/api/check';
 import { parseJson, sameContent } from '@gardener-inplace/api/helpers';
 import { checkStructure } from '@gardener-inplace/validation';
 import { stringAt } from '../validation/identity.js';
-import { memberOf, mergeShoot } from './three-way-merge.js';
+import { mergeShoot, memberOf } from './three-way-merge.js';
 
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -15,7 +15,7 @@ const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration';
  * @returns Undefined if the stored Shoot has no last applied configuration, because nothing then
  *   shows which fields came from a manifest.
  */
-export function appliedTo(stored: Shoot, manifest: Shoot): Shoot | undefined {
+export function applyManifest(stored: Shoot, manifest: Shoot): Shoot | undefined {
   const lastApplied = parseJson(lastAppliedText(stored));
   if (!isRecord(lastApplied)) return undefined;
 
@@ -43,14 +43,14 @@ export function appliedTo(stored: Shoot, manifest: Shoot): Shoot | undefined {
 }
 
 /** Returns the Shoot to judge if both the old Shoot and the manifest come from files. */
-export function changedShoot(old: unknown, manifest: unknown): unknown {
+export function shootAfterApply(old: unknown, manifest: unknown): unknown {
   if (lastAppliedText(old) === '') return manifest;
   // An edited copy of the stored Shoot is complete, so a missing field was removed on purpose.
   const isEditedCopy = lastAppliedText(manifest) !== '';
   if (isEditedCopy) return manifest;
   if (!isWellFormed(old) || !isWellFormed(manifest)) return manifest;
 
-  const applied = appliedTo(dropUnknownFieldsAndStatus(old), manifest);
+  const applied = applyManifest(dropUnknownFieldsAndStatus(old), manifest);
   return applied === undefined ? manifest : withManifestPoolsFirst(applied, manifest);
 }
 

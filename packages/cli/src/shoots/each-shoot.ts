@@ -2,7 +2,7 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { kindError, ofKind, structureProblem } from '../files/kinds.js';
+import { findKindError, requireObjectsOfKind, structureProblem } from '../files/kinds.js';
 import { type FileObject, isShootOrProfile, readFiles } from '../files/read-objects.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
@@ -105,7 +105,7 @@ function findShootKindError(value: FileObject['value']): FieldError | undefined 
   const mayBeShoot =
     /shoot/i.test(stringAt(value, 'kind')) ||
     stringAt(value, 'apiVersion').startsWith('core.gardener');
-  return mayBeShoot ? kindError(value) : undefined;
+  return mayBeShoot ? findKindError(value) : undefined;
 }
 
 /**
@@ -114,7 +114,7 @@ function findShootKindError(value: FileObject['value']): FieldError | undefined 
  *
  * @param isListed Whether a Shoot is returned even if it is the only one.
  */
-export function severalShoots(
+export function findSeveralShoots(
   call: Call,
   objects: readonly FileObject[],
   name: string | undefined,
@@ -122,7 +122,9 @@ export function severalShoots(
 ): readonly FileObject[] | undefined {
   if (name !== undefined) return undefined;
 
-  const shoots = ofKind(objects, 'Shoot').filter((shoot) => isInNamespace(call, shoot));
+  const shoots = requireObjectsOfKind(objects, 'Shoot').filter((shoot) =>
+    isInNamespace(call, shoot),
+  );
   const identities = new Set(shoots.map(({ value }) => identityKey(value)));
   return identities.size > 1 || shoots.some(isListed) ? shoots : undefined;
 }

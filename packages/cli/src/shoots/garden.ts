@@ -11,7 +11,7 @@ import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { appliedTo } from './apply.js';
+import { applyManifest } from './apply.js';
 import { profileReference } from './profiles.js';
 import { parseRefusal } from './refusal.js';
 
@@ -43,7 +43,7 @@ const notMergedNote =
   'kubectl apply would keep it.';
 
 /** Lets the server complete and judge a manifest. Nothing is stored. */
-export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<ShootDryRun> =>
+export const dryRunShoot = (call: Call, name: string, manifest: Shoot): Promise<ShootDryRun> =>
   withAnyCluster(call, async (cluster) => {
     const namespace = manifest.metadata?.namespace || (cluster.namespace ?? 'default');
     const namespaced = { ...manifest, metadata: { ...manifest.metadata, namespace } };
@@ -80,7 +80,7 @@ interface ShootRequest {
 function buildRequest(old: Shoot | undefined, manifest: Shoot): ShootRequest {
   if (old === undefined) return { shoot: manifest, dropsOmittedFields: false };
 
-  const applied = appliedTo(old, manifest);
+  const applied = applyManifest(old, manifest);
   if (applied !== undefined) return { shoot: applied, dropsOmittedFields: false };
   return { shoot: asUpdateOf(old, manifest), dropsOmittedFields: true };
 }
@@ -105,7 +105,7 @@ async function sendDryRun(cluster: Cluster, old: Shoot | undefined, shoot: Shoot
  *
  * @throws Problem `SHOOT_UNKNOWN` if it does not exist.
  */
-export const shootFromGarden = (call: Call, name: string): Promise<Shoot> =>
+export const readShootFromGarden = (call: Call, name: string): Promise<Shoot> =>
   withAnyCluster(call, async (cluster) => {
     const namespace = cluster.namespace ?? 'default';
     const shoot = await fetchShoot(cluster, namespace, name);
@@ -114,7 +114,7 @@ export const shootFromGarden = (call: Call, name: string): Promise<Shoot> =>
   });
 
 /** Reads the profile that a Shoot refers to. */
-export const profileFromGarden = (call: Call, shoot: Shoot): Promise<CloudProfile> =>
+export const readProfileFromGarden = (call: Call, shoot: Shoot): Promise<CloudProfile> =>
   withAnyCluster(call, (cluster) => fetchProfile(cluster, shoot));
 
 /** Returns undefined if the Shoot does not exist. */

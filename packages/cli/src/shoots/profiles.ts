@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
 import { checkStructure, mergeCloudProfile } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { ofKind, typedWithWarning } from '../files/kinds.js';
+import { requireObjectsOfKind, requireStructureAndWarn } from '../files/kinds.js';
 import { type FileObject, readFiles } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -55,7 +55,8 @@ export async function readProfiles(
   otherObjects: readonly FileObject[] = [],
 ): Promise<Profiles> {
   const paths = call.flags.cloudprofile;
-  const fromFlag = paths === undefined ? [] : ofKind(await readFiles(call, paths), ...profileKinds);
+  const fromFlag =
+    paths === undefined ? [] : requireObjectsOfKind(await readFiles(call, paths), ...profileKinds);
   const all = [...fromFlag, ...otherObjects.filter(isWellFormedProfile)];
   const onlyProfile = findOnlyProfile(fromFlag, all);
   const catalog: Catalog = { call, fromFlag, all, onlyProfile, resolved: new Map() };
@@ -160,8 +161,8 @@ function resolveProfile(catalog: Catalog, object: FileObject): CloudProfile | un
 
 function buildEffectiveProfile(catalog: Catalog, object: FileObject): CloudProfile | undefined {
   const { call, all } = catalog;
-  if (!isNamespaced(object)) return typedWithWarning(call, object, 'CloudProfile');
-  const namespaced = typedWithWarning<NamespacedCloudProfile>(
+  if (!isNamespaced(object)) return requireStructureAndWarn(call, object, 'CloudProfile');
+  const namespaced = requireStructureAndWarn<NamespacedCloudProfile>(
     call,
     object,
     'NamespacedCloudProfile',

@@ -2,7 +2,7 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
 import type { Call } from '../command-line/command.js';
-import { ofKind } from '../files/kinds.js';
+import { requireObjectsOfKind } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -21,7 +21,7 @@ export function chooseShoot(
   objects: readonly FileObject[],
   name: string | undefined,
 ): FileObject {
-  const shoots = ofKind(objects, 'Shoot');
+  const shoots = requireObjectsOfKind(objects, 'Shoot');
   const [shoot, second] = shoots.filter((candidate) => {
     const fitsName = name === undefined || identityOf(candidate.value).name === name;
     return fitsName && isInNamespace(call, candidate);
@@ -56,12 +56,12 @@ export function chooseShoot(
  *
  * @throws Problem `WRONG_KIND` or `SHOOT_UNKNOWN`.
  */
-export function earlierShoot(
+export function findOldShoot(
   { flags, stderr }: Call,
   objects: readonly FileObject[],
   shoot: FileObject,
 ): FileObject {
-  const oldShoots = ofKind(objects, 'Shoot');
+  const oldShoots = requireObjectsOfKind(objects, 'Shoot');
   if (oldShoots.length === 1) return oldShoots[0];
 
   const identity = identityOf(shoot.value);
@@ -95,7 +95,7 @@ const formatShootNames = (shoots: readonly FileObject[]): string =>
   shoots.slice(0, maxListedShoots).map(formatShootName).join(', ');
 
 /** Says what a check without a CloudProfile cannot decide. */
-export function withoutProfile(unresolvedFields: readonly string[]): string {
+export function missingProfileHelp(unresolvedFields: readonly string[]): string {
   const advice =
     'add --cloudprofile to check that the versions, images and machine types are offered';
   if (unresolvedFields.length === 0) return advice;
@@ -123,7 +123,7 @@ export function listShootVersions(shoot: Shoot | undefined): readonly string[] {
  *
  * @param completed The result of `listShootVersions` for the completed Shoot.
  */
-export function assumedVersions(
+export function describeAssumedVersions(
   manifest: Shoot | undefined,
   completed: readonly string[],
 ): string | undefined {

@@ -45,7 +45,7 @@ const refusals: Readonly<Partial<Record<DrainState, Refusal>>> = {
       'an earlier attempt may have left the node half updated, so it stays cordoned until an update succeeds',
     whyExplain: 'for what its drain waits for',
   },
-  gardener: {
+  'by-gardener': {
     code: 'NOT_SUPPORTED',
     detail: "Gardener's own components drain this node, and they do not stop for a hold",
     whyExplain: 'for what the node waits for',

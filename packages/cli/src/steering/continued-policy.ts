@@ -4,7 +4,7 @@
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
 import type { Cluster } from '../cluster/cluster.js';
-import { readLease } from '../cluster/pool-leases.js';
+import { readConductorLease } from '../cluster/pool-leases.js';
 import type { Call } from '../command-line/command.js';
 import { warnOfDroppedCalls, warnOfUnknownCalls } from '../conductor/calls.js';
 import { writeLine } from '../output/sanitize.js';
@@ -22,7 +22,7 @@ export async function choosePolicy(
   pool: string,
   requested: PoolPolicy,
 ): Promise<PoolPolicy> {
-  const lease = await readLease(cluster, pool);
+  const lease = await readConductorLease(cluster, pool);
   const record = readConductorRecord(lease);
   const isUnfinished = record.ok && record.value?.endedAt === undefined;
 

@@ -14,14 +14,14 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import type { PoolMember } from '../pools/pool.js';
 
-/** Only the drains `conducted` and `ours` can be canceled. */
+/** A drain can be canceled only in the states `by-conductor` and `by-controller`. */
 export type DrainState =
   /** The node is not being drained. */
   | 'none'
   /** `roll` drains the node, and stops for any hold. */
-  | 'conducted'
-  /** Our controller drains the node, and stops for a hold with `--cancel-drain`. */
-  | 'ours'
+  | 'by-conductor'
+  /** The controller of this project drains the node, and stops for a hold with `--cancel-drain`. */
+  | 'by-controller'
   /** The drain is over, and the update has been ordered. */
   | 'ordered'
   /** The update has failed. */
@@ -29,7 +29,9 @@ export type DrainState =
   /** The node is being drained again, after an attempt that may have left it half updated. */
   | 'half-updated'
   /** Gardener's components drain the node, or would do so despite a hold. */
-  | 'gardener';
+  | 'by-gardener';
+
+type MemberFacts = Pick<PoolMember, 'phase' | 'isDrainedByGardener'>;
 
 /**
  * Returns the state of a node's drain.
@@ -37,10 +39,7 @@ export type DrainState =
  * @param member what the node's pool knows of it. It is optional, because a program may embed the
  *   planner without storing a pool that the plugin can read.
  */
-export function classifyDrain(
-  storedNode: Node,
-  member?: Pick<PoolMember, 'phase' | 'isDrainedByGardener'>,
-): DrainState {
+export function classifyDrain(storedNode: Node, member?: MemberFacts): DrainState {
   const node = readableNode(storedNode);
   const { phase, marks: nodeMarks } = decodeNode(node);
   // The pool also knows of a timeout, and of an update whose labels were removed.
@@ -48,26 +47,34 @@ export function classifyDrain(
 
   if (phase === 'Failed' || phaseInPool === 'Failed') return 'failed';
   if (isPastDrain(phase) || isPastDrain(phaseInPool)) return 'ordered';
-
-  const isDrainedByGardener = member?.isDrainedByGardener ?? hasMarksOfGardener(node, nodeMarks);
-  if (isDrainedByGardener || isUpdatedByGardenlet(node)) return 'gardener';
-
-  if (phase === 'Draining') {
-    // Our controller claims a node before it drains it. Gardener's components use no claims.
-    if (nodeMarks.claim === undefined) return 'gardener';
-    return hasOpenAttempt(nodeMarks) ? 'half-updated' : 'ours';
-  }
-  return isDrainedByConductor(node, nodeMarks) ? 'conducted' : 'none';
+  if (isLeftToGardener(node, phase, nodeMarks, member)) return 'by-gardener';
+  if (phase === 'Draining') return hasOpenAttempt(nodeMarks) ? 'half-updated' : 'by-controller';
+  return isDrainedByConductor(node, nodeMarks) ? 'by-conductor' : 'none';
 }
 
 const isPastDrain = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Draining';
+
+/** Whether machine-controller-manager or gardenlet drains the node, or is going to. */
+function isLeftToGardener(
+  node: Node,
+  phase: Phase,
+  nodeMarks: NodeMarks,
+  member: MemberFacts | undefined,
+): boolean {
+  // If the pool knows who drains the node, its answer takes precedence over the node's marks.
+  if (member?.isDrainedByGardener ?? hasMarksOfGardener(node, nodeMarks)) return true;
+  if (isUpdatedByGardenlet(node)) return true;
+
+  // Our controller claims a node before it drains it. Gardener's components use no claims.
+  return phase === 'Draining' && nodeMarks.claim === undefined;
+}
 
 /** Whether the node alone shows that a machine controller of Gardener has taken up its update. */
 function hasMarksOfGardener(node: Node, nodeMarks: NodeMarks): boolean {
   const isInWorkerPool = node.metadata?.labels?.[marks.pool] !== undefined;
   if (!isInWorkerPool) return false;
 
-  // A node with our claim is ours until a machine controller shows that it has taken it up.
+  // A claimed node belongs to our controller until Gardener's shows that it has taken it up.
   return nodeMarks.claim === undefined
     ? isDrainedByMachineController(nodeMarks)
     : isTakenUpElsewhere(nodeMarks);

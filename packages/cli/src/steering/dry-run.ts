@@ -9,7 +9,7 @@ export type DryRunMode = (typeof modes)[number];
 
 /** Returns the value of `--dry-run`. The default is `none`. */
 export function parseDryRunMode({ flags, command }: Call): DryRunMode {
-  const { 'dry-run': value = 'none' } = flags;
+  const value = flags['dry-run'] ?? 'none';
   const mode = modes.find((name) => name === value);
   if (mode !== undefined) return mode;
 

@@ -29,11 +29,11 @@ function parseHoldEnd(text: string, now: number): string {
   const quoted = JSON.stringify(text);
   const help = 'use a duration such as 8h or 3d, or a time such as 2030-01-31T18:00:00+01:00';
   if (end === undefined) {
-    throw usage(`${quoted} is neither a duration nor a time with a UTC offset`, help);
+    throw usageProblem(`${quoted} is neither a duration nor a time with a UTC offset`, help);
   }
-  if (end <= now) throw usage(`${quoted} is not in the future`, help);
+  if (end <= now) throw usageProblem(`${quoted} is not in the future`, help);
   if (end > latestEnd) {
-    throw usage(
+    throw usageProblem(
       `${quoted} is too far in the future`,
       'leave out --until to hold the node until it is released',
     );
@@ -58,5 +58,5 @@ function parseTimeWithOffset(text: string): number | undefined {
   return hasOffset ? timeOf(timestamp) : undefined;
 }
 
-const usage = (detail: string, help: string): Problem =>
+const usageProblem = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace hold --until', detail, help });

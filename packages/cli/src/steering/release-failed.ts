@@ -4,7 +4,7 @@ import { type InPlacePool, type Node, resources } from '@gardener-inplace/api';
 import { nameOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { isKubeError, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
-import type { PatchWrite, Write } from '@gardener-inplace/rollout';
+import type { PatchWrite } from '@gardener-inplace/rollout';
 import { planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
 import type { Cluster } from '../cluster/cluster.js';
 import { getNode } from '../cluster/get-node.js';
@@ -28,7 +28,7 @@ export async function releaseFailedNodes(
   const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
   for (const node of nodes) requireReleasable(call, node, pools);
 
-  const nodesToRelease = nodes.filter((node) => planNextWrite(call, node) !== undefined);
+  const nodesToRelease = nodes.filter((node) => planNextPatch(call, node) !== undefined);
   for (const node of nodes) {
     const isChanged = nodesToRelease.includes(node);
     if (isChanged && dryRun !== 'client') await release(call, cluster, node, dryRun);
@@ -64,7 +64,7 @@ function requireReleasable(call: Call, node: Node, pools: readonly InPlacePool[]
 
   const { phase } = decodeNode(node);
   if (phase === 'Updating') throw refusal('its agent is still at work', 'wait for its result');
-  if (phase !== 'Idle' && planNextWrite(call, node) === undefined) {
+  if (phase !== 'Idle' && planNextPatch(call, node) === undefined) {
     throw refusal(
       'the node has no finished update of an InPlacePool',
       'check its agent, or retry it in its own pool',
@@ -73,25 +73,30 @@ function requireReleasable(call: Call, node: Node, pools: readonly InPlacePool[]
 }
 
 /** Plans the next step of the release. Returns undefined if nothing is left to do. */
-function planNextWrite(call: Call, node: Node): Write | undefined {
+function planNextPatch(call: Call, node: Node): PatchWrite | undefined {
+  // No pool selects the node, so the planner may treat every pool that its marks name as deleted.
+  const existingPools: readonly InPlacePool[] = [];
   const releasesFailed = true;
-  const decisions = planOrphanedNodes([node], [], nowOf(call), releasesFailed);
-  return decisions.flatMap(({ writes }) => writes).find((write) => 'body' in write);
+  const decisions = planOrphanedNodes([node], existingPools, nowOf(call), releasesFailed);
+  return decisions.flatMap(({ writes }) => writes).find((write) => write.verb === 'patch');
 }
 
-/** Releases a node in several writes, because the ready mark is removed before the cordon. */
+/**
+ * Releases a node in several patches, because the ready mark is removed before the cordon. After a
+ * conflict, it plans again from the node as it is then. The number of such attempts has no limit.
+ */
 async function release(
   call: Call,
   cluster: Cluster,
   node: Node,
   dryRun: Exclude<DryRunMode, 'client'>,
 ): Promise<void> {
-  let write = planNextWrite(call, node);
-  while (write?.verb === 'patch') {
-    const current = await patchOrReread(cluster, nameOf(node), write, dryRun);
-    // A dry run stores nothing for the next write to build on.
+  let patch = planNextPatch(call, node);
+  while (patch !== undefined) {
+    const current = await patchOrReread(cluster, nameOf(node), patch, dryRun);
+    // A dry run stores nothing for the next patch to build on.
     if (dryRun === 'server') return;
-    write = planNextWrite(call, current);
+    patch = planNextPatch(call, current);
   }
 }
 

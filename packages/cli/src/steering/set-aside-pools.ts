@@ -2,18 +2,18 @@
 import type { Result } from '@gardener-inplace/api';
 import type { SetAside, Write } from '@gardener-inplace/rollout';
 import type { Cluster } from '../cluster/cluster.js';
-import { readLease } from '../cluster/pool-leases.js';
+import { readConductorLease } from '../cluster/pool-leases.js';
 import { ifVisible } from '../cluster/visible.js';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { reportPools } from '../output/pool-report.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
-import { knownPools, onlyPool } from '../pools/find-pool.js';
+import { availablePoolsHelp, filterPoolsByName } from '../pools/find-pool.js';
 import { buildPoolFromNodes, emptyPool } from '../pools/kinds/nodes-alone.js';
 import { isPoolName } from '../pools/pool-name.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
+import { helpWithSuggestion } from '../problem/suggestions.js';
 
 export interface SetAsideRequest {
   /** The name of a node, or NAMESPACE/NAME of a workload. */
@@ -44,7 +44,9 @@ export async function planInEachPool(
   { subject, decision }: SetAsideRequest,
 ): Promise<readonly SetAsidePlan[]> {
   const planIn = async (pool: Pool): Promise<SetAsidePlan> => {
-    const lease = pool.mayBeConducted ? await ifVisible(readLease(cluster, pool.name)) : undefined;
+    const lease = pool.mayBeConducted
+      ? await ifVisible(readConductorLease(cluster, pool.name))
+      : undefined;
     const result = pool.setAside(subject, decision, { lease, now: cluster.now() });
     return { pool, hasLease: lease !== undefined, result };
   };
@@ -63,7 +65,7 @@ function poolsToSearch(call: Call, { pools, objects }: LoadedPools): readonly Po
   if (mayBeWorkerPool && !pools.some((pool) => pool.name === name)) {
     return [buildPoolFromNodes(emptyPool(name), objects)];
   }
-  return onlyPool(pools, call.pool);
+  return filterPoolsByName(pools, call.pool);
 }
 
 /**
@@ -110,7 +112,7 @@ export function unknownSubjectProblem(
       call.pool === undefined
         ? 'no pool knows a failed workload of this name'
         : `pool ${call.pool.name} knows no failed workload of this name`,
-      `${knownPools(loaded.pools)}; for the command that fits each verdict, run ${commandsFor(call).status()}`,
+      `${availablePoolsHelp(loaded.pools)}; for the command that fits each verdict, run ${commandsFor(call).status()}`,
     );
   }
 
@@ -118,11 +120,11 @@ export function unknownSubjectProblem(
     call.pool === undefined
       ? '; if it was the last node of its pool, name the pool with --pool'
       : '';
-  const help = `${knownPools(loaded.pools)}${poolHint}; name a workload as NAMESPACE/NAME`;
+  const help = `${availablePoolsHelp(loaded.pools)}${poolHint}; name a workload as NAMESPACE/NAME`;
   const nodeNames = loaded.objects.nodes.map(({ metadata }) => metadata?.name ?? '');
   return problem(
     'the node is in no pool, and no rollout has lost it',
-    suggesting(subject, nodeNames, help),
+    helpWithSuggestion(subject, nodeNames, help),
   );
 }
 

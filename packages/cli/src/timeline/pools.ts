@@ -7,7 +7,7 @@ import { blocksHtml } from '../output/html.js';
 import { nodeNameOf } from '../output/node-report.js';
 import { targetPhrases } from '../output/pool-lines.js';
 import { reportPools } from '../output/pool-report.js';
-import { poolTitles } from '../output/pool-titles.js';
+import { createPoolTitleFormatter } from '../output/pool-titles.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
 import type { SimulatedPool } from '../pools/forecasts.js';
 import type { ReportedPool } from '../pools/pool.js';
@@ -28,7 +28,7 @@ export function historyPage(
   details: readonly Block[],
   context: string | undefined,
 ): string {
-  const titleOf = poolTitles(loaded.pools);
+  const titleOf = createPoolTitleFormatter(loaded.pools);
   const timelines = loaded.pools.map((pool, index): Timeline => {
     const history = pool.history(policy, now);
     const reportedPool = reported[index];
@@ -75,7 +75,7 @@ export function forecastPage(
     ]),
   );
 
-  const titleOf = poolTitles(pools);
+  const titleOf = createPoolTitleFormatter(pools);
   const timelines = pools.map((pool, index): Timeline => {
     const { rollout, policy } = pool;
     const minutesPerNode = Number(rollout.minutesPerNode.toFixed(2));
@@ -121,8 +121,8 @@ function withTargetSentence(pool: ReportedPool | undefined, note = ''): string {
 export async function contextName(call: Call): Promise<string | undefined> {
   if (call.flags.output !== 'html' || call.flags.filename !== undefined) return undefined;
 
-  const { kubeconfigContexts } = await import('../cluster/kubeconfig-contexts.js');
-  return (await kubeconfigContexts(call)).current;
+  const { readContexts } = await import('../cluster/kubeconfig-contexts.js');
+  return (await readContexts(call)).current;
 }
 
 function pageTitle(title: string, loaded: LoadedPools, context: string | undefined): string {

@@ -21,17 +21,21 @@ import {
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import {
   type CheckedKind,
-  kindError,
+  findKindError,
   recognizeKind,
   type UncheckedObject,
 } from '../files/kinds.js';
-import { changedShoot } from '../shoots/apply.js';
+import { shootAfterApply } from '../shoots/apply.js';
 import type { Profiles } from '../shoots/profiles.js';
-import { assumedVersions, listShootVersions, withoutProfile } from '../shoots/shoot-files.js';
+import {
+  describeAssumedVersions,
+  listShootVersions,
+  missingProfileHelp,
+} from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
 
 /** The result of checking one object. */
-export interface Checked {
+export interface ObjectCheck {
   /** How far the check went. It is `structure` if the rules need an object that is missing. */
   readonly depth: 'nothing' | 'structure' | 'rules';
   readonly errors: readonly FieldError[];
@@ -84,7 +88,7 @@ export function checkObject(
   old: UncheckedObject | undefined,
   profiles: Profiles | undefined,
   options: JudgeShootOptions,
-): Checked {
+): ObjectCheck {
   const kind = recognizeKind(object);
   if (kind === undefined) return checkUnrecognizedKind(object);
   if (kind === 'Shoot') return checkShoot(object, old, profiles?.ofShoot(object), options);
@@ -114,8 +118,8 @@ export function hasRules(kind: CheckedKind | undefined): boolean {
   return kind === 'Shoot' || kind === 'InPlacePool' || kind in rulesByKind;
 }
 
-function checkUnrecognizedKind(object: UncheckedObject): Checked {
-  const error = kindError(object);
+function checkUnrecognizedKind(object: UncheckedObject): ObjectCheck {
+  const error = findKindError(object);
   if (error) return { depth: 'nothing', errors: [error] };
   return { depth: 'nothing', errors: [], note: 'this kind is not checked' };
 }
@@ -125,13 +129,13 @@ function checkShoot(
   old: UncheckedObject | undefined,
   cloudProfile: CloudProfile | undefined,
   options: JudgeShootOptions,
-): Checked {
-  const review = reviewShoot({ old, shoot: changedShoot(old, object), cloudProfile }, options);
+): ObjectCheck {
+  const review = reviewShoot({ old, shoot: shootAfterApply(old, object), cloudProfile }, options);
   const warnings = review.allowed ? poolDrainWarnings(review.shoot) : [];
   const note =
     review.allowed && cloudProfile === undefined
-      ? withoutProfile(review.unresolved)
-      : assumedVersions(old as Shoot | undefined, listShootVersions(review.old));
+      ? missingProfileHelp(review.unresolved)
+      : describeAssumedVersions(old as Shoot | undefined, listShootVersions(review.old));
   return { depth: 'rules', errors: review.errors, warnings, note };
 }
 

@@ -5,12 +5,12 @@ import { type InPlacePool, isRecord, type Node, type Pod } from '@gardener-inpla
 import { checkPolicy } from '@gardener-inplace/rollout';
 import type { UncheckedObject } from '../files/kinds.js';
 import type { Commands } from '../output/advised-commands.js';
-import { lostFeatures } from '../pools/in-place-facts.js';
-import { unmatchedAmong } from '../pools/workload-namespaces.js';
-import type { Checked } from './check-object.js';
+import { lostFeatureWarnings } from '../pools/in-place-facts.js';
+import { unmatchedNamespaceWarnings } from '../pools/workload-namespaces.js';
+import type { ObjectCheck } from './check-object.js';
 
 /** Checks a pool. `old` is the stored pool, if this is an update. */
-export type PoolCheck = (object: UncheckedObject, old: UncheckedObject | undefined) => Checked;
+export type PoolCheck = (object: UncheckedObject, old: UncheckedObject | undefined) => ObjectCheck;
 
 /** What the files show of a cluster. */
 interface ClusterInFiles {
@@ -37,7 +37,7 @@ const staysInvalidNote =
  * @param hasSkippedPods whether the files have pods that are not in `objects`
  * @param commands builds the commands that warnings suggest
  */
-export function poolCheckAmong(
+export function createPoolCheck(
   objects: readonly UncheckedObject[],
   hasSkippedPods: boolean,
   podNamespaces: readonly string[],
@@ -60,7 +60,7 @@ function checkPool(
   old: UncheckedObject | undefined,
   cluster: ClusterInFiles,
   commands: Commands,
-): Checked {
+): ObjectCheck {
   const { pools, nodes, pods, podNamespaces } = cluster;
   const pool = object as unknown as InPlacePool;
   const { errors, newErrors, warnings } = judgeInPlacePool(pool, {
@@ -80,8 +80,8 @@ function checkPool(
     errors: newErrors,
     warnings: [
       ...warnings,
-      ...unmatchedNamespaceWarnings(pool, podNamespaces),
-      ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands),
+      ...namespaceWarningLines(pool, podNamespaces),
+      ...lostFeatureWarnings({ pool, pools: [pool], nodes, pods }, commands),
     ],
     note: describeSkippedChecks(pool, cluster),
   };
@@ -100,14 +100,17 @@ function describeSkippedChecks(pool: InPlacePool, cluster: ClusterInFiles): stri
 }
 
 /** Warns of each entry of `workloadNamespaces` that matches no pod, if the files have pods. */
-function unmatchedNamespaceWarnings(
+function namespaceWarningLines(
   { spec }: InPlacePool,
   podNamespaces: readonly string[],
 ): readonly string[] {
   const policy = checkPolicy(spec.policy ?? {});
   if (!policy.ok || podNamespaces.length === 0) return [];
 
-  const unmatched = unmatchedAmong(policy.value.workloadNamespaces ?? [], podNamespaces);
+  const unmatched = unmatchedNamespaceWarnings(
+    policy.value.workloadNamespaces ?? [],
+    podNamespaces,
+  );
   return unmatched.map(({ detail, help }) => `spec.policy: ${detail} in the files; ${help}`);
 }
 

@@ -19,7 +19,7 @@ export function reviewConfigFile({ value, line }: FileObject): NodeConfigFinding
 }
 
 /** Prints each problem as a warning, with its file and line. */
-export function warnAbout(
+export function printConfigWarnings(
   { stderr }: Call,
   { where }: FileObject,
   problems: readonly NodeConfigProblem[],

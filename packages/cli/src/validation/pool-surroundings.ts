@@ -31,8 +31,8 @@ export class PoolSurroundings {
   /** Loads the check for InPlacePools. Resolves to undefined if the files contain no pool. */
   async loadPoolCheck(commands: Commands): Promise<PoolCheck | undefined> {
     if (!this.#hasPool) return undefined;
-    const { poolCheckAmong } = await import('./in-place-pools.js');
-    return poolCheckAmong(this.#objects, this.#hasDroppedPods, [...this.#podNamespaces], commands);
+    const { createPoolCheck } = await import('./in-place-pools.js');
+    return createPoolCheck(this.#objects, this.#hasDroppedPods, [...this.#podNamespaces], commands);
   }
 
   #addNamespace({ metadata }: Pod): void {

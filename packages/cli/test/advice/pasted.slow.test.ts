@@ -7,7 +7,7 @@ import { nameOf } from '@gardener-inplace/api/helpers';
 import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import type { BlockerAction } from '@gardener-inplace/rollout';
 import { afterEach, expect, it } from '@jest/globals';
-import { requests } from '../../src/output/advice.js';
+import { requestsByAction } from '../../src/output/advice.js';
 import { type Commands, commandsFor } from '../../src/output/advised-commands.js';
 import { gpuNode } from '../conductor/shoot-cluster.js';
 import type { Landscape } from '../landscape/landscape.js';
@@ -397,7 +397,7 @@ it('has a case for every command and for every type of action', () => {
     ),
   ).toEqual(ofWayBack);
   expect(
-    Object.keys(requests).filter((type) => !rows.some(([, , , action]) => action === type)),
+    Object.keys(requestsByAction).filter((type) => !rows.some(([, , , action]) => action === type)),
   ).toEqual([]);
 });
 

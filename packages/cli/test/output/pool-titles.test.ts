@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { poolTitles } from '../../src/output/pool-titles.js';
+import { createPoolTitleFormatter } from '../../src/output/pool-titles.js';
 
 it.each([
   { namespaces: ['a', 'a'], titles: ['gpu', 'gpu'] },
@@ -7,5 +7,5 @@ it.each([
   { namespaces: ['a', 'b', ''], titles: ['a/gpu', 'b/gpu', 'gpu'] },
 ])('names pools in the namespaces $namespaces as $titles', ({ namespaces, titles }) => {
   const pools = namespaces.map((namespace) => ({ namespace, pool: 'gpu' }));
-  expect(pools.map(poolTitles(pools))).toEqual(titles);
+  expect(pools.map(createPoolTitleFormatter(pools))).toEqual(titles);
 });

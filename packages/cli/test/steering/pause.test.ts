@@ -1,7 +1,7 @@
 import type { MachineDeployment } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { Cluster } from '../../src/cluster/cluster.js';
-import { machinePool } from '../../src/pools/kinds/machines.js';
+import { buildMachinePool } from '../../src/pools/kinds/machines.js';
 import { setPaused } from '../../src/steering/pause.js';
 
 const deployment = (name: string, resourceVersion: string): MachineDeployment => ({
@@ -31,7 +31,7 @@ describe('pausing', () => {
     };
     const deployments = [deployment('pool-z2', '7'), deployment('pool-z1', '9')];
     const snapshot = { deployments, machineSets: [], machines: [], nodes: [] };
-    const pool = machinePool({ namespace: 'shoot', name: 'pool', snapshot }, snapshot);
+    const pool = buildMachinePool({ namespace: 'shoot', name: 'pool', snapshot }, snapshot);
     expect(await setPaused(call, cluster, pool.pause!(), true)).toBe(true);
     expect(written).toEqual([
       [

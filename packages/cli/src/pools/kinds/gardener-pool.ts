@@ -7,7 +7,7 @@ import {
   rolloutHistory,
   setAsideWrite,
 } from '@gardener-inplace/rollout';
-import { forGardener, ifGiven } from '../../files/read-policy.js';
+import { policyUnlessEmpty, requireGardenerPolicy } from '../../files/read-policy.js';
 import type { ClusterObjects } from '../cluster-objects.js';
 import { conductorFacts, findUnfinishedRollout } from '../conductor-state.js';
 import type { Doubt, Pool } from '../pool.js';
@@ -28,14 +28,18 @@ export function gardenerPoolMethods(
   const facts = conductorFacts(objects, source.name);
   return {
     policy: (userPolicy) =>
-      ifGiven(userPolicy) ?? findUnfinishedRollout(objects, source.name)?.policy ?? {},
+      policyUnlessEmpty(userPolicy) ?? findUnfinishedRollout(objects, source.name)?.policy ?? {},
     history: (policy, now) =>
-      rolloutHistory(source, { ...facts, policy: ifGiven(forGardener(policy)), now }),
+      rolloutHistory(source, {
+        ...facts,
+        policy: policyUnlessEmpty(requireGardenerPolicy(policy)),
+        now,
+      }),
     forecast: (_call, options) =>
       forecastPool(source, {
         ...options,
         ...facts,
-        policy: options.policy && forGardener(options.policy),
+        policy: options.policy && requireGardenerPolicy(options.policy),
       }),
     setAside: (name, decision, options) => setAsideWrite(source, name, decision, options),
   };

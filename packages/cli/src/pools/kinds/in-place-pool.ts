@@ -21,11 +21,11 @@ import {
 } from '@gardener-inplace/rollout';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import type { Call } from '../../command-line/command.js';
-import { ifGiven } from '../../files/read-policy.js';
+import { policyUnlessEmpty } from '../../files/read-policy.js';
 import { commandsFor } from '../../output/advised-commands.js';
 import { shorten, writeLine } from '../../output/sanitize.js';
 import type { ClusterObjects } from '../cluster-objects.js';
-import { lostFeatures } from '../in-place-facts.js';
+import { lostFeatureWarnings } from '../in-place-facts.js';
 import type { Doubt, Pool, PoolMember, PoolPlan } from '../pool.js';
 import { buildInPlacePoolFigures } from './in-place-figures.js';
 import {
@@ -35,9 +35,9 @@ import {
   isAutomatic,
   type Snapshot,
 } from './in-place-snapshot.js';
-import { uncheckedPods } from './unchecked-pods.js';
+import { uncheckedPodNotes } from './unchecked-pods.js';
 
-export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool {
+export function buildInPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool {
   const absence = findControllerAbsence(stored, objects);
   const snapshotWith = (policy?: PoolPolicy): Snapshot => buildSnapshot(stored, objects, policy);
 
@@ -49,7 +49,7 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
     mayBeConducted: false,
     policy: (userPolicy) => effectivePolicy(stored, userPolicy) ?? {},
     members: () => listMembers(pool, stored, objects),
-    unknowns: (call) => uncheckedPods(call, objects),
+    unknowns: (call) => uncheckedPodNotes(call, objects),
     report: (policy, now) => buildInPlacePoolFigures(snapshotWith(policy), absence, now),
     history: (policy, now) => rolloutHistory(snapshotWith(policy), { now }),
     forecast(call, options) {
@@ -65,7 +65,7 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
 
 /** Returns the user's policy, or else that of the pool. Undefined if that policy is invalid. */
 function effectivePolicy(stored: InPlacePool, userPolicy: PoolPolicy): PoolPolicy | undefined {
-  const policy = checkPolicy(ifGiven(userPolicy) ?? stored.spec.policy ?? {});
+  const policy = checkPolicy(policyUnlessEmpty(userPolicy) ?? stored.spec.policy ?? {});
   return policy.ok ? policy.value : undefined;
 }
 
@@ -173,7 +173,7 @@ function printWarnings(call: Call, snapshot: Snapshot, absence: Doubt | undefine
   const warnings = [
     ...review.versionErrors.map(({ field, detail }) => `${field}: ${detail}`),
     ...review.warnings,
-    ...lostFeatures(snapshot, commandsFor(call, '')),
+    ...lostFeatureWarnings(snapshot, commandsFor(call, '')),
   ];
   for (const warning of warnings) writeLine(stderr, `warning: pool ${name}: ${warning}`);
 }

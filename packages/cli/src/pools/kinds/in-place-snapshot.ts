@@ -5,7 +5,7 @@ import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import type { InPlacePoolSnapshot } from '@gardener-inplace/rollout/nodes';
-import { ifGiven } from '../../files/read-policy.js';
+import { policyUnlessEmpty } from '../../files/read-policy.js';
 import type { ClusterObjects } from '../cluster-objects.js';
 import type { Absence, Doubt } from '../pool.js';
 
@@ -33,7 +33,7 @@ export function buildSnapshot(
   userPolicy: PoolPolicy = {},
 ): Snapshot {
   const { inPlacePools = [], nodes, pods = [], budgets = [], serverVersion } = objects;
-  const hasUserPolicy = ifGiven(userPolicy) !== undefined;
+  const hasUserPolicy = policyUnlessEmpty(userPolicy) !== undefined;
   const pool = hasUserPolicy
     ? { ...stored, spec: { ...stored.spec, policy: { ...userPolicy } } }
     : stored;

@@ -3,9 +3,9 @@ import { type InPlacePool, marks, type ObjectMeta } from '@gardener-inplace/api'
 import { type NamedPool, type NodePool, nodePools, poolSnapshots } from '@gardener-inplace/rollout';
 import { readNodesLease } from '@gardener-inplace/rollout/nodes';
 import type { ClusterObjects, Lease, LoadedPools } from '../cluster-objects.js';
-import { inPlacePool } from './in-place-pool.js';
-import { leasedPool, type LeasedSource } from './leased.js';
-import { machinePool } from './machines.js';
+import { buildInPlacePool } from './in-place-pool.js';
+import { buildLeasedPool, type LeasedSource } from './leased.js';
+import { buildMachinePool } from './machines.js';
 import { buildPoolFromNodes } from './nodes-alone.js';
 
 /** The sources of all pools. At most one of `withMachines` and `nodesAlone` has entries. */
@@ -22,12 +22,15 @@ export interface PoolsByKind {
 }
 
 /** Builds the pools that the objects describe. */
-export const poolsIn = (objects: ClusterObjects, kinds = poolsByKind(objects)): LoadedPools => ({
+export const buildPools = (
+  objects: ClusterObjects,
+  kinds = findPoolsByKind(objects),
+): LoadedPools => ({
   pools: [
-    ...kinds.withMachines.map((pool) => machinePool(pool, objects)),
+    ...kinds.withMachines.map((pool) => buildMachinePool(pool, objects)),
     ...kinds.nodesAlone.map((pool) => buildPoolFromNodes(pool, objects)),
-    ...kinds.inPlace.map((pool) => inPlacePool(pool, objects)),
-    ...kinds.leased.map((pool) => leasedPool(pool, objects)),
+    ...kinds.inPlace.map((pool) => buildInPlacePool(pool, objects)),
+    ...kinds.leased.map((pool) => buildLeasedPool(pool, objects)),
   ],
   objects,
   unreadable: kinds.unreadable,
@@ -38,7 +41,7 @@ export const poolsIn = (objects: ClusterObjects, kinds = poolsByKind(objects)): 
  *
  * @param hasMachines Whether machines are visible, even if there are none.
  */
-export function poolsByKind(
+export function findPoolsByKind(
   objects: ClusterObjects,
   hasMachines = objects.deployments.length > 0,
 ): PoolsByKind {

@@ -18,13 +18,13 @@ import {
   type Write,
 } from '@gardener-inplace/rollout';
 import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
-import { ifGiven } from '../../files/read-policy.js';
+import { policyUnlessEmpty } from '../../files/read-policy.js';
 import { summarizePlan } from '../../output/pool-report.js';
 import { Problem } from '../../problem/problem.js';
 import type { ClusterObjects, LapsedLease } from '../cluster-objects.js';
 import type { Absence, Doubt, Pause, Pool, PoolFigures, PoolMember } from '../pool.js';
 import { emptyPool } from './nodes-alone.js';
-import { uncheckedPods } from './unchecked-pods.js';
+import { uncheckedPodNotes } from './unchecked-pods.js';
 
 export interface LeasedSource extends LeasedPool {
   readonly namespace: string;
@@ -43,7 +43,7 @@ interface LeasedState {
   readonly nodePool: NodePool;
 }
 
-export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool {
+export function buildLeasedPool(source: LeasedSource, objects: ClusterObjects): Pool {
   const { name, namespace, options } = source;
   const snapshot = buildSnapshot(source, objects);
   const state: LeasedState = { source, objects, snapshot, nodePool: readAsNodePool(source) };
@@ -56,7 +56,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     mayBeConducted: false,
     policy: (userPolicy) => effectivePolicy(source, userPolicy),
     members: () => nodesOf(source).map((node) => toMember(pool, node)),
-    unknowns: (call) => uncheckedPods(call, objects),
+    unknowns: (call) => uncheckedPodNotes(call, objects),
     report: (policy, now) => buildFigures(state, effectivePolicy(source, policy), now),
     history: (policy, now) => buildHistory(state, effectivePolicy(source, policy), now),
     forecast: (_call, forecastOptions) =>
@@ -75,7 +75,7 @@ const isAutomatic = ({ options }: LeasedSource): boolean =>
   options.updateStrategy !== 'ManualInPlaceUpdate';
 
 const effectivePolicy = (source: LeasedSource, userPolicy: PoolPolicy): PoolPolicy =>
-  ifGiven(userPolicy) ?? source.policy;
+  policyUnlessEmpty(userPolicy) ?? source.policy;
 
 function buildSnapshot(source: LeasedSource, objects: ClusterObjects): NodesSnapshot {
   const { nodes, target, record, setAside, steering } = source;

@@ -18,7 +18,7 @@ import {
   mergeConductorReport,
 } from '@gardener-inplace/rollout/internal';
 import { type PoolView, recordHolder, viewPool } from '@gardener-inplace/rollout/machines';
-import { forGardener, ifGiven } from '../../files/read-policy.js';
+import { policyUnlessEmpty, requireGardenerPolicy } from '../../files/read-policy.js';
 import { limitLines } from '../../output/pool-lines.js';
 import { withConfiguredTarget } from '../../output/versions.js';
 import type { ClusterObjects } from '../cluster-objects.js';
@@ -33,7 +33,7 @@ const unreadableObjectsDoubt: Doubt = {
   help: 'fix what -o yaml lists under "unreadable"',
 };
 
-export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
+export function buildMachinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const { namespace, name, snapshot } = source;
   const view = viewPool(snapshot);
   const { isAuto } = view;
@@ -47,9 +47,10 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
     ...gardenerPoolMethods(source, objects),
     members: () => listMembers(pool, snapshot, view),
     unknowns: () => [],
-    report: (policy, now) => buildFigures(source, view, objects, forGardener(policy), now),
+    report: (policy, now) =>
+      buildFigures(source, view, objects, requireGardenerPolicy(policy), now),
     plan: (_call, policy, now) => ({
-      decisions: planPool(snapshot, forGardener(policy), now),
+      decisions: planPool(snapshot, requireGardenerPolicy(policy), now),
       leader: snapshot.leader,
     }),
     pause: () => describePause(snapshot),
@@ -72,7 +73,8 @@ function listMembers(pool: Pool, snapshot: PoolSnapshot, view: PoolView): readon
       isUpdated,
       isDrainedByGardener: isDrainedByGardener(snapshot, deployment.isAuto, state.marks),
       target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
-      drainPolicy: (policy) => drainPolicyForMachine(snapshot, machine.spec, forGardener(policy)),
+      drainPolicy: (policy) =>
+        drainPolicyForMachine(snapshot, machine.spec, requireGardenerPolicy(policy)),
     });
   }
   return members;
@@ -140,7 +142,7 @@ function explainAsConductor(
   now: string,
 ): NodePoolReport | undefined {
   const facts = conductorFacts(objects, name);
-  const userPolicy = ifGiven(policy);
+  const userPolicy = policyUnlessEmpty(policy);
   if (facts.lease === undefined && userPolicy === undefined) return undefined;
 
   const nodePool = nodePools(objects).find((pool) => pool.name === name);

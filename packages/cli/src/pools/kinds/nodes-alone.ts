@@ -4,15 +4,15 @@ import { isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
 import { explainNodePool, holdOf, type NodePool, type PoolPolicy } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../../command-line/command.js';
-import { forGardener, ifGiven } from '../../files/read-policy.js';
-import { unknown, withConfiguredTarget } from '../../output/versions.js';
+import { policyUnlessEmpty, requireGardenerPolicy } from '../../files/read-policy.js';
+import { unknownPlaceholder, withConfiguredTarget } from '../../output/versions.js';
 import { nowOf } from '../../run-options.js';
 import { holdsMayBeIgnored } from '../automatic-pools.js';
 import type { ClusterObjects } from '../cluster-objects.js';
 import { conductorFacts, findUnfinishedRollout, isBeingRolled } from '../conductor-state.js';
 import type { Pool, PoolFigures, PoolMember } from '../pool.js';
 import { findLeaseDoubt, gardenerPoolMethods } from './gardener-pool.js';
-import { uncheckedPods } from './unchecked-pods.js';
+import { uncheckedPodNotes } from './unchecked-pods.js';
 
 /** What a command has to assume about a pool that has no conductor either. */
 const assumptionsByCommand: Readonly<Record<string, string>> = {
@@ -32,7 +32,7 @@ export function buildPoolFromNodes(source: NodePool, objects: ClusterObjects): P
     ...gardenerPoolMethods(source, objects),
     members: () => listMembers(pool, source),
     unknowns: (call) => listUnknowns(call, pool, source, objects),
-    report: (policy, now) => buildFigures(source, objects, forGardener(policy), now),
+    report: (policy, now) => buildFigures(source, objects, requireGardenerPolicy(policy), now),
   };
   return pool;
 }
@@ -81,7 +81,7 @@ const listMembers = (pool: Pool, { members }: NodePool): readonly PoolMember[] =
 
 /** Nodes do not show a pool's drain timeout, so only the policy can say how a drain ends. */
 function drainPolicy(policy: PoolPolicy): PoolPolicy | undefined {
-  const { isDrainTimeoutStated } = resolvePolicy(forGardener(policy));
+  const { isDrainTimeoutStated } = resolvePolicy(requireGardenerPolicy(policy));
   return isDrainTimeoutStated || policy.onDrainTimeout ? policy : undefined;
 }
 
@@ -99,7 +99,7 @@ function listUnknowns(
   }
   const leaseDoubt = findLeaseDoubt(objects);
   if (leaseDoubt !== undefined) notes.push(leaseDoubt.detail);
-  return [...notes, ...uncheckedPods(call, objects)];
+  return [...notes, ...uncheckedPodNotes(call, objects)];
 }
 
 /** Says what the lack of machines means for this command, if it matters. */
@@ -139,11 +139,11 @@ function buildFigures(
   const { name } = source;
   const facts = conductorFacts(objects, name);
   const report = withConfiguredTarget(
-    explainNodePool(source, { ...facts, policy: ifGiven(policy), now }),
+    explainNodePool(source, { ...facts, policy: policyUnlessEmpty(policy), now }),
     objects.configuredVersions?.get(name),
   );
 
-  const { nodes, away, limit = unknown } = report;
+  const { nodes, away, limit = unknownPlaceholder } = report;
   return {
     report,
     total: nodes.length,
