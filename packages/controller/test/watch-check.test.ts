@@ -1,8 +1,12 @@
-import { afterEach, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { createWatchCheck } from '../src/loop/watch-check.js';
 
+beforeEach(() => {
+  jest.useFakeTimers();
+});
+
 afterEach(() => {
-  jest.restoreAllMocks();
+  jest.useRealTimers();
 });
 
 it.each([
@@ -11,7 +15,6 @@ it.each([
   { watch: 'has just reopened', failures: 2, isReopened: true, after: 1999, isBroken: true },
   { watch: 'has stayed open', failures: 2, isReopened: true, after: 2000, isBroken: false },
 ])('a watch that $watch is broken: $isBroken', ({ failures, isReopened, after, isBroken }) => {
-  const now = jest.spyOn(performance, 'now').mockReturnValue(0);
   const lastFailure = new Error('connection refused');
   const totals = { failures, watches: failures };
   const health = { consecutiveFailures: failures, lastFailure, totals };
@@ -20,7 +23,7 @@ it.each([
 
   if (isReopened) totals.watches += 1;
   check();
-  now.mockReturnValue(after);
+  jest.advanceTimersByTime(after);
 
   expect(check()).toBe(isBroken ? lastFailure : undefined);
 });
