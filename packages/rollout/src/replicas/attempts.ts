@@ -14,9 +14,9 @@ import type { CarriedOutcome, UpdateNote } from './update-notes.js';
 
 /**
  * For how long the outcome of an update that deleted its Node is kept for the Node that registers
- * next: 30 minutes.
+ * next.
  */
-const carriedMilliseconds = 1_800_000;
+const carriedMilliseconds = 30 * 60_000;
 const maxCarriedFailureLength = 200;
 
 /** An order that this process has taken, with what it needs to carry the order out. */

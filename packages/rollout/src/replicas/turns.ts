@@ -23,6 +23,7 @@ const answerMilliseconds = 60_000;
  * same target could still answer, so the standby waits for just one more read of the Lease.
  */
 const answerAfterStopMilliseconds = 9000;
+/** The pause between two questions of a standby begins at this length, and then doubles. */
 const shortestPauseMilliseconds = 15_000;
 const longestPauseMilliseconds = 240_000;
 
@@ -30,7 +31,7 @@ const longestPauseMilliseconds = 240_000;
 export type Turn =
   /** Plan for the replica's own target. */
   | { readonly kind: 'plan' }
-  /** The same, in place of an active replica that is gone. */
+  /** Plan for the replica's own target, in place of an active replica that is gone. */
   | { readonly kind: 'take-over' }
   /** Plan for `Replica.abandonedTarget`, but only to report that its rollout is stuck. */
   | { readonly kind: 'report-abandoned' }

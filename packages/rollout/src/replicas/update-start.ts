@@ -8,8 +8,8 @@
 // 3. It announces the call in a note.
 // 4. It checks that the Node is still drained, and for the right target.
 import { formatDuration, type Node } from '@gardener-inplace/api';
-import { decodeNode } from '@gardener-inplace/node-state';
 import { attemptPatch, mayStart, orderView } from '@gardener-inplace/node-state/agent';
+import { decodeNode, readableNode } from '@gardener-inplace/node-state/internal';
 import { nameOf } from '../objects/helpers.js';
 import { buildDrainAgainPatch, isReregistered, takeOrder, type UpdateOrder } from './attempts.js';
 import { measureSilence, type Silence } from './silence.js';
@@ -53,7 +53,7 @@ export type StartStep =
   | LastStartStep;
 
 interface NodeObservation {
-  /** The Node as the server has it now. */
+  /** The Node as the server has it now. Its shape has not been checked yet. */
   readonly node: Node;
   /** Whether a replica with another target is active. */
   readonly isStandingBy: boolean;
@@ -70,7 +70,7 @@ interface StartDecision<Step> {
 export const isDueForUpdate = (node: Node): boolean => dueTargetOf(node) !== undefined;
 
 function dueTargetOf(node: Node): string | undefined {
-  const { claim } = decodeNode(node).marks;
+  const { claim } = decodeNode(readableNode(node)).marks;
   return claim !== undefined && mayStart(node) ? claim.target : undefined;
 }
 
@@ -127,7 +127,7 @@ export function decideAfterFailedStep(
   { node, timeoutMilliseconds }: StepFailure,
   now: number,
 ): StartDecision<'retry' | 'fail'> {
-  const { phase } = decodeNode(node);
+  const { phase } = decodeNode(readableNode(node));
   const sign = { sign: phase, limitMilliseconds: timeoutMilliseconds };
   const failures = measureSilence(previous.failures, sign, now);
   const start = { ...previous, failures };
@@ -199,7 +199,7 @@ function chooseAttemptStep(
   const { node, target, previousCall, digits } = observation;
   if (!previousCall.isFree) return { kind: 'wait' };
 
-  const { phase, marks } = decodeNode(node);
+  const { phase, marks } = decodeNode(readableNode(node));
   const { deaths } = previousCall;
   if (marks.attempt !== undefined && deaths >= maxDeaths) {
     const message = `its process died ${deaths} times during the update`;
@@ -208,9 +208,10 @@ function chooseAttemptStep(
 
   // A call is repeated only after a new drain. The note keeps the count of deaths until then.
   const knownOutcome = findKnownOutcome(observation, now);
-  if (phase === 'Updating' && knownOutcome === undefined) {
-    const note = deaths > 0 ? { stopped: marks.attempt.started, deaths } : undefined;
-    return { kind: 'drain-again', patch: buildDrainAgainPatch(node, marks.attempt, now), note };
+  const runningAttempt = phase === 'Updating' ? marks.attempt : undefined;
+  if (runningAttempt !== undefined && knownOutcome === undefined) {
+    const note = deaths > 0 ? { stopped: runningAttempt.started, deaths } : undefined;
+    return { kind: 'drain-again', patch: buildDrainAgainPatch(node, runningAttempt, now), note };
   }
 
   // An earlier patch may still be on its way, so the same attempt is sent again.
