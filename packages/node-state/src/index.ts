@@ -1,14 +1,15 @@
 /**
  * The label state machine of one node in an in-place update: read its phase from its marks, and get
- * the patches for an event. Send each body unchanged and with its `type`, which takes a client that
- * can send strategic merge patches. `@gardener-inplace/rollout` decides for a whole pool.
+ * the patches for an event. Each patch has a `body` and a patch `type`. Send both unchanged, with a
+ * client that supports strategic merge patches. `@gardener-inplace/rollout` decides for a whole
+ * pool.
  *
  * - Move a node: {@link decodeNode}, {@link transitionNode}
  * - See what can happen: {@link phases}, {@link possibleTransitions}
  * - Find marks that contradict each other: {@link lint}
  *
  * `/agent` has what a node agent reads and reports, `/marks` the single labels and the condition,
- * and `/diagrams` the table as a picture.
+ * and `/diagrams` draws the phases and their transitions.
  *
  * @packageDocumentation
  */

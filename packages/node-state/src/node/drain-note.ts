@@ -25,7 +25,10 @@ export interface DrainNote {
    * that.
    */
   readonly deadlocks?: readonly string[] | undefined;
-  /** The marks of earlier updates that the node had when a conductor selected it. */
+  /**
+   * Set when a conductor selects the node, which hands it over to Gardener. It holds the marks of
+   * earlier updates that the node had at that time.
+   */
   readonly handedOver?: {
     readonly reasonSince?: string | undefined;
     readonly lastUpdate?: string | undefined;

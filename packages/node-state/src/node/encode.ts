@@ -1,4 +1,5 @@
-// Says which labels, annotations, taints and condition each effect of a transition writes.
+// Turns the effects of a transition into a patch of the Node. An effect is one named change, such
+// as `cordon`. The table `writers` says which marks and taints each effect writes.
 import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { inPlaceConditionFor } from './condition.js';
@@ -10,6 +11,7 @@ import { buildPatch, type Draft, type NodePatch } from './patch.js';
 import {
   hasSoftTaint,
   hasTaintOfRollout,
+  noTaintOwner,
   poolAnnotation,
   taintOwnerAnnotation,
   taintOwnerOf,
@@ -46,13 +48,13 @@ interface WriterContext extends EncodeContext {
   readonly pool?: string | undefined;
   /** What kept a pod on the node, for `remember refusal`. */
   readonly obstacle?: Obstacle | undefined;
-  /** Whether the planner moves the node. Its `last-update` also names canceled updates. */
+  /** Whether the caller is the planner, which writes `last-update` for canceled updates too. */
   readonly isPlanned?: boolean;
 }
 
 /**
  * The effects that are not in the table of transitions, because they depend on more than the node's
- * phase. Despite the name, only the first three are about taints.
+ * phase. The soft taint is the `PreferNoSchedule` taint of nodes that wait for their update.
  */
 export type TaintEffect =
   | 'add soft taint'
@@ -71,7 +73,7 @@ export type AnyEffect = Effect | TaintEffect;
  * them. A patch that changes the condition goes to the status subresource, which cannot change the
  * spec. If both are due, the condition goes first and the next call adds the rest.
  *
- * @param nodeMarks the marks from before the transition, also in such a next call
+ * @param nodeMarks the marks from before the transition. Pass the same ones to that next call.
  */
 export function encodeEffects(
   node: Node,
@@ -90,12 +92,12 @@ export function encodeEffects(
   for (const effect of effects) writers[effect](draft, input);
   const patch = buildPatch(node, draft);
 
-  // A status patch cannot uncordon the node or change its taints. It then removes only the ready
-  // mark, and the other marks wait for the patch of the spec. After a crash in between, the node is
-  // still in the phase that has this event.
-  const releasesNode = draft.unschedulable === false || draft.taints !== undefined;
-  const postponesRelease = releasesNode && patch?.subresource === 'status';
-  if (postponesRelease && effects.includes('close gate')) {
+  // A status patch cannot uncordon the node or change its taints, so those changes need a second
+  // patch. The first patch then removes only the ready mark (`close gate`) and keeps the other
+  // marks. If the process crashes between the two, the node's phase still accepts the same event.
+  const uncordonsOrChangesTaints = draft.unschedulable === false || draft.taints !== undefined;
+  const needsSecondPatch = uncordonsOrChangesTaints && patch?.subresource === 'status';
+  if (needsSecondPatch && effects.includes('close gate')) {
     return encodeEffects(node, nodeMarks, ['close gate'], context);
   }
   return patch;
@@ -110,6 +112,7 @@ interface WriterInput {
 /** Adds the changes of one effect to the draft. It may overwrite those of an earlier effect. */
 type Writer = (draft: Draft, input: WriterInput) => void;
 
+/** In a draft, as in a merge patch, `null` removes a label or an annotation. */
 const writers: Readonly<Record<AnyEffect, Writer>> = {
   // Candidates and their selection
 
@@ -139,7 +142,7 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     draft.annotations[marks.autoscalerScaleDownDisabled] = 'true';
     draft.annotations[marks.autoscalerScaleDownDisabledByUs] = 'true';
 
-    // The previous value is restored after the update.
+    // `release autoscaler` restores the annotation's previous value after the update.
     const previous = annotations[marks.autoscalerScaleDownDisabled];
     if (previous !== undefined) draft.annotations[marks.autoscalerPrevious] = previous;
   },
@@ -160,8 +163,12 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     const { claim } = context;
     if (claim === undefined) return;
 
-    if (nodeMarks.claim === undefined) draft.annotations[marks.taintsBefore] = taintsBefore(node);
-    if (claim.target !== nodeMarks.claim?.target) draft.annotations[marks.rejectedResults] = null;
+    const isFirstClaim = nodeMarks.claim === undefined;
+    if (isFirstClaim) draft.annotations[marks.taintsBefore] = taintsBefore(node);
+
+    const isNewTarget = claim.target !== nodeMarks.claim?.target;
+    if (isNewTarget) draft.annotations[marks.rejectedResults] = null;
+
     draft.annotations[marks.target] = claim.target;
     draft.annotations[marks.selectedSince] = claim.since;
   },
@@ -204,6 +211,7 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     Object.assign(draft.annotations, annotations);
   },
 
+  // Removes the note that we excluded the node from load balancers, and leaves the label alone.
   'disown exclusion': (draft) => {
     draft.annotations[marks.excludedByUs] = null;
   },
@@ -214,7 +222,8 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     const { claim } = nodeMarks;
     if (claim !== undefined) {
       draft.annotations[marks.readyFor] = claimId(claim);
-      // The note of an earlier slot for this target would make the new attempt look finished.
+      // If `last-update` still named this target from an earlier claim, the agent's new attempt
+      // would be taken for that of a finished update.
       if (context.isPlanned && isLastUpdateFor(nodeMarks, claim.target)) {
         draft.annotations[marks.lastUpdate] = null;
       }
@@ -230,24 +239,28 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     draft.annotations[marks.reboot] = 'ask';
   },
 
+  // Removes the ready mark, which is the "gate" that lets the agent start an update.
   'close gate': (draft, { node, nodeMarks, context }) => {
     removeReadyMetadata(draft);
 
-    // A request to retry refers to the failure, so it stays until the node starts over.
+    // A user's request to retry is stored in the condition. While the node shows the failure that
+    // the request refers to, the condition is left alone. `start over` resets it.
     const isRetryRequested = hasRetryRequest(node);
     if (isRetryRequested && nodeMarks.results.includes('failed')) return;
 
-    // Agents obey the condition, so it has to go in either vocabulary.
+    // An agent starts on the reason `ReadyForUpdate`, so the condition is replaced even if our own
+    // vocabulary uses a label as the ready mark.
     if (nodeMarks.reason === 'ReadyForUpdate' || isRetryRequested) {
       draft.condition = conditionForResult(draft, nodeMarks, context.now);
     }
   },
 
+  // Removes the ready mark and resets the condition, so that a new drain can begin.
   'start over': (draft, { node, nodeMarks, context }) => {
     removeReadyMetadata(draft);
 
-    // A provider's machine controller would drain a candidate that keeps this label. In an
-    // automatic pool, the drain is our job.
+    // A provider's machine controller drains every candidate that is labeled as selected. In an
+    // automatic pool we drain the node ourselves, so the label is removed.
     if (!context.keepsSelection) draft.labels[marks.selected] = null;
 
     const { reason } = nodeMarks;
@@ -285,7 +298,8 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     draft.labels[marks.updateFailed] = null;
     draft.annotations[marks.updateFailedReason] = null;
     draft.annotations[marks.updateFailureMessage] = null;
-    // If this one stays, Gardener's agent treats the next update as failed and does not start it.
+    // If this annotation stayed, gardener-node-agent would treat the next update as failed and
+    // would not start it.
     draft.annotations[marks.updatingOsVersion] = null;
   },
 
@@ -301,8 +315,9 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
 
   'add soft taint': (draft, { node, context }) => {
     if (hasSoftTaint(node)) {
-      // An existing taint keeps its owner. If it has none, it is not ours, and outlasts the update.
-      draft.annotations[taintOwnerAnnotation] = taintOwnerOf(node) ?? '';
+      // An existing taint keeps its owner. A taint without one is not ours, so it has to stay after
+      // the update.
+      draft.annotations[taintOwnerAnnotation] = taintOwnerOf(node) ?? noTaintOwner;
     } else {
       draft.taints = withSoftTaint(node);
       draft.annotations[taintOwnerAnnotation] = context.owner;
@@ -310,9 +325,11 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     draft.annotations[poolAnnotation] = context.pool ?? null;
   },
 
+  // Removes our taint from a candidate that the rollout skips. Unlike `remove soft taint`, it keeps
+  // the annotation, by which the planner knows that it may set the taint again later.
   'suspend soft taint': (draft, { node, nodeMarks, context }) => {
     if (hasTaintOfRollout(node, nodeMarks)) draft.taints = withoutSoftTaint(node);
-    draft.annotations[taintOwnerAnnotation] = '';
+    draft.annotations[taintOwnerAnnotation] = noTaintOwner;
     draft.annotations[poolAnnotation] = context.pool ?? null;
   },
 
@@ -322,7 +339,8 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     draft.annotations[poolAnnotation] = null;
   },
 
-  // This taint goes into the same patch as the uncordon, so that no pod is scheduled in between.
+  // Adds the taint that keeps pods off an updated node until its critical DaemonSets run. It goes
+  // into the same patch as the uncordon, so that no pod is scheduled in between.
   taint: (draft, { node }) => {
     const existing = draft.taints ?? node.spec?.taints ?? [];
     if (existing.some(({ key }) => key === marks.criticalComponentsTaint)) return;
@@ -354,10 +372,15 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     draft.annotations[marks.drain] = obstacle === undefined ? null : JSON.stringify({ obstacle });
   },
 
+  // This effect writes nothing. It belongs to the transitions whose marks another party writes,
+  // such as a user who labels the node.
   'written by its actor': () => undefined,
 };
 
-/** With these reasons, machine controllers leave a node alone unless it has the selected label. */
+/**
+ * While the condition has one of these reasons, a provider's machine controller leaves the node
+ * alone unless it is labeled as selected.
+ */
 const idleReasons: ReadonlySet<string> = new Set(['CandidateForUpdate', 'UpdateSuccessful']);
 
 /** Removes the labels and annotations of the ready mark, but not its condition. */
@@ -370,7 +393,8 @@ function removeReadyMetadata(draft: Draft): void {
 
 /**
  * Whether the node has a cordon whose owner must not change. A cordon from before the update has to
- * outlast it. Only those of a machine controller and of a conductor are taken over with the node.
+ * outlast it. The exceptions are the cordons of a machine controller and of a conductor, which
+ * belong to the update, so we become their owner.
  */
 function mustKeepCordonOwner(node: Node, nodeMarks: NodeMarks): boolean {
   if (!nodeMarks.cordoned) return false;
@@ -384,21 +408,27 @@ function mustKeepCordonOwner(node: Node, nodeMarks: NodeMarks): boolean {
 function isCordonOfConductor(node: Node, nodeMarks: NodeMarks): boolean {
   if (!nodeMarks.cordonOwner?.startsWith(conductorPrefix)) return false;
 
-  const { since, handedOver } = drainNoteOf(node);
-  const isDrainNoteCurrent =
-    handedOver === undefined
-      ? since !== undefined
-      : handedOver.reasonSince === nodeMarks.reasonSince;
-  if (isDrainNoteCurrent) return true;
+  if (hasCurrentDrainNote(node, nodeMarks)) return true;
 
-  // A machine controller may have continued the update under the conductor's cordon.
+  // The cordon is also still the conductor's while a machine controller continues the update. The
+  // check for such an update accepts only cordons without an owner, so the owner is left out.
   return isCordonOfMachineController({ ...nodeMarks, cordonOwner: undefined });
 }
 
+/** Whether the drain note shows that no other program has acted since the conductor's drain. */
+function hasCurrentDrainNote(node: Node, nodeMarks: NodeMarks): boolean {
+  const { since: drainStart, handedOver: marksAtSelection } = drainNoteOf(node);
+  if (marksAtSelection === undefined) return drainStart !== undefined;
+
+  // The conductor has selected the node, which hands it over to Gardener. Gardener changes the
+  // condition when it begins, so an unchanged condition means that it has not begun.
+  return marksAtSelection.reasonSince === nodeMarks.reasonSince;
+}
+
 /**
- * Chooses the condition that replaces `ReadyForUpdate`. It reflects the result as this patch leaves
- * it. It is never `SelectedForUpdate`: a provider's machine controller drains every node with that
- * reason, whatever its labels (`inPlaceUpdate`, machine_util.go).
+ * Chooses the condition that replaces `ReadyForUpdate`, by the result that the node has after this
+ * patch. The reason is never `SelectedForUpdate`: a provider's machine controller drains every node
+ * with that reason, whatever its labels (`inPlaceUpdate`, machine_util.go).
  */
 function conditionForResult(
   { labels, annotations }: Draft,

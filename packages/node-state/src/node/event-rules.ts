@@ -77,7 +77,8 @@ export const forgetsAttempt: ByEvent<(nodeMarks: NodeMarks) => boolean> = {
   'result-rejected': hasUnendedAttempt,
   // The guard of `move-seen` would attribute the next success to the other target.
   'already-updated': hasAttemptAtOtherTarget,
-  // The same holds here, but a running attempt stays, so that its late result is recognized.
+  // `drained` removes an attempt at another target for that reason too. It keeps a running one, so
+  // that its late result is recognized.
   drained: (nodeMarks) => hasAttemptAtOtherTarget(nodeMarks) && !hasUnendedAttempt(nodeMarks),
 };
 

@@ -4,8 +4,8 @@ import { marks, type Node } from '@gardener-inplace/api';
 import type { NodeMarks } from './marks.js';
 
 /**
- * Whether machine-controller-manager has begun the node's drain. It reports its progress only in
- * the condition.
+ * Whether Gardener has begun the node's drain. machine-controller-manager reports the progress of a
+ * drain only in the condition.
  */
 export function isTakenUpElsewhere({ reason }: NodeMarks): boolean {
   return reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';

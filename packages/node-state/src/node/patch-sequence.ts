@@ -18,6 +18,7 @@ export function encodePatchSequence(
   if (patch === undefined) return [];
   if (patch.subresource !== 'status') return [patch];
 
+  // After a status patch, the effects are encoded again on the patched node until nothing is left.
   const first = encodeTaintRemoval(node, nodeMarks, effects, context) ?? patch;
 
   // A later patch cannot know the resourceVersion that an earlier one will cause.

@@ -3,7 +3,7 @@ import { type Condition, marks, type Node, resources, type Taint } from '@garden
 import type { PatchWrite } from '../objects/write.js';
 import { mergeCondition } from './condition.js';
 import { hasRetryRequest, inPlaceCondition } from './marks.js';
-import { taintOwnerAnnotation } from './taints.js';
+import { noTaintOwner, taintOwnerAnnotation } from './taints.js';
 
 /** One patch of one node. `metadata.resourceVersion` in the body is its precondition. */
 export interface NodePatch {
@@ -100,7 +100,9 @@ function buildConditionsPatch(
 function withoutOwnersOfSpec(draft: Draft): Changes {
   const { [marks.cordonOwner]: _, ...annotations } = draft.annotations;
   const namesTaintOwner = Boolean(annotations[taintOwnerAnnotation]);
-  if (draft.taints !== undefined && namesTaintOwner) annotations[taintOwnerAnnotation] = '';
+  if (draft.taints !== undefined && namesTaintOwner) {
+    annotations[taintOwnerAnnotation] = noTaintOwner;
+  }
   return annotations;
 }
 

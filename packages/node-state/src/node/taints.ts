@@ -10,6 +10,12 @@ import type { NodeMarks } from './marks.js';
 export const taintOwnerAnnotation = 'inplace.gardener.cloud/tainted-by';
 
 /**
+ * The value of `tainted-by` while no soft taint on the node is ours. A missing annotation means
+ * something else: a candidate's taint then comes from machine-controller-manager.
+ */
+export const noTaintOwner = '';
+
+/**
  * Node annotation, set by the controller. The pool that found the node outdated, on a node without
  * a Machine. Allows cleaning up after the node has left the pool.
  */
@@ -48,7 +54,7 @@ export function hasTaintOfRollout(node: Node, { candidate, claim }: NodeMarks): 
   if (!taintsOf(node).some(isSoftTaint)) return false;
 
   const owner = taintOwnerOf(node);
-  if (owner !== undefined) return owner !== '';
+  if (owner !== undefined) return owner !== noTaintOwner;
 
   // machine-controller-manager taints its candidates without recording an owner.
   return candidate || claim !== undefined;

@@ -84,12 +84,12 @@ export function withoutConflicts(pools: readonly InPlacePool[]): readonly InPlac
 }
 
 function agreeOnKubernetesVersion(pools: readonly InPlacePool[]): boolean {
-  const [first = '', ...others] = pools
+  const [firstVersion = '', ...otherVersions] = pools
     .map(({ spec }) => spec.kubernetesVersion)
     .filter((version) => typeof version === 'string');
 
-  return others.every((version) => {
-    const order = orderVersions(version, first);
+  return otherVersions.every((version) => {
+    const order = orderVersions(version, firstVersion);
     return order.ok && order.value === 0;
   });
 }
