@@ -20,7 +20,7 @@ import { leaseName } from './access.js';
 import { checkAccess } from './check-access.js';
 import { type ControllerConfig, defaultProbePort, readControllerConfig } from './config.js';
 import { runInPlacePools } from './in-place-pools/controller.js';
-import { deletionWarnings } from './loop/events.js';
+import { deletionWarnings } from './loop/pool-status.js';
 import { RivalControllerError, runPoolController } from './machines/controller.js';
 import { createPoolRecorder } from './pool-recorder.js';
 

@@ -1,6 +1,6 @@
 /**
- * Rolls out MachineDeployments with the strategy `InPlaceUpdate`, as a program or inside your own
- * process.
+ * Rolls out in-place updates of MachineDeployments, a Shoot's manual pools, InPlacePools and nodes
+ * that you select by label, as a program or inside your own process.
  *
  * - Run the controller: {@link runPoolController}, {@link createPoolRecorder}
  * - Roll a manual pool from its nodes alone: {@link runConductor}
@@ -51,18 +51,16 @@ export {
 export { callSecretAccess } from './calls/policy.js';
 
 // Apply plans in a controller of your own
-export {
-  type ClusterConnection,
-  sendWrites,
-  type SendWritesOptions,
-  type SendWritesResult,
-} from './send-writes.js';
+export type { ClusterConnection } from './cluster-connection.js';
+export { sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';
 export {
   applyDecision,
   type ApplyDecisionOptions,
   type ApplyDecisionResult,
 } from './apply-decision.js';
 export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
+
+// Queue the pools of MachineDeployments, and detect machine-controller-manager
 export { poolKey } from './machines/caches.js';
 export { rivalLeases } from './machines/competing-controller.js';
 

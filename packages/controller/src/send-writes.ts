@@ -6,8 +6,6 @@ import { type ClusterConnection, resolveClient } from './cluster-connection.js';
 import { interpretEvictionOutcome, type EvictionMemory } from './loop/eviction-memory.js';
 import { type Performer, performWrites } from './loop/perform.js';
 
-export type { ClusterConnection };
-
 /** Options of {@link sendWrites}. */
 export interface SendWritesOptions {
   /**

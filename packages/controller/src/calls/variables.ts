@@ -63,8 +63,8 @@ export function expand(
   { isCode = false }: { readonly isCode?: boolean } = {},
 ): string {
   return replaceVariables(template, (name, writtenName) => {
-    // In a script, `$(…)` is the shell's own syntax. Only these two are replaced there, because
-    // they always were and their values are harmless.
+    // In a script, `$(…)` is the shell's own syntax. Only `$(NODE)` and `$(POOL)` are replaced
+    // there, because earlier releases replaced them and their values are harmless.
     const isReplacedInScript = writtenName === 'NODE' || writtenName === 'POOL';
     if (place === 'script' && !isReplacedInScript) return undefined;
 
@@ -169,8 +169,8 @@ export function buildRequestKey({ action, id, timeoutMilliseconds }: Call): stri
 }
 
 function hasVariableOtherThanPool(text: string): boolean {
-  const withoutOthers = replaceVariables(text, (name) => (name === 'POOL' ? undefined : ''));
-  return withoutOthers !== text;
+  const withOnlyPool = replaceVariables(text, (name) => (name === 'POOL' ? undefined : ''));
+  return withOnlyPool !== text;
 }
 
 function buildVariables(call: PoolCall): Variables {

@@ -17,19 +17,21 @@ import {
   planOrphanedNodes,
 } from '@gardener-inplace/rollout/nodes';
 import { nodesInRecord } from '@gardener-inplace/rollout/reading';
-import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
+import { follow, isInUpdate, nodeNameOf, nodesInUpdate, valuesOf } from '../loop/cluster-caches.js';
 import {
   type LoopDriver,
+  type LoopPlan,
+  lostEventRequeueMilliseconds,
+  noDelay,
   nothingToDo,
   type Pass,
-  type Plan,
   poolIsGone,
   type PoolView,
 } from '../loop/driver.js';
-import { workOf } from '../loop/events.js';
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
-import { namespaceWarnings, workloadsAround } from '../loop/workloads.js';
+import { namespaceWarnings, workOf } from '../loop/pool-status.js';
+import { collectPoolWorkloads } from '../loop/workloads.js';
 import { createStatusWriter, interruptedStatus } from './status.js';
 
 /** The planner's input as this driver builds it, with plain nodes and pods and with a review. */
@@ -43,8 +45,6 @@ interface CachedSnapshot extends InPlacePoolSnapshot {
 const orphanedNodesKey = 'nodes of deleted pools';
 /** Many node events enqueue that key, so it waits this long to handle them together. */
 const orphanedNodesDelayMilliseconds = 2000;
-/** A fallback in case the awaited watch event is lost. */
-const lostEventRequeueMilliseconds = 1000;
 
 /**
  * Creates the loop's driver for the InPlacePools of a cluster.
@@ -65,7 +65,7 @@ export function createInPlacePoolDriver(
   });
   caches.nodes.onChange({ added: enqueueOrphanedNodes, updated: onNodeUpdated });
 
-  async function plan(key: string, pass: Pass): Promise<Plan> {
+  async function plan(key: string, pass: Pass): Promise<LoopPlan> {
     if (key === orphanedNodesKey) return planOrphans(pass);
 
     // This request comes first, because the caches must not change between the reads below.
@@ -86,9 +86,9 @@ export function createInPlacePoolDriver(
     const nodes = valuesOf(caches.nodes.list());
     const relevantNodes = [
       ...nodes.filter((node) => isInPool(pool, node) || isControlPlaneNode(node)),
-      ...takenNodes(caches),
+      ...nodesInUpdate(caches),
     ];
-    const { pods, budgets, volumes, resourceSlices } = workloadsAround(
+    const { pods, budgets, volumes, resourceSlices } = collectPoolWorkloads(
       caches,
       new Set(relevantNodes.map(nameOf)),
       { record: pool.status?.record },
@@ -100,7 +100,7 @@ export function createInPlacePoolDriver(
     );
   }
 
-  async function buildPlan(snapshot: CachedSnapshot, pass: Pass): Promise<Plan> {
+  async function buildPlan(snapshot: CachedSnapshot, pass: Pass): Promise<LoopPlan> {
     const { pool, nodes, pods } = snapshot;
     const replicas = await pass.replicas({ record: pool.status?.record, pods });
     const poolPlan = planInPlacePool({ ...snapshot, replicas }, pass.facts().now);
@@ -108,7 +108,7 @@ export function createInPlacePoolDriver(
     const statusWrite = statusWriter.plan(pool, poolPlan.status);
     const steps = [...statusWrite.steps, ...decisions];
 
-    async function replan(live: LiveRead): Promise<Plan> {
+    async function replan(live: LiveRead): Promise<LoopPlan> {
       const [liveNodes, livePods] = await Promise.all([live.nodes(nodes), live.pods(pods)]);
       return buildPlan({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
     }
@@ -124,21 +124,22 @@ export function createInPlacePoolDriver(
       calls: () => calls,
       begin: () => steps,
       end({ applied }) {
-        // A refused eviction causes no watch event, but the next plan has to see it.
+        // The pool is planned again at once after any decision, because that may have been an
+        // eviction. A refused eviction causes no watch event, but the planner has to see it.
         const hasAppliedDecision = applied.some((step) => !statusWrite.steps.includes(step));
-        if (hasAppliedDecision) return 0;
+        if (hasAppliedDecision) return noDelay;
         return Math.min(statusWrite.dueInMilliseconds, requeueAfter ?? Infinity);
       },
     };
   }
 
   /** Plans the nodes whose pool was deleted. */
-  function planOrphans({ facts }: Pass): Plan {
+  function planOrphans({ facts }: Pass): LoopPlan {
     const { now, unwritable } = facts();
     const nodes = caches.nodes.list().filter((node) => !Object.hasOwn(unwritable, nameOf(node)));
     return {
       begin: () => planOrphanedNodes(nodes, poolCache.list(), now),
-      end: ({ applied }) => (applied.length > 0 ? 0 : undefined),
+      end: ({ applied }) => (applied.length > 0 ? noDelay : undefined),
     };
   }
 
@@ -154,7 +155,7 @@ export function createInPlacePoolDriver(
     if (previousPools.join() !== currentPools.join()) {
       for (const pool of [...previousPools, ...currentPools]) loop.enqueue(pool);
     }
-    if (isTaken(previous)) enqueueOrphanedNodes();
+    if (isInUpdate(previous)) enqueueOrphanedNodes();
   }
 
   function enqueueOrphanedNodes(): void {
@@ -173,8 +174,8 @@ export function createInPlacePoolDriver(
       .list()
       .filter((pool) => isInPool(pool, node))
       .map(nameOf);
-    // Such nodes are part of every pool's plan.
-    const affectsAllPools = isControlPlaneNode(node) || isTaken(node);
+    // Every pool's plan reads the control plane nodes, and the nodes that are in an update.
+    const affectsAllPools = isControlPlaneNode(node) || isInUpdate(node);
     return affectsAllPools ? [...ownPools, ...incompletePools()] : ownPools;
   }
 
@@ -187,13 +188,13 @@ export function createInPlacePoolDriver(
 
   return {
     plan,
-    interrupted(key, why) {
+    interrupted(key, interruption) {
       const pool = poolCache.get(key);
       if (pool === undefined) return undefined;
 
       const regarding = referenceTo(pool);
       if (statusWriter.isCacheBehind()) return { regarding, steps: [] };
-      const { steps } = statusWriter.plan(pool, interruptedStatus(pool, why, clock.now()));
+      const { steps } = statusWriter.plan(pool, interruptedStatus(pool, interruption, clock.now()));
       return { regarding, steps };
     },
     poolsOfNode,
@@ -226,7 +227,7 @@ function buildPoolView(pool: InPlacePool, status: PoolStatus): PoolView {
     regarding: referenceTo(pool),
     stored: () => ({
       isRunning: complete?.status === 'False',
-      cause: blocked?.status === 'True' ? blocked.reason : undefined,
+      stopReason: blocked?.status === 'True' ? blocked.reason : undefined,
       areFailuresKnown: pool.status?.failedNodes === status.counts.failed,
     }),
   };

@@ -8,8 +8,8 @@ import {
 import { findCondition, nameOf, sameContent } from '@gardener-inplace/api/helpers';
 import type { Clock, Informer } from '@gardener-inplace/kube-runtime';
 import type { Step } from '../loop/driver.js';
-import { formatReason } from '../loop/events.js';
 import type { Interruption } from '../loop/failing-reads.js';
+import { formatReason } from '../loop/pool-status.js';
 
 /** Paces the status writes of all pools. Its state is safe to lose. */
 interface StatusWriter {

@@ -131,7 +131,7 @@ export function createStepApplier(
       { pool, decision: step.kind, subject: step.subject, refusal: refusal.why },
       'Decision refused',
     );
-    if (step.doesWithout?.(refusal)) return;
+    if (step.isDroppedAfter?.(refusal)) return;
 
     if (!freesSkippedSlot) faultyNodes.refused(step.kind, refusal);
     driver.onStep?.(step, refusal);

@@ -35,8 +35,8 @@ interface CacheOptions extends Omit<OptionalInformerOptions, 'serving'> {
 /** Adds a pool to the work queue, at once or after some milliseconds. */
 export type Enqueue = (pool: string, milliseconds?: number) => void;
 
-/** The only key of the index `taken`. */
-const takenKey = '';
+/** The only key of the index `inUpdate`. */
+const inUpdateKey = '';
 
 /**
  * How long changes of pods and budgets are collected. They change all the time, and planning after
@@ -53,7 +53,7 @@ export function createClusterCaches(
   const nodes = createInformer<CheckedObject<Node>>(target, resources.nodes, {
     onFailure,
     transform: readNode,
-    indexers: { pool: poolNamesOf, taken: (node) => (isTaken(node) ? [takenKey] : []) },
+    indexers: { pool: poolNamesOf, inUpdate: (node) => (isInUpdate(node) ? [inUpdateKey] : []) },
   });
   const pods = createInformer<CheckedObject<Pod>>(target, resources.pods, {
     onFailure,
@@ -141,18 +141,23 @@ export const nodesOfPool = (
   pool: string,
 ): readonly CheckedObject<Node>[] => nodes.byIndex('pool', pool);
 
-/** Returns the nodes of all pools for which {@link isTaken} holds. */
-export const takenNodes = ({ nodes }: ClusterCaches): readonly CheckedObject<Node>[] =>
-  nodes.byIndex('taken', takenKey);
+/** Returns the nodes of all pools for which {@link isInUpdate} holds. */
+export const nodesInUpdate = ({ nodes }: ClusterCaches): readonly CheckedObject<Node>[] =>
+  nodes.byIndex('inUpdate', inUpdateKey);
 
-/** Returns the pods on a node. The empty name gives the pods that have no node. */
+/** Returns the pods on a node. */
 export const podsOn = ({ pods }: ClusterCaches, node: string): readonly CheckedObject<Pod>[] =>
   pods.byIndex('node', node);
+
+/** Returns the pods that have no node. The index has them under the empty name. */
+export const unscheduledPods = (caches: ClusterCaches): readonly CheckedObject<Pod>[] =>
+  podsOn(caches, '');
 
 /** Unwraps cached objects, and leaves out those that have failed their check. */
 export const valuesOf = <T>(objects: readonly CheckedObject<T>[]): readonly T[] =>
   objects.map(({ value }) => value).filter((value) => value !== undefined);
 
+/** Returns the name of a pod's node. It is empty if the pod has not been scheduled. */
 export const nodeNameOf = ({ value }: CheckedObject<Pod>): string => value?.spec?.nodeName ?? '';
 
 /** Returns the pool that a node's label names, as a list of one or none. */
@@ -162,7 +167,7 @@ export function poolNamesOf(node: KubeObject | undefined): readonly string[] {
 }
 
 /** Returns whether any program has closed, cordoned, selected or claimed the node for an update. */
-export function isTaken(node: CheckedObject<Node>): boolean {
+export function isInUpdate(node: CheckedObject<Node>): boolean {
   const { phase, marks: nodeMarks } = decodeNode(node);
   // machine-controller-manager continues a drain by the condition alone, even without the labels.
   const isDraining =

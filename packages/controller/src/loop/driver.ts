@@ -27,12 +27,12 @@ export interface LoopDriver {
   /** Returns the pools that a change of a disruption budget may affect. */
   poolsOfBudget(budget: CheckedObject<PodDisruptionBudget>): readonly string[];
   /** Plans a pool. A rejection is retried with a backoff. */
-  plan(pool: string, pass: Pass): Promise<Plan>;
+  plan(pool: string, pass: Pass): Promise<LoopPlan>;
   /** Says how to report that a pool cannot be planned. Returns undefined if the pool is gone. */
   interrupted(pool: string, interruption: Interruption): InterruptionReport | undefined;
   /** Describes what the pool is updated to, for the checks and hooks whose call has no target. */
   describeTarget?(pool: string): Promise<string | undefined>;
-  /** Called after a step was applied or refused, unless the step's `doesWithout` returns true. */
+  /** Called after a step was applied or refused, unless its `isDroppedAfter` returns true. */
   onStep?(step: Step, refusal: Refusal | undefined): void;
   /**
    * Called when a plan could not be made or applied, or when a list or watch has failed. The loop
@@ -76,11 +76,11 @@ export interface Facts {
  * What a driver wants to do with a pool now. The loop calls `begin`, applies the steps, and then
  * calls `calls` and `end`.
  */
-export interface Plan {
+export interface LoopPlan {
   /** If the plan relies on the health of some nodes, the loop has it made again from live reads. */
   readonly reliesOn?: {
     readonly nodes: readonly string[];
-    replan(live: LiveRead): Promise<Plan>;
+    replan(live: LiveRead): Promise<LoopPlan>;
   };
   /**
    * Decides whether the pool needs the kubelets' heartbeats. A plan that needs them but was made
@@ -100,8 +100,8 @@ export interface Plan {
    */
   calls?(): readonly Call[] | undefined;
   /**
-   * Returns the milliseconds after which to requeue the pool, if any. If a step was refused, the
-   * loop backs off instead.
+   * Returns the milliseconds after which to requeue the pool. With undefined, the pool waits for
+   * its next change. If a step was refused, the loop backs off instead.
    */
   end(outcome: Outcome): Promise<number | undefined> | number | undefined;
 }
@@ -132,14 +132,15 @@ interface StoredStatus {
   /** Default: true if any node is in a phase other than `Idle`. */
   readonly isRunning?: boolean | undefined;
   /** The nodes that are unavailable for their update. */
-  readonly away?: readonly string[] | undefined;
+  readonly unavailableNodes?: readonly string[] | undefined;
   /** Why the pool needs manual action, as the reason of a condition. */
-  readonly cause?: string | undefined;
+  readonly stopReason?: string | undefined;
   /** Whether the nodes that have failed were reported already. */
   readonly areFailuresKnown?: boolean;
 }
 
-interface Outcome {
+/** What has become of a plan's steps. */
+export interface Outcome {
   /** The steps whose writes were all accepted. */
   readonly applied: readonly Step[];
   /** Whether a step was refused, so that the loop backs off. */
@@ -160,17 +161,23 @@ export interface Step extends Omit<Decision, 'reliesOn'> {
    * Returns whether later plans leave the step out after this refusal. The refusal then does not
    * count against a node.
    */
-  doesWithout?(refusal: Refusal): boolean;
+  isDroppedAfter?(refusal: Refusal): boolean;
 }
 
+/** The delay that makes the loop plan a pool again at once. */
+export const noDelay = 0;
+
+/** A pool that waits for a watch event is also requeued after this long, in case it is lost. */
+export const lostEventRequeueMilliseconds = 1000;
+
 /** Builds a plan without steps. `requeueAfter` is in milliseconds. */
-export const nothingToDo = (requeueAfter?: number): Plan => ({
+export const nothingToDo = (requeueAfter?: number): LoopPlan => ({
   begin: () => [],
   end: () => requeueAfter,
 });
 
 /** Builds the plan for a deleted pool. Its checks and hooks end, and its alerts resolve. */
-export const poolIsGone = (requeueAfter?: number): Plan => ({
+export const poolIsGone = (requeueAfter?: number): LoopPlan => ({
   ...nothingToDo(requeueAfter),
   view: 'gone',
   calls: () => [],

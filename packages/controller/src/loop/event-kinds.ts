@@ -14,12 +14,17 @@ export interface ObservedEventKind extends EventKind {
 
 const nodeReleased: EventKind = { type: 'Normal', reason: 'NodeReleased', action: 'Releasing' };
 
-/** The Events of decisions. Changes of sizes, records and status have none: they would be noise. */
+/**
+ * The Events of applied decisions, by the kind that the planner gives them. Decisions that change a
+ * size, a record or a status have no Event, because those would be noise.
+ */
 export const decisionEvents: Readonly<Partial<Record<DecisionKind, EventKind>>> = {
   select: { type: 'Normal', reason: 'NodesSelected', action: 'Selecting' },
+  // A drain was canceled, and the node was given back without its update.
   'give-up': { type: 'Warning', reason: 'DrainGivenUp', action: 'Draining' },
   'mark-ready': { type: 'Normal', reason: 'ReadyForUpdate', action: 'Draining' },
   'fail-overdue': { type: 'Warning', reason: 'UpdateOverdue', action: 'Updating' },
+  // A Machine's health has changed, or the preservation of a failed Machine begins or ends.
   judge: { type: 'Warning', reason: 'NodeUnhealthy', action: 'Updating' },
   repair: { type: 'Warning', reason: 'MarksRepaired', action: 'Repairing' },
   move: { type: 'Normal', reason: 'MachinesMoved', action: 'Moving' },

@@ -2,12 +2,12 @@
 // pool's status differs from the one that was reported last.
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import type { Blocker, Call, PoolPolicy, PoolStatus } from '@gardener-inplace/rollout';
-import { policyWarnings } from '@gardener-inplace/rollout/policy';
+import type { Blocker, Call, PoolStatus } from '@gardener-inplace/rollout';
 import type { ClusterCaches } from './cluster-caches.js';
-import type { PoolView, Step, Work } from './driver.js';
+import type { PoolView, Step } from './driver.js';
 import { observedEvents } from './event-kinds.js';
 import { createEventWriter, type EventDetails, type EventOutputs } from './event-writer.js';
+import { formatReason, isRolloutOver } from './pool-status.js';
 
 /** The Events of one pool. Each is also logged. */
 export interface PoolEvents {
@@ -160,15 +160,16 @@ function inferReportedState(view: PoolView, steps: readonly Step[]): ReportedSta
   const stored = view.stored();
   const wasRunning = stored.isRunning ?? hasCandidates(status);
   const failedNodes = stored.areFailuresKnown ? nodeNamesInStates(status, ['failed']) : [];
-  const stopReason = stored.cause;
+  const { stopReason } = stored;
 
   // A rollout or an update may have ended before this process began. Only the plan that replaces
   // the record reports that end, so that it is reported once.
   const replacesRecord = steps.some(({ isRecord }) => isRecord);
   if (replacesRecord) {
-    return { isRunning: wasRunning, unavailableNodes: stored.away ?? [], failedNodes, stopReason };
+    const unavailableNodes = stored.unavailableNodes ?? [];
+    return { isRunning: wasRunning, unavailableNodes, failedNodes, stopReason };
   }
-  const isRunning = !isOver(status) && (wasRunning || hasCandidates(status));
+  const isRunning = !isRolloutOver(status) && (wasRunning || hasCandidates(status));
   return { isRunning, unavailableNodes: [], failedNodes, stopReason };
 }
 
@@ -180,7 +181,7 @@ function nextReportedState(
   const marksCandidate = steps.some(({ kind }) => kind === 'candidate');
   const hasStarted = before.isRunning || hasCandidates(status) || marksCandidate;
   return {
-    isRunning: hasStarted && !isOver(status),
+    isRunning: hasStarted && !isRolloutOver(status),
     // If the plan releases the nodes itself, the Event of that decision reports their return.
     unavailableNodes: isReleasedByOthers ? nodeNamesInStates(status, ['updating', 'failed']) : [],
     failedNodes: nodeNamesInStates(status, ['failed']),
@@ -194,31 +195,4 @@ function hasCandidates({ nodes }: PoolStatus): boolean {
 
 function nodeNamesInStates({ nodes }: PoolStatus, states: readonly string[]): readonly string[] {
   return nodes.filter(({ state }) => states.includes(state)).map(({ name }) => name);
-}
-
-/**
- * Returns whether a rollout has ended. It can end without its held nodes, but not while it is
- * paused or waits for a user to select nodes.
- */
-export function isOver({ state, blocker }: PoolStatus): boolean {
-  if (state === 'done') return true;
-  const waitsForUser = blocker?.code === 'PAUSED' || blocker?.code === 'MANUAL';
-  return state === 'held' && !waitsForUser;
-}
-
-/** Returns the `work` of a plan with this status. */
-export function workOf(status: PoolStatus): Work {
-  return { nodes: status.nodes.map(({ name }) => name), isRunning: !isOver(status) };
-}
-
-/** Turns a blocker's code into a condition's reason: `NO_FREE_SLOT` becomes `NoFreeSlot`. */
-export function formatReason({ code }: Blocker): string {
-  return code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
-}
-
-/** Returns the warnings that a policy deletes protected pods. They hold for every driver. */
-export function deletionWarnings(policy: PoolPolicy): readonly string[] {
-  return policyWarnings(policy, 'machines')
-    .filter(({ code }) => code === 'DELETES_PROTECTED_PODS')
-    .map(({ detail, help }) => `${detail}; ${help}`);
 }

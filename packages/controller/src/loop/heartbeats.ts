@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { type CheckedObject, decodeNode } from '@gardener-inplace/node-state';
 import { type Heartbeats, observeLeases } from '@gardener-inplace/rollout';
-import { type ClusterCaches, isTaken } from './cluster-caches.js';
+import { type ClusterCaches, isInUpdate } from './cluster-caches.js';
 import type { Work } from './driver.js';
 import { isForbiddenOrNotFound, type OnRefused } from './optional-informer.js';
 
@@ -58,7 +58,8 @@ export function createHeartbeatReader(
   let isRefusalReported = false;
 
   async function read(signal: AbortSignal): Promise<Heartbeats | undefined> {
-    // Unlike the monotonic clock, the wall clock also runs while a laptop sleeps. It can go back.
+    // The age is measured by the wall clock, which also runs while a laptop sleeps. That clock can
+    // be set back, so a negative age does not count as fresh.
     const age = clock.now() - lastList.startedAt;
     const isFresh = age >= 0 && age < lastList.validForMilliseconds;
     if (isFresh) return heartbeats;
@@ -95,7 +96,10 @@ export function createHeartbeatReader(
     isRefusalReported = false;
   }
 
-  /** If the list has worked until now, a refusal has to last before it is believed. */
+  /**
+   * Returns whether a refusal means that the permission is missing. If the list has worked until
+   * now, the refusals have to last for a while first.
+   */
   function isPermissionMissing(error: unknown, now: number): boolean {
     if (!isForbiddenOrNotFound(error)) return false;
     return heartbeats === undefined || now - refusedSince >= refusalMilliseconds;
@@ -120,7 +124,7 @@ export function createHeartbeatReader(
 
   return {
     read,
-    areNeeded: (work) => work.isRunning || cachedNodes(work).some(isCandidateOrTaken),
+    areNeeded: (work) => work.isRunning || cachedNodes(work).some(isCandidateOrInUpdate),
     requeueAfter(work) {
       const isAnyKubeletSilent = Object.values(heartbeats ?? {}).some(({ isSilent }) => isSilent);
       const mayBeWaiting = isAnyKubeletSilent || cachedNodes(work).some(mayWaitForHeartbeat);
@@ -138,15 +142,18 @@ function listIntervalFor(leaseCount: number): number {
   return Math.min(Math.max(interval, shortestIntervalMilliseconds), longestIntervalMilliseconds);
 }
 
-function isCandidateOrTaken(node: CheckedObject<Node>): boolean {
-  return node.metadata.labels?.[marks.candidate] !== undefined || isTaken(node);
+function isCandidateOrInUpdate(node: CheckedObject<Node>): boolean {
+  return node.metadata.labels?.[marks.candidate] !== undefined || isInUpdate(node);
 }
 
 function mayWaitForHeartbeat(node: CheckedObject<Node>): boolean {
   return isWaitingToReboot(node) || decodeNode(node).phase === 'Succeeded';
 }
 
-/** The annotation goes from `ask` over `asked` and `seen TIME` to `agreed`; see `marks.reboot`. */
+/**
+ * Returns whether the agent has asked to reboot and has no permission yet. The annotation goes from
+ * `ask` through `asked` and `seen TIME` to `agreed`; see `marks.reboot`.
+ */
 function isWaitingToReboot({ metadata }: KubeObject): boolean {
   const handshake = metadata?.annotations?.[marks.reboot] ?? 'ask';
   return handshake !== 'ask' && handshake !== 'agreed';

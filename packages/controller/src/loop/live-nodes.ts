@@ -39,7 +39,7 @@ export function createLiveRead(
 
   async function refreshNodes(cachedNodes: readonly Node[]): Promise<readonly Node[]> {
     const liveNodes = await Promise.all(
-      [...names].map((name) => find<Node>(target, resources.nodes, { name }, signal)),
+      [...names].map((name) => getIfExists<Node>(target, resources.nodes, { name }, signal)),
     );
     return [
       ...cachedNodes.filter((node) => !names.has(nameOf(node))),
@@ -79,7 +79,7 @@ export function createLiveRead(
 }
 
 /** Reads an object from the server. Returns undefined if it does not exist. */
-export async function find<T extends KubeObject>(
+export async function getIfExists<T extends KubeObject>(
   client: Pick<KubeClient, 'get'>,
   resource: Resource,
   object: ObjectReference,

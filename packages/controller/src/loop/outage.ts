@@ -46,7 +46,7 @@ export function createOutage(clock: Pick<Clock, 'monotonic'>): Outage {
  * has loaded its roles, a proxy in front of it may answer 404, and credentials are renewed. Only an
  * invalid request or a closed client fails for good.
  */
-export function mayPass(error: unknown): error is KubeError {
+export function isRetriable(error: unknown): error is KubeError {
   if (!isKubeError(error)) return false;
   if (error.reason === 'ClientRequest' || error.reason === 'ClientClosed') return false;
   return error.code === 404 || retryFor(error).kind !== 'never';

@@ -12,7 +12,7 @@ import {
 import type { Decision, Write } from '@gardener-inplace/rollout';
 import { podsToDrain } from '@gardener-inplace/rollout/drain';
 import type { EvictionMemory } from './eviction-memory.js';
-import { find } from './live-nodes.js';
+import { getIfExists } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 
 /** A write that the server has refused, or whose check has failed. */
@@ -163,7 +163,7 @@ async function checkGone(
   { resource, object, uid }: WriteOf<'check-gone'>,
   signal: AbortSignal,
 ): Promise<WriteResult> {
-  const current = await find(client, resource, object, signal);
+  const current = await getIfExists(client, resource, object, signal);
   if (current?.metadata?.uid !== uid) return done;
   return failedCheck(`${resource.kind} ${object.name} is still there`);
 }

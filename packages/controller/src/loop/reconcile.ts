@@ -15,7 +15,16 @@ import {
 } from './apply-steps.js';
 import type { PodReader } from './cached-objects.js';
 import type { Enqueue } from './cluster-caches.js';
-import type { Facts, LoopDriver, Pass, Plan, PoolView, Step, Work } from './driver.js';
+import {
+  type Facts,
+  type LoopDriver,
+  type LoopPlan,
+  lostEventRequeueMilliseconds,
+  type Pass,
+  type PoolView,
+  type Step,
+  type Work,
+} from './driver.js';
 import type { EvictionMemory } from './eviction-memory.js';
 import { createFailingReads } from './failing-reads.js';
 import { createFaultyNodes } from './faulty-nodes.js';
@@ -40,8 +49,6 @@ interface ReconcilerOptions extends StepApplierOptions {
   readonly onGone: () => void;
 }
 
-/** A pool that waits for a watch event is also requeued after this long, in case it is lost. */
-const lostEventRequeueMilliseconds = 1000;
 /** The first retry is quick, because the watch soon delivers the change that caused a conflict. */
 const shortestRetryMilliseconds = 20;
 const longestRetryMilliseconds = 30_000;
@@ -125,7 +132,7 @@ export function createReconciler(
   }
 
   /** Plans from the caches, and again from the server if the plan relies on the health of nodes. */
-  async function makePlan(pass: Pass): Promise<Plan> {
+  async function makePlan(pass: Pass): Promise<LoopPlan> {
     try {
       let plan = await driver.plan(pool, pass);
       const { reliesOn } = plan;
@@ -167,7 +174,7 @@ export function createReconciler(
   }
 
   /** Updates the pool's metrics. Returns the view from which to record Events, if there is one. */
-  function publishStatus(plan: Plan, steps: readonly Step[]): PoolView | undefined {
+  function publishStatus(plan: LoopPlan, steps: readonly Step[]): PoolView | undefined {
     if (plan.view === 'gone') {
       metrics?.remove(pool);
       // Remaining steps still need this reconciler's backoff.
@@ -185,7 +192,7 @@ export function createReconciler(
     return view;
   }
 
-  function startDueCalls(plan: Plan, pass: Pass): void {
+  function startDueCalls(plan: LoopPlan, pass: Pass): void {
     const dueCalls = plan.calls?.();
     if (dueCalls !== undefined) calls.follow(pool, dueCalls, pass.facts().answers);
   }
@@ -196,7 +203,7 @@ export function createReconciler(
     return requeueAfter(delay);
   }
 
-  function scheduleHeartbeatRead(plan: Plan): void {
+  function scheduleHeartbeatRead(plan: LoopPlan): void {
     if (plan.work === undefined || activeWork === undefined) return;
     const delay = heartbeats.requeueAfter(activeWork);
     // Unlike a requeue, `enqueue` counts as a change. Without one, a driver may skip the plan.

@@ -9,7 +9,7 @@ import {
   type Logger,
 } from '@gardener-inplace/kube-runtime';
 import type { PoolSnapshot } from '@gardener-inplace/rollout';
-import { find } from './live-nodes.js';
+import { getIfExists } from './live-nodes.js';
 
 export type ShootInfo = PoolSnapshot['shootInfo'];
 
@@ -28,7 +28,12 @@ export async function readShootInfo(
   target: Pick<KubeClient, 'get'>,
   signal: AbortSignal,
 ): Promise<ShootInfo> {
-  const configMap = await find<ConfigMap>(target, resources.configMaps, shootInfoName, signal);
+  const configMap = await getIfExists<ConfigMap>(
+    target,
+    resources.configMaps,
+    shootInfoName,
+    signal,
+  );
   return configMap?.data;
 }
 

@@ -4,10 +4,15 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
-import type { NodeObjects, PoolPolicy } from '@gardener-inplace/rollout';
-import { policyWarnings } from '@gardener-inplace/rollout/policy';
+import type { NodeObjects } from '@gardener-inplace/rollout';
 import { awaitedNamespaces, evictedWorkloads } from '@gardener-inplace/rollout/reading';
-import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-caches.js';
+import {
+  type ClusterCaches,
+  nodeNameOf,
+  podsOn,
+  unscheduledPods,
+  valuesOf,
+} from './cluster-caches.js';
 import { type CachedSlice, slicesOn } from './optional-caches.js';
 
 /** The record of a pool, or the conductor's Lease. */
@@ -16,19 +21,22 @@ export type StoredRollout = Parameters<typeof evictedWorkloads>[0];
 type WorkloadObjects = Omit<Required<NodeObjects>, 'nodes'>;
 type PodFilter = (pod: CheckedObject<Pod>) => boolean;
 
-interface WorkloadsAround extends WorkloadObjects {
+interface PoolWorkloads extends WorkloadObjects {
   /** Undefined if ResourceSlices cannot be read. */
   readonly resourceSlices: readonly CachedSlice[] | undefined;
   /** The UIDs of the workloads that have pods on the nodes, or whose pods were evicted. */
   readonly workloads: Set<string>;
 }
 
-/** Returns the objects that a plan for these nodes reads, and the workloads that it follows. */
-export function workloadsAround(
+/**
+ * Collects the pods, budgets, volumes and ResourceSlices that a plan for these nodes reads. The
+ * pods include those on other nodes that belong to the same workloads.
+ */
+export function collectPoolWorkloads(
   caches: ClusterCaches,
   nodeNames: ReadonlySet<string>,
   stored: StoredRollout,
-): WorkloadsAround {
+): PoolWorkloads {
   const podsOnNodes = [...nodeNames].flatMap((name) => podsOn(caches, name));
   const workloads = new Set([...evictedWorkloads(stored), ...podsOnNodes.flatMap(workloadsOf)]);
   const isRelated = createRelatedPodFilter(workloads, awaitedNamespaces(stored));
@@ -69,7 +77,11 @@ export function collectWorkloadObjects(
     .list()
     .filter(({ spec }) => namespaces.has(spec?.claimRef?.namespace ?? ''));
 
-  const pods = new Set([...podsOnNodes, ...podsElsewhere, ...unplacedPods(caches, budgets)]);
+  const pods = new Set([
+    ...podsOnNodes,
+    ...podsElsewhere,
+    ...findBlockingUnscheduledPods(caches, budgets),
+  ]);
   return { pods: valuesOf([...pods]), budgets, volumes };
 }
 
@@ -97,34 +109,21 @@ function hasOutdatedStatus({ metadata, status }: PodDisruptionBudget): boolean {
 }
 
 /**
- * Returns the pods without a node whose budget allows no disruption. They show that a drain lacks
- * free capacity.
+ * Finds the pods that have no node and whose budget allows no disruption. They show the planner
+ * that a drain is blocked because the cluster lacks free capacity.
  */
-export function unplacedPods(
+export function findBlockingUnscheduledPods(
   caches: ClusterCaches,
   budgets: readonly PodDisruptionBudget[],
 ): readonly CheckedObject<Pod>[] {
   const exhaustedBudgets = budgets.filter(({ status }) => status?.disruptionsAllowed === 0);
   const exhaustedByNamespace = groupBy(exhaustedBudgets, namespaceOf);
-  return podsOn(caches, '').filter((pod) => {
-    const candidates = exhaustedByNamespace.get(namespaceOf(pod)) ?? [];
-    return candidates.some(({ spec }) => matches(spec?.selector ?? {}, pod.metadata.labels ?? {}));
+  return unscheduledPods(caches).filter((pod) => {
+    const namespaceBudgets = exhaustedByNamespace.get(namespaceOf(pod)) ?? [];
+    return namespaceBudgets.some(({ spec }) =>
+      matches(spec?.selector ?? {}, pod.metadata.labels ?? {}),
+    );
   });
-}
-
-/**
- * Returns warnings about the entries of `workloadNamespaces` that match no pod. A plan cannot find
- * those, because it gets only the pods around its pool.
- */
-export function namespaceWarnings(
-  { pods }: ClusterCaches,
-  { workloadNamespaces = [] }: PoolPolicy,
-): readonly string[] {
-  if (workloadNamespaces.length === 0) return [];
-
-  const podNamespaces = [...new Set(pods.list().map(namespaceOf))];
-  const warnings = policyWarnings({ workloadNamespaces }, 'machines', 'Auto', podNamespaces);
-  return warnings.map(({ detail, help }) => `${detail}; ${help}`);
 }
 
 export const namespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';

@@ -23,18 +23,18 @@ import {
 import { nodeNameOf } from '../loop/cluster-caches.js';
 import {
   type LoopDriver,
+  type LoopPlan,
+  noDelay,
   nothingToDo,
   type Pass,
-  type Plan,
   type PoolView,
   poolIsGone,
   type Step,
 } from '../loop/driver.js';
-import { deletionWarnings } from '../loop/events.js';
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
+import { deletionWarnings, namespaceWarnings } from '../loop/pool-status.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
-import { namespaceWarnings } from '../loop/workloads.js';
 import { createAgentSecrets } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
@@ -53,7 +53,7 @@ interface MachineDriverOptions {
    * Reports the deployments of a pool that have another strategy. Returns the milliseconds until
    * the next report, if one is needed.
    */
-  readonly reportUnmanaged: (pool: string) => number | undefined;
+  readonly reportUnmanaged: (poolKey: string) => number | undefined;
   readonly onDecision: ((pool: string, decision: Decision) => void) | undefined;
 }
 
@@ -88,7 +88,7 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
   followMachines(caches, loop.enqueue);
 
   /** Collects what the planner needs to know about a pool, and plans it. */
-  async function plan(key: string, pass: Pass): Promise<Plan> {
+  async function plan(key: string, pass: Pass): Promise<LoopPlan> {
     const { signal } = pass;
     activePools.add(key);
     const turn = beginTurn(key);
@@ -134,7 +134,7 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
     }
   }
 
-  async function buildPlan(pool: CheckedSnapshot, pass: PoolPass): Promise<Plan> {
+  async function buildPlan(pool: CheckedSnapshot, pass: PoolPass): Promise<LoopPlan> {
     const { key, policy, turn } = pass;
     const { now } = pass.facts();
     const { snapshot } = pool;
@@ -171,6 +171,8 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
       },
 
       begin() {
+        // Only one pool at a time may claim a control plane node. Without the turn, this plan
+        // leaves such claims out.
         const claims = due.filter((decision) => claimsControlPlane(decision, snapshot.nodes));
         if (claims.length > 0) isWaitingForTurn = !turn.take();
 
@@ -181,12 +183,14 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
       end({ applied, isRefused }) {
         turn.end();
         if (isWaitingForTurn) return turnRetryMilliseconds;
-        if (applied.length > 0 || isRefused) return 0;
+        if (applied.length > 0 || isRefused) return noDelay;
 
+        // Nothing was written, so the pool waits for its next deadline or a delayed status update.
         const plannerDelay = requeueAfter(pool, now.toISOString()) ?? Infinity;
         const delay = Math.min(nextDueInMilliseconds, plannerDelay);
         if (delay < Infinity) return Math.min(delay, pass.nextReportDelay ?? Infinity);
 
+        // The pool waits for nothing, so changes of budgets need not enqueue it any more.
         activePools.delete(key);
         return pass.nextReportDelay;
       },
@@ -235,8 +239,8 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
     },
     poolsOfNode: (node) => poolsOfNode(caches, nameOf(node)),
     poolsOfPod: (pod) => poolsOfNode(caches, nodeNameOf(pod)),
-    // Finding the pools of a budget's pods would mean matching every pod of its namespace on every
-    // change.
+    // A budget enqueues all active pools. Finding only the pools of its pods would mean matching
+    // every pod of its namespace on every change.
     poolsOfBudget: () => [...activePools],
   };
 }
@@ -308,7 +312,7 @@ function buildPoolView(
  * Plans a pool whose policy was refused. Without a policy, not even a running update can be judged.
  * So the plan writes nothing, shows the pool as stopped, and fails the reconcile.
  */
-function planWithoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): Plan {
+function planWithoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): LoopPlan {
   const cause = error instanceof Error ? error.message : String(error);
   const help = 'correct what the policy function returns';
   const blocker = { code: 'POOL_INVALID', cause, help, detail: `${cause}; ${help}` } as const;

@@ -21,9 +21,14 @@ import {
   recordedNodes,
 } from '@gardener-inplace/rollout/machines';
 import { awaitedNamespaces } from '@gardener-inplace/rollout/reading';
-import { nodesOfPool, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
+import { nodesInUpdate, nodesOfPool, podsOn, valuesOf } from '../loop/cluster-caches.js';
 import { slicesOn, volumesOn } from '../loop/optional-caches.js';
-import { belongsTo, namespaceOf, unplacedPods, workloadsOf } from '../loop/workloads.js';
+import {
+  belongsTo,
+  findBlockingUnscheduledPods,
+  namespaceOf,
+  workloadsOf,
+} from '../loop/workloads.js';
 import {
   type Caches,
   hasMachine,
@@ -94,7 +99,7 @@ export function buildPoolSnapshot(
   const otherPods = new Set([
     ...siblingPods,
     ...limitingNodes.flatMap((name) => podsOn(caches, name)),
-    ...unplacedPods(caches, activeBudgets),
+    ...findBlockingUnscheduledPods(caches, activeBudgets),
   ]);
 
   // A drain checks which nodes have free capacity for its pods, and whether another node takes
@@ -186,7 +191,7 @@ function findAdoptableObjects(caches: Caches, pool: PoolMembers): AdoptableObjec
 
 /** Names the nodes of any pool that are unavailable for an update and will return without help. */
 function findUnavailableNodes(caches: Caches): readonly string[] {
-  return takenNodes(caches)
+  return nodesInUpdate(caches)
     .filter(hasClaim)
     .filter((node) => {
       const [machine] = caches.machines.byIndex(index.node, nameOf(node));

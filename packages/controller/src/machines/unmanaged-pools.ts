@@ -21,13 +21,14 @@ interface LastReport {
 }
 
 /**
- * Returns the function that reports the unmanaged deployments of a pool. That function returns the
- * milliseconds after which to call it again, or undefined if there is nothing to report.
+ * Returns the function that reports the unmanaged deployments of a pool. That function takes the
+ * pool's key in the work queue, `NAMESPACE/POOL`. It returns the milliseconds after which to call
+ * it again, or undefined if there is nothing to report.
  */
 export function createUnmanagedReporter(
   caches: Caches,
   reporters: Reporters,
-): (pool: string) => number | undefined {
+): (poolKey: string) => number | undefined {
   const { clock, metrics } = reporters;
   const gauge = metrics?.gauge(
     'gardener_inplace_unmanaged_deployments',
@@ -36,49 +37,53 @@ export function createUnmanagedReporter(
   );
   const lastReports = new Map<string, LastReport>();
 
-  return function reportUnmanaged(pool) {
+  return function reportUnmanaged(poolKey) {
     const deployments = caches.deployments
-      .byIndex(index.pool, pool)
+      .byIndex(index.pool, poolKey)
       .filter(({ isManaged }) => !isManaged);
-    const lastReport = lastReports.get(pool);
+    const lastReport = lastReports.get(poolKey);
 
     if (deployments.length === 0) {
       // A pool that never had such a deployment gets no series.
-      if (lastReport !== undefined) gauge?.set(0, { pool });
-      lastReports.delete(pool);
+      if (lastReport !== undefined) gauge?.set(0, { pool: poolKey });
+      lastReports.delete(poolKey);
       return undefined;
     }
-    gauge?.set(deployments.length, { pool });
+    gauge?.set(deployments.length, { pool: poolKey });
 
     const uids = deployments
       .map(({ metadata }) => metadata.uid ?? '')
       .sort()
       .join();
     if (lastReport?.uids === uids) {
-      const wait = lastReport.at + eventRepeatMilliseconds - clock.monotonic();
-      if (wait > 0) return wait;
+      const untilRepeat = lastReport.at + eventRepeatMilliseconds - clock.monotonic();
+      if (untilRepeat > 0) return untilRepeat;
     }
 
-    lastReports.set(pool, { uids, at: clock.monotonic() });
-    for (const deployment of deployments) reportDeployment(pool, deployment, reporters);
+    lastReports.set(poolKey, { uids, at: clock.monotonic() });
+    for (const deployment of deployments) reportDeployment(poolKey, deployment, reporters);
     return eventRepeatMilliseconds;
   };
 }
 
+/** Logs a warning about one deployment, and records an Event on it. */
 function reportDeployment(
-  pool: string,
-  { metadata, poolName, value }: CachedDeployment,
+  poolKey: string,
+  { metadata, poolName, value: deployment }: CachedDeployment,
   { log, recorder }: Reporters,
 ): void {
-  const strategy = value?.spec.strategy?.type ?? 'RollingUpdate';
-  const note = `pool ${poolName} has the strategy ${strategy}, so nothing scales, repairs or updates it; remove the pool, or go back to machine-controller-manager`;
+  const strategy = deployment?.spec.strategy?.type ?? 'RollingUpdate';
+  const message = `pool ${poolName} has the strategy ${strategy}, so nothing scales, repairs or updates it; remove the pool, or go back to machine-controller-manager`;
 
-  log.warn({ pool, deployment: metadata.name, strategy, why: note }, 'Pool is not managed');
+  log.warn(
+    { pool: poolKey, deployment: metadata.name, strategy, why: message },
+    'Pool is not managed',
+  );
   recorder?.record({
     regarding: { apiVersion: 'machine.sapcloud.io/v1alpha1', kind: 'MachineDeployment', metadata },
     type: 'Warning',
     reason: 'StrategyNotSupported',
     action: 'Reconciling',
-    note,
+    note: message,
   });
 }

@@ -51,7 +51,9 @@ export function createCallbackGuard(): CallbackGuard {
  * Wraps `isFinal` so that it throws if it is async. A promise is truthy, so the first plan would
  * otherwise count as final.
  */
-export function refusingPromises<P>(isFinal: (plan: P) => unknown): (plan: P) => boolean {
+export function refusingPromises<PoolPlan>(
+  isFinal: (plan: PoolPlan) => unknown,
+): (plan: PoolPlan) => boolean {
   return (plan) => {
     const answer = isFinal(plan);
     if (answer instanceof Promise) {

@@ -1,272 +1,256 @@
 // The loop's driver for one pool that is known by the labels of its nodes and keeps its record in a
-// Lease. It decides when the pool is planned again, and which objects a plan reads from the server.
-import { type Node, resources } from '@gardener-inplace/api';
-import { type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
-import type { ConductorPlan } from '@gardener-inplace/rollout';
+// Lease. In each pass it polls the Lease, calls the planner if anything may have changed, and hands
+// the steps to the loop. Afterwards it decides whether the run ends, and when the next pass is due.
+//
+// A `PoolPlan` is what the planner returns, and what the caller's callbacks get. A `LoopPlan` wraps
+// it for the loop.
+import { resources } from '@gardener-inplace/api';
+import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import {
   type LoopDriver,
-  type Facts,
+  type LoopPlan,
+  noDelay,
   nothingToDo,
+  type Outcome,
   type Pass,
-  type Plan,
   type PoolView,
   type Step,
 } from '../loop/driver.js';
-import { deletionWarnings, workOf } from '../loop/events.js';
-import { find } from '../loop/live-nodes.js';
+import { getIfExists } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
-import { namespaceWarnings } from '../loop/workloads.js';
-import { createNodePoolReader, type NodePoolObjects, type NodePoolSource } from './reader.js';
+import { deletionWarnings, namespaceWarnings, workOf } from '../loop/pool-status.js';
+import { createPassSchedule, pollMilliseconds } from './pass-schedule.js';
+import type { NodePoolKind, NodePoolPlan, PassFacts, PlannerResult } from './pool-kind.js';
+import { createNodePoolReader, type NodePoolObjects } from './reader.js';
 
-export type NodePoolPlan = Pick<ConductorPlan, 'poolStatus' | 'reliesOn' | 'calls'>;
-
-/** What a conductor and `runNodeRollout` do differently. */
-export interface NodePoolKind<P extends NodePoolPlan, S> extends NodePoolSource {
-  /**
-   * Plans the pool. It is called up to three times in a pass: with cached objects, with live nodes,
-   * and with the live pods of `reliesOn`.
-   */
-  plan(objects: NodePoolObjects, facts: PassFacts): Promise<Planned<P, S>>;
-  /**
-   * What the plan depends on beside the objects. It is read with every poll, and a change causes a
-   * new plan.
-   */
-  settings?(): unknown;
-  /**
-   * While another replica is active, returns the steps to send instead of a plan. The list may be
-   * empty. Undefined means that this replica plans.
-   */
-  standBy?(lease: NodePoolObjects['lease']): readonly Step[] | undefined;
-}
-
-export interface PassFacts extends Facts, Pick<Pass, 'replicas'> {
-  /** No plan has been applied yet. */
-  readonly isFirst: boolean;
-  /** The pool was not observed for a while, after a start, an outage or a suspend. */
-  readonly isAfterGap: boolean;
-  /** The cached nodes outside the pool. */
-  readonly otherNodes: () => readonly Node[];
-}
-
-/** A planner's plan, with the snapshot that it was made from and the steps that apply it. */
-export interface Planned<P, S> extends Pick<PoolView, 'stored' | 'isReleasedByOthers'> {
-  readonly plan: P;
-  readonly snapshot: S;
-  readonly steps: readonly Step[];
-  /** In milliseconds since 1970, or Infinity. */
-  readonly requeueAt: number;
-}
-
-interface Hooks<P, S> extends Required<Pick<LoopDriver, 'onStep' | 'onFailure'>> {
-  readonly isFinal: (plan: P) => boolean;
-  /** Nothing is stored, so no check or hook is called. */
+interface DriverOptions<PoolPlan, Snapshot> extends Required<
+  Pick<LoopDriver, 'onStep' | 'onFailure'>
+> {
+  /** Whether the caller wants the run to end with this plan. It may be asked more than once. */
+  readonly isFinal: (plan: PoolPlan) => boolean;
+  /** A dry run stores no record, so the policy's checks and hooks are not called. */
   readonly isDryRun: boolean;
-  /** Called before the first write, and again after a rejection. */
-  readonly onStart: (plan: P) => Promise<void> | void;
-  readonly onPlan: (plan: P, objects: NodePoolObjects) => void;
-  readonly onApplied: (plan: P, snapshot: S) => void;
-  /** Called after `onApplied` if the server has confirmed that the plan is final. */
-  readonly onFinal: (plan: P) => void;
+  /** Called before the first write. If it rejects, the next pass calls it again. */
+  readonly onStart: (plan: PoolPlan) => Promise<void> | void;
+  /** Called before the steps of a plan are applied. */
+  readonly onPlan: (plan: PoolPlan, objects: NodePoolObjects) => void;
+  /** Called when all required steps of a plan have been applied. */
+  readonly onApplied: (plan: PoolPlan, snapshot: Snapshot) => void;
+  /** Called after `onApplied` if the plan is final and was made from current objects. */
+  readonly onFinal: (plan: PoolPlan) => void;
   /** Called in place of a plan while another replica is active. */
   readonly onStandBy: () => void;
   /** Called before `onFailure` once a read has kept failing. */
   readonly onInterrupted: (cause: string) => void;
 }
 
-/** What all plans of one pass share. */
+/** What all calls of the planner in one pass share. */
 interface PassInput {
   /** The objects from the caches, with the Lease from the server. */
   readonly cached: NodePoolObjects;
   readonly facts: PassFacts;
   /** Changes with the Lease, the ConfigMap `shoot-info` and the pool's settings. */
-  readonly version: string;
+  readonly polledVersion: string;
   readonly signal: AbortSignal;
 }
 
-/** A plan that has been applied, and need not be made again while nothing changes. */
-interface CurrentPlan<P> {
-  readonly plan: P;
-  /** The `version` of its pass. */
-  readonly version: string;
-  /** When it expires, in milliseconds since 1970. */
-  readonly until: number;
+/** One call of the planner, with its input and its result. */
+interface Planning<PoolPlan, Snapshot> {
+  readonly input: PassInput;
+  readonly result: PlannerResult<PoolPlan, Snapshot>;
+  /** A cache may be stale, so only a plan from `live` nodes can end the run. */
+  readonly nodeSource: 'cached' | 'live';
 }
 
-/** Where the nodes of a plan came from. Only a plan with `live` nodes may be final. */
-type NodeSource = 'cached' | 'live';
-
-/** The Lease and the ConfigMap are not watched, so they are read at least this often. */
-const leasePollMilliseconds = 10_000;
-/** A plan is made at least this often, even if nothing has changed. */
-const resyncMilliseconds = 30_000;
-/**
- * After this long without an applied plan, the conductor may have missed a canary's death. The time
- * is measured by the wall clock, which also runs while a laptop sleeps.
- */
-const gapMilliseconds = 45_000;
-
-export function createNodePoolDriver<P extends NodePoolPlan, S>(
+/** Creates the driver. The caller has to enqueue the pool for its first pass. */
+export function createNodePoolDriver<PoolPlan extends NodePoolPlan, Snapshot>(
   loop: Loop,
-  kind: NodePoolKind<P, S>,
-  hooks: Hooks<P, S>,
+  kind: NodePoolKind<PoolPlan, Snapshot>,
+  options: DriverOptions<PoolPlan, Snapshot>,
 ): LoopDriver {
-  const { target, clock } = loop;
-  const { pool, lease } = kind;
-  const { isFinal } = hooks;
+  const { isFinal } = options;
   const reader = createNodePoolReader(loop, kind);
+  const schedule = createPassSchedule<PoolPlan>(loop.clock);
   let isStarted = false;
-  let lastAppliedAt: number | undefined;
-  let current: CurrentPlan<P> | undefined;
   let lastLease: KubeObject | undefined;
-  loop.enqueue(pool);
 
-  async function planPass(_: string, pass: Pass): Promise<Plan> {
+  async function beginPass(pass: Pass): Promise<LoopPlan> {
     const polled = await reader.poll(pass.signal);
     lastLease = polled.lease;
 
     const standbySteps = kind.standBy?.(polled.lease);
     if (standbySteps !== undefined) {
-      hooks.onStandBy();
-      // The active replica reports the pool, so the alerts of this one resolve.
-      return { ...nothingToDo(leasePollMilliseconds), view: 'gone', begin: () => standbySteps };
+      options.onStandBy();
+      // The active replica reports the pool. `gone` removes this replica's metrics, so that their
+      // alerts resolve.
+      return { ...nothingToDo(pollMilliseconds), view: 'gone', begin: () => standbySteps };
     }
 
     const leaseVersion = polled.lease?.metadata?.resourceVersion;
-    const version = JSON.stringify([leaseVersion, polled.shootInfo, kind.settings?.()]);
-    const isAfterGap = systemClock.now() - (lastAppliedAt ?? 0) >= gapMilliseconds;
-    const mayHaveChanged = loop.takeChange(pool) || isAfterGap;
-    if (current !== undefined && !mayHaveChanged && stillHolds(current, version)) {
-      return nothingToDo(delayUntilNextPoll(current));
+    const polledVersion = JSON.stringify([leaseVersion, polled.shootInfo, kind.settings?.()]);
+    const isAfterGap = schedule.isAfterGap();
+    const mayHaveChanged = loop.takeChange(kind.pool) || isAfterGap;
+
+    // A kept plan saves a call of the planner, unless the caller now wants to end with it.
+    const kept = mayHaveChanged ? undefined : schedule.keptPlan(polledVersion);
+    if (kept !== undefined && !isFinal(kept.plan)) {
+      return nothingToDo(schedule.delayUntilNextPass(kept));
     }
-    current = undefined;
+    schedule.forget();
 
     const cached = reader.cached(polled);
-    // The time is taken before the pods are read, so that they prove a soak up to then even if the
-    // process is suspended.
+    // `pass.facts()` takes the time, and must do so before the live pods are read. Otherwise a
+    // suspend in between would count as time in which those pods were healthy, and shorten a soak.
     const facts = {
       ...pass.facts(),
       replicas: pass.replicas,
-      isFirst: lastAppliedAt === undefined,
+      isFirst: schedule.isFirst(),
       isAfterGap,
       otherNodes: reader.otherNodes,
     };
-    const input = { cached, facts, version, signal: pass.signal };
+    const input = { cached, facts, polledVersion, signal: pass.signal };
     return isStarted ? planForWrites(input) : planForStart(input);
   }
 
-  function stillHolds(applied: CurrentPlan<P>, version: string): boolean {
-    const isUpToDate = applied.version === version && clock.now() < applied.until;
-    return isUpToDate && !isFinal(applied.plan);
-  }
-
-  function delayUntilNextPoll({ until }: CurrentPlan<P>): number {
-    return Math.min(leasePollMilliseconds, until - clock.now());
-  }
-
-  /** Shows the first plan to `onStart`, and writes nothing. The next pass follows at once. */
-  async function planForStart({ cached, facts }: PassInput): Promise<Plan> {
+  /** Shows the first plan to `onStart`, and writes nothing. */
+  async function planForStart({ cached, facts }: PassInput): Promise<LoopPlan> {
     const { plan } = await kind.plan(cached, facts);
-    await hooks.onStart(plan);
+    await options.onStart(plan);
     isStarted = true;
-    return { ...nothingToDo(0), work: workOf(plan.poolStatus) };
+    return { ...nothingToDo(noDelay), work: workOf(plan.poolStatus) };
   }
 
   /** Plans with nodes from the server, unless the cached ones show that there is nothing to do. */
-  async function planForWrites(input: PassInput): Promise<Plan> {
+  async function planForWrites(input: PassInput): Promise<LoopPlan> {
     const { cached, facts, signal } = input;
+
+    // After a gap the caches may be stale, so they cannot show that there is nothing to do.
     if (!facts.isAfterGap) {
       const preview = await kind.plan(cached, facts);
       const isIdle = preview.steps.length === 0 && !isFinal(preview.plan);
-      if (isIdle) return buildLoopPlan(input, preview, 'cached');
+      if (isIdle) return buildLoopPlan({ input, result: preview, nodeSource: 'cached' });
     }
 
     const objects = await reader.withLiveNodes(cached, signal);
-    const planned = await kind.plan(objects, facts);
+    const result = await kind.plan(objects, facts);
     return {
-      ...buildLoopPlan(input, planned, 'live'),
+      ...buildLoopPlan({ input, result, nodeSource: 'live' }),
       reliesOn: {
-        nodes: planned.plan.reliesOn ?? [],
+        nodes: result.plan.reliesOn ?? [],
         async replan(live) {
           const { pods } = await live.pods(objects.pods);
-          return buildLoopPlan(input, await kind.plan({ ...objects, pods }, facts), 'live');
+          const resultWithLivePods = await kind.plan({ ...objects, pods }, facts);
+          return buildLoopPlan({ input, result: resultWithLivePods, nodeSource: 'live' });
         },
       },
     };
   }
 
-  function buildLoopPlan(input: PassInput, planned: Planned<P, S>, source: NodeSource): Plan {
-    const { plan, snapshot, steps, requeueAt, ...view } = planned;
+  function buildLoopPlan(planning: Planning<PoolPlan, Snapshot>): LoopPlan {
+    const { plan, steps } = planning.result;
     return {
       work: workOf(plan.poolStatus),
-      view: () => ({
-        ...view,
-        status: plan.poolStatus,
-        warnings: [
-          ...deletionWarnings(kind.policy),
-          ...namespaceWarnings(loop.caches, kind.policy),
-        ],
-        regarding: referToLease(input.cached.lease),
-      }),
-      calls: () => (hooks.isDryRun ? undefined : (plan.calls ?? [])),
+      view: () => buildView(planning),
+      calls: () => (options.isDryRun ? undefined : (plan.calls ?? [])),
       begin: () => {
-        hooks.onPlan(plan, input.cached);
+        options.onPlan(plan, planning.input.cached);
         return steps;
       },
-      async end({ applied, isRefused }) {
-        const lacksRequiredStep = steps.some((step) => step.isRequired && !applied.includes(step));
-        if (lacksRequiredStep) return undefined;
+      end: (outcome) => endPass(planning, outcome),
+    };
+  }
 
-        lastAppliedAt = systemClock.now();
-        if (plan.poolStatus.state === 'done') reader.ignoreWorkloads();
-        hooks.onApplied(plan, snapshot);
-        if (isRefused) return undefined;
-
-        const hasStoredRecord = applied.some(({ isRecord }) => isRecord);
-        if (source === 'live' && isFinal(plan)) {
-          const isConfirmed = hasStoredRecord || (await isLeaseUnchanged(input));
-          if (isConfirmed) hooks.onFinal(plan);
-        }
-
-        // A refused eviction changes no object, but the next plan has to see it.
-        if (applied.some(({ isRequired }) => !isRequired)) return 0;
-        // A hook is called only once it is due in the stored record.
-        if (hasStoredRecord && kind.policy.hooks?.length) return 0;
-
-        const until = Math.min(clock.now() + choosePlanLifetime(input.facts), requeueAt);
-        current = { plan, version: input.version, until };
-        return delayUntilNextPoll(current);
-      },
+  function buildView({ input, result }: Planning<PoolPlan, Snapshot>): PoolView {
+    return {
+      ...result.reporting,
+      status: result.plan.poolStatus,
+      warnings: [...deletionWarnings(kind.policy), ...namespaceWarnings(loop.caches, kind.policy)],
+      regarding: referToLease(input.cached.lease),
     };
   }
 
   /**
-   * Reads the Lease again, because a plan that writes no record has no precondition. Another
-   * conductor may have started a node, and lost it, between the reads of the Lease and the nodes.
+   * Reports an applied plan, and ends the run if the plan is final. Returns the milliseconds until
+   * the next pass. If a step was refused or skipped, it may return undefined, which leaves the
+   * retry to the loop.
+   */
+  async function endPass(
+    planning: Planning<PoolPlan, Snapshot>,
+    outcome: Outcome,
+  ): Promise<number | undefined> {
+    const { plan, snapshot, steps } = planning.result;
+    const { applied, isRefused } = outcome;
+
+    const lacksRequiredStep = steps.some((step) => step.isRequired && !applied.includes(step));
+    if (lacksRequiredStep) return undefined;
+
+    schedule.noteApplied();
+    if (plan.poolStatus.state === 'done') reader.ignoreWorkloads();
+    options.onApplied(plan, snapshot);
+    if (isRefused) return undefined;
+
+    if (planning.nodeSource === 'live' && isFinal(plan)) {
+      // The write of a record proves that the Lease was current, because it has a precondition.
+      const wasLeaseCurrent = storesRecord(applied) || (await isLeaseUnchanged(planning.input));
+      if (wasLeaseCurrent) options.onFinal(plan);
+    }
+    return scheduleNextPass(planning, applied);
+  }
+
+  /**
+   * Reads the Lease again and compares it with the one that the plan was made from. Between the
+   * reads of the Lease and of the nodes, another conductor may have selected a node that has then
+   * disappeared. Only the Lease would show that the rollout is not over.
    */
   async function isLeaseUnchanged({ cached, signal }: PassInput): Promise<boolean> {
-    const liveLease = await find(target, resources.leases, lease, signal);
+    const liveLease = await getIfExists(loop.target, resources.leases, kind.lease, signal);
     return liveLease?.metadata?.resourceVersion === cached.lease?.metadata?.resourceVersion;
   }
 
+  /** Returns the milliseconds until the next pass, and keeps the plan if none is due at once. */
+  function scheduleNextPass(
+    { input, result }: Planning<PoolPlan, Snapshot>,
+    applied: readonly Step[],
+  ): number {
+    // Evictions are among the steps that are not required. One that a budget refuses causes no
+    // watch event, but the planner has to see the response.
+    const mayHaveEvicted = applied.some(({ isRequired }) => !isRequired);
+    if (mayHaveEvicted) return noDelay;
+
+    // The planner asks for a policy's hook only after it has read in the Lease that the hook is
+    // due. The Lease is not watched, so the hook would otherwise wait for the next poll.
+    const hasHooks = (kind.policy.hooks?.length ?? 0) > 0;
+    if (hasHooks && storesRecord(applied)) return noDelay;
+
+    return schedule.keep(result.plan, {
+      polledVersion: input.polledVersion,
+      unwritable: input.facts.unwritable,
+      requeueAt: result.requeueAt,
+    });
+  }
+
+  /** Refers to the Lease in an Event. If the Lease does not exist yet, only its name is known. */
   function referToLease(storedLease: KubeObject | undefined): KubeObject {
-    const metadata = storedLease?.metadata ?? lease;
+    const metadata = storedLease?.metadata ?? kind.lease;
     return { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata };
   }
 
-  const onFailure: LoopDriver['onFailure'] = (error, source) => {
-    if (source === 'reconcile') loop.enqueue(pool, leasePollMilliseconds);
-    hooks.onFailure(error, source);
+  return {
+    poolsOfNode: (node) => reader.poolsOfNode(node),
+    poolsOfPod: (pod) => reader.poolsOfPod(pod),
+    poolsOfBudget: (budget) => reader.poolsOfBudget(budget),
+    plan: (_pool, pass) => beginPass(pass),
+    interrupted(_pool, { blocker }) {
+      options.onInterrupted(blocker.cause);
+      return { regarding: referToLease(lastLease) };
+    },
+    onStep: options.onStep,
+    onFailure(error, source) {
+      // The polls must go on, however long the loop backs off after a failed pass.
+      if (source === 'reconcile') loop.enqueue(kind.pool, pollMilliseconds);
+      options.onFailure(error, source);
+    },
   };
-  const interrupted: LoopDriver['interrupted'] = (_, { blocker }) => {
-    hooks.onInterrupted(blocker.cause);
-    return { regarding: referToLease(lastLease) };
-  };
-  return { ...reader, plan: planPass, interrupted, onStep: hooks.onStep, onFailure };
 }
 
-/**
- * Chooses for how long a plan holds if nothing changes. A status report frees the slot of a node
- * that was skipped as unwritable, but does not count as a change. So such a plan expires sooner.
- */
-const choosePlanLifetime = ({ unwritable }: PassFacts): number =>
-  Object.keys(unwritable).length > 0 ? leasePollMilliseconds : resyncMilliseconds;
+const storesRecord = (steps: readonly Step[]): boolean => steps.some(({ isRecord }) => isRecord);

@@ -3,17 +3,17 @@
 import { type Clock, type KubeError, StartError } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import type { Step } from '../loop/driver.js';
-import { createOutage, mayPass, outageMilliseconds } from '../loop/outage.js';
+import { createOutage, isRetriable, outageMilliseconds } from '../loop/outage.js';
 import type { Refusal } from '../loop/perform.js';
 
 /**
- * For how long the creation of a Lease that never existed may be denied. A server that answers
- * reads has loaded its roles, or is about to.
+ * For how long the creation of a Lease that never existed may be denied. The time is short, because
+ * a server that answers reads has loaded its roles, or is about to.
  */
 const deniedCreationMilliseconds = 10_000;
 /**
- * A conductor that loses a race for the Lease has little left to write, so it does not lose this
- * many in a row.
+ * More conflicts on the Lease than this in a row count as an outage. A race between conductors does
+ * not cause that many, because the conductor that loses has little left to write.
  */
 const toleratedConflicts = 5;
 
@@ -100,7 +100,7 @@ export function createFailureHandler(options: FailureOptions): FailureHandler {
 
   function onFailure(error: unknown): void {
     deniedCreation.end();
-    if (mayPass(error)) waitOut(error, error.message, `a request failed (${error.reason})`);
+    if (isRetriable(error)) waitOut(error, error.message, `a request failed (${error.reason})`);
     else endWithError(error);
   }
 

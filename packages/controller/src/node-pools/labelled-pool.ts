@@ -21,10 +21,10 @@ import {
 } from '@gardener-inplace/rollout/internal';
 import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
 import type { Step } from '../loop/driver.js';
-import { isOver } from '../loop/events.js';
+import { isRolloutOver } from '../loop/pool-status.js';
 import type { CompetingTargets } from './competing-targets.js';
-import type { NodePoolKind, PassFacts, Planned } from './driver.js';
 import type { NodeRolloutOptions } from './node-rollout-options.js';
+import type { NodePoolKind, PassFacts, PlannerResult } from './pool-kind.js';
 import { hasLabels, lastOfEachName, type NodePoolObjects } from './reader.js';
 
 type LeaseAddress = NodeRolloutOptions['lease'];
@@ -65,9 +65,9 @@ export function createLabelledPool(
   async function planPool(
     { lease, ...objects }: NodePoolObjects,
     facts: PassFacts,
-  ): Promise<Planned<NodesPlan, NodesSnapshot>> {
+  ): Promise<PlannerResult<NodesPlan, NodesSnapshot>> {
     const { record, isRunning } = readSharedLease(lease);
-    const stored = () => ({ isRunning });
+    const reporting = { stored: () => ({ isRunning }) };
     const labelledNodes = objects.nodes.filter((node) => hasLabels(node, labels));
     const knownNodes = lastOfEachName([...facts.otherNodes(), ...objects.nodes]);
     const replicas = await facts.replicas({ record, pods: objects.pods });
@@ -99,7 +99,7 @@ export function createLabelledPool(
     const nodesPlan = planNodes(snapshot, policy, facts.now, plannerOptions);
     if (abandonedTarget !== undefined) {
       const report = reportAbandonedRollout(nodesPlan, snapshot, ownTarget);
-      return { plan: report, snapshot, steps: [], requeueAt: Infinity, stored };
+      return { plan: report, snapshot, steps: [], requeueAt: Infinity, reporting };
     }
     const plan = adaptPlanToPool(nodesPlan, {
       labels,
@@ -108,7 +108,7 @@ export function createLabelledPool(
     });
 
     const annotations = {
-      ...annotateRecord(lease, { plan, target, isOver: isOver(plan.poolStatus) }),
+      ...annotateRecord(lease, { plan, target, isOver: isRolloutOver(plan.poolStatus) }),
       ...competingTargets.answer(lease, target),
     };
     const pool = { ...snapshot, labels, policy, options: plannerOptions, refusals };
@@ -116,7 +116,7 @@ export function createLabelledPool(
     const leaseSteps = changes === undefined ? [] : [buildLeaseStep(address, lease, changes)];
 
     const requeueAt = facts.now.getTime() + (plan.requeueAfter ?? Infinity);
-    return { plan, snapshot, steps: [...leaseSteps, ...plan.decisions], requeueAt, stored };
+    return { plan, snapshot, steps: [...leaseSteps, ...plan.decisions], requeueAt, reporting };
   }
 
   return {

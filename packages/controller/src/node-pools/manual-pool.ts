@@ -18,7 +18,7 @@ import {
 } from '@gardener-inplace/rollout/conductor';
 import { chooseConductorWrites } from '@gardener-inplace/rollout/internal';
 import type { Step } from '../loop/driver.js';
-import type { NodePoolKind, PassFacts, Planned } from './driver.js';
+import type { NodePoolKind, PassFacts, PlannerResult } from './pool-kind.js';
 import type { NodePoolObjects } from './reader.js';
 import type { UnusedMarks } from './unused-marks.js';
 
@@ -53,7 +53,7 @@ export function createManualPool(
   async function planPool(
     objects: NodePoolObjects,
     facts: PassFacts,
-  ): Promise<Planned<ConductorPlan, ConductorSnapshot>> {
+  ): Promise<PlannerResult<ConductorPlan, ConductorSnapshot>> {
     const replicas = await facts.replicas(objects);
     const snapshot = {
       ...objects,
@@ -83,8 +83,7 @@ export function createManualPool(
       snapshot,
       steps: writes.map(buildStep),
       requeueAt: plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt),
-      stored: () => readStoredRollout(objects.lease),
-      isReleasedByOthers: true,
+      reporting: { stored: () => readStoredRollout(objects.lease), isReleasedByOthers: true },
     };
   }
 
@@ -103,7 +102,7 @@ export function createManualPool(
       ...describeWrite(write, pool),
       isRecord: write.purpose === 'record',
       onApplied: () => onWrite?.(write),
-      doesWithout: (refusal) => unusedMarks.isDenied(write, refusal),
+      isDroppedAfter: (refusal) => unusedMarks.isDenied(write, refusal),
     };
   }
 
@@ -137,5 +136,8 @@ function describeWrite(
 function readStoredRollout(lease: ConductorSnapshot['lease']) {
   const stored = readConductorRecord(lease);
   const running = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
-  return { isRunning: running !== undefined, away: running?.slots.map(({ node }) => node) };
+  return {
+    isRunning: running !== undefined,
+    unavailableNodes: running?.slots.map(({ node }) => node),
+  };
 }

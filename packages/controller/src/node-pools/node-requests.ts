@@ -3,7 +3,7 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
 import { buildFailurePatches } from '@gardener-inplace/rollout/internal';
-import { find } from '../loop/live-nodes.js';
+import { getIfExists } from '../loop/live-nodes.js';
 import { describeError } from './warnings.js';
 
 const firstRetryMilliseconds = 20;
@@ -41,7 +41,7 @@ export function createNodeRequests(
 
   return {
     name,
-    read: (signal = neverAborted) => find<Node>(client, resources.nodes, { name }, signal),
+    read: (signal = neverAborted) => getIfExists<Node>(client, resources.nodes, { name }, signal),
     patch,
     async fail(node, message) {
       for (const body of buildFailurePatches(node, message, clock.now())) await patch(body);

@@ -13,27 +13,27 @@ import type { NodeObjects, NodesSnapshot, PoolPolicy } from '@gardener-inplace/r
 import { readNode } from '../loop/cached-objects.js';
 import {
   type ClusterCaches,
-  isTaken,
+  isInUpdate,
   nodeNameOf,
+  nodesInUpdate,
   podsOn,
-  takenNodes,
   valuesOf,
 } from '../loop/cluster-caches.js';
 import type { LoopDriver } from '../loop/driver.js';
-import { find } from '../loop/live-nodes.js';
+import { getIfExists } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { readShootInfo, type ShootInfo } from '../loop/shoot-info.js';
 import {
   belongsTo,
-  namespaceOf,
+  collectPoolWorkloads,
   collectWorkloadObjects,
+  namespaceOf,
   type StoredRollout,
-  workloadsAround,
 } from '../loop/workloads.js';
 
 /** A pool that is known by the labels of its nodes, and keeps its record in a Lease. */
 export interface NodePoolSource {
-  /** Its key in the work queue. */
+  /** The pool's key in the work queue. */
   readonly pool: string;
   /** A node with all of these labels belongs to the pool. */
   readonly labels: Readonly<Record<string, string>>;
@@ -64,7 +64,7 @@ export type NodePoolObjects = Required<NodeObjects> &
   Pick<NodesSnapshot, 'resourceSlices'> &
   Polled;
 
-/** The cost of its reads grows with the pool, not with the cluster. */
+/** Reads one pool. The cost of its reads grows with the pool, not with the cluster. */
 export interface NodePoolReader extends Pick<
   LoopDriver,
   'poolsOfNode' | 'poolsOfPod' | 'poolsOfBudget'
@@ -84,7 +84,10 @@ export interface NodePoolReader extends Pick<
   ignoreWorkloads(): void;
 }
 
-/** The nodes, namespaces and workloads whose changes cause a new plan. */
+/**
+ * The reader's interest is the nodes, namespaces and workloads whose changes cause a new plan. With
+ * this value, only changes of the pool's own nodes do.
+ */
 const noInterest = {
   nodes: new Set<string>(),
   namespaces: new Set<string>(),
@@ -108,7 +111,7 @@ export function createNodePoolReader(
     lease: KubeObject | undefined,
   ): Omit<NodePoolObjects, keyof Polled> {
     const names = new Set(nodes.map(nameOf));
-    const { workloads, ...objects } = workloadsAround(caches, names, source.storedIn(lease));
+    const { workloads, ...objects } = collectPoolWorkloads(caches, names, source.storedIn(lease));
     interest = {
       nodes: names,
       namespaces: new Set(objects.pods.map(namespaceOf)),
@@ -134,7 +137,7 @@ export function createNodePoolReader(
     const selected = cached.budgets.length === 0 ? [] : await listNodes(marks.selected, signal);
     const roles = members.some(isControlPlaneNode) ? controlPlaneLabels : [];
     const controlPlane = (await Promise.all(roles.map((role) => listNodes(role, signal)))).flat();
-    const others = [...cached.nodes, ...selected, ...controlPlane].filter(
+    const nonMembers = [...cached.nodes, ...selected, ...controlPlane].filter(
       (node) => !isMember(node),
     );
 
@@ -144,31 +147,36 @@ export function createNodePoolReader(
       ? cached.nodes.filter((node) => isMember(node) && !memberNames.has(nameOf(node)))
       : [];
     const unlistedNow = await Promise.all(
-      unlisted.map((node) => find<Node>(target, resources.nodes, { name: nameOf(node) }, signal)),
+      unlisted.map((node) =>
+        getIfExists<Node>(target, resources.nodes, { name: nameOf(node) }, signal),
+      ),
     );
     const departed = unlistedNow.filter((node) => node !== undefined);
 
-    const nodes = lastOfEachName([...others, ...departed, ...members]);
+    const nodes = lastOfEachName([...nonMembers, ...departed, ...members]);
     return { ...cached, ...collectObjects(nodes, cached.lease) };
   }
 
   function isAffectedBy(node: CheckedObject<Node>): boolean {
     if (isMember(node)) return true;
     if (interest === noInterest) return false;
-    return isTaken(node) || interest.nodes.has(nameOf(node));
+    return isInUpdate(node) || interest.nodes.has(nameOf(node));
   }
 
   return {
     async poll(signal) {
       const shootInfo = policy.window === 'shoot' ? await readShootInfo(target, signal) : undefined;
-      return { shootInfo, lease: await find(target, resources.leases, source.lease, signal) };
+      return {
+        shootInfo,
+        lease: await getIfExists(target, resources.leases, source.lease, signal),
+      };
     },
     cached(polled) {
       const members = caches.nodes.list().filter(isMember);
       const controlPlane = members.some(isControlPlaneNode)
         ? caches.nodes.list().filter(isControlPlaneNode)
         : [];
-      const nodes = valuesOf([...new Set([...takenNodes(caches), ...controlPlane, ...members])]);
+      const nodes = valuesOf([...new Set([...nodesInUpdate(caches), ...controlPlane, ...members])]);
       return { ...polled, ...collectObjects(nodes, polled.lease) };
     },
     withLiveNodes,

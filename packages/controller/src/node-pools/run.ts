@@ -12,20 +12,22 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import type { NodeObjects } from '@gardener-inplace/rollout';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
-import { deletionWarnings } from '../loop/events.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';
 import { isListing } from '../loop/outage.js';
-import { namespaceWarnings } from '../loop/workloads.js';
-import { createNodePoolDriver, type NodePoolKind, type NodePoolPlan } from './driver.js';
+import { deletionWarnings, namespaceWarnings } from '../loop/pool-status.js';
+import { createNodePoolDriver } from './driver.js';
 import { createFailureHandler } from './failures.js';
+import type { NodePoolKind, NodePoolPlan } from './pool-kind.js';
 import { drainCheckObjects } from './reader.js';
 
 type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
 
 /** `ConductorOptions` describes these. */
-interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOptions['calling']> {
+interface NodePoolOptions<PoolPlan extends NodePoolPlan, Snapshot> extends NonNullable<
+  LoopOptions['calling']
+> {
   readonly target: KubeClient;
-  readonly isFinal?: ((plan: P) => boolean) | undefined;
+  readonly isFinal?: ((plan: PoolPlan) => boolean) | undefined;
   readonly dryRun?: 'client' | 'server' | undefined;
   readonly clock?: Clock | undefined;
   readonly recorder?: EventRecorder | undefined;
@@ -33,15 +35,15 @@ interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOpt
   readonly onWatching?:
     | ((checks: { readonly live: Check; readonly ready: Check }) => void)
     | undefined;
-  readonly onStart?: ((plan: P, objectsOf: ObjectsOf) => Promise<void> | void) | undefined;
-  readonly onPlan?: ((plan: P, objectsOf: ObjectsOf) => void) | undefined;
-  readonly onApplied?: ((plan: P, snapshot: S) => void) | undefined;
+  readonly onStart?: ((plan: PoolPlan, objectsOf: ObjectsOf) => Promise<void> | void) | undefined;
+  readonly onPlan?: ((plan: PoolPlan, objectsOf: ObjectsOf) => void) | undefined;
+  readonly onApplied?: ((plan: PoolPlan, snapshot: Snapshot) => void) | undefined;
   readonly onWarning?: ((text: string) => void) | undefined;
   /** While this returns true, an outage may last any time. */
   readonly isBusy?: (() => boolean) | undefined;
 }
 
-type Ending<P> = { readonly plan: P } | { readonly error: unknown };
+type Ending<PoolPlan> = { readonly plan: PoolPlan } | { readonly error: unknown };
 
 /** Changes come in bursts, so a pass waits this long to handle them all at once. */
 const settleMilliseconds = 250;
@@ -52,11 +54,11 @@ const stuckMilliseconds = 10 * 60_000;
  * Runs the loop for one pool until a plan is final, the signal aborts, or an outage has lasted too
  * long.
  */
-export async function runNodePool<P extends NodePoolPlan, S>(
-  kind: NodePoolKind<P, S>,
-  options: NodePoolOptions<P, S>,
+export async function runNodePool<PoolPlan extends NodePoolPlan, Snapshot>(
+  kind: NodePoolKind<PoolPlan, Snapshot>,
+  options: NodePoolOptions<PoolPlan, Snapshot>,
   signal: AbortSignal,
-): Promise<P | undefined> {
+): Promise<PoolPlan | undefined> {
   const {
     dryRun,
     clock = systemClock,
@@ -69,8 +71,8 @@ export async function runNodePool<P extends NodePoolPlan, S>(
 
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
-  let ending: Ending<P> | undefined;
-  function endWith(outcome: Ending<P>): void {
+  let ending: Ending<PoolPlan> | undefined;
+  function endWith(outcome: Ending<PoolPlan>): void {
     // The caller's signal makes running requests fail, and those errors do not count.
     if ('plan' in outcome || !signal.aborted) ending ??= outcome;
     stop();
@@ -167,6 +169,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
       if (source !== 'watch') failures.onFailure(error);
     },
   });
+  loop.enqueue(kind.pool);
 
   // The first lists of a large cluster may take longer than any limit, so the time counts from the
   // first pass.

@@ -21,11 +21,11 @@ import {
   type PossibleMarks,
   trackPossibleMarks,
 } from '@gardener-inplace/rollout/internal';
-import { find } from '../loop/live-nodes.js';
+import { getIfExists } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
 
-/** Its state is only in memory, and is safe to lose. */
+/** Tracks the marks of one conductor. Its state is only in memory, and is safe to lose. */
 export interface UnusedMarks {
   /** Notes which marks may be on the nodes. Call it with each plan. */
   note(snapshot: ConductorSnapshot, plan: ConductorPlan): void;
@@ -44,7 +44,7 @@ export interface UnusedMarks {
 }
 
 /** `ConductorOptions` describes these. */
-interface Options {
+interface UnusedMarksOptions {
   readonly target: KubeClient;
   readonly pool: string;
   readonly dryRun?: string | undefined;
@@ -57,7 +57,7 @@ const evictionRule = { apiGroups: [''], resources: ['pods/eviction'], verbs: ['c
 
 /** After this time, a denied write is tried again and a missing right is checked again. */
 const retryMilliseconds = 60_000;
-/** This is well within the 30 seconds that a pod has to stop. */
+/** The time limit of `withdraw`. It is well within the 30 seconds that a pod has to stop. */
 const withdrawMilliseconds = 10_000;
 /** A withdrawal may conflict, because kubelets and other conductors write to the nodes too. */
 const maxWithdrawAttempts = 5;
@@ -69,7 +69,7 @@ export function createUnusedMarks({
   clock = systemClock,
   onWrite,
   onWarning,
-}: Options): UnusedMarks {
+}: UnusedMarksOptions): UnusedMarks {
   /** The monotonic time of the last denial of an optional mark, by the purpose of its write. */
   const deniedAt = new Map<string, number>();
   let hasWarnedOfRequiredMark = false;
@@ -104,7 +104,7 @@ export function createUnusedMarks({
     const isInDoubt = isForbidden || !lastReview.mayEvict;
     if (isInDoubt && clock.monotonic() - lastReview.at >= retryMilliseconds) {
       // A server that has just restarted denies everything for a moment, so a right that was there
-      // has to be denied twice.
+      // has to be denied twice. Any patience above 0 makes `missingAccess` ask a second time.
       const patienceMilliseconds = lastReview.mayEvict ? 1 : 0;
       // If the review gets no answer, the conductor tries to drain, because a drain can be canceled
       // and a selection cannot.
@@ -139,7 +139,7 @@ export function createUnusedMarks({
 
   /** Removes the marks from the pool's nodes. Resolves to the reason of the first failed write. */
   async function withdrawOnce(signal: AbortSignal): Promise<string | undefined> {
-    const lease = await find(target, resources.leases, conductorLease(pool), signal);
+    const lease = await getIfExists(target, resources.leases, conductorLease(pool), signal);
     const { items: nodes } = await listAll<Node>(target, resources.nodes, {
       labelSelector: `${marks.pool}=${pool}`,
       signal,

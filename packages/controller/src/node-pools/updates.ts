@@ -8,7 +8,7 @@ import {
   isDueForUpdate,
   type UpdateOrder,
 } from '@gardener-inplace/rollout/internal';
-import { mayPass } from '../loop/outage.js';
+import { isRetriable } from '../loop/outage.js';
 import { beginUpdate } from './begin-update.js';
 import { callUpdate } from './call-update.js';
 import { createNodeRequests, type NodeRequests } from './node-requests.js';
@@ -33,7 +33,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal): Updates
   const { client, lease, clock, onWarning } = options;
   const notesLease = { namespace: lease.namespace, name: `${lease.name}-updates` };
   const signsOfLife = createSignsOfLife(client, notesLease, clock);
+  /** Aborts when `close` is called, so that no further update begins. */
   const closing = new AbortController();
+  /** Aborts when the last update has ended, so that the notes are no longer renewed. */
   const closed = new AbortController();
   const renewing = signsOfLife.renew(closed.signal, (error) =>
     onWarning(`cannot show that updates are running: ${describeError(error)}; retrying`),
@@ -128,7 +130,7 @@ async function writeResult(
 function limitRetriesWhileStopping({ stop, closing }: UpdateContext): (error: unknown) => boolean {
   let retriesLeft = retriesWhileStopping;
   return (error) => {
-    const isHopeless = closing.aborted && !mayPass(error);
+    const isHopeless = closing.aborted && !isRetriable(error);
     if (stop.aborted || isHopeless) retriesLeft -= 1;
     return retriesLeft < 0;
   };

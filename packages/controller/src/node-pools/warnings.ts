@@ -26,6 +26,7 @@ export function warnOnStandardError(
 
 const maxCauses = 8;
 const maxObjectLength = 500;
+/** Matches the names of fields that may hold credentials. */
 const credentialKey = /pass|secret|token|key|auth|cookie|credential/i;
 
 /**
