@@ -238,7 +238,7 @@ export const mutations: readonly Mutation[] = [
     'take over a soft taint that was there before',
     '8 foreign marks',
     encode,
-    ["taintOwnerOf(node) ?? ''", 'context.owner'],
+    ['taintOwnerOf(node) ?? noTaintOwner', 'context.owner'],
     { nodes: 2 },
   ),
   mutation(
