@@ -6,26 +6,26 @@ export {
   decodeNode,
   decodeUnclaimed,
   hasOpenAttempt,
-  isAtWork,
+  isAgentUpdatingHost,
   isClaimOver,
-  isOrderOfOthers,
+  isMarkedReadyByGardener,
   isReadyMarkCurrent,
-  isRunOver,
+  hasAttemptEndedSinceClaim,
 } from './node/decode.js';
 export {
   conductorPrefix,
   type DrainNote,
   drainNoteOf,
-  isDenial,
+  isAdmissionDenial,
   type Obstacle,
-  type Room,
+  type CapacitySummary,
   wayBackOwner,
 } from './node/drain-note.js';
-export { encodeEffects, type TaintEffect, timeoutMessage } from './node/encode.js';
+export { encodeEffects, type ExtraEffect, timeoutMessage } from './node/encode.js';
 export {
   isCordonOfMachineController,
   isDrainedByMachineController,
-  isTakenUpElsewhere,
+  hasGardenerBegunDrain,
   isUpdatedByGardenlet,
 } from './node/gardener-components.js';
 export { lint } from './node/lint.js';
@@ -44,7 +44,7 @@ export { stagingOf } from './node/staging.js';
 export {
   hasSoftTaint,
   hasTaintOfRollout,
-  isHard,
+  isHardTaint,
   poolAnnotation,
   taintedBy,
   taintOwnerOf,

@@ -3,7 +3,12 @@ import { marks as keys, type Node } from '@gardener-inplace/api';
 import fc from 'fast-check';
 import { readiness } from '../src/agent.js';
 import { decodeNode, type Leader, lint, phases } from '../src/index.js';
-import { decodeUnclaimed, isAtWork, isClaimOver, isRunOver } from '../src/internal.js';
+import {
+  decodeUnclaimed,
+  isAgentUpdatingHost,
+  isClaimOver,
+  hasAttemptEndedSinceClaim,
+} from '../src/internal.js';
 import { has, nodeWith, type Part, today } from './nodes.js';
 
 const prefix = 'node.machine.sapcloud.io';
@@ -261,7 +266,7 @@ describe('a claim that machine-controller-manager has left behind', () => {
     const nodeMarks = decodeNode(
       nodeWith(has.condition('UpdateSuccessful', '12:05:00'), has.attempt('v2', '12:05:00')),
     ).marks;
-    expect([isClaimOver(nodeMarks), isRunOver(nodeMarks)]).toEqual([false, false]);
+    expect([isClaimOver(nodeMarks), hasAttemptEndedSinceClaim(nodeMarks)]).toEqual([false, false]);
   });
 
   it('is ignored by machine-controller-manager, and so is what the ready mark was for', () => {
@@ -391,7 +396,7 @@ describe('the phase, and whether the agent may be changing the host', () => {
     ],
   ])('%s', (_, parts, phase, atWork) => {
     const state = decodeNode(nodeWith(...parts));
-    expect([state.phase, isAtWork(state)]).toEqual([phase, atWork]);
+    expect([state.phase, isAgentUpdatingHost(state)]).toEqual([phase, atWork]);
   });
 });
 

@@ -8,7 +8,7 @@ import {
   hasExclusionMarks,
   hasLostExclusion,
   hasOwnExclusion,
-  isDenial,
+  isAdmissionDenial,
 } from '../src/internal.js';
 import { encodeEffects } from '../src/marks.js';
 import { has, nodeWith, type Part, today } from './nodes.js';
@@ -185,5 +185,5 @@ it.each([
   ["ValidatingAdmissionPolicy 'guard' with binding 'all' denied request: not now", true],
   ['too many requests', false],
 ])('the answer "%s" to an eviction is a denial: %s', (message, expected) => {
-  expect(isDenial(message)).toBe(expected);
+  expect(isAdmissionDenial(message)).toBe(expected);
 });

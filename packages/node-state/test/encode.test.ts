@@ -404,7 +404,7 @@ describe('the labels and annotations of an effect', () => {
     expect(encodeEffects(node, [effect], shipped)).toBeUndefined();
   });
 
-  it.each<[Effect | internal.TaintEffect, object]>([
+  it.each<[Effect | internal.ExtraEffect, object]>([
     ['ask before reboot', { [marks.reboot]: 'ask' }],
     ['join queue', { [marks.waitingSince]: later }],
     ['disown exclusion', { [marks.excludedByUs]: null }],

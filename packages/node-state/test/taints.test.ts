@@ -6,10 +6,10 @@ import {
   encodeEffects,
   hasSoftTaint,
   hasTaintOfRollout,
-  isHard,
+  isHardTaint,
   readMarks,
   taintedBy,
-  type TaintEffect,
+  type ExtraEffect,
 } from '../src/internal.js';
 import { has, nodeWith, type Part, softTaint, today } from './nodes.js';
 
@@ -91,11 +91,11 @@ it.each([
   ['node.kubernetes.io/unschedulable', 'NoSchedule', false],
   ['inplace.gardener.cloud/closed', 'NoSchedule', false],
 ])('the taint %s:%s is one with which others keep pods off: %s', (key, effect, expected) => {
-  expect(isHard({ key, effect })).toBe(expected);
+  expect(isHardTaint({ key, effect })).toBe(expected);
 });
 
 describe('the patch for a taint', () => {
-  type Effects = readonly (Effect | TaintEffect)[];
+  type Effects = readonly (Effect | ExtraEffect)[];
 
   const bodyOf = (parts: readonly Part[], effects: Effects, pool?: string) => {
     const node = nodeWith(...parts);
@@ -202,7 +202,7 @@ describe('the patch for a taint', () => {
   });
 
   // The status subresource drops the spec.
-  it.each<[string, readonly Part[], TaintEffect, object | undefined]>([
+  it.each<[string, readonly Part[], ExtraEffect, object | undefined]>([
     ['records no owner for a taint that it cannot write', [], 'add soft taint', { [ownerKey]: '' }],
     ['keeps the owner of an existing taint', [tainted, by('us')], 'add soft taint', undefined],
     [

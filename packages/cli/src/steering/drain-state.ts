@@ -8,7 +8,7 @@ import {
   drainNoteOf,
   hasOpenAttempt,
   isDrainedByMachineController,
-  isTakenUpElsewhere,
+  hasGardenerBegunDrain,
   isUpdatedByGardenlet,
   readableNode,
 } from '@gardener-inplace/node-state/internal';
@@ -77,7 +77,7 @@ function hasMarksOfGardener(node: Node, nodeMarks: NodeMarks): boolean {
   // A claimed node belongs to our controller until Gardener's shows that it has taken it up.
   return nodeMarks.claim === undefined
     ? isDrainedByMachineController(nodeMarks)
-    : isTakenUpElsewhere(nodeMarks);
+    : hasGardenerBegunDrain(nodeMarks);
 }
 
 /** Whether `roll` has cordoned the node, and has not yet handed it over to Gardener. */

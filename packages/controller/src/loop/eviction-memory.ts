@@ -1,7 +1,7 @@
 // Remembers how the API server has answered recent evictions, so that plans know when to retry an
 // eviction and how often it was tried.
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
-import { isDenial } from '@gardener-inplace/node-state/internal';
+import { isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import type { EvictionAnswer } from '@gardener-inplace/rollout';
 import { evictionIntervalMilliseconds } from '@gardener-inplace/rollout/drain';
 
@@ -84,7 +84,7 @@ function nextAnswer(
 /** Translates the result of `evictPod` into the planner's terms, and chooses when to retry. */
 export function interpretEvictionOutcome(result: EvictionOutcome): EvictionResponse {
   const message = messageOf(result);
-  if (isDenial(message)) return interpretDenial(result, message);
+  if (isAdmissionDenial(message)) return interpretDenial(result, message);
 
   switch (result.outcome) {
     case 'accepted':

@@ -2,7 +2,7 @@
 // most of the work is to decide which claim, ready mark and attempt belong to the current update.
 import type { Node } from '@gardener-inplace/api';
 import type { Attempt } from './attempt.js';
-import { isTakenUpElsewhere } from './gardener-components.js';
+import { hasGardenerBegunDrain } from './gardener-components.js';
 import { claimId, isLastUpdateFor, type NodeMarks, readMarks } from './marks.js';
 import type { Phase } from './phase.js';
 
@@ -48,7 +48,7 @@ export function derivePhase(nodeMarks: NodeMarks): Phase {
 
   if (isClaimed) return 'Draining';
   if (!candidate) return 'Idle';
-  if (isTakenUpElsewhere(nodeMarks)) return 'Draining';
+  if (hasGardenerBegunDrain(nodeMarks)) return 'Draining';
   return selected ? 'Selected' : 'Candidate';
 }
 
@@ -76,8 +76,9 @@ export function isReadyMarkCurrent(nodeMarks: NodeMarks): boolean {
   if (!nodeMarks.ready) return false;
 
   const hasResult = nodeMarks.results.length > 0;
-  if (isOrderOfOthers(nodeMarks)) return hasResult || !hasAttemptEndedSinceCondition(nodeMarks);
-  return isReadyMarkForClaim(nodeMarks) && (hasResult || !isRunOver(nodeMarks));
+  if (isMarkedReadyByGardener(nodeMarks))
+    return hasResult || !hasAttemptEndedSinceCondition(nodeMarks);
+  return isReadyMarkForClaim(nodeMarks) && (hasResult || !hasAttemptEndedSinceClaim(nodeMarks));
 }
 
 /** Whether the ready mark names the node's claim. On a node without a claim, it must name none. */
@@ -96,7 +97,7 @@ function hasAttemptEndedSinceCondition({ claim, attempt, reasonSince = '' }: Nod
  * `ReadyForUpdate`. We write ours together with the annotations `ready-for` and `ready-since`, so a
  * condition without them, or newer than them, is theirs.
  */
-export function isOrderOfOthers(nodeMarks: NodeMarks): boolean {
+export function isMarkedReadyByGardener(nodeMarks: NodeMarks): boolean {
   const { reason, reasonSince, claim, readyFor, readySince } = nodeMarks;
   if (reason !== 'ReadyForUpdate' || reasonSince === undefined) return false;
 
@@ -108,7 +109,7 @@ export function isOrderOfOthers(nodeMarks: NodeMarks): boolean {
 }
 
 /** Whether an attempt has ended since the node was claimed. */
-export function isRunOver({ attempt, claim }: NodeMarks): boolean {
+export function hasAttemptEndedSinceClaim({ attempt, claim }: NodeMarks): boolean {
   if (attempt?.ended === undefined || claim === undefined) return false;
   return Date.parse(attempt.ended) > Date.parse(claim.since);
 }
@@ -145,7 +146,7 @@ export function attemptAtOtherTarget(nodeMarks: NodeMarks): Attempt | undefined 
   if (attempt?.target === undefined || claim === undefined) return undefined;
   if (attempt.target === claim.target) return undefined;
 
-  const endedBeforeClaim = attempt.ended !== undefined && !isRunOver(nodeMarks);
+  const endedBeforeClaim = attempt.ended !== undefined && !hasAttemptEndedSinceClaim(nodeMarks);
   const isOfLastUpdate = endedBeforeClaim && isLastUpdateFor(nodeMarks, attempt.target);
   return isOfLastUpdate ? undefined : attempt;
 }
@@ -154,7 +155,7 @@ export function attemptAtOtherTarget(nodeMarks: NodeMarks): Attempt | undefined 
  * Whether the agent may be changing the host. On a node that has failed by its deadline, the
  * agent's attempt is still running.
  */
-export function isAtWork({ phase, marks: nodeMarks }: NodeState): boolean {
+export function isAgentUpdatingHost({ phase, marks: nodeMarks }: NodeState): boolean {
   return phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(nodeMarks));
 }
 

@@ -51,7 +51,7 @@ export interface Obstacle {
    */
   readonly isSelfMade?: boolean | undefined;
   /** Set if evicted pods found no node. */
-  readonly room?: Room | undefined;
+  readonly room?: CapacitySummary | undefined;
 }
 
 /**
@@ -59,7 +59,7 @@ export interface Obstacle {
  * that take pods, the number of pods on the pool's other nodes, and a hash of the other relevant
  * facts.
  */
-export type Room = Readonly<Record<'nodes' | 'pods' | 'hash', number>>;
+export type CapacitySummary = Readonly<Record<'nodes' | 'pods' | 'hash', number>>;
 
 const room = object({ nodes: amount, pods: amount, hash: amount }, ['nodes', 'pods', 'hash']);
 const noteShape = object({
@@ -94,7 +94,8 @@ export function drainNoteOf({ metadata }: Node, since?: string): DrainNote {
  * Whether an eviction response is a denial by a webhook or an admission policy. A denial may come
  * with any status code.
  */
-export const isDenial = (message: string): boolean => /denied (the )?request/.test(message);
+export const isAdmissionDenial = (message: string): boolean =>
+  /denied (the )?request/.test(message);
 
 /** A conductor owns its cordon under the name of its Lease, which begins with this prefix. */
 export const conductorPrefix = 'inplace-conductor-';

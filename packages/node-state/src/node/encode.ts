@@ -56,7 +56,7 @@ interface WriterContext extends EncodeContext {
  * The effects that are not in the table of transitions, because they depend on more than the node's
  * phase. The soft taint is the `PreferNoSchedule` taint of nodes that wait for their update.
  */
-export type TaintEffect =
+export type ExtraEffect =
   | 'add soft taint'
   | 'suspend soft taint'
   | 'remove soft taint'
@@ -66,7 +66,7 @@ export type TaintEffect =
   | 'disown exclusion'
   | 'forget attempt';
 
-export type AnyEffect = Effect | TaintEffect;
+export type AnyEffect = Effect | ExtraEffect;
 
 /**
  * Turns the effects of one transition into one patch, or returns undefined if the node already has

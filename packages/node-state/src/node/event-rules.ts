@@ -2,7 +2,11 @@
 // and an event without an entry follows its row exactly. The tables are grouped by the step of
 // next.ts that applies them. The planner in `rollout` reads only the rows, and has its own checks.
 import { type Report, reportFailure, reportStart, reportSuccess } from './agent-events.js';
-import { attemptAtOtherTarget, isOrderOfOthers, isRunOver } from './decode.js';
+import {
+  attemptAtOtherTarget,
+  isMarkedReadyByGardener,
+  hasAttemptEndedSinceClaim,
+} from './decode.js';
 import type { Claim, NodeMarks } from './marks.js';
 import type { Phase } from './phase.js';
 import type { Effect, NodeEvent } from './transitions.js';
@@ -102,7 +106,7 @@ export const claimRenewals: ByEvent<(nodeMarks: NodeMarks, now: string) => Claim
  */
 function renewUsedClaim(nodeMarks: NodeMarks, now: string): Claim | undefined {
   const { claim, attempt } = nodeMarks;
-  if (claim === undefined || !isRunOver(nodeMarks)) return undefined;
+  if (claim === undefined || !hasAttemptEndedSinceClaim(nodeMarks)) return undefined;
 
   const ended = attempt?.ended ?? now;
   return { target: claim.target, since: Date.parse(ended) > Date.parse(now) ? ended : now };
@@ -120,7 +124,7 @@ export const claimOverrides: ByEvent<(nodeMarks: NodeMarks, newClaim: Claim) => 
 function continuePreviousClaim(nodeMarks: NodeMarks, newClaim: Claim): Claim {
   const { claim, reasonSince } = nodeMarks;
   if (claim !== undefined) return claim;
-  if (reasonSince === undefined || !isOrderOfOthers(nodeMarks)) return newClaim;
+  if (reasonSince === undefined || !isMarkedReadyByGardener(nodeMarks)) return newClaim;
   return { target: newClaim.target, since: reasonSince };
 }
 

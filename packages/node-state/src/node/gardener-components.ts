@@ -7,7 +7,7 @@ import type { NodeMarks } from './marks.js';
  * Whether Gardener has begun the node's drain. machine-controller-manager reports the progress of a
  * drain only in the condition.
  */
-export function isTakenUpElsewhere({ reason }: NodeMarks): boolean {
+export function hasGardenerBegunDrain({ reason }: NodeMarks): boolean {
   return reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
 }
 
@@ -20,7 +20,7 @@ export function isTakenUpElsewhere({ reason }: NodeMarks): boolean {
  *   inPlaceUpdate)
  */
 export function isDrainedByMachineController(nodeMarks: NodeMarks): boolean {
-  if (isTakenUpElsewhere(nodeMarks)) return true;
+  if (hasGardenerBegunDrain(nodeMarks)) return true;
 
   const { candidate, selected, reason, results } = nodeMarks;
   if (!candidate || !selected) return false;

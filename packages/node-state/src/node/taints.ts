@@ -73,7 +73,7 @@ export const withoutSoftTaint = (node: Node): readonly Taint[] =>
  * Whether a taint keeps pods off the node. Kubernetes' own taints do not count, because they only
  * mirror the node's conditions and its cordon. Neither does our taint `closed`.
  */
-export function isHard({ key, effect }: Taint): boolean {
+export function isHardTaint({ key, effect }: Taint): boolean {
   if (effect !== 'NoSchedule' && effect !== 'NoExecute') return false;
   return !key.startsWith('node.kubernetes.io/') && key !== marks.closed;
 }
@@ -81,7 +81,7 @@ export function isHard({ key, effect }: Taint): boolean {
 /** Formats the annotation that records which hard taints a node had when its update began. */
 export const taintsBefore = (node: Node): string =>
   taintsOf(node)
-    .filter(isHard)
+    .filter(isHardTaint)
     .map(({ key }) => key)
     .join(',');
 

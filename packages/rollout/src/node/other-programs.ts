@@ -5,13 +5,13 @@ import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import {
   conductorPrefix,
   drainNoteOf,
-  isOrderOfOthers,
+  isMarkedReadyByGardener,
   isUpdatedByGardenlet,
 } from '@gardener-inplace/node-state/internal';
 
 /** When the node was marked ready for its agent. Undefined if that is unknown. */
 export const readyMarkSince = (nodeMarks: NodeMarks): string | undefined =>
-  isOrderOfOthers(nodeMarks) ? nodeMarks.reasonSince : nodeMarks.readySince;
+  isMarkedReadyByGardener(nodeMarks) ? nodeMarks.reasonSince : nodeMarks.readySince;
 
 /**
  * How far gardenlet has come before it marks the node ready: the agent has asked for a drain, or

@@ -1,6 +1,6 @@
 import { marks, type Node, type Taint } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
-import { isHard } from '@gardener-inplace/node-state/internal';
+import { isHardTaint } from '@gardener-inplace/node-state/internal';
 import { findCondition, isReady, isTerminating } from '../objects/helpers.js';
 import { updateTimes } from './history.js';
 
@@ -24,7 +24,7 @@ const isStartupTaint = ({ key }: Taint): boolean =>
  * The key of a startup taint that still keeps pods off the node. Such a node counts as unavailable.
  */
 export const startingTaint = (node: Node): string | undefined =>
-  node.spec?.taints?.find((taint) => isHard(taint) && isStartupTaint(taint))?.key;
+  node.spec?.taints?.find((taint) => isHardTaint(taint) && isStartupTaint(taint))?.key;
 
 /**
  * How long a new taint holds up a release. It is limited because a user may have set the taint
@@ -55,7 +55,9 @@ export function taintOfUpdate(
   ]);
   return node.spec?.taints?.find(
     (taint) =>
-      isHard(taint) && !known.has(taint.key) && (before !== undefined || isStartupTaint(taint)),
+      isHardTaint(taint) &&
+      !known.has(taint.key) &&
+      (before !== undefined || isStartupTaint(taint)),
   )?.key;
 }
 

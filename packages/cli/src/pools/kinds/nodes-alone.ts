@@ -1,6 +1,6 @@
 // Implements `Pool` for a pool of Gardener whose machines are not visible. The pool then consists
 // of all nodes with the same pool label, and its strategy is unknown.
-import { isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
+import { hasGardenerBegunDrain } from '@gardener-inplace/node-state/internal';
 import { explainNodePool, holdOf, type NodePool, type PoolPolicy } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../../command-line/command.js';
@@ -47,7 +47,7 @@ export const emptyPool = (name: string): NodePool => ({
 
 /** Whether our controller has claimed a node. It respects holds in a pool of either strategy. */
 const hasOurClaim = ({ members }: NodePool): boolean =>
-  members.some(({ marks }) => marks.claim !== undefined && !isTakenUpElsewhere(marks));
+  members.some(({ marks }) => marks.claim !== undefined && !hasGardenerBegunDrain(marks));
 
 /**
  * Whether `roll` has an unfinished rollout in which nothing else has selected a node. A Lease alone

@@ -1,7 +1,11 @@
 // What follows from a canceled drain: which nodes to leave alone, and until when.
 import { marks, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
-import { drainNoteOf, type Obstacle, type Room } from '@gardener-inplace/node-state/internal';
+import {
+  drainNoteOf,
+  type Obstacle,
+  type CapacitySummary,
+} from '@gardener-inplace/node-state/internal';
 import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasForceCondition } from '../../drain/force.js';
@@ -90,7 +94,7 @@ function roomAround(
   name: string,
   budget: PodDisruptionBudget,
   at: string,
-): Room {
+): CapacitySummary {
   const all = new Map(
     [...(facts.otherNodes?.() ?? []), ...facts.nodes].map((node) => [nameOf(node), node]),
   );

@@ -1,6 +1,6 @@
 import type { Node } from '@gardener-inplace/api';
 import { holdsSlot, type NodeState } from '@gardener-inplace/node-state';
-import { isRunOver } from '@gardener-inplace/node-state/internal';
+import { hasAttemptEndedSinceClaim } from '@gardener-inplace/node-state/internal';
 import { conductedSince } from '../../node/other-programs.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { endOfDelay } from '../../node/load-balancers.js';
@@ -25,7 +25,7 @@ export const needsSlot = (pool: RolloutPool, member: RolloutNode): boolean =>
 
 /** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
 const isUntouched = ({ phase, marks }: NodeState): boolean =>
-  phase === 'Draining' ? !isRunOver(marks) : !holdsSlot(phase);
+  phase === 'Draining' ? !hasAttemptEndedSinceClaim(marks) : !holdsSlot(phase);
 
 /**
  * A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update

@@ -1,5 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
-import { isDenial } from '@gardener-inplace/node-state/internal';
+import { isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
 import { describeDrainBlocker } from '../../drain/budgets.js';
 import { isUnreachable } from '../../drain/force.js';
@@ -196,7 +196,7 @@ function podsReason(rollout: RolloutContext, member: RolloutNode, drain: Drain):
     );
   }
   if (refused !== undefined) {
-    const code = isDenial(refused.detail)
+    const code = isAdmissionDenial(refused.detail)
       ? refusals.blocked
       : (own(refusals, refused.outcome) ?? refusals.error);
     return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`, ordinary);

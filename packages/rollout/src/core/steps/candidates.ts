@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { transitionFor } from '@gardener-inplace/node-state';
-import { isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
+import { hasGardenerBegunDrain } from '@gardener-inplace/node-state/internal';
 import { findCondition } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
@@ -43,7 +43,7 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
     ) {
       return undefined;
     }
-    if (!isTakenUpElsewhere(nodeMarks)) return letGo(rollout, member);
+    if (!hasGardenerBegunDrain(nodeMarks)) return letGo(rollout, member);
     const why = 'the machine controller would otherwise keep draining the node';
     return decide(
       'repair',

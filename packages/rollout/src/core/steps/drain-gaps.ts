@@ -2,7 +2,7 @@
 // cannot record its downtime, so a running one regularly notes that it is evicting. Time that no
 // note covers is a gap.
 import type { Pod } from '@gardener-inplace/api';
-import { type DrainNote, isDenial } from '@gardener-inplace/node-state/internal';
+import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { evictionIntervalMilliseconds, hasDrainLimit } from '../../drain/force.js';
 import { overriddenBudgets } from '../../drain/override.js';
 import { type EvictionAnswer, whyLeaving } from '../../drain/plan.js';
@@ -103,7 +103,7 @@ export function observeEvictionAttempts(
  */
 const isEvictionDecided = ({ outcome, detail }: EvictionAnswer): boolean =>
   ['accepted', 'blocked', 'several-budgets'].includes(outcome) ||
-  isDenial(detail) ||
+  isAdmissionDenial(detail) ||
   detail.includes('failed calling webhook');
 
 /**

@@ -1,7 +1,7 @@
 // When a drain without progress waits longer than the default timeout, because giving the node back
 // would only repeat the disruption.
 import type { Pod } from '@gardener-inplace/api';
-import { type DrainNote, isDenial } from '@gardener-inplace/node-state/internal';
+import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { covers } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
@@ -79,7 +79,7 @@ function isLeftToOperator(
   const answer =
     own(cluster.evictions, pod.metadata?.uid ?? '') ??
     (refusal?.pod === podName(pod) ? refusal : undefined);
-  if (isDenial(answer?.detail ?? '')) return true;
+  if (isAdmissionDenial(answer?.detail ?? '')) return true;
   const eviction = disruptions.on(node).find((each) => each.pod === pod);
   if (eviction?.blocker !== undefined) return eviction.blocker.code === 'IMPOSSIBLE_BUDGET';
   // The budget allows evictions again, which is what the drain was waiting for. The drain must not

@@ -10,7 +10,7 @@ import {
   isDrainedByMachineController,
   nodePatch,
   type Obstacle,
-  type TaintEffect,
+  type ExtraEffect,
 } from '@gardener-inplace/node-state/internal';
 import type { Blocker } from '../../objects/blocker.js';
 import { decide, type Decision, type DecisionKind, type Write } from '../../objects/write.js';
@@ -73,7 +73,7 @@ type Marked = Pick<RolloutNode, 'node' | 'marks'> & Partial<Pick<RolloutNode, 's
 export function markNode(
   { policy, now, id: pool }: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
   { node, marks, selection }: Marked,
-  effects: readonly (Effect | TaintEffect)[],
+  effects: readonly (Effect | ExtraEffect)[],
   facts: { claim?: Claim; message?: string; obstacle?: Obstacle | undefined } = {},
 ): readonly Write[] {
   const { vocabulary, owner } = policy;

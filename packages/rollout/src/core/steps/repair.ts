@@ -3,8 +3,8 @@ import {
   hasLostExclusion,
   isClaimOver,
   isReadyMarkCurrent,
-  isTakenUpElsewhere,
-  type TaintEffect,
+  hasGardenerBegunDrain,
+  type ExtraEffect,
 } from '@gardener-inplace/node-state/internal';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { readyMarkSince } from '../../node/other-programs.js';
@@ -25,7 +25,7 @@ export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
       : decide('repair', `Node/${member.name}`, why, markNode(rollout, member, effects));
   });
 
-type Repair = readonly [why: string, effects: readonly (Effect | TaintEffect)[]];
+type Repair = readonly [why: string, effects: readonly (Effect | ExtraEffect)[]];
 
 function findRepair(rollout: UpdateContext, member: RolloutNode): Repair | undefined {
   const { marks, phase, isUpdated } = member;
@@ -99,6 +99,6 @@ function mayUnselect(
   return (
     phase === 'Draining' &&
     marks.claim !== undefined &&
-    !(hasMachineController && isTakenUpElsewhere(marks))
+    !(hasMachineController && hasGardenerBegunDrain(marks))
   );
 }

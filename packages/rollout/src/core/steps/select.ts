@@ -2,7 +2,7 @@ import { marks, type Node, resources } from '@gardener-inplace/api';
 import { isControlPlaneNode, isMoment } from '@gardener-inplace/api/helpers';
 import { holdsSlot, type Phase, transitionFor } from '@gardener-inplace/node-state';
 import {
-  isOrderOfOthers,
+  isMarkedReadyByGardener,
   isUpdatedByGardenlet,
   poolNamedIn,
   readMarks,
@@ -153,7 +153,7 @@ function pendingGrant<N extends RolloutNode>(
     isUnused(rollout, member, slot);
   // A claim that is younger than the other orchestrator's ready mark would revoke it.
   const ordered =
-    (phase === 'Ready' || phase === 'Updating') && isOrderOfOthers(nodeMarks)
+    (phase === 'Ready' || phase === 'Updating') && isMarkedReadyByGardener(nodeMarks)
       ? nodeMarks.reasonSince
       : undefined;
   const isTakenUp = phase === 'Draining' || phase === 'Failed' || ordered !== undefined;

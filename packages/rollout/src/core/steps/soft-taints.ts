@@ -1,7 +1,7 @@
 import {
   hasSoftTaint,
   hasTaintOfRollout,
-  type TaintEffect,
+  type ExtraEffect,
   taintOwnerOf,
 } from '@gardener-inplace/node-state/internal';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
@@ -22,7 +22,7 @@ const needsTaint = (
 export function planCandidateTaint(
   rollout: UpdateContext,
   member: RolloutNode,
-): readonly TaintEffect[] {
+): readonly ExtraEffect[] {
   // machine-controller-manager taints before it labels. Without an owner, its taint goes with the
   // rollout.
   if (member.settings.isTaintedByManager === true && hasSoftTaint(member.node)) return [];
@@ -37,7 +37,7 @@ export function planCandidateTaint(
 export const planSoftTaints = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (member) => {
     const { name, node, phase } = member;
-    const change = (why: string, effect: TaintEffect) =>
+    const change = (why: string, effect: ExtraEffect) =>
       decide('configure', `Node/${name}`, why, markNode(rollout, member, [effect]));
     const owner = taintOwnerOf(node);
     if (phase === 'Idle') {

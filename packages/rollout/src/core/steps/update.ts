@@ -1,7 +1,11 @@
 import { marks } from '@gardener-inplace/api';
 import { isControlPlaneNode, isMoment } from '@gardener-inplace/api/helpers';
 import { transitionFor } from '@gardener-inplace/node-state';
-import { hasRetryRequest, isAtWork, isRunOver } from '@gardener-inplace/node-state/internal';
+import {
+  hasRetryRequest,
+  isAgentUpdatingHost,
+  hasAttemptEndedSinceClaim,
+} from '@gardener-inplace/node-state/internal';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { claimTime } from '../../node/history.js';
@@ -104,7 +108,7 @@ function drain(rollout: UpdateContext, member: RolloutNode): Decision | undefine
   if (claim === undefined) return undefined;
   // If the pool has returned to the node's version, `planCandidates` cancels the drain.
   if (isOutdatedClaim(member)) return member.isUpdated ? undefined : retarget(rollout, member);
-  if (isRunOver(nodeMarks)) {
+  if (hasAttemptEndedSinceClaim(nodeMarks)) {
     return transition(rollout, member, ['select', 'run-over'], {
       claim: { target: claim.target, since: claimTime(nodeMarks, rollout.now) },
     });
@@ -151,7 +155,7 @@ function answerReboot(rollout: UpdateContext, member: RolloutNode): Decision | u
   const { now } = rollout;
   const answer = (why: string, notes: Record<string, string>) =>
     decide('configure', `Node/${member.name}`, why, [annotateNode(member.node, notes)])!;
-  if (request === undefined || !isAtWork(member)) return undefined;
+  if (request === undefined || !isAgentUpdatingHost(member)) return undefined;
   if (!isMoment(request) || Date.parse(request) > Date.parse(now) + minute) {
     return answer('its agent asks to reboot', { [marks.reboot]: `seen ${now}` });
   }

@@ -5,7 +5,7 @@ import { formatAttempt } from '@gardener-inplace/node-state/agent';
 import {
   hasOpenAttempt,
   isReadyMarkCurrent,
-  isRunOver,
+  hasAttemptEndedSinceClaim,
   timeoutMessage,
 } from '@gardener-inplace/node-state/internal';
 import { isoTime, parseTime } from '../../objects/time.js';
@@ -96,7 +96,8 @@ function confirmSuccess(
   const saysYes = ['true', ''].includes(node.metadata?.labels?.[marks.updateSuccessful] ?? 'true');
   const isAnswer = saysYes && claim.target === target && isReadyMarkCurrent(nodeMarks);
   const isForAnotherTarget =
-    (attempt?.target ?? target) !== target && (hasOpenAttempt(nodeMarks) || isRunOver(nodeMarks));
+    (attempt?.target ?? target) !== target &&
+    (hasOpenAttempt(nodeMarks) || hasAttemptEndedSinceClaim(nodeMarks));
   const isNamed = attempt?.ended !== undefined && attempt.target === target;
   if (!isAnswer || isForAnotherTarget || isNamed) return undefined;
   const bootID = node.status?.nodeInfo?.bootID || 'unknown';
@@ -125,7 +126,9 @@ function forgetLastUpdate(
   const reached = annotationsOf(node)[marks.reachedTarget];
   const isAboutLastUpdate =
     attempt === undefined ||
-    (attempt.target === reached && attempt.ended !== undefined && !isRunOver(nodeMarks));
+    (attempt.target === reached &&
+      attempt.ended !== undefined &&
+      !hasAttemptEndedSinceClaim(nodeMarks));
   if (reached === undefined || reached === claimed || !isAboutLastUpdate) return undefined;
   const write = annotateNode(node, { [marks.reachedTarget]: null, [marks.attempt]: null });
   return decide('configure', `Node/${name}`, `it may no longer run ${reached}`, [write]);

@@ -4,7 +4,7 @@ import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-st
 import {
   decodeNode,
   hasOpenAttempt,
-  isAtWork,
+  isAgentUpdatingHost,
   isUpdatedByGardenlet,
   list,
   object,
@@ -172,7 +172,8 @@ export function createNodesRollout(
   // Changing a label must not erase a failure or leave a request to reboot unanswered, so such a
   // node stays in the pool until a user sets it aside.
   const stays = (state: (typeof claimed)[number]): boolean =>
-    isHalfUpdated(state) || (isAtWork(state) && marks.reboot in annotationsOf(state.node));
+    isHalfUpdated(state) ||
+    (isAgentUpdatingHost(state) && marks.reboot in annotationsOf(state.node));
   const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));
   const left = claimed.filter((each) => !stays(each));
   for (const { node } of kept) names.add(nameOf(node));
@@ -360,7 +361,10 @@ function countLimitUse(
   left: DepartedNodes,
 ): Budget {
   const isAside = (name: string): boolean => isLeftOut(setAside, name);
-  const leaving = countWhere(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));
+  const leaving = countWhere(
+    left,
+    (each) => isAgentUpdatingHost(each) && !isAside(nameOf(each.node)),
+  );
   return computeLimitUse({
     // A lost node keeps its slot, which the core counts.
     replicas: size + leaving,

@@ -3,7 +3,7 @@ import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import {
   decodeNode,
-  isAtWork,
+  isAgentUpdatingHost,
   poolAnnotation,
   poolNamedIn,
   readableNode,
@@ -70,8 +70,9 @@ export function planOrphanedNodes(
     }
     // No pool is left to agree to its reboot.
     const isWaitingToReboot =
-      isAtWork({ phase, marks: nodeMarks }) && rebootRequest({ node }) !== undefined;
-    if (isTaken && isAtWork({ phase, marks: nodeMarks }) && !isWaitingToReboot) return undefined;
+      isAgentUpdatingHost({ phase, marks: nodeMarks }) && rebootRequest({ node }) !== undefined;
+    if (isTaken && isAgentUpdatingHost({ phase, marks: nodeMarks }) && !isWaitingToReboot)
+      return undefined;
     if (
       isTaken &&
       !releasesFailed &&

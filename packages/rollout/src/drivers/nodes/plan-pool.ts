@@ -10,7 +10,7 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import {
   decodeNode,
   hasOpenAttempt,
-  isAtWork,
+  isAgentUpdatingHost,
   parseTarget,
   poolNamedIn,
 } from '@gardener-inplace/node-state/internal';
@@ -240,7 +240,7 @@ const cancelUnstartedUpdates = ({
 const cleanUps = ({ rollout, unbackedNodes }: PoolRollout): readonly Decision[] =>
   decideEach(unbackedNodes, (node) => {
     const state = decodeNode(node);
-    return isAtWork(state) || isHalfUpdated(state)
+    return isAgentUpdatingHost(state) || isHalfUpdated(state)
       ? undefined
       : giveBack(rollout, node, 'the node is not in the pool');
   });

@@ -1,5 +1,5 @@
 import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
-import { isAtWork, readMarks } from '@gardener-inplace/node-state/internal';
+import { isAgentUpdatingHost, readMarks } from '@gardener-inplace/node-state/internal';
 import { isClosedBy } from '../../node/closed.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
@@ -193,7 +193,9 @@ function planNodeDecisions(
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
     ...decideEach(left, (each) =>
-      isAtWork(each) ? undefined : giveBack(rollout, each.node, 'the node left the pool'),
+      isAgentUpdatingHost(each)
+        ? undefined
+        : giveBack(rollout, each.node, 'the node left the pool'),
     ),
     ...rejoinings(rollout),
     ...decideEach(closedDepartedNodes(rollout), (node) => opening(rollout, node)),

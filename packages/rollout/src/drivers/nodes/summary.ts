@@ -1,7 +1,7 @@
 // The state of a pool of nodes without Machines: what each node waits for, and whether the rollout
 // is complete.
 import type { Node } from '@gardener-inplace/api';
-import { isAtWork } from '@gardener-inplace/node-state/internal';
+import { isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
 import { isClosedBy } from '../../node/closed.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
@@ -60,7 +60,7 @@ const notGivenBack = (left: DepartedNodes): Blocker =>
 
 /** No step fails a node that has left the pool. */
 const isOverdue = ({ policy, now }: RolloutContext, departed: DepartedNodes[number]): boolean =>
-  isAtWork(departed) &&
+  isAgentUpdatingHost(departed) &&
   !(
     Date.parse(now) - Date.parse(readyMarkSince(departed.marks) ?? '') <=
     policy.updateTimeoutMilliseconds
@@ -95,13 +95,15 @@ export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remar
     doubt,
   }));
   const lines = [...members, ...others, ...lostLines(starts, nodes)];
-  const awaited = left.filter((each) => !isAtWork(each) || !isLeftOut(setAside, nameOf(each.node)));
+  const awaited = left.filter(
+    (each) => !isAgentUpdatingHost(each) || !isLeftOut(setAside, nameOf(each.node)),
+  );
   const overdue = awaited.filter((each) => isOverdue(rollout, each));
   const [refusing] = awaited.flatMap(({ node }) => {
     const refused = refusedWrites(unwritableNodes(rollout), nameOf(node));
     return refused === undefined ? [] : withNode(refused, nameOf(node));
   });
-  const isDepartedNodeAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAtWork);
+  const isDepartedNodeAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAgentUpdatingHost);
   const emptyPoolBlocker = nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined;
   const judged = judgePool(rollout, {
     lines,
@@ -110,7 +112,7 @@ export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remar
     starting: selection.grants.map(({ node }) => node.name),
     unfinished: awaited.length > 0 ? notGivenBack(awaited) : emptyPoolBlocker,
     chore:
-      awaited.length === 0 || awaited.some(isAtWork)
+      awaited.length === 0 || awaited.some(isAgentUpdatingHost)
         ? undefined
         : (refusing ?? notGivenBack(awaited)),
     alert: remarks?.alert ?? (overdue.length > 0 ? notGivenBack(overdue) : undefined),

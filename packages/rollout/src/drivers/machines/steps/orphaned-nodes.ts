@@ -1,5 +1,5 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { decodeNode, isOrderOfOthers } from '@gardener-inplace/node-state/internal';
+import { decodeNode, isMarkedReadyByGardener } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { nameOf, own } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
@@ -30,7 +30,7 @@ function wasOurs({ record, deployments }: PoolView, node: Node): boolean {
   const { marks: nodeMarks } = decodeNode(node);
   const { claim } = nodeMarks;
   // gardenlet marks nodes without a machine as ready.
-  if (isOrderOfOthers(nodeMarks) && !nodeMarks.candidate) return false;
+  if (isMarkedReadyByGardener(nodeMarks) && !nodeMarks.candidate) return false;
   const slot = own(record?.selected, nameOf(node));
   const isRecorded = slot !== undefined && slot.uid === node.metadata?.uid;
   const pool = node.metadata?.labels?.[marks.pool];
