@@ -1,3 +1,5 @@
+// Prepares the context for the admission rules, which check a Shoot against its CloudProfile. It
+// looks up the machine type and image of each pool once, and notes the first check that fails.
 import { comparisonResult } from '@gardener-inplace/api';
 import type { Params } from '../rule.js';
 import {
@@ -12,11 +14,12 @@ import {
   memberAt,
   resolveSettings,
   textOf,
+  type Contradiction,
   type InputProblems,
   type Settings,
   type ValidationOptions,
 } from './input.js';
-import type { MachineType } from './machine-types.js';
+import { defaultArchitecture, type MachineType, type MachineTypes } from './machine-types.js';
 import { offersIn, type Offers, type Zones } from './offers.js';
 import { semanticallyEqual } from './semantic-equality.js';
 import {
@@ -27,7 +30,7 @@ import {
   type PoolImage,
   type ShootView,
 } from './shoot.js';
-import { whyInactive } from './versions.js';
+import { whyInactive, type InactiveReason } from './versions.js';
 
 /** A request to store a Shoot, with the profile it chooses from. */
 export interface AdmissionRequest {
@@ -37,136 +40,93 @@ export interface AdmissionRequest {
   readonly cloudProfile: unknown;
 }
 
-/** A pool whose image has to be looked up. */
-export interface ImageChoice {
-  readonly pool: Pool;
-  /** The pool of that name before; undefined for a new one. */
-  readonly before: Pool | undefined;
-  /** What the profile says about it; undefined when it does not have it. */
-  readonly offer: ImageVersion | undefined;
-}
-
-/** What the rules about a pool's choice of image look at. */
-export interface ShootAdmission extends InputProblems {
-  readonly settings: Settings;
-  readonly choices: readonly ImageChoice[];
-}
-
-/** A pool with what the profile says about its machine. */
-export interface AdmittedPool extends ImageChoice {
-  readonly machineType: MachineType | undefined;
-  readonly typeRefusal: TypeRefusal | undefined;
-  /** Whether the image rules apply to it. */
-  readonly choosesImage: boolean;
-  /**
-   * The first of three checks that fails. Like the server, later rules about the machine then stay
-   * silent.
-   */
-  readonly refused: 'type' | 'image' | 'capabilities' | undefined;
-}
-
-/** What all admission rules look at. */
+/** The context for all admission rules. */
 export interface ProfileAdmission extends ShootAdmission, Omit<Offers, 'findImage'> {
+  /** Undefined when the Shoot is created. */
   readonly old: ShootView | undefined;
   readonly shoot: ShootView;
   readonly pools: readonly AdmittedPool[];
 }
 
-export const regionOf = (shoot: ShootView | undefined): string =>
-  textOf(memberAt(shoot?.spec, 'region')) ?? '';
+/** The part of the context that the rules about machine images need. */
+export interface ShootAdmission extends InputProblems {
+  readonly settings: Settings;
+  /** The pools whose image has to be checked. */
+  readonly choices: readonly ImageChoice[];
+}
 
-/**
- * A pool that keeps its image and architecture is not checked again, even if the profile withdrew
- * support.
- */
-const keepsImage = (pool: Pool, before: Pool | undefined): boolean =>
-  before !== undefined &&
-  before.architecture === pool.architecture &&
-  isSamePoolImage(before.image, pool.image);
+/** A pool, and the CloudProfile's entry for the image version that the pool asks for. */
+export interface ImageChoice {
+  readonly pool: Pool;
+  /** The pool before the update; undefined for a new pool. */
+  readonly before: Pool | undefined;
+  /** Undefined if the CloudProfile does not list the image version. */
+  readonly offer: ImageVersion | undefined;
+}
 
-export const isSamePoolImage = (
-  before: PoolImage | undefined,
-  image: PoolImage | undefined,
-): boolean =>
-  before?.name === image?.name &&
-  before?.version === image?.version &&
-  (before?.providerConfig === image?.providerConfig ||
-    semanticallyEqual(
-      { providerConfig: before?.providerConfig },
-      { providerConfig: image?.providerConfig },
-    ));
+/** A pool with the results of checking its machine against the CloudProfile. */
+export interface AdmittedPool extends ImageChoice {
+  readonly machineType: MachineType | undefined;
+  readonly typeRefusal: TypeRefusal | undefined;
+  /** Whether the image rules apply to the pool. */
+  readonly choosesImage: boolean;
+  /**
+   * The first check that fails; undefined if all pass. Gardener stops at that check, so the later
+   * rules about the machine skip a refused pool.
+   */
+  readonly refused: 'type' | 'image' | 'capabilities' | undefined;
+}
 
-/** An update that changes neither spec nor metadata chooses nothing. */
-export const isTouched = (old: unknown, shoot: unknown): boolean =>
-  ['spec', 'metadata'].some(
-    (part) => !semanticallyEqual(memberAt(old, part), memberAt(shoot, part)),
-  );
+/** Why a pool can't have a machine type or volume type. */
+export type TypeRefusal =
+  | { readonly problem: 'unknown' | 'unusable' }
+  | { readonly problem: 'zone'; readonly zone: string }
+  | { readonly problem: 'architecture'; readonly architecture: string };
 
-/** Context for admission rules, from objects of any shape. */
+/** An admission request whose Shoots and options have been read. */
+type ParsedRequest = Pick<ProfileAdmission, 'old' | 'shoot' | 'settings'>;
+
+/** Builds the context for the admission rules from a request. Accepts malformed input. */
 export function shootAdmission(
   request: Partial<AdmissionRequest>,
   options: ValidationOptions,
 ): ProfileAdmission {
   const settings = resolveSettings(options);
   const { operation } = request;
+
+  const isEmptyUpdate = operation === 'update' && !isTouched(request.old, request.shoot);
+  if (operation === 'delete' || isEmptyUpdate) return buildEmptyContext(settings);
+
+  const shoot = readShoot(request.shoot, settings.vocabulary);
   // An unknown operation is checked as a creation, which is the stricter choice.
-  const isQuiet =
-    operation === 'delete' || (operation === 'update' && !isTouched(request.old, request.shoot));
-  const shoot = readShoot(isQuiet ? { spec: {} } : request.shoot, settings.vocabulary);
-  if (isQuiet) return buildAdmission({ old: undefined, shoot, settings }, undefined);
   const old = operation === 'update' ? readShoot(request.old, settings.vocabulary) : undefined;
   return buildAdmission({ old, shoot, settings }, request.cloudProfile);
 }
 
-type Shoots = Pick<ProfileAdmission, 'old' | 'shoot' | 'settings'>;
-
-function admitPools(
-  { old, shoot, settings }: Shoots,
-  { machineTypes, zones, findImage }: Offers,
-): readonly AdmittedPool[] {
-  const managesImages = !isUnmanaged(shoot);
-  const completed = (pool: Pool): Pool =>
-    pool.architecture === undefined
-      ? { ...pool, architecture: machineTypes.find(pool.machineType)?.architecture ?? 'amd64' }
-      : pool;
-  return shoot.pools.map((given) => {
-    const stored = old?.poolsByName.get(given.name);
-    const choice = {
-      pool: completed(given),
-      before: stored && completed(stored),
-      offer: findImage(given.image?.name ?? '', given.image?.version ?? ''),
-    };
-    const { pool, before, offer } = choice;
-    const machineType = machineTypes.find(pool.machineType);
-    const typeRefusal = machineTypes.areListed
-      ? machineTypeRefusal(choice, machineType, zones)
-      : undefined;
-    const choosesImage = managesImages && !typeRefusal && !keepsImage(pool, before);
-    let refused: AdmittedPool['refused'];
-    if (typeRefusal) {
-      refused = 'type';
-    } else if (
-      choosesImage &&
-      (!offer || lacksSupport(choice) || unavailability(choice, settings.now))
-    ) {
-      refused = 'image';
-    } else if (offer && machineType?.canRun(offer) === false) {
-      refused = 'capabilities';
-    }
-    return { pool, before, offer, machineType, typeRefusal, choosesImage, refused };
-  });
+/** Builds a context without pools or CloudProfile, in which no rule finds anything to refuse. */
+function buildEmptyContext(settings: Settings): ProfileAdmission {
+  const emptyShoot = readShoot({ spec: {} }, settings.vocabulary);
+  return buildAdmission({ old: undefined, shoot: emptyShoot, settings }, undefined);
 }
 
-/** Context for admission rules, from Shoots that were read already. */
+/**
+ * Builds the context for the admission rules from Shoots that have been read already.
+ *
+ * @param offers lets a caller that checks many variants of a Shoot read the CloudProfile only once
+ */
 export function buildAdmission(
-  shoots: Shoots,
+  request: ParsedRequest,
   cloudProfile: unknown,
-  offers = offersIn(cloudProfile, regionOf(shoots.shoot)),
+  offers = offersIn(cloudProfile, regionOf(request.shoot)),
 ): ProfileAdmission {
-  const { old, shoot, settings } = shoots;
+  const { old, shoot, settings } = request;
   const { machineTypes, regions, zones, kubernetes } = offers;
-  const pools = admitPools(shoots, offers);
+  const managesImages = !isUnmanaged(shoot);
+  const pools = shoot.pools.map((pool) =>
+    checkPool(lookUpImage(pool, old, offers), offers, { managesImages, now: settings.now }),
+  );
   const choices = pools.filter(({ choosesImage }) => choosesImage);
+
   return {
     old,
     shoot,
@@ -179,73 +139,67 @@ export function buildAdmission(
     pools,
     choices,
     defects: shoot.defects,
-    contradictions: [
-      ...shoot.conflicts.map((conflict) =>
-        contradictionAt(undefined, conflict, settings.vocabulary),
-      ),
-      ...choices
-        .filter(({ offer }) => offer?.conflicts.length)
-        .flatMap(({ pool, offer }) =>
-          (offer?.conflicts ?? []).map(({ detail, help }) => ({
-            path: pool.path.child('machine', 'image'),
-            detail,
-            help,
-          })),
-        ),
-    ],
+    contradictions: listContradictions(request, choices),
   };
 }
 
-/** Whether the image does not allow what the pool's strategy needs. */
-export function lacksSupport({ pool, before, offer }: ImageChoice): boolean {
-  if (!offer || !pool.isInPlace) return false;
-  return before ? !isReachableFrom(offer, before.image?.version ?? '') : !isUsableInPlace(offer);
+/** Pairs a pool with its stored state and with the CloudProfile's entry for its image. */
+function lookUpImage(pool: Pool, old: ShootView | undefined, offers: Offers): ImageChoice {
+  const storedPool = old?.poolsByName.get(pool.name);
+  return {
+    pool: withArchitecture(pool, offers.machineTypes),
+    before: storedPool && withArchitecture(storedPool, offers.machineTypes),
+    offer: offers.findImage(pool.image?.name ?? '', pool.image?.version ?? ''),
+  };
 }
 
-const choosesLowerImageVersion = ({ pool, before }: ImageChoice): boolean => {
-  const lower = comparisonResult(pool.image?.version ?? '', '<', before?.image?.version ?? '');
-  return lower.ok && lower.value;
-};
+/** Gives a pool that names no architecture the architecture of its machine type. */
+function withArchitecture(pool: Pool, machineTypes: MachineTypes): Pool {
+  if (pool.architecture !== undefined) return pool;
+  const architecture = machineTypes.find(pool.machineType)?.architecture ?? defaultArchitecture;
+  return { ...pool, architecture };
+}
 
-/**
- * Why the image version is not offered to this pool. An existing pool may move up to an expired
- * one, as forced updates do.
- */
-export function unavailability(
+/** Checks the machine type, then the image, and then whether the type can run the image. */
+function checkPool(
   choice: ImageChoice,
-  now: number | undefined,
-): 'architecture' | ReturnType<typeof whyInactive> {
+  { machineTypes, zones }: Offers,
+  { managesImages, now }: { readonly managesImages: boolean; readonly now: number | undefined },
+): AdmittedPool {
   const { pool, before, offer } = choice;
-  if (!offer) return undefined;
-  if (!isOfferedFor(offer, pool.architecture ?? 'amd64')) return 'architecture';
-  const reason = whyInactive(offer, now);
-  return reason && (reason === 'unavailable' || !before || choosesLowerImageVersion(choice))
-    ? reason
+  const machineType = machineTypes.find(pool.machineType);
+  const refusal = machineTypes.areListed
+    ? findMachineTypeRefusal(choice, machineType, zones)
     : undefined;
+  // An unchanged image is not checked again, even if the CloudProfile has withdrawn it since.
+  const choosesImage = managesImages && !refusal && !keepsImageAndArchitecture(choice);
+
+  let refused: AdmittedPool['refused'];
+  if (refusal) refused = 'type';
+  else if (choosesImage && isImageRefused(choice, now)) refused = 'image';
+  else if (offer && machineType?.canRun(offer) === false) refused = 'capabilities';
+
+  return { pool, before, offer, machineType, typeRefusal: refusal, choosesImage, refused };
 }
 
-/** Why a pool can't have a machine type or volume type. */
-export type TypeRefusal =
-  | { readonly problem: 'unknown' | 'unusable' }
-  | { readonly problem: 'zone'; readonly zone: string }
-  | { readonly problem: 'architecture'; readonly architecture: string };
-
-/** What machine types and volume types have in common. `entry` is the profile's, if it has one. */
-export function typeRefusal(
-  entry: unknown,
-  pool: Pool,
-  zones: Zones,
-  list: 'unavailableMachineTypes' | 'unavailableVolumeTypes',
-): TypeRefusal | undefined {
-  if (entry === undefined) return { problem: 'unknown' };
-  if (memberAt(entry, 'usable') === false) return { problem: 'unusable' };
-  const zone = zonesOf(pool).find((name) =>
-    entriesOf(memberAt(zones.get(name), list)).includes(memberAt(entry, 'name')),
+/** Lists the fields of the Shoot and of its chosen images on which the vocabularies disagree. */
+function listContradictions(
+  { shoot, settings }: ParsedRequest,
+  choices: readonly ImageChoice[],
+): readonly Contradiction[] {
+  const contradictions = shoot.conflicts.map((conflict) =>
+    contradictionAt(undefined, conflict, settings.vocabulary),
   );
-  return zone === undefined ? undefined : { problem: 'zone', zone };
+  for (const { pool, offer } of choices) {
+    for (const { detail, help } of offer?.conflicts ?? []) {
+      contradictions.push({ path: pool.path.child('machine', 'image'), detail, help });
+    }
+  }
+  return contradictions;
 }
 
-function machineTypeRefusal(
+/** Says why the pool can't have its machine type. A pool may keep the type that it already has. */
+function findMachineTypeRefusal(
   { pool, before }: ImageChoice,
   type: MachineType | undefined,
   zones: Zones,
@@ -259,6 +213,88 @@ function machineTypeRefusal(
   return typeRefusal(type?.entry, pool, zones, 'unavailableMachineTypes');
 }
 
+/**
+ * Says why the pool can't have a machine type or volume type; undefined if it can.
+ *
+ * @param entry the CloudProfile's entry for the type; undefined if the type is not listed
+ * @param zoneField the field in which a zone lists the types that it lacks
+ */
+export function typeRefusal(
+  entry: unknown,
+  pool: Pool,
+  zones: Zones,
+  zoneField: 'unavailableMachineTypes' | 'unavailableVolumeTypes',
+): TypeRefusal | undefined {
+  if (entry === undefined) return { problem: 'unknown' };
+  if (memberAt(entry, 'usable') === false) return { problem: 'unusable' };
+  const zone = zonesOf(pool).find((name) =>
+    entriesOf(memberAt(zones.get(name), zoneField)).includes(memberAt(entry, 'name')),
+  );
+  return zone === undefined ? undefined : { problem: 'zone', zone };
+}
+
+const isImageRefused = (choice: ImageChoice, now: number | undefined): boolean =>
+  !choice.offer || lacksSupport(choice) || unavailability(choice, now) !== undefined;
+
+/** Whether an in-place pool asks for an image version that it can't start on or be updated to. */
+export function lacksSupport({ pool, before, offer }: ImageChoice): boolean {
+  if (!offer || !pool.isInPlace) return false;
+  return before ? !isReachableFrom(offer, before.image?.version ?? '') : !isUsableInPlace(offer);
+}
+
+/** Says why a listed image version is not available to the pool; undefined if it is available. */
+export function unavailability(
+  choice: ImageChoice,
+  now: number | undefined,
+): 'architecture' | InactiveReason | undefined {
+  const { pool, before, offer } = choice;
+  if (!offer) return undefined;
+  if (!isOfferedFor(offer, pool.architecture ?? defaultArchitecture)) return 'architecture';
+
+  const reason = whyInactive(offer, now);
+  if (reason === undefined || reason === 'unavailable') return reason;
+
+  // The version has expired. An existing pool may still move up to it, because forced maintenance
+  // updates have to. Gardener: `validateMachineImagesConstraints`.
+  const isAllowed = before !== undefined && !isImageDowngrade(choice);
+  return isAllowed ? undefined : reason;
+}
+
+function isImageDowngrade({ pool, before }: ImageChoice): boolean {
+  const comparison = comparisonResult(pool.image?.version ?? '', '<', before?.image?.version ?? '');
+  return comparison.ok && comparison.value;
+}
+
+const keepsImageAndArchitecture = ({ pool, before }: ImageChoice): boolean =>
+  before !== undefined &&
+  before.architecture === pool.architecture &&
+  isSamePoolImage(before.image, pool.image);
+
+/** Whether two images have the same name, version and provider configuration. */
+export function isSamePoolImage(
+  before: PoolImage | undefined,
+  image: PoolImage | undefined,
+): boolean {
+  if (before?.name !== image?.name || before?.version !== image?.version) return false;
+  if (before?.providerConfig === image?.providerConfig) return true;
+  // `semanticallyEqual` needs the field's name to know that it must compare the content literally.
+  return semanticallyEqual(
+    { providerConfig: before?.providerConfig },
+    { providerConfig: image?.providerConfig },
+  );
+}
+
+/** Whether an update changes the spec or the metadata. Admission skips any other update. */
+export const isTouched = (old: unknown, shoot: unknown): boolean =>
+  ['spec', 'metadata'].some(
+    (part) => !semanticallyEqual(memberAt(old, part), memberAt(shoot, part)),
+  );
+
+/** `spec.region`; empty when absent. */
+export const regionOf = (shoot: ShootView | undefined): string =>
+  textOf(memberAt(shoot?.spec, 'region')) ?? '';
+
+/** The values for a message about a pool's image. */
 export const imageParams = ({ name, image }: Pool): Params => ({
   pool: name,
   image: image?.name ?? '',

@@ -1,3 +1,5 @@
+// Reads the machine images and Kubernetes versions of a CloudProfile, and answers what an image
+// version supports. The profile may be malformed: a value of the wrong type reads as absent.
 import {
   comparisonResult,
   inPlaceConfigOf,
@@ -18,7 +20,12 @@ import {
   type Reader,
   type Settings,
 } from './input.js';
-import { capabilitiesIn, imageArchitectures, type Capabilities } from './machine-types.js';
+import {
+  anyArchitecture,
+  capabilitiesIn,
+  imageArchitectures,
+  type Capabilities,
+} from './machine-types.js';
 import { withProviderFlavors } from './provider-flavors.js';
 import { lifeCycleDefects, readLifeCycle, meetsConstraint, type Expirable } from './versions.js';
 
@@ -52,112 +59,6 @@ export interface ImageVersion {
   readonly conflicts: readonly VocabularyConflict[];
 }
 
-/** Only what has the right type: the reader of `api` trusts its input. */
-function readInPlaceSection(
-  entry: unknown,
-  parent: FieldPath,
-  name: string,
-  read: Reader,
-): object | undefined {
-  const fields = read.members(entry, parent, name);
-  if (fields === undefined) return undefined;
-  const path = parent.child(name);
-  return {
-    supported: read.flag(fields, path, 'supported') ?? false,
-    minVersionForUpdate: read.text(fields, path, 'minVersionForUpdate'),
-    minVersionForInPlaceUpdate: read.text(fields, path, 'minVersionForInPlaceUpdate'),
-  };
-}
-
-/** Reads one entry of an image's `versions`. */
-function readImageVersion(
-  given: unknown,
-  image: string,
-  path: FieldPath,
-  read: Reader,
-  capabilities: Capabilities,
-): ImageVersion {
-  const entry = read.object(given, path);
-  const version = read.text(entry, path, 'version') ?? '';
-  const { expirationDate, classification, lifecycle } = readLifeCycle(entry);
-  const config = inPlaceConfigOf({
-    version,
-    inPlaceUpdates: readInPlaceSection(entry, path, 'inPlaceUpdates', read),
-    inPlaceUpdateConfig: readInPlaceSection(entry, path, 'inPlaceUpdateConfig', read),
-  } as MachineImageVersion);
-  return {
-    path,
-    image,
-    version,
-    entry: membersOf(entry),
-    inPlace: config.value && {
-      supported: config.value.supported,
-      minimum: config.value.minVersionForUpdate,
-    },
-    architectures: imageArchitectures(entry, capabilities),
-    expirationDate,
-    classification,
-    lifecycle,
-    kubeletVersionConstraint: read.text(entry, path, 'kubeletVersionConstraint'),
-    conflicts: config.conflicts,
-  };
-}
-
-export const isOfferedFor = ({ architectures }: ImageVersion, architecture: string): boolean =>
-  architectures.includes(architecture) || architectures.includes('*');
-
-const prerelease = /^[^+]*\d-\w/;
-
-/** As on the server, a pre-release meets only a constraint that names a pre-release itself. */
-export const runsKubelet = (
-  { kubeletVersionConstraint: constraint }: ImageVersion,
-  version: string,
-): boolean =>
-  !constraint ||
-  (meetsConstraint(version, constraint) &&
-    (!prerelease.test(version) || prerelease.test(constraint)));
-
-/** The types in the `containerRuntimes` of a `cri` section. */
-export const runtimeTypesOf = (cri: unknown): readonly string[] =>
-  entriesOf(memberAt(cri, 'containerRuntimes')).map(
-    (runtime) => textOf(memberAt(runtime, 'type')) ?? '',
-  );
-
-/**
- * The additional runtimes that a version has for a CRI; undefined if it lacks the CRI. A version
- * that lists none has plain containerd.
- */
-export function findRuntimes({ entry }: ImageVersion, name: string): readonly string[] | undefined {
-  const listed = entriesOf(memberAt(entry, 'cri'));
-  const cri = (listed.length === 0 ? [{ name: 'containerd' }] : listed).find(
-    (each) => memberAt(each, 'name') === name,
-  );
-  return cri === undefined ? undefined : runtimeTypesOf(cri);
-}
-
-/** Whether a new pool that is updated in place may start on this version. */
-export const isUsableInPlace = ({ inPlace }: ImageVersion): boolean => inPlace?.supported === true;
-
-/**
- * Whether an existing pool may move in place from `current` to this version. What can't be compared
- * is refused. The current version is the right side of the comparison, so a partial one (`1592.1`)
- * stands for every version it covers.
- */
-export function isReachableFrom({ inPlace }: ImageVersion, current: string): boolean {
-  if (inPlace?.supported !== true || inPlace.minimum === undefined) return false;
-  const reached = comparisonResult(inPlace.minimum, '<=', current);
-  return reached.ok && reached.value;
-}
-
-/** What keeps an update in place from a version for which `isReachableFrom` is false. */
-export function whyUnreachable({ inPlace }: ImageVersion): string {
-  if (!inPlace?.supported) return 'it does not support in-place updates';
-  if (inPlace.minimum === undefined) {
-    return 'no in-place update reaches it, because the CloudProfile gives it no minVersionForUpdate';
-  }
-  return `it needs ${inPlace.minimum} or later`;
-}
-
 export interface CatalogImage {
   readonly name: string;
   readonly versions: readonly ImageVersion[];
@@ -186,28 +87,7 @@ export interface ImageCatalog extends InputProblems {
   find(image: string, version: string): ImageVersion | undefined;
 }
 
-const readImage = (
-  given: unknown,
-  path: FieldPath,
-  read: Reader,
-  capabilities: Capabilities,
-): ImageEntry => {
-  const entry = read.object(given, path);
-  const name = read.text(entry, path, 'name') ?? '';
-  const versions = read
-    .list(entry, path, 'versions')
-    .map((version, index) =>
-      readImageVersion(version, name, path.child('versions').index(index), read, capabilities),
-    );
-  return { name, versions, path, updateStrategy: textOf(memberAt(entry, 'updateStrategy')) };
-};
-
-/** The Kubernetes versions of a CloudProfile of any shape. */
-export const kubernetesOffersIn = (profile: unknown): readonly KubernetesOffer[] =>
-  [...entriesOf(memberAt(profile, 'spec', 'kubernetes', 'versions'))].map((entry) => ({
-    version: textOf(memberAt(entry, 'version')) ?? '',
-    ...readLifeCycle(entry),
-  }));
+// Reading a profile
 
 /** Reads a CloudProfile or NamespacedCloudProfile of any shape. */
 export function readImageCatalog(
@@ -223,16 +103,8 @@ export function readImageCatalog(
     .map((entry, index) =>
       readImage(entry, path.child('machineImages').index(index), read, capabilities),
     );
-  const versions: ImageVersion[] = [];
-  const byImage = new Map<string, Map<string, ImageVersion>>();
-  for (const image of images) {
-    const known = byImage.get(image.name) ?? new Map<string, ImageVersion>();
-    for (const imageVersion of image.versions) {
-      versions.push(imageVersion);
-      if (!known.has(imageVersion.version)) known.set(imageVersion.version, imageVersion);
-    }
-    byImage.set(image.name, known);
-  }
+  const versions = images.flatMap((image) => image.versions);
+  const byImage = indexVersions(images);
   const kubernetes = read.list(spec, path, 'kubernetes', 'versions').map((entry, index) => {
     const at = path.child('kubernetes', 'versions').index(index);
     return {
@@ -259,15 +131,95 @@ export function readImageCatalog(
   };
 }
 
+const readImage = (
+  value: unknown,
+  path: FieldPath,
+  read: Reader,
+  capabilities: Capabilities,
+): ImageEntry => {
+  const entry = read.object(value, path);
+  const name = read.text(entry, path, 'name') ?? '';
+  const versions = read
+    .list(entry, path, 'versions')
+    .map((version, index) =>
+      readImageVersion(version, name, path.child('versions').index(index), read, capabilities),
+    );
+  return { name, versions, path, updateStrategy: textOf(memberAt(entry, 'updateStrategy')) };
+};
+
+/** Copies the fields that have the right type, because `inPlaceConfigOf` trusts its input. */
+function readInPlaceSection(
+  entry: unknown,
+  parent: FieldPath,
+  name: string,
+  read: Reader,
+): object | undefined {
+  const fields = read.members(entry, parent, name);
+  if (fields === undefined) return undefined;
+  const path = parent.child(name);
+  return {
+    supported: read.flag(fields, path, 'supported') ?? false,
+    minVersionForUpdate: read.text(fields, path, 'minVersionForUpdate'),
+    minVersionForInPlaceUpdate: read.text(fields, path, 'minVersionForInPlaceUpdate'),
+  };
+}
+
+/** Reads one entry of an image's `versions`. */
+function readImageVersion(
+  value: unknown,
+  image: string,
+  path: FieldPath,
+  read: Reader,
+  capabilities: Capabilities,
+): ImageVersion {
+  const entry = read.object(value, path);
+  const version = read.text(entry, path, 'version') ?? '';
+  const { expirationDate, classification, lifecycle } = readLifeCycle(entry);
+  const config = inPlaceConfigOf({
+    version,
+    inPlaceUpdates: readInPlaceSection(entry, path, 'inPlaceUpdates', read),
+    inPlaceUpdateConfig: readInPlaceSection(entry, path, 'inPlaceUpdateConfig', read),
+  } as MachineImageVersion);
+  return {
+    path,
+    image,
+    version,
+    entry: membersOf(entry),
+    inPlace: config.value && {
+      supported: config.value.supported,
+      minimum: config.value.minVersionForUpdate,
+    },
+    architectures: imageArchitectures(entry, capabilities),
+    expirationDate,
+    classification,
+    lifecycle,
+    kubeletVersionConstraint: read.text(entry, path, 'kubeletVersionConstraint'),
+    conflicts: config.conflicts,
+  };
+}
+
+/** Indexes versions by image name and version. Of repeated versions, the first counts. */
+function indexVersions(images: readonly CatalogImage[]): Map<string, Map<string, ImageVersion>> {
+  const byImage = new Map<string, Map<string, ImageVersion>>();
+  for (const image of images) {
+    const byVersion = byImage.get(image.name) ?? new Map<string, ImageVersion>();
+    for (const entry of image.versions) {
+      if (!byVersion.has(entry.version)) byVersion.set(entry.version, entry);
+    }
+    byImage.set(image.name, byVersion);
+  }
+  return byImage;
+}
+
 /** Whether the field equals the string. A field that is absent or not a string counts as empty. */
-const says = (entry: unknown, name: string, text: string): boolean => {
+const hasText = (entry: unknown, name: string, text: string): boolean => {
   const value = isMembers(entry) && Object.hasOwn(entry, name) ? entry[name] : '';
   return value === text || (text === '' && typeof value !== 'string');
 };
 
 /**
- * The first entry of that name and version in a CloudProfile of any shape. Profiles list hundreds
- * of versions where a Shoot chooses a few: the others are not read.
+ * Reads only the first entry with this image name and version. A profile lists hundreds of versions
+ * and a Shoot uses a few, so this is much cheaper than `readImageCatalog`.
  */
 export function findImageVersion(
   profile: unknown,
@@ -279,14 +231,14 @@ export function findImageVersion(
   const images = entriesOf(memberAt(profile, 'spec', 'machineImages'));
   for (let imageIndex = 0; imageIndex < images.length; imageIndex += 1) {
     const imageEntry = images[imageIndex];
-    if (!says(imageEntry, 'name', image)) continue;
+    if (!hasText(imageEntry, 'name', image)) continue;
     const versions = entriesOf(memberAt(imageEntry, 'versions'));
-    // A load by a literal name rules out nearly all entries, and is much faster than one by a
-    // variable.
+    // The first condition is only for speed. It rules out nearly all entries, and reading a field
+    // by a literal name is much faster than reading it by a variable, as `hasText` does.
     const index = versions.findIndex(
       (entry) =>
         (version === '' || (entry as Members | null)?.['version'] === version) &&
-        says(entry, 'version', version),
+        hasText(entry, 'version', version),
     );
     if (index < 0) continue;
     const path = fieldPath('spec')
@@ -297,4 +249,70 @@ export function findImageVersion(
     return readImageVersion(versions[index], image, path, read, capabilities);
   }
   return undefined;
+}
+
+/** The Kubernetes versions of a CloudProfile of any shape. */
+export const kubernetesOffersIn = (profile: unknown): readonly KubernetesOffer[] =>
+  [...entriesOf(memberAt(profile, 'spec', 'kubernetes', 'versions'))].map((entry) => ({
+    version: textOf(memberAt(entry, 'version')) ?? '',
+    ...readLifeCycle(entry),
+  }));
+
+// What an image version supports
+
+export const isOfferedFor = ({ architectures }: ImageVersion, architecture: string): boolean =>
+  architectures.includes(architecture) || architectures.includes(anyArchitecture);
+
+/** Matches a pre-release such as `1.34.0-rc.1`, but not a hyphen in the build part after `+`. */
+const prereleasePattern = /^[^+]*\d-\w/;
+
+/** Whether a kubelet version meets the `kubeletVersionConstraint` of an image version. */
+export function runsKubelet(
+  { kubeletVersionConstraint: constraint }: ImageVersion,
+  version: string,
+): boolean {
+  if (!constraint) return true;
+  if (!meetsConstraint(version, constraint)) return false;
+  // As on the server, a pre-release meets only a constraint that names a pre-release itself.
+  return !prereleasePattern.test(version) || prereleasePattern.test(constraint);
+}
+
+/** The types in the `containerRuntimes` of a `cri` section. */
+export const runtimeTypesOf = (cri: unknown): readonly string[] =>
+  entriesOf(memberAt(cri, 'containerRuntimes')).map(
+    (runtime) => textOf(memberAt(runtime, 'type')) ?? '',
+  );
+
+/**
+ * Lists the additional runtimes that an image version has for a CRI; undefined if it lacks that
+ * CRI. A version that lists no CRI has containerd without additional runtimes.
+ */
+export function findRuntimes({ entry }: ImageVersion, name: string): readonly string[] | undefined {
+  const listed = entriesOf(memberAt(entry, 'cri'));
+  if (listed.length === 0) return name === 'containerd' ? [] : undefined;
+  const cri = listed.find((each) => memberAt(each, 'name') === name);
+  return cri === undefined ? undefined : runtimeTypesOf(cri);
+}
+
+/** Whether a new pool that is updated in place may start on this version. */
+export const isUsableInPlace = ({ inPlace }: ImageVersion): boolean => inPlace?.supported === true;
+
+/**
+ * Whether an existing pool may move in place from `current` to this version; false if the versions
+ * can't be compared. `current` is the right side of the comparison, where a partial version such as
+ * `1592.1` matches every version that begins with it.
+ */
+export function isReachableFrom({ inPlace }: ImageVersion, current: string): boolean {
+  if (inPlace?.supported !== true || inPlace.minimum === undefined) return false;
+  const comparison = comparisonResult(inPlace.minimum, '<=', current);
+  return comparison.ok && comparison.value;
+}
+
+/** Explains, for a message, why `isReachableFrom` is false for an image version. */
+export function whyUnreachable({ inPlace }: ImageVersion): string {
+  if (!inPlace?.supported) return 'it does not support in-place updates';
+  if (inPlace.minimum === undefined) {
+    return 'no in-place update reaches it, because the CloudProfile gives it no minVersionForUpdate';
+  }
+  return `it needs ${inPlace.minimum} or later`;
 }

@@ -1,3 +1,5 @@
+// Reads the input of a validation: its options, and objects that may have any shape. Rules must not
+// throw on malformed objects, so they read every field through the functions here.
 import {
   requireTime,
   toPlain,
@@ -52,7 +54,7 @@ export const resolveSettings = (
 /** Plain data of any shape. Nothing here is trusted to have the type its schema promises. */
 export type Members = Readonly<Record<string, unknown>>;
 
-const nothing: Members = Object.freeze(Object.create(null) as Members);
+const noMembers: Members = Object.freeze(Object.create(null) as Members);
 
 /** A Date as the string that it stands for; any other value unchanged. */
 const withoutDate = (value: unknown): unknown => (isDate(value) ? toPlain(value) : value);
@@ -64,11 +66,11 @@ export const isMembers = (value: unknown): value is Members =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isDate(value);
 
 /** The fields of an object; empty for any other value. */
-export const membersOf = (value: unknown): Members => (isMembers(value) ? value : nothing);
+export const membersOf = (value: unknown): Members => (isMembers(value) ? value : noMembers);
 
 /**
- * Follows own members step by step. Inherited ones, such as those of a polluted prototype, don't
- * count; `null` is absent.
+ * Reads a nested field; undefined if it is absent or `null`. Inherited properties, such as those of
+ * a polluted prototype, count as absent.
  */
 export function memberAt(value: unknown, ...names: readonly string[]): unknown {
   let current = value;
@@ -107,16 +109,16 @@ export interface Defect {
   readonly expected: string;
 }
 
-/** Reads members out of data of any shape: what has the wrong type is noted and reads as absent. */
+/** Reads fields of unchecked data. A value of the wrong type is noted and reads as absent. */
 export interface Reader {
-  /** An object that must be there: absent is as wrong as of another type. */
+  /** Reads a required object. Unlike the other methods, it also notes a defect if it is absent. */
   object(value: unknown, path: FieldPath): Members | undefined;
   members(parent: unknown, path: FieldPath, ...names: readonly string[]): Members | undefined;
   list(parent: unknown, path: FieldPath, ...names: readonly string[]): readonly unknown[];
   /** A Date reads as its RFC 3339 string. */
   text(parent: unknown, path: FieldPath, ...names: readonly string[]): string | undefined;
   flag(parent: unknown, path: FieldPath, ...names: readonly string[]): boolean | undefined;
-  /** Each place once, in the order of reading. */
+  /** The defects so far, one for each path, in the order of reading. */
   defects(): readonly Defect[];
 }
 
@@ -128,48 +130,50 @@ const isList = (value: unknown): value is readonly unknown[] => Array.isArray(va
 export function createReader(): Reader {
   const defectsByPath = new Map<string, Defect>();
 
-  const note = (value: unknown, path: FieldPath, expected: string): undefined => {
+  const noteDefect = (value: unknown, path: FieldPath, expected: string): undefined => {
     const place = path.toString();
     if (!defectsByPath.has(place)) defectsByPath.set(place, { path, value, expected });
     return undefined;
   };
 
-  // Paths are only made for what is wrong: a good object has hundreds of members and not one
-  // defect.
-  const follow = <T>(
+  // Follows `names` down from `parent`. It builds a path only for a defect, because a valid object
+  // has hundreds of fields and building their paths would be wasted work.
+  const readField = <T>(
     parent: unknown,
     path: FieldPath,
     names: readonly string[],
     expected: string,
-    fits: (value: unknown) => value is T,
+    hasExpectedType: (value: unknown) => value is T,
   ): T | undefined => {
     let value = parent;
     for (let step = 0; step < names.length; step += 1) {
       if (value === undefined || value === null) return undefined;
-      if (!isMembers(value)) return note(value, path.child(...names.slice(0, step)), 'an object');
+      if (!isMembers(value)) {
+        return noteDefect(value, path.child(...names.slice(0, step)), 'an object');
+      }
       const name = names[step] as string;
       const member = value[name];
       if (member === undefined || member === null || !Object.hasOwn(value, name)) return undefined;
       value = member;
     }
     if (value === undefined || value === null) return undefined;
-    if (fits(value)) return value;
+    if (hasExpectedType(value)) return value;
     value = withoutDate(value);
-    return fits(value) ? value : note(value, path.child(...names), expected);
+    return hasExpectedType(value) ? value : noteDefect(value, path.child(...names), expected);
   };
 
   return {
     object: (value, path) => {
       if (isMembers(value)) return value;
-      if (value !== undefined && value !== null) return note(value, path, 'an object');
+      if (value !== undefined && value !== null) return noteDefect(value, path, 'an object');
       defectsByPath.set(path.toString(), { path, value: null, expected: 'an object' });
       return undefined;
     },
-    members: (parent, path, ...names) => follow(parent, path, names, 'an object', isMembers),
+    members: (parent, path, ...names) => readField(parent, path, names, 'an object', isMembers),
     // Holes in sparse arrays become undefined, because array methods would skip them.
-    list: (parent, path, ...names) => [...(follow(parent, path, names, 'a list', isList) ?? [])],
-    text: (parent, path, ...names) => follow(parent, path, names, 'a string', isText),
-    flag: (parent, path, ...names) => follow(parent, path, names, 'true or false', isFlag),
+    list: (parent, path, ...names) => [...(readField(parent, path, names, 'a list', isList) ?? [])],
+    text: (parent, path, ...names) => readField(parent, path, names, 'a string', isText),
+    flag: (parent, path, ...names) => readField(parent, path, names, 'true or false', isFlag),
     defects: () => [...defectsByPath.values()],
   };
 }
@@ -180,7 +184,7 @@ export interface InputProblems {
   readonly contradictions: readonly Contradiction[];
 }
 
-/** Places a contradiction at the field that the vocabulary in use spells. */
+/** Converts a conflict to a contradiction, at the field's name in the server's vocabulary. */
 export const contradictionAt = (
   parent: FieldPath | undefined,
   { path: [gep, shipped], detail, help }: VocabularyConflict,

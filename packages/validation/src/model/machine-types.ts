@@ -1,6 +1,14 @@
+// Reads the machine types of a CloudProfile, and decides from architectures and capabilities which
+// image versions a machine type can run.
 import { entriesOf, memberAt, textOf, textsOf } from './input.js';
 
-/** The entries of a list by name. The first of a name counts. */
+/** The architecture of a machine type, image version or pool that names none. */
+export const defaultArchitecture = 'amd64';
+
+/** In a list of architectures, this value means that every architecture is supported. */
+export const anyArchitecture = '*';
+
+/** Indexes the entries of a list by name. If a name is repeated, its first entry counts. */
 export function byName(list: unknown): ReadonlyMap<string, unknown> {
   const entries = new Map<string, unknown>();
   for (const entry of entriesOf(list)) {
@@ -24,22 +32,28 @@ export const capabilitiesIn = (cloudProfile: unknown): Capabilities =>
     ]),
   );
 
-const valuesOf = (holder: unknown, name: string, capabilities: Capabilities): readonly string[] =>
-  textsOf(memberAt(holder, name) ?? capabilities.get(name));
+/** The values of one capability in a machine type or flavor. An omitted capability has all. */
+const capabilityValues = (
+  declared: unknown,
+  name: string,
+  capabilities: Capabilities,
+): readonly string[] => textsOf(memberAt(declared, name) ?? capabilities.get(name));
 
 /**
- * The architectures of an image version; `*` stands for all. Gardener:
+ * Lists the architectures of an image version, from the first source that names any. Gardener:
  * `GetArchitecturesFromImageVersion`, after the profile's defaults.
  */
 export function imageArchitectures(entry: unknown, capabilities: Capabilities): readonly string[] {
   const flavors = entriesOf(memberAt(entry, 'capabilityFlavors'));
-  const ofFlavors = flavors.flatMap((flavor) => textsOf(memberAt(flavor, 'architecture')));
-  if (ofFlavors.length > 0) return ofFlavors;
-  const ofProfile = capabilities.get('architecture');
-  if (ofProfile?.length === 1) return ofProfile;
-  const listed = textsOf(memberAt(entry, 'architectures'));
-  if (listed.length > 0) return listed;
-  return flavors.length === 0 ? ['amd64'] : (ofProfile ?? ['*']);
+  const flavorArchitectures = flavors.flatMap((flavor) =>
+    textsOf(memberAt(flavor, 'architecture')),
+  );
+  if (flavorArchitectures.length > 0) return flavorArchitectures;
+  const profileArchitectures = capabilities.get('architecture');
+  if (profileArchitectures?.length === 1) return profileArchitectures;
+  const versionArchitectures = textsOf(memberAt(entry, 'architectures'));
+  if (versionArchitectures.length > 0) return versionArchitectures;
+  return flavors.length === 0 ? [defaultArchitecture] : (profileArchitectures ?? [anyArchitecture]);
 }
 
 /** A machine type of a CloudProfile. */
@@ -52,27 +66,33 @@ export interface MachineType {
 }
 
 function readMachineType(entry: unknown, capabilities: Capabilities): MachineType {
-  const own = memberAt(entry, 'capabilities');
-  const [only, ...more] = capabilities.has('architecture')
-    ? valuesOf(own, 'architecture', capabilities)
-    : [];
-  const architecture =
-    (more.length === 0 ? only : undefined) ?? (textOf(memberAt(entry, 'architecture')) || 'amd64');
-  const fits = (flavor: unknown): boolean =>
+  const architecture = readArchitecture(entry, capabilities);
+  const typeCapabilities = memberAt(entry, 'capabilities') ?? { architecture: [architecture] };
+
+  const canRunFlavor = (flavor: unknown): boolean =>
     [...capabilities.keys()].every((name) => {
-      const offered = valuesOf(own ?? { architecture: [architecture] }, name, capabilities);
-      return valuesOf(flavor, name, capabilities).some((value) => offered.includes(value));
+      const typeValues = capabilityValues(typeCapabilities, name, capabilities);
+      const flavorValues = capabilityValues(flavor, name, capabilities);
+      return flavorValues.some((value) => typeValues.includes(value));
     });
-  return {
-    entry,
-    architecture,
-    canRun: (version) => {
-      const flavors = entriesOf(memberAt(version.entry, 'capabilityFlavors'));
-      return flavors.length === 0
-        ? fits({ architecture: version.architectures })
-        : flavors.some(fits);
-    },
+
+  const canRun: MachineType['canRun'] = (version) => {
+    const flavors = entriesOf(memberAt(version.entry, 'capabilityFlavors'));
+    if (flavors.length === 0) return canRunFlavor({ architecture: version.architectures });
+    return flavors.some(canRunFlavor);
   };
+
+  return { entry, architecture, canRun };
+}
+
+/** Reads a type's architecture from its capabilities if they name exactly one, else its field. */
+function readArchitecture(entry: unknown, capabilities: Capabilities): string {
+  if (capabilities.has('architecture')) {
+    const values = capabilityValues(memberAt(entry, 'capabilities'), 'architecture', capabilities);
+    const [architecture] = values;
+    if (architecture !== undefined && values.length === 1) return architecture;
+  }
+  return textOf(memberAt(entry, 'architecture')) || defaultArchitecture;
 }
 
 /** The machine types of a CloudProfile. */
@@ -82,7 +102,7 @@ export interface MachineTypes {
   find(name: string): MachineType | undefined;
 }
 
-/** Profiles list hundreds of machine types, so only those that are asked for are read. */
+/** Indexes the machine types. A profile lists hundreds, so each is read only on first use. */
 export function machineTypesIn(cloudProfile: unknown): MachineTypes {
   const entries = byName(memberAt(cloudProfile, 'spec', 'machineTypes'));
   const capabilities = capabilitiesIn(cloudProfile);

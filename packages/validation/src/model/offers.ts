@@ -1,3 +1,4 @@
+// Looks up what a CloudProfile offers to a Shoot: machine types, zones and image versions.
 import { findImageVersion, type ImageVersion, type KubernetesOffer } from './cloud-profile.js';
 import { createReader, memberAt } from './input.js';
 import { byName, capabilitiesIn, machineTypesIn, type MachineTypes } from './machine-types.js';
@@ -16,7 +17,7 @@ export interface Offers {
   readonly regions: ReadonlyMap<string, unknown>;
   /** The zones of the Shoot's region. */
   readonly zones: Zones;
-  /** Set by a caller who has read them already. */
+  /** The profile's Kubernetes versions, if the caller has read them already. */
   readonly kubernetes?: readonly KubernetesOffer[] | undefined;
   readonly findImage: (name: string, version: string) => ImageVersion | undefined;
 }
@@ -24,25 +25,30 @@ export interface Offers {
 /** Reads a CloudProfile of any shape. */
 export function offersIn(cloudProfile: unknown, region: string): Offers {
   const regions = byName(memberAt(cloudProfile, 'spec', 'regions'));
-  // What is wrong in the profile is not this Shoot's fault.
-  const read = createReader();
-  const capabilities = capabilitiesIn(cloudProfile);
-  const flavored = withProviderFlavors(cloudProfile);
-  const images = new Map<string, Map<string, ImageVersion | undefined>>();
   return {
     cloudProfile,
     machineTypes: machineTypesIn(cloudProfile),
     regions,
     zones: byName(memberAt(regions.get(region), 'zones')),
-    findImage: (name, version) => {
-      const versions = images.get(name) ?? new Map<string, ImageVersion | undefined>();
-      if (!versions.has(version)) {
-        images.set(
-          name,
-          versions.set(version, findImageVersion(flavored, name, version, read, capabilities)),
-        );
-      }
-      return versions.get(version);
-    },
+    findImage: createImageFinder(cloudProfile),
+  };
+}
+
+/** Creates a lookup of image versions that caches its results, including the misses. */
+function createImageFinder(cloudProfile: unknown): Offers['findImage'] {
+  // The reader's defects are ignored, because a defect of the profile is not the Shoot's fault.
+  const read = createReader();
+  const capabilities = capabilitiesIn(cloudProfile);
+  const profileWithFlavors = withProviderFlavors(cloudProfile);
+  const cache = new Map<string, Map<string, ImageVersion | undefined>>();
+
+  return (name, version) => {
+    const versions = cache.get(name) ?? new Map<string, ImageVersion | undefined>();
+    if (!versions.has(version)) {
+      const offer = findImageVersion(profileWithFlavors, name, version, read, capabilities);
+      versions.set(version, offer);
+      cache.set(name, versions);
+    }
+    return versions.get(version);
   };
 }

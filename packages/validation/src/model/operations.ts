@@ -1,9 +1,13 @@
+// Describes Gardener's Shoot operations, such as `reconcile` or `rotate-ca-start`, which a user
+// requests with an annotation. The lists follow Gardener's pkg/api/core/validation/shoot.go.
 import { operations } from '@gardener-inplace/api';
 import { fieldPath, type FieldPath } from '../rule.js';
 import { entriesOf, memberAt, textOf } from './input.js';
 import type { ShootView } from './shoot.js';
 
-/** One operation asked for, and the annotation that asks. */
+// Reading the requested operations
+
+/** One requested operation, and the annotation that requests it. */
 export interface RequestedOperation {
   readonly name: string;
   readonly path: FieldPath;
@@ -15,16 +19,17 @@ export const operationPath = annotationsPath.key(operations.annotation);
 const maintenancePath = annotationsPath.key(operations.maintenanceAnnotation);
 
 /** An API server stores at most 256 KiB of annotations, so no list in one has more entries. */
-const mostEntries = 262_144;
+const maxListEntries = 262_144;
 
-const split = (shoot: ShootView, annotation: string): readonly string[] => {
+/** Splits an annotation into its operations, which are separated by semicolons. */
+const readOperationNames = (shoot: ShootView, annotation: string): readonly string[] => {
   const text = textOf(memberAt(shoot.object, 'metadata', 'annotations', annotation)) ?? '';
-  return text === '' ? [] : text.split(';', mostEntries).map((entry) => entry.trim());
+  return text === '' ? [] : text.split(';', maxListEntries).map((entry) => entry.trim());
 };
 
 /** Operations to start at once. */
 export const immediateOperations = (shoot: ShootView): readonly RequestedOperation[] =>
-  split(shoot, operations.annotation).map((name) => ({
+  readOperationNames(shoot, operations.annotation).map((name) => ({
     name,
     path: operationPath,
     isMaintenance: false,
@@ -32,7 +37,7 @@ export const immediateOperations = (shoot: ShootView): readonly RequestedOperati
 
 /** Operations for the next maintenance window. */
 export const maintenanceOperations = (shoot: ShootView): readonly RequestedOperation[] =>
-  split(shoot, operations.maintenanceAnnotation).map((name) => ({
+  readOperationNames(shoot, operations.maintenanceAnnotation).map((name) => ({
     name,
     path: maintenancePath,
     isMaintenance: true,
@@ -48,84 +53,61 @@ export const requestedOperations = (shoot: ShootView): readonly RequestedOperati
 export const effectiveOperations = (shoot: ShootView): readonly RequestedOperation[] =>
   requestedOperations(shoot).filter(({ isMaintenance }) => !(isMaintenance && shoot.isInDeletion));
 
-/** Phase of a credential's rotation; empty when it was never rotated. */
-export const rotationPhase = (shoot: ShootView, credential: string): string =>
-  textOf(memberAt(shoot.object, 'status', 'credentials', 'rotation', credential, 'phase')) ?? '';
-
-/** Whether the Shoot is hibernated, going into hibernation or waking up. */
-export const isHibernated = (shoot: ShootView): boolean =>
-  memberAt(shoot.spec, 'hibernation', 'enabled') === true ||
-  memberAt(shoot.object, 'status', 'hibernated') === true;
-
-/** Whether what is encrypted at rest differs from what is wanted. */
-export function isEncryptionChanging(shoot: ShootView): boolean {
-  const wanted = new Set(
-    entriesOf(memberAt(shoot.spec, 'kubernetes', 'kubeAPIServer', 'encryptionConfig', 'resources')),
-  );
-  const actual = new Set(
-    entriesOf(memberAt(shoot.object, 'status', 'credentials', 'encryptionAtRest', 'resources')),
-  );
-  return wanted.size !== actual.size || [...wanted].some((resource) => !actual.has(resource));
+/**
+ * The pool names in an operation such as `rollout-workers=a,b`. Without `=`, the whole operation is
+ * taken as a pool name, as in Gardener.
+ */
+export function poolNamesIn(operation: string, prefix: string): readonly string[] {
+  const list = operation.startsWith(`${prefix}=`) ? operation.slice(prefix.length + 1) : operation;
+  return list.split(',', maxListEntries);
 }
 
-/**
- * Names of pools behind `prefix=`. Without `=` the whole operation is taken for a name, as upstream
- * does.
- */
-export const poolNamesIn = (operation: string, prefix: string): readonly string[] =>
-  (operation.startsWith(`${prefix}=`) ? operation.slice(prefix.length + 1) : operation).split(
-    ',',
-    mostEntries,
-  );
+// The operations that Gardener knows
 
-const bothForms = (operation: string): readonly string[] => [
-  operation,
-  `${operation}-without-workers-rollout`,
-];
-
-/**
- * Starts of a rotation: which credentials they rotate, and whether pools have to follow. Both forms
- * of a start behave alike.
- */
+/** What an operation that starts a credentials rotation affects. */
 export interface RotationStart {
+  /** The credentials in words, for messages. */
   readonly what: string;
+  /** Their keys in `status.credentials.rotation`. */
   readonly credentials: readonly string[];
+  /** Whether the nodes have to be updated to get the new credentials. */
   readonly concernsPools: boolean;
 }
 
-const everything: RotationStart = {
+const startOfAllRotations: RotationStart = {
   what: 'all credentials',
   credentials: ['certificateAuthorities', 'serviceAccountKey', 'etcdEncryptionKey'],
   concernsPools: true,
 };
-const authorities: RotationStart = {
+const startOfCaRotation: RotationStart = {
   what: 'the certificate authorities',
   credentials: ['certificateAuthorities'],
   concernsPools: true,
 };
-const accountKey: RotationStart = {
+const startOfServiceAccountKeyRotation: RotationStart = {
   what: 'the service account key',
   credentials: ['serviceAccountKey'],
   concernsPools: true,
 };
-const encryptionKey: RotationStart = {
+const startOfEncryptionKeyRotation: RotationStart = {
   what: 'the etcd encryption key',
   credentials: ['etcdEncryptionKey'],
   concernsPools: false,
 };
 
+/** The operations that start a rotation. Both forms of a start rotate the same credentials. */
 export const rotationStarts: ReadonlyMap<string, RotationStart> = new Map([
-  ['rotate-credentials-start', everything],
-  ['rotate-credentials-start-without-workers-rollout', everything],
-  ['rotate-ca-start', authorities],
-  ['rotate-ca-start-without-workers-rollout', authorities],
-  ['rotate-serviceaccount-key-start', accountKey],
-  ['rotate-serviceaccount-key-start-without-workers-rollout', accountKey],
-  ['rotate-etcd-encryption-key', encryptionKey],
-  ['rotate-etcd-encryption-key-start', encryptionKey],
+  ['rotate-credentials-start', startOfAllRotations],
+  ['rotate-credentials-start-without-workers-rollout', startOfAllRotations],
+  ['rotate-ca-start', startOfCaRotation],
+  ['rotate-ca-start-without-workers-rollout', startOfCaRotation],
+  ['rotate-serviceaccount-key-start', startOfServiceAccountKeyRotation],
+  ['rotate-serviceaccount-key-start-without-workers-rollout', startOfServiceAccountKeyRotation],
+  ['rotate-etcd-encryption-key', startOfEncryptionKeyRotation],
+  ['rotate-etcd-encryption-key-start', startOfEncryptionKeyRotation],
 ]);
 
-/** Ends of a rotation, and the credentials that must be prepared. */
+/** The operations that complete a rotation, with the credentials that must be prepared first. */
 export const rotationCompletions: ReadonlyMap<string, readonly string[]> = new Map([
   [
     'rotate-credentials-complete',
@@ -136,20 +118,20 @@ export const rotationCompletions: ReadonlyMap<string, readonly string[]> = new M
   ['rotate-etcd-encryption-key-complete', ['etcdEncryptionKey']],
 ]);
 
-/** Operations with a list of pools behind `=`. */
+// These two operations are followed by `=` and a list of pools.
 export const rotateRolloutWorkers = 'rotate-rollout-workers';
 export const rolloutWorkers = 'rollout-workers';
 
-/** Whether an operation names pools to roll. */
+/** Whether an operation takes a list of pools. As in Gardener, only its prefix is checked. */
 export const namesPools = (operation: string): boolean =>
   operation.startsWith(rotateRolloutWorkers) || operation.startsWith(rolloutWorkers);
 
-const alone = (): readonly string[] => ['maintain', 'retry', operations.force];
+const exclusiveOperations: readonly string[] = ['maintain', 'retry', operations.force];
 
-/** Operations that stand alone. */
-export const runsAlone = (operation: string): boolean => alone().includes(operation);
+/** Whether an operation must be the only one in its annotation. */
+export const runsAlone = (operation: string): boolean => exclusiveOperations.includes(operation);
 
-const others = [
+const otherOperations = [
   'reconcile',
   'rotate-ssh-keypair',
   'rotate-observability-credentials',
@@ -159,8 +141,8 @@ const others = [
 
 /** Every operation without an argument. */
 export const knownOperations: readonly string[] = [
-  ...others,
-  ...alone(),
+  ...otherOperations,
+  ...exclusiveOperations,
   ...rotationStarts.keys(),
   ...rotationCompletions.keys(),
 ];
@@ -168,23 +150,30 @@ export const knownOperations: readonly string[] = [
 export const isKnown = (operation: string): boolean =>
   knownOperations.includes(operation) || namesPools(operation);
 
-/** Since Kubernetes 1.34 one operation does the whole rotation. */
+// When an operation is not allowed
+
+/** Operations that `rotate-etcd-encryption-key` replaces from Kubernetes 1.34 on. */
 export const retiredIn134: readonly string[] = [
   'rotate-etcd-encryption-key-start',
   'rotate-etcd-encryption-key-complete',
 ];
 
 /**
- * Operations that need the control plane: not while hibernated. Rotating certificate authorities
- * alone does not.
+ * Whether an operation is forbidden while the Shoot is hibernated. Of the starts and completions of
+ * rotations, only those that concern just the certificate authorities are allowed then.
  */
-export const needsRunningCluster = (operation: string): boolean =>
-  namesPools(operation) ||
-  [
-    ...(rotationStarts.get(operation)?.credentials ?? rotationCompletions.get(operation) ?? []),
-  ].some((credential) => credential !== 'certificateAuthorities');
+export function needsRunningCluster(operation: string): boolean {
+  if (namesPools(operation)) return true;
+  const credentials =
+    rotationStarts.get(operation)?.credentials ?? rotationCompletions.get(operation) ?? [];
+  return credentials.some((credential) => credential !== 'certificateAuthorities');
+}
 
-/** Operations that would re-encrypt while an earlier change of what is encrypted is under way. */
+/**
+ * Operations that re-encrypt etcd, and so are forbidden while the set of encrypted resources is
+ * changing. `rotate-credentials-start-without-workers-rollout` rotates the same key, but Gardener's
+ * `forbiddenShootOperationsWhenEncryptionChangeIsRollingOut` omits it, so this list does too.
+ */
 export const reencrypts: readonly string[] = [
   'rotate-credentials-start',
   'rotate-etcd-encryption-key',
@@ -192,8 +181,8 @@ export const reencrypts: readonly string[] = [
 ];
 
 /**
- * Operations that conflict within one annotation: variants of the same operation or of one of its
- * parts.
+ * For an operation, the operations that may not be in the same annotation. Each pair is listed in
+ * one direction only, as in Gardener's `incompatibleShootOperations`.
  */
 export const incompatible: ReadonlyMap<string, readonly string[]> = new Map([
   [
@@ -213,16 +202,46 @@ export const incompatible: ReadonlyMap<string, readonly string[]> = new Map([
   ['rotate-etcd-encryption-key', ['rotate-etcd-encryption-key-start']],
 ]);
 
-/** The parts of a rotation of everything: they may not be asked for in the other annotation. */
-export const rotationParts: ReadonlyMap<string, readonly string[]> = (() => {
-  const startParts = [...rotationStarts.keys()].filter(
-    (operation) => rotationStarts.get(operation) !== everything,
+const startsOfSingleRotations = [
+  'rotate-ca-start',
+  'rotate-ca-start-without-workers-rollout',
+  'rotate-serviceaccount-key-start',
+  'rotate-serviceaccount-key-start-without-workers-rollout',
+  'rotate-etcd-encryption-key',
+  'rotate-etcd-encryption-key-start',
+];
+const completionsOfSingleRotations = [
+  'rotate-ca-complete',
+  'rotate-serviceaccount-key-complete',
+  'rotate-etcd-encryption-key-complete',
+];
+
+/**
+ * For an operation on all credentials, the operations on single credentials that it includes. If
+ * one of the two annotations has the former, the other annotation may not have the latter.
+ */
+export const rotationParts: ReadonlyMap<string, readonly string[]> = new Map([
+  ['rotate-credentials-start', startsOfSingleRotations],
+  ['rotate-credentials-start-without-workers-rollout', startsOfSingleRotations],
+  ['rotate-credentials-complete', completionsOfSingleRotations],
+]);
+
+/** Phase of a credential's rotation; empty when it was never rotated. */
+export const rotationPhase = (shoot: ShootView, credential: string): string =>
+  textOf(memberAt(shoot.object, 'status', 'credentials', 'rotation', credential, 'phase')) ?? '';
+
+/** Whether the Shoot is hibernated, going into hibernation or waking up. */
+export const isHibernated = (shoot: ShootView): boolean =>
+  memberAt(shoot.spec, 'hibernation', 'enabled') === true ||
+  memberAt(shoot.object, 'status', 'hibernated') === true;
+
+/** Whether the resources that are encrypted at rest differ from those that the spec lists. */
+export function isEncryptionChanging(shoot: ShootView): boolean {
+  const wanted = new Set(
+    entriesOf(memberAt(shoot.spec, 'kubernetes', 'kubeAPIServer', 'encryptionConfig', 'resources')),
   );
-  const completionParts = [...rotationCompletions.keys()].filter(
-    (operation) => operation !== 'rotate-credentials-complete',
+  const actual = new Set(
+    entriesOf(memberAt(shoot.object, 'status', 'credentials', 'encryptionAtRest', 'resources')),
   );
-  return new Map([
-    ...bothForms('rotate-credentials-start').map((operation) => [operation, startParts] as const),
-    ['rotate-credentials-complete', completionParts] as const,
-  ]);
-})();
+  return wanted.size !== actual.size || [...wanted].some((resource) => !actual.has(resource));
+}

@@ -1,3 +1,5 @@
+// Merges a NamespacedCloudProfile into its parent CloudProfile. `inherited` is always a value of
+// the parent, and `override` is the NamespacedCloudProfile's value for the same field.
 import {
   toPlain,
   type CloudProfile,
@@ -9,17 +11,71 @@ import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from '.
 import { withProviderFlavors } from './provider-flavors.js';
 import { parseInstant } from './versions.js';
 
-/** The parent's entries in their order, then the new ones. */
+/**
+ * Merges a NamespacedCloudProfile into its parent: expiration dates, life cycles, images, machine
+ * types, volume types and limits. The result has the metadata of the NamespacedCloudProfile.
+ * `providerConfig`, which provider extensions merge, is the parent's. The image flavors in the
+ * project's own `providerConfig` are copied to its image versions.
+ *
+ * ```ts
+ * admitShoot(
+ *   { operation: 'create', shoot, cloudProfile: mergeCloudProfile(parent, namespaced) },
+ *   { now },
+ * );
+ * ```
+ * @source gardener-controller-manager, `MergeCloudProfiles`
+ */
+export function mergeCloudProfile(
+  parent: Input<CloudProfile>,
+  namespaced: Input<NamespacedCloudProfile>,
+): CloudProfile {
+  warnOfKind(parent, 'CloudProfile');
+  warnOfKind(namespaced, 'NamespacedCloudProfile');
+  const inherited = membersOf(memberAt(parent, 'spec'));
+  const flavored = withProviderFlavors(namespaced, parent);
+
+  const spec: Record<string, unknown> = { ...inherited };
+  for (const [field, merge] of Object.entries(mergersByField)) {
+    const override = memberAt(flavored, 'spec', field);
+    if (override !== undefined) spec[field] = merge(memberAt(inherited, field), override);
+  }
+
+  return toPlain<CloudProfile>({
+    apiVersion: 'core.gardener.cloud/v1beta1',
+    kind: 'CloudProfile',
+    metadata: { ...membersOf(memberAt(namespaced, 'metadata')) },
+    spec,
+  });
+}
+
+const mergersByField: Readonly<Record<string, (inherited: unknown, override: unknown) => unknown>> =
+  {
+    kubernetes: mergeKubernetes,
+    machineImages: (inherited, override) => mergeLists(inherited, override, 'name', mergeImage),
+    machineTypes: (inherited, override) =>
+      mergeLists(inherited, entriesOf(override).map(withArchitecture), 'name'),
+    volumeTypes: (inherited, override) => mergeLists(inherited, override, 'name'),
+    caBundle: (inherited, override) => `${textOf(inherited) ?? ''}${textOf(override) ?? ''}`,
+    limits: (inherited, override) => {
+      const maxNodesTotal = memberAt(override, 'maxNodesTotal');
+      return {
+        ...membersOf(inherited),
+        ...(typeof maxNodesTotal === 'number' && maxNodesTotal > 0 && { maxNodesTotal }),
+      };
+    },
+  };
+
+/** Merges two lists by `key`. The parent's entries keep their order, and new ones follow. */
 function mergeLists(
   inherited: unknown,
-  own: unknown,
+  override: unknown,
   key: string,
-  merge?: (inherited: Members, own: Members) => Members,
+  merge?: (inherited: Members, override: Members) => Members,
 ): readonly unknown[] {
   const merged = new Map(
     Array.from(entriesOf(inherited), (entry) => [memberAt(entry, key), entry]),
   );
-  for (const entry of entriesOf(own)) {
+  for (const entry of entriesOf(override)) {
     const name = memberAt(entry, key);
     merged.set(
       name,
@@ -29,13 +85,17 @@ function mergeLists(
   return [...merged.values()];
 }
 
-/** A life cycle replaces the parent's. An expiration date moves only its end. */
-function mergeLifeCycle(inherited: Members, own: Members): Members {
-  const lifecycle = entriesOf(memberAt(own, 'lifecycle'));
-  const expirationDate = memberAt(own, 'expirationDate');
+/** Overrides a version's life cycle: `lifecycle` replaces it, `expirationDate` moves its end. */
+function mergeLifeCycle(inherited: Members, override: Members): Members {
+  const lifecycle = entriesOf(memberAt(override, 'lifecycle'));
+  const expirationDate = memberAt(override, 'expirationDate');
   if (lifecycle.length > 0) {
-    const { classification: _classification, expirationDate: _expirationDate, ...rest } = inherited;
-    return { ...rest, lifecycle };
+    const {
+      classification: _classification,
+      expirationDate: _expirationDate,
+      ...otherFields
+    } = inherited;
+    return { ...otherFields, lifecycle };
   }
   if (expirationDate === undefined) return inherited;
   const stages = entriesOf(memberAt(inherited, 'lifecycle'));
@@ -68,28 +128,28 @@ export const listDefiningFields = (entry: unknown): readonly string[] =>
     return Array.isArray(value) ? value.length > 0 : value !== undefined && value !== '';
   });
 
-/** A version that the project defined before the parent had it stays the project's. */
-const mergeImageVersion = (inherited: Members, own: Members): Members =>
-  listDefiningFields(own).length > 0 ? own : mergeLifeCycle(inherited, own);
+/** Merges an image version. If the override defines the version, it replaces the parent's. */
+const mergeImageVersion = (inherited: Members, override: Members): Members =>
+  listDefiningFields(override).length > 0 ? override : mergeLifeCycle(inherited, override);
 
-const mergeImage = (inherited: Members, own: Members): Members => ({
+const mergeImage = (inherited: Members, override: Members): Members => ({
   ...inherited,
-  ...(memberAt(own, 'updateStrategy') ? { updateStrategy: own['updateStrategy'] } : {}),
+  ...(memberAt(override, 'updateStrategy') ? { updateStrategy: override['updateStrategy'] } : {}),
   versions: mergeLists(
     memberAt(inherited, 'versions'),
-    memberAt(own, 'versions'),
+    memberAt(override, 'versions'),
     'version',
     mergeImageVersion,
   ),
 });
 
-/** A project can't add Kubernetes versions. */
-function mergeKubernetes(inherited: unknown, own: unknown): Members {
-  const known = new Set(
+/** Merges Kubernetes versions. Those that the parent lacks are dropped: they can't be added. */
+function mergeKubernetes(inherited: unknown, override: unknown): Members {
+  const parentVersions = new Set(
     entriesOf(memberAt(inherited, 'versions')).map((entry) => memberAt(entry, 'version')),
   );
-  const overrides = entriesOf(memberAt(own, 'versions')).filter((entry) =>
-    known.has(memberAt(entry, 'version')),
+  const overrides = entriesOf(memberAt(override, 'versions')).filter((entry) =>
+    parentVersions.has(memberAt(entry, 'version')),
   );
   return {
     ...membersOf(inherited),
@@ -97,58 +157,8 @@ function mergeKubernetes(inherited: unknown, own: unknown): Members {
   };
 }
 
-/** A parent without capabilities reads only the `architecture` field. */
+/** Copies the architecture capability to `architecture`, for a parent without capabilities. */
 function withArchitecture(type: unknown): unknown {
   const [architecture] = textsOf(memberAt(type, 'capabilities', 'architecture'));
   return architecture === undefined ? type : { architecture, ...membersOf(type) };
-}
-
-const mergers: Readonly<Record<string, (inherited: unknown, own: unknown) => unknown>> = {
-  kubernetes: mergeKubernetes,
-  machineImages: (inherited, own) => mergeLists(inherited, own, 'name', mergeImage),
-  machineTypes: (inherited, own) =>
-    mergeLists(inherited, entriesOf(own).map(withArchitecture), 'name'),
-  volumeTypes: (inherited, own) => mergeLists(inherited, own, 'name'),
-  caBundle: (inherited, own) => `${textOf(inherited) ?? ''}${textOf(own) ?? ''}`,
-  limits: (inherited, own) => {
-    const maxNodesTotal = memberAt(own, 'maxNodesTotal');
-    return {
-      ...membersOf(inherited),
-      ...(typeof maxNodesTotal === 'number' && maxNodesTotal > 0 && { maxNodesTotal }),
-    };
-  },
-};
-
-/**
- * Merges a NamespacedCloudProfile into its parent: expiration dates, life cycles, images, machine
- * types, volume types and limits. The result has the metadata of the NamespacedCloudProfile.
- * `providerConfig`, which provider extensions merge, is the parent's. The image flavors in the
- * project's own `providerConfig` are copied to its image versions.
- *
- * ```ts
- * admitShoot(
- *   { operation: 'create', shoot, cloudProfile: mergeCloudProfile(parent, namespaced) },
- *   { now },
- * );
- * ```
- * @source gardener-controller-manager, `MergeCloudProfiles`
- */
-export function mergeCloudProfile(
-  parent: Input<CloudProfile>,
-  namespaced: Input<NamespacedCloudProfile>,
-): CloudProfile {
-  warnOfKind(parent, 'CloudProfile');
-  warnOfKind(namespaced, 'NamespacedCloudProfile');
-  const inherited = membersOf(memberAt(parent, 'spec'));
-  const flavored = withProviderFlavors(namespaced, parent);
-  const merged = Object.entries(mergers).flatMap(([name, merge]) => {
-    const own = memberAt(flavored, 'spec', name);
-    return own === undefined ? [] : [[name, merge(memberAt(inherited, name), own)] as const];
-  });
-  return toPlain<CloudProfile>({
-    apiVersion: 'core.gardener.cloud/v1beta1',
-    kind: 'CloudProfile',
-    metadata: { ...membersOf(memberAt(namespaced, 'metadata')) },
-    spec: { ...inherited, ...Object.fromEntries(merged) },
-  });
 }

@@ -1,3 +1,5 @@
+// Prepares the contexts for the rules about a CloudProfile and about a NamespacedCloudProfile,
+// which adds to or overrides the versions of its parent CloudProfile.
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
 import {
   type ImageCatalog,
@@ -67,11 +69,11 @@ export interface VersionLists {
    * flavors, or drops them.
    */
   readonly isMigration: boolean;
-  /** It has a `spec.type`. An excerpt without one may leave a list out. */
+  /** Whether the profile has a `spec.type`. Without one it is an excerpt, and may omit lists. */
   readonly isWhole: boolean;
 }
 
-const isGiven = (object: unknown): boolean => object !== undefined && object !== null;
+const isPresent = (object: unknown): boolean => object !== undefined && object !== null;
 
 /** Context for rules about a CloudProfile of any shape. */
 export function profileState(
@@ -81,9 +83,10 @@ export function profileState(
   const settings = resolveSettings(options);
   const own = readImageCatalog(profile, settings);
   const capabilities = capabilitiesIn(profile);
-  const old = isGiven(options?.old) ? readImageCatalog(options.old, settings) : undefined;
-  const isMigration =
-    old !== undefined && capabilitiesIn(options.old).size > 0 !== capabilities.size > 0;
+  const old = isPresent(options?.old) ? readImageCatalog(options.old, settings) : undefined;
+  const hasCapabilities = capabilities.size > 0;
+  const hadCapabilities = old ? capabilitiesIn(options.old).size > 0 : hasCapabilities;
+  const isMigration = hadCapabilities !== hasCapabilities;
   const isWhole = memberAt(profile, 'spec', 'type') !== undefined;
   const { versions, defects, contradictions } = own;
   return {
@@ -101,39 +104,13 @@ export function profileState(
   };
 }
 
-export const withoutLifeCycle = ({
-  entry: { expirationDate: _date, lifecycle: _stages, ...entry },
-}: ImageVersion): object => entry;
-
-/**
- * An override has only a version and its life cycle. An entry with more defines a version of its
- * own.
- */
-const saysMore = (version: ImageVersion): boolean =>
-  Object.entries(withoutLifeCycle(version)).some(
-    ([name, value]) => name !== 'version' && !semanticallyEqual(value, undefined),
-  );
-
-/**
- * Not an override of the parent's. A version stays the project's if the parent has got it since.
- */
-export const isDefinedHere = (
-  { image, version, entry }: ImageVersion,
-  { parent, old }: Pick<VersionLists, 'parent' | 'old'>,
-): boolean =>
-  parent?.find(image, version) === undefined ||
-  [entry, old?.find(image, version)?.entry].every((each) => listDefiningFields(each).length > 0);
-
-const byVersion = (entries: readonly KubernetesEntry[]) =>
-  new Map(entries.map((entry) => [entry.version, entry]));
-
 /** Context for rules about a NamespacedCloudProfile of any shape. */
 export function namespacedProfileState(
   request: { readonly profile?: unknown; readonly old?: unknown; readonly parent?: unknown },
   options: ValidationOptions,
 ): NamespacedProfileState & KubernetesOverrides & VersionLists {
   const settings = resolveSettings(options);
-  const isUpdate = isGiven(request.old);
+  const isUpdate = isPresent(request.old);
   const own = readImageCatalog(withProviderFlavors(request.profile, request.parent), settings);
   const { versions, kubernetes, defects, contradictions } = own;
   const merged = mergeCloudProfile(
@@ -142,26 +119,22 @@ export function namespacedProfileState(
   );
   const parent = readImageCatalog(request.parent, settings);
   const old = readImageCatalog(withProviderFlavors(request.old, request.parent), settings);
-  const stored = readImageCatalog(
-    isUpdate &&
-      mergeCloudProfile(request.parent as CloudProfile, request.old as NamespacedCloudProfile),
-    settings,
-  );
-  const offered = byVersion(stored.kubernetes);
-  const inherited = byVersion(parent.kubernetes);
-  const earlier = byVersion(old.kubernetes);
+  const oldMergedProfile = isUpdate
+    ? mergeCloudProfile(request.parent as CloudProfile, request.old as NamespacedCloudProfile)
+    : undefined;
+  const oldMerged = readImageCatalog(oldMergedProfile, settings);
 
-  const shared: readonly OverriddenVersion[] = versions
+  const versionsAlsoInParent: readonly OverriddenVersion[] = versions
     .filter(({ image, version }) => parent.find(image, version))
     .map((version) => ({
       version,
       before: isUpdate ? old.find(version.image, version.version) : undefined,
-      offered: stored.find(version.image, version.version),
+      offered: oldMerged.find(version.image, version.version),
     }));
   const wasDefinedBeforeParent = (
     override: OverriddenVersion,
   ): override is OverriddenVersion & { readonly before: ImageVersion } =>
-    override.before !== undefined && saysMore(override.before);
+    override.before !== undefined && hasMoreThanLifeCycle(override.before);
   return {
     settings,
     own,
@@ -173,15 +146,56 @@ export function namespacedProfileState(
     isWhole: false,
     versions: versions.filter((each) => isDefinedHere(each, { parent, old })),
     isUpdate,
-    kubernetes: (inherited.size === 0 ? [] : kubernetes).map((kubernetesVersion) => ({
-      version: kubernetesVersion,
-      before: earlier.get(kubernetesVersion.version),
-      offered: offered.get(kubernetesVersion.version),
-      isInParent: inherited.has(kubernetesVersion.version),
-    })),
-    overrides: shared.filter((each) => !wasDefinedBeforeParent(each)),
-    overtaken: shared.filter(wasDefinedBeforeParent),
+    kubernetes: listKubernetesOverrides(kubernetes, { parent, old, oldMerged }),
+    overrides: versionsAlsoInParent.filter((each) => !wasDefinedBeforeParent(each)),
+    overtaken: versionsAlsoInParent.filter(wasDefinedBeforeParent),
     defects,
     contradictions,
   };
 }
+
+/** Pairs each Kubernetes version of a NamespacedCloudProfile with its state before the update. */
+function listKubernetesOverrides(
+  versions: readonly KubernetesEntry[],
+  catalogs: Readonly<Record<'parent' | 'old' | 'oldMerged', ImageCatalog>>,
+): KubernetesOverrides['kubernetes'] {
+  const parentVersions = byVersion(catalogs.parent.kubernetes);
+  // An excerpt of the parent may list no Kubernetes versions, which leaves nothing to compare with.
+  if (parentVersions.size === 0) return [];
+
+  const oldVersions = byVersion(catalogs.old.kubernetes);
+  const offeredVersions = byVersion(catalogs.oldMerged.kubernetes);
+  return versions.map((entry) => ({
+    version: entry,
+    before: oldVersions.get(entry.version),
+    offered: offeredVersions.get(entry.version),
+    isInParent: parentVersions.has(entry.version),
+  }));
+}
+
+const byVersion = (entries: readonly KubernetesEntry[]) =>
+  new Map(entries.map((entry) => [entry.version, entry]));
+
+export const withoutLifeCycle = ({
+  entry: { expirationDate: _date, lifecycle: _stages, ...entry },
+}: ImageVersion): object => entry;
+
+/**
+ * Whether an entry has fields besides its version and life cycle. Such an entry defines an image
+ * version, instead of overriding the parent's.
+ */
+const hasMoreThanLifeCycle = (version: ImageVersion): boolean =>
+  Object.entries(withoutLifeCycle(version)).some(
+    ([name, value]) => name !== 'version' && !semanticallyEqual(value, undefined),
+  );
+
+/**
+ * Whether the NamespacedCloudProfile defines this image version, instead of overriding the
+ * parent's. A version that it defined earlier stays its own when the parent adds the same version.
+ */
+export const isDefinedHere = (
+  { image, version, entry }: ImageVersion,
+  { parent, old }: Pick<VersionLists, 'parent' | 'old'>,
+): boolean =>
+  parent?.find(image, version) === undefined ||
+  [entry, old?.find(image, version)?.entry].every((each) => listDefiningFields(each).length > 0);

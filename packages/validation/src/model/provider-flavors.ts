@@ -1,66 +1,83 @@
+// Copies the flavors of machine images from a profile's providerConfig to its spec.machineImages.
+//
 // A profile in Git may name the flavors of its images only in providerConfig. The admission webhook
 // of the provider's extension copies them to spec.machineImages before Gardener validates. In the
 // extensions: `mutateMachineImageCapabilityFlavors`.
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, membersOf, textOf } from './input.js';
-import { byName, capabilitiesIn } from './machine-types.js';
+import { byName, capabilitiesIn, defaultArchitecture } from './machine-types.js';
 
 /**
- * The older form names one architecture for each image. The images of a version are in its regions,
- * or the version is repeated.
- */
-function olderFlavors(entries: readonly unknown[], type: unknown): readonly unknown[] {
-  const images = entries.flatMap((entry) => {
-    if (type === 'aws' || type === 'openstack') return entriesOf(memberAt(entry, 'regions'));
-    return type === 'azure' || type === 'gcp' ? [entry] : [];
-  });
-  const flavors = images.map((image) => ({
-    architecture: [textOf(memberAt(image, 'architecture')) ?? 'amd64'],
-    ...(type === 'azure' &&
-      !memberAt(image, 'acceleratedNetworking') && { 'azure-networking': ['basic'] }),
-  }));
-  return [...new Map(flavors.map((flavor) => [JSON.stringify(flavor), flavor])).values()];
-}
-
-const flavorsOf = (version: unknown): readonly unknown[] =>
-  entriesOf(memberAt(version, 'capabilityFlavors'));
-
-/** @param entries what providerConfig says about this version */
-function withFlavors(version: unknown, entries: readonly unknown[], type: unknown): unknown {
-  const named = entries.flatMap(flavorsOf).map((flavor) => memberAt(flavor, 'capabilities') ?? {});
-  // The older form says less than flavors that are there already.
-  const capabilityFlavors =
-    named.length > 0 || flavorsOf(version).length > 0 ? named : olderFlavors(entries, type);
-  return capabilityFlavors.length === 0 ? version : { ...membersOf(version), capabilityFlavors };
-}
-
-/**
- * A profile of any shape, with the flavors that the garden would store.
+ * Returns the profile with the flavors that the garden would store. Accepts malformed input.
  *
- * @param parent of a NamespacedCloudProfile, which has no type and no capabilities of its own
+ * @param parent the parent of a NamespacedCloudProfile, which has no type or capabilities itself
  */
 export function withProviderFlavors(profile: unknown, parent: unknown = profile): unknown {
   const spec = membersOf(memberAt(profile, 'spec'));
-  const provided = byName(memberAt(spec, 'providerConfig', 'machineImages'));
+  const providerImages = byName(memberAt(spec, 'providerConfig', 'machineImages'));
   const images = entriesOf(memberAt(spec, 'machineImages'));
-  if (provided.size === 0 || images.length === 0 || capabilitiesIn(parent).size === 0) {
-    return profile;
-  }
-  const type = memberAt(parent, 'spec', 'type');
-  // Gardener goes by the flavors that it has stored, whatever the extension did.
+  if (providerImages.size === 0 || images.length === 0) return profile;
+  if (capabilitiesIn(parent).size === 0) return profile;
+
+  const providerType = memberAt(parent, 'spec', 'type');
   const isStored = memberAt(profile, 'metadata', 'uid') !== undefined;
-  const versionOf = (entry: unknown): string => textOf(memberAt(entry, 'version')) ?? '';
   const machineImages = images.map((image) => {
-    const entries = groupBy(
-      entriesOf(memberAt(provided.get(textOf(memberAt(image, 'name')) ?? ''), 'versions')),
-      versionOf,
-    );
-    const versions = entriesOf(memberAt(image, 'versions')).map((version) =>
-      isStored && flavorsOf(version).length > 0
-        ? version
-        : withFlavors(version, entries.get(versionOf(version)) ?? [], type),
-    );
+    const providerImage = providerImages.get(textOf(memberAt(image, 'name')) ?? '');
+    const providerVersions = groupBy(entriesOf(memberAt(providerImage, 'versions')), versionOf);
+    const versions = entriesOf(memberAt(image, 'versions')).map((version) => {
+      // Gardener goes by the flavors that it has stored, whatever providerConfig says.
+      if (isStored && flavorsOf(version).length > 0) return version;
+      return withFlavors(version, providerVersions.get(versionOf(version)) ?? [], providerType);
+    });
     return versions.length === 0 ? image : { ...membersOf(image), versions };
   });
   return { ...membersOf(profile), spec: { ...spec, machineImages } };
 }
+
+/** Gives one image version the flavors of its entries in providerConfig. */
+function withFlavors(
+  version: unknown,
+  providerEntries: readonly unknown[],
+  providerType: unknown,
+): unknown {
+  const declaredFlavors = providerEntries
+    .flatMap(flavorsOf)
+    .map((flavor) => memberAt(flavor, 'capabilities') ?? {});
+  if (declaredFlavors.length > 0) {
+    return { ...membersOf(version), capabilityFlavors: declaredFlavors };
+  }
+
+  // Derived flavors have less detail than those that the version already has.
+  if (flavorsOf(version).length > 0) return version;
+  const capabilityFlavors = deriveFlavors(providerEntries, providerType);
+  return capabilityFlavors.length === 0 ? version : { ...membersOf(version), capabilityFlavors };
+}
+
+/** Derives distinct flavors from the older providerConfig, which has an architecture per image. */
+function deriveFlavors(providerEntries: readonly unknown[], providerType: unknown): unknown[] {
+  const flavors = listCloudImages(providerEntries, providerType).map((image) => {
+    const architecture = [textOf(memberAt(image, 'architecture')) ?? defaultArchitecture];
+    if (providerType === 'azure' && !memberAt(image, 'acceleratedNetworking')) {
+      return { architecture, 'azure-networking': ['basic'] };
+    }
+    return { architecture };
+  });
+  const distinctFlavors = new Map(flavors.map((flavor) => [JSON.stringify(flavor), flavor]));
+  return [...distinctFlavors.values()];
+}
+
+/** AWS and OpenStack list a version's images by region. Azure and GCP repeat the version. */
+function listCloudImages(
+  providerEntries: readonly unknown[],
+  providerType: unknown,
+): readonly unknown[] {
+  if (providerType === 'aws' || providerType === 'openstack') {
+    return providerEntries.flatMap((entry) => entriesOf(memberAt(entry, 'regions')));
+  }
+  return providerType === 'azure' || providerType === 'gcp' ? providerEntries : [];
+}
+
+const versionOf = (entry: unknown): string => textOf(memberAt(entry, 'version')) ?? '';
+
+const flavorsOf = (version: unknown): readonly unknown[] =>
+  entriesOf(memberAt(version, 'capabilityFlavors'));

@@ -1,3 +1,5 @@
+// Prepares the contexts for the rules about one Shoot and about a Shoot update, and lists the
+// changes of Kubernetes versions that an update makes.
 import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import type { FieldPath } from '../rule.js';
@@ -61,7 +63,7 @@ export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOpt
   );
 }
 
-/** The same from Shoots that were read already. */
+/** Builds the context for rules about a Shoot update from Shoots that have been read already. */
 export function buildShootUpdate(
   before: ShootView,
   after: ShootView,
@@ -113,23 +115,30 @@ export const poolChanges = (update: ShootUpdate): readonly VersionChange[] =>
   update.pairs.map((pair) => poolChange(update, pair));
 
 /**
- * The changes other than a step forward by at most one minor. Most pools take the same step, which
- * is compared only once.
+ * Lists the pools' version changes other than a step forward by at most one minor. Most pools take
+ * the same step, so the result for one pool is reused for the next if their versions match.
  */
 export function unusualPoolChanges(update: ShootUpdate): readonly VersionChange[] {
   const unusual: VersionChange[] = [];
-  let last: VersionChange | undefined;
+  let lastCompared: VersionChange | undefined;
   let isUsual = false;
   for (const pair of update.pairs) {
-    if (!last || last.from !== pair.before?.version || last.to !== pair.pool.version) {
-      last = poolChange(update, pair);
-      const lower = comparisonResult(last.to, '<', last.from);
-      const skips = minorSkipResult(last.from, last.to);
-      isUsual = lower.ok && !lower.value && skips.ok && !skips.value;
+    const isSameStep =
+      lastCompared?.from === pair.before?.version && lastCompared?.to === pair.pool.version;
+    if (!isSameStep) {
+      lastCompared = poolChange(update, pair);
+      isUsual = isUsualStep(lastCompared);
     }
     if (!isUsual) unusual.push(poolChange(update, pair));
   }
   return unusual;
+}
+
+function isUsualStep({ from, to }: VersionChange): boolean {
+  const downgrade = comparisonResult(to, '<', from);
+  const minorSkip = minorSkipResult(from, to);
+  if (!downgrade.ok || !minorSkip.ok) return false;
+  return !downgrade.value && !minorSkip.value;
 }
 
 const poolChange = ({ old }: ShootUpdate, { pool, before }: PoolPair): VersionChange => ({
@@ -144,6 +153,7 @@ const poolChange = ({ old }: ShootUpdate, { pool, before }: PoolPair): VersionCh
 export const isComparable = ({ from, to, isStepwise }: VersionChange): boolean =>
   to !== '' && comparisonResult(to, '<', from).ok && (!isStepwise || minorSkipResult(from, to).ok);
 
+/** Whether a comparison of versions succeeded and is true. */
 export const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean =>
   result.ok && result.value === true;
 

@@ -1,3 +1,5 @@
+// Interprets the versions in a CloudProfile: their order, incomplete versions such as `1.34`,
+// constraints such as `>= 1.26`, and the stages of a version's life cycle.
 import {
   comparisonResult,
   orderVersions,
@@ -17,31 +19,35 @@ export function parseKubernetesMinor(version: string): number {
   const parsed = parseVersion(version);
   if (!parsed.ok) return Number.NaN;
   const { major, minor } = parsed.value;
+  // Another major version is above or below every minor of Kubernetes 1.
   return major === 1 ? minor : (major - 1) * Number.POSITIVE_INFINITY;
 }
 
 export const isKnownBelow134 = (version: string): boolean => parseKubernetesMinor(version) < 34;
 
-/** The major and minor that a version must have; undefined is any. */
+// Incomplete versions
+
+/** The major and minor that a version must have. An undefined part matches every number. */
 export type Prefix = readonly (number | undefined)[];
 
 const digits = /^\d{1,1000}$/;
 
 /**
- * Three parts are complete and two name a minor. One names a major, and in Gardener so do four and
- * more. An empty part names nothing.
+ * Parses a version that may be incomplete. Three parts are a complete version, two give the major
+ * and minor, and one gives the major. As in Gardener, four or more parts also give only the major.
+ * An empty part matches every number.
  */
 export function parseVersionPrefix(version: string): Prefix | 'complete' | 'not-a-number' {
   const parts = version.split('.');
   if (parts.length === 3) return 'complete';
-  const wanted = parts.length === 2 ? parts : parts.slice(0, 1);
-  const isReadable = wanted.every((part) => part === '' || digits.test(part));
+  const prefixParts = parts.length === 2 ? parts : parts.slice(0, 1);
+  const isReadable = prefixParts.every((part) => part === '' || digits.test(part));
   return isReadable
-    ? wanted.map((part) => (part === '' ? undefined : Number(part)))
+    ? prefixParts.map((part) => (part === '' ? undefined : Number(part)))
     : 'not-a-number';
 }
 
-/** Whether a version is left so open, like an empty one, that the rules can't compare it. */
+/** Whether a version is incomplete and also can't be compared, such as an empty one. */
 export const isTooOpen = (version: string): boolean =>
   typeof parseVersionPrefix(version) !== 'string' && !parseVersion(version).ok;
 
@@ -54,9 +60,11 @@ export function beginsWith(version: string, [major, minor]: Prefix): boolean {
   );
 }
 
+// Order
+
 /**
- * Sorts as semantic versioning orders pre-releases: numbers by value, then words, then the release
- * itself.
+ * Builds a string that sorts as semantic versioning orders pre-releases. The leading 0, 1 or 2 puts
+ * numbers before words, and both before the release itself. Padding makes numbers sort by value.
  */
 const prereleaseKey = ({ prerelease }: Version): string =>
   prerelease === ''
@@ -75,36 +83,55 @@ const isHigherParsedVersion = (a: Version, b: Version): boolean => {
 export function highestVersion(
   offers: readonly { readonly version: string }[],
 ): string | undefined {
-  let best: { readonly version: string; readonly parsed: Version } | undefined;
+  let highest: { readonly version: string; readonly parsed: Version } | undefined;
   for (const { version } of offers) {
     const parsed = parseVersion(version);
-    if (parsed.ok && (!best || isHigherParsedVersion(parsed.value, best.parsed))) {
-      best = { version, parsed: parsed.value };
+    if (parsed.ok && (!highest || isHigherParsedVersion(parsed.value, highest.parsed))) {
+      highest = { version, parsed: parsed.value };
     }
   }
-  return best?.version;
+  return highest?.version;
 }
 
+/** Compares two versions for sorting. An unreadable version comes before all others. */
+export function compareVersionTexts(a: string, b: string): number {
+  const order = orderVersions(a, b);
+  if (order.ok) return order.value;
+  const rank = (version: string): number => (orderVersions(version, version).ok ? 1 : 0);
+  return rank(a) - rank(b);
+}
+
+// Constraints
+
+/** Matches the next comparison of a constraint, and captures operator, major, minor and patch. */
 const comparisonPattern =
   /^\s*(!=|>=|=>|<=|=<|~>|[=<>~^])?\s*v?(\d+|[xX*])(?:\.(\d+|[xX*]))?(?:\.(\d+|[xX*]))?(?:[-+][0-9A-Za-z.+-]*)?\s*,?/;
+
+/** A longer constraint is not evaluated, and counts as not met. */
+const maxEvaluatedLength = 1000;
+/** A longer constraint is not valid in a CloudProfile. */
+const maxValidLength = 512;
 
 const operatorAliases: Readonly<Record<string, string>> = { '=>': '>=', '=<': '<=', '~>': '~' };
 
 /**
- * One comparison. `numbers` with missing parts stand for a range: `[1, 26]` covers every 1.26, none
- * at all every version.
+ * Whether a version meets one comparison. Incomplete `numbers` are a range: `[1, 26]` covers every
+ * 1.26, and an empty list covers every version.
  */
-function isMet(version: string, operator: string, numbers: readonly number[]): boolean {
-  const holds = (comparison: VersionOperator, parts = 3): boolean => {
-    const result = comparisonResult(version, comparison, numbers.slice(0, parts).join('.'));
+function meetsComparison(version: string, operator: string, numbers: readonly number[]): boolean {
+  const holds = (comparison: VersionOperator, partCount = numbers.length): boolean => {
+    const result = comparisonResult(version, comparison, numbers.slice(0, partCount).join('.'));
     return result.ok && result.value;
   };
   if (numbers.length === 0) return !['!=', '<', '>'].includes(operator);
   if (operator === '!=') return !holds('=');
+  // A tilde fixes the major and the minor.
   if (operator === '~') return holds('>=') && holds('=', 2);
-  // A caret fixes everything up to the first number that is not zero.
   if (operator === '^') {
-    return holds('>=') && holds('=', numbers.findIndex((number) => number !== 0) + 1 || 3);
+    // A caret fixes every part up to the first that is not zero.
+    const firstNonZero = numbers.findIndex((number) => number !== 0);
+    const fixedParts = firstNonZero === -1 ? numbers.length : firstNonZero + 1;
+    return holds('>=') && holds('=', fixedParts);
   }
   return holds(operator as VersionOperator);
 }
@@ -116,23 +143,23 @@ const parseLeadingNumbers = (parts: readonly (string | undefined)[]): readonly n
     .map((digits) => Math.min(Number(digits), Number.MAX_SAFE_INTEGER));
 };
 
-/** Every comparison in `>= 1.26, < 1.30`; undefined when there is something else in it. */
-const allMet = (version: string, text: string): boolean | undefined => {
-  const hyphen = /^\s*(\S+)\s+-\s+(\S+)\s*$/.exec(text);
-  if (hyphen) return allMet(version, `>=${hyphen[1]} <=${hyphen[2]}`);
-  let rest = text.trim();
-  if (rest === '') return undefined;
+/** Whether a version meets all comparisons in `>= 1.26, < 1.30`; undefined if unreadable. */
+const meetsAllComparisons = (version: string, text: string): boolean | undefined => {
+  const hyphenRange = /^\s*(\S+)\s+-\s+(\S+)\s*$/.exec(text);
+  if (hyphenRange) return meetsAllComparisons(version, `>=${hyphenRange[1]} <=${hyphenRange[2]}`);
+  let unparsed = text.trim();
+  if (unparsed === '') return undefined;
   let met = true;
-  while (rest !== '') {
-    const match = comparisonPattern.exec(rest);
+  while (unparsed !== '') {
+    const match = comparisonPattern.exec(unparsed);
     if (!match) return undefined;
     const operator = match[1] ?? '=';
-    met &&= isMet(
+    met &&= meetsComparison(
       version,
       operatorAliases[operator] ?? operator,
       parseLeadingNumbers([match[2], match[3], match[4]]),
     );
-    rest = rest.slice(match[0].length);
+    unparsed = unparsed.slice(match[0].length);
   }
   return met;
 };
@@ -142,11 +169,12 @@ const allMet = (version: string, text: string): boolean | undefined => {
  * ignored. A version or a constraint that can't be read is not met.
  */
 export function meetsConstraint(kubelet: string, constraint: string): boolean {
-  if (!parseVersion(kubelet).ok || constraint.length > 1000) return false;
-  const alternatives = constraint.split('||').map((text) => allMet(kubelet, text));
+  if (!parseVersion(kubelet).ok || constraint.length > maxEvaluatedLength) return false;
+  const alternatives = constraint.split('||').map((text) => meetsAllComparisons(kubelet, text));
   return alternatives.every((met) => met !== undefined) && alternatives.some((met) => met === true);
 }
 
+/** Matches exactly one comparison without spaces, such as `>=1.26.0-rc.1`. */
 const strictComparison =
   /^(?:!=|[<>]=?|=[<>]?|~>?|\^)?v?(?:\d+|[xX*])(?:\.(?:\d+|[xX*])){0,2}(?:-[A-Za-z\d-]+(?:\.[A-Za-z\d-]+)*)?(?:\+[A-Za-z\d.-]+)?$/;
 
@@ -155,15 +183,18 @@ const strictComparison =
  * nothing is left over.
  */
 export const isConstraint = (text: string): boolean =>
-  text.length <= 512 &&
+  text.length <= maxValidLength &&
   text
+    // Rewrite `1.26 - 1.30` as two comparisons, and join each operator to its version.
     .replace(/(\S+)\s+-\s+(\S+)/g, '>=$1 <=$2')
     .replace(/([=<>~^])\s+/g, '$1')
     .split('||')
     .flatMap((alternative) => alternative.trim().split(/\s*,\s*|\s+/))
     .every((comparison) => strictComparison.test(comparison));
 
-/** What has a life cycle: versions of machine images and of Kubernetes. */
+// Life cycle
+
+/** The life cycle of a machine image version or a Kubernetes version. */
 export interface Expirable {
   readonly expirationDate: string | undefined;
   readonly classification: string | undefined;
@@ -176,12 +207,12 @@ export interface Expirable {
 /** Milliseconds since 1970, or NaN. */
 export const parseInstant = (time: unknown): number => timeOf(time) ?? Number.NaN;
 
-const isUnreadable = (time: unknown): boolean =>
+const isUnreadableTime = (time: unknown): boolean =>
   time !== undefined && timeOf(textOf(time)) === undefined;
 
 /**
- * A time as a string. A value that is not a time becomes an empty string, so that it is still there
- * and still unreadable.
+ * Reads a time as a string. A value of another type becomes an empty string, so that it counts as
+ * an unreadable time and not as an absent one.
  */
 const timeAt = (parent: unknown, name: string): string | undefined => {
   const time = memberAt(parent, name);
@@ -198,35 +229,42 @@ export const readLifeCycle = (entry: unknown): Expirable => ({
   })),
 });
 
-/** What is unreadable in the life cycle of one entry of a `versions` list. */
+/** Lists the unreadable fields in the life cycle of one entry of a `versions` list. */
 export function lifeCycleDefects(entry: unknown, path: FieldPath): readonly Defect[] {
-  const classification = memberAt(entry, 'classification') ?? '';
-  const stages = memberAt(entry, 'lifecycle') ?? [];
-  const time = (parent: unknown, at: FieldPath, name: string): readonly Defect[] => {
+  const defects: Defect[] = [];
+  const checkTime = (parent: unknown, parentPath: FieldPath, name: string): void => {
     const value = memberAt(parent, name);
-    return isUnreadable(value)
-      ? [{ path: at.child(name), value, expected: 'a time such as 2027-03-31T23:59:59Z' }]
-      : [];
+    if (!isUnreadableTime(value)) return;
+    const expected = 'a time such as 2027-03-31T23:59:59Z';
+    defects.push({ path: parentPath.child(name), value, expected });
   };
-  return [
-    ...time(entry, path, 'expirationDate'),
-    ...(typeof classification === 'string'
-      ? []
-      : [{ path: path.child('classification'), value: classification, expected: 'a string' }]),
-    ...(Array.isArray(stages)
-      ? []
-      : [{ path: path.child('lifecycle'), value: stages, expected: 'a list' }]),
-    ...entriesOf(stages).flatMap((stage, index) =>
-      time(stage, path.child('lifecycle').index(index), 'startTime'),
-    ),
-  ];
+
+  checkTime(entry, path, 'expirationDate');
+
+  const classification = memberAt(entry, 'classification') ?? '';
+  if (typeof classification !== 'string') {
+    defects.push({
+      path: path.child('classification'),
+      value: classification,
+      expected: 'a string',
+    });
+  }
+
+  const stages = memberAt(entry, 'lifecycle') ?? [];
+  if (!Array.isArray(stages)) {
+    defects.push({ path: path.child('lifecycle'), value: stages, expected: 'a list' });
+  }
+  for (const [index, stage] of entriesOf(stages).entries()) {
+    checkTime(stage, path.child('lifecycle').index(index), 'startTime');
+  }
+  return defects;
 }
 
-/** When a version expires, in either way of saying so. */
+/** When a version expires: at the start of its `expired` stage, or else its `expirationDate`. */
 export const expiryOf = ({ expirationDate, lifecycle }: Expirable): string | undefined =>
   lifecycle.find(({ classification }) => classification === 'expired')?.start ?? expirationDate;
 
-const hasUnreadableExpiry = (version: Expirable): boolean => isUnreadable(expiryOf(version));
+const hasUnreadableExpiry = (version: Expirable): boolean => isUnreadableTime(expiryOf(version));
 
 /**
  * The stage a version is in: the last one that has begun, or `unavailable` before the first.
@@ -241,26 +279,23 @@ export function classifyVersion(version: Expirable, now: number | undefined): st
   const isReached = (time: string | undefined): boolean =>
     now !== undefined && parseInstant(time) <= now;
   if (isReached(expirationDate)) return 'expired';
-  const begun = lifecycle.filter(({ start }) => start === undefined || isReached(start));
+  const startedStages = lifecycle.filter(({ start }) => start === undefined || isReached(start));
   const stage =
-    lifecycle.length === 0 ? classification : (begun.at(-1)?.classification ?? 'unavailable');
-  return now === undefined && (stage === 'expired' || stage === 'unavailable')
-    ? 'supported'
-    : stage;
+    lifecycle.length === 0
+      ? classification
+      : (startedStages.at(-1)?.classification ?? 'unavailable');
+  const isInactive = stage === 'expired' || stage === 'unavailable';
+  return isInactive && now === undefined ? 'supported' : stage;
 }
+
+export type InactiveReason = 'expired' | 'unreadable-expiry' | 'unavailable';
 
 /** Why new Shoots and pools can't choose a version; undefined if they can. */
 export function whyInactive(
   version: Expirable,
   now: number | undefined,
-): 'expired' | 'unreadable-expiry' | 'unavailable' | undefined {
+): InactiveReason | undefined {
   if (hasUnreadableExpiry(version)) return 'unreadable-expiry';
   const stage = classifyVersion(version, now);
   return stage === 'expired' || stage === 'unavailable' ? stage : undefined;
 }
-
-/** Text that is not a version comes before every version. */
-export const compareVersionTexts = (a: string, b: string): number => {
-  const result = orderVersions(a, b);
-  return result.ok ? result.value : Number(orderVersions(a, a).ok) - Number(orderVersions(b, b).ok);
-};
