@@ -1,34 +1,8 @@
+// Applies a choice of version to a Shoot that has been read already. Each function returns what
+// `readShoot` would read after the change, but much faster. The Shoot must have no defects.
 import { withValueAt } from './edits.js';
 import { memberAt, membersOf } from '../model/input.js';
 import { indexByName, type Pool, type ShootView } from '../model/shoot.js';
-
-// Each function gives what `readShoot` would read after the change, at a fraction of the cost. The
-// stored Shoot must have no defects.
-
-const withPools = (
-  stored: ShootView,
-  object: unknown,
-  version: string,
-  pools: readonly Pool[],
-): ShootView => ({
-  ...stored,
-  object: membersOf(object),
-  spec: memberAt(object, 'spec'),
-  version,
-  pools,
-  poolsByName: indexByName(pools),
-});
-
-function withPool(stored: ShootView, pool: Pool): ShootView {
-  const pools = stored.pools.map((each) => (each.index === pool.index ? pool : each));
-  const workers = pools.map(({ worker }) => worker);
-  return withPools(
-    stored,
-    withValueAt(stored.object, ['spec', 'provider', 'workers'], workers),
-    stored.version,
-    pools,
-  );
-}
 
 /** The Shoot with another image for one pool. */
 export function withImage(stored: ShootView, pool: Pool, name: string, version: string): ShootView {
@@ -56,6 +30,31 @@ export function withControlPlaneVersion(stored: ShootView, version: string): Sho
     stored,
     withValueAt(stored.object, ['spec', 'kubernetes', 'version'], version),
     version,
+    pools,
+  );
+}
+
+const withPools = (
+  stored: ShootView,
+  object: unknown,
+  version: string,
+  pools: readonly Pool[],
+): ShootView => ({
+  ...stored,
+  object: membersOf(object),
+  spec: memberAt(object, 'spec'),
+  version,
+  pools,
+  poolsByName: indexByName(pools),
+});
+
+function withPool(stored: ShootView, pool: Pool): ShootView {
+  const pools = stored.pools.map((each) => (each.index === pool.index ? pool : each));
+  const workers = pools.map(({ worker }) => worker);
+  return withPools(
+    stored,
+    withValueAt(stored.object, ['spec', 'provider', 'workers'], workers),
+    stored.version,
     pools,
   );
 }

@@ -1,3 +1,5 @@
+// Repeats what Gardener's API server does to a Shoot before validating it: it applies defaults,
+// runs the mutating admission plugins, and prepares the object for storage.
 import { comparisonResult, type CloudProfile, type Shoot } from '@gardener-inplace/api';
 import {
   entriesOf,
@@ -12,16 +14,24 @@ import { readShoot } from '../model/shoot.js';
 import type { FieldError } from '../rule.js';
 import { withApiDefaults } from './default-shoot.js';
 import {
-  gathered,
+  combineCompletions,
   mapPools,
   withDeepDefaults,
   withValueAt,
   type Completion,
-  type Sources,
+  type CompletionInputs,
 } from './edits.js';
 import { completeKubernetesVersions } from './kubernetes-versions.js';
 import { completeMachines } from './machine-images.js';
 import { isFromServer, reserveResources } from './reserved-resources.js';
+
+const operationAnnotationPath = ['metadata', 'annotations', 'gardener.cloud/operation'];
+const maintenanceOperationPath = [
+  'metadata',
+  'annotations',
+  'maintenance.gardener.cloud/operation',
+];
+const deletionPath = ['metadata', 'deletionTimestamp'];
 
 /** A Shoot as Gardener's validation would see it. */
 export interface CompletedShoot {
@@ -34,22 +44,6 @@ export interface CompletedShoot {
    * listed: the rules can judge that step as it is.
    */
   readonly unresolved: readonly string[];
-}
-
-/** The server reads a maximum that is left out as 0. */
-const withMaximum = (shoot: Shoot): Shoot =>
-  mapPools(shoot, (pool) =>
-    memberAt(pool, 'minimum') ? withDeepDefaults(pool, { maximum: 0 }) : pool,
-  ) as Shoot;
-
-/** Gardener's mutating admission plugins, in their order. */
-function mutate(shoot: unknown, sources: Sources): Required<Completion> {
-  // A value of the wrong type reads as absent. Filling it in would hide it from the rules.
-  if (sources.sent.defects.length > 0) return gathered(shoot, []);
-  const versions = completeKubernetesVersions(shoot, sources);
-  const machines = completeMachines(versions.value, sources);
-  const reserved = reserveResources(machines.value, sources);
-  return gathered(reserved.value, [versions, machines, reserved]);
 }
 
 /**
@@ -73,10 +67,10 @@ export function completeShoot(
     return { shoot: request.shoot, errors: [], unresolved: [] };
   }
   const old = request.old ? readShoot(request.old, settings.vocabulary) : undefined;
-  const defaulted = withApiDefaults(withMaximum(request.shoot), old?.object);
+  const defaulted = withApiDefaults(withDefaultMaximum(request.shoot), old?.object);
   const shoot = old ? defaulted : withValueAt(defaulted, deletionPath, undefined);
   const sent = readShoot(shoot, settings.vocabulary);
-  const { value, errors, unresolved } = mutate(shoot, {
+  const { value, errors, unresolved } = runMutatingPlugins(shoot, {
     sent,
     old,
     cloudProfile: request.cloudProfile ?? undefined,
@@ -101,7 +95,7 @@ export function completeStoredShoot(
   const sent = readShoot(shoot, settings.vocabulary);
   // An image version such as 15.4 is complete if a server stored it, even when the profile no
   // longer lists it.
-  const { value } = mutate(shoot, {
+  const { value } = runMutatingPlugins(shoot, {
     sent,
     old: isFromServer(sent) ? sent : undefined,
     cloudProfile: cloudProfile ?? undefined,
@@ -110,45 +104,88 @@ export function completeStoredShoot(
   return withProfileReference(value, undefined) as Shoot;
 }
 
-const operationAnnotationPath = ['metadata', 'annotations', 'gardener.cloud/operation'];
-const maintenanceOperationPath = [
-  'metadata',
-  'annotations',
-  'maintenance.gardener.cloud/operation',
-];
-const deletionPath = ['metadata', 'deletionTimestamp'];
+/** Sets an omitted `maximum` to 0, as the server reads it, in pools with a nonzero `minimum`. */
+const withDefaultMaximum = (shoot: Shoot): Shoot =>
+  mapPools(shoot, (pool) =>
+    memberAt(pool, 'minimum') ? withDeepDefaults(pool, { maximum: 0 }) : pool,
+  ) as Shoot;
+
+/** Does the work of Gardener's mutating admission plugins, in their order. */
+function runMutatingPlugins(shoot: unknown, sources: CompletionInputs): Required<Completion> {
+  // A value of the wrong type reads as absent. Filling it in would hide it from the rules.
+  if (sources.sent.defects.length > 0) return combineCompletions(shoot, []);
+  const versions = completeKubernetesVersions(shoot, sources);
+  const machines = completeMachines(versions.value, sources);
+  const reserved = reserveResources(machines.value, sources);
+  return combineCompletions(reserved.value, [versions, machines, reserved]);
+}
+
+/**
+ * Makes the server's last changes before validation. For example, a client can neither set the
+ * status nor undo a deletion. Gardener: `PrepareForCreate`, `PrepareForUpdate`.
+ */
+function prepareForStorage(sent: unknown, old: unknown): unknown {
+  const shoot = withValueAt(sent, ['status'], memberAt(old, 'status'));
+  if (old === undefined) return withProfileReference(shoot, old);
+
+  const deduplicated = withoutOperations(
+    withoutOperations(shoot, operationAnnotationPath),
+    maintenanceOperationPath,
+  );
+  const specStartsReconciliation = startsReconciliation(shoot, old);
+  const afterOperations = specStartsReconciliation
+    ? deduplicated
+    : withoutConsumedOperations(deduplicated, old);
+  const prepared = withStoredMetadata(withProfileReference(afterOperations, old), old);
+
+  const wasReconcileConsumed = asksToReconcile(deduplicated) !== asksToReconcile(afterOperations);
+  const willReconcile = specStartsReconciliation || wasReconcileConsumed;
+  return withGeneration(prepared, old, willReconcile ? 'increase' : 'keep');
+}
 
 /** Removes repeated operations from an annotation, and those that `isDropped` picks. */
 function withoutOperations(
   shoot: unknown,
   path: readonly string[],
-  isDropped?: (operation: string, all: ReadonlySet<string>) => boolean,
+  isDropped?: (operation: string, requested: ReadonlySet<string>) => boolean,
 ): unknown {
   const annotation = textOf(memberAt(shoot, ...path));
   if (!annotation) return shoot;
-  const all = new Set(annotation.split(';').map((operation) => operation.trim()));
-  const kept = [...all].filter((operation) => !isDropped?.(operation, all));
+  const requested = new Set(annotation.split(';').map((operation) => operation.trim()));
+  const kept = [...requested].filter((operation) => !isDropped?.(operation, requested));
   return withValueAt(shoot, path, kept.length === 0 ? undefined : kept.join(';'));
 }
 
-/** The steps of rotating all credentials that include an operation. */
-function stepsIncluding(operation: string): readonly string[] {
-  if (
-    /^rotate-(etcd-encryption-key(-start)?|observability-credentials|ssh-keypair)$/.test(operation)
-  ) {
-    return ['start', 'start-without-workers-rollout'];
+/** Lists the operations on all credentials that make an operation on one credential redundant. */
+function operationsThatInclude(operation: string): readonly string[] {
+  switch (operation) {
+    case 'rotate-etcd-encryption-key':
+    case 'rotate-etcd-encryption-key-start':
+    case 'rotate-observability-credentials':
+    case 'rotate-ssh-keypair':
+      return ['rotate-credentials-start', 'rotate-credentials-start-without-workers-rollout'];
+    case 'rotate-ca-start':
+    case 'rotate-serviceaccount-key-start':
+      return ['rotate-credentials-start'];
+    case 'rotate-ca-start-without-workers-rollout':
+    case 'rotate-serviceaccount-key-start-without-workers-rollout':
+      return ['rotate-credentials-start-without-workers-rollout'];
+    case 'rotate-ca-complete':
+    case 'rotate-serviceaccount-key-complete':
+    case 'rotate-etcd-encryption-key-complete':
+      return ['rotate-credentials-complete'];
+    default:
+      return [];
   }
-  if (operation === 'rotate-etcd-encryption-key-complete') return ['complete'];
-  return (
-    /^rotate-(?:ca|serviceaccount-key)-(start|start-without-workers-rollout|complete)$/
-      .exec(operation)
-      ?.slice(1) ?? []
-  );
 }
 
 const isHibernating = (shoot: unknown): boolean =>
   memberAt(shoot, 'spec', 'hibernation', 'enabled') === true;
 
+/**
+ * Whether the spec's change starts a reconciliation. If the Shoot confines changes to its
+ * maintenance window, only a change of hibernation does.
+ */
 const startsReconciliation = (shoot: unknown, old: unknown): boolean =>
   memberAt(shoot, 'spec', 'maintenance', 'confineSpecUpdateRollout') === true
     ? isHibernating(shoot) !== isHibernating(old)
@@ -160,13 +197,13 @@ const startsReconciliation = (shoot: unknown, old: unknown): boolean =>
  * `mustIncreaseGeneration`.
  */
 function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
-  const last = memberAt(old, 'status', 'lastOperation');
-  if (last === undefined) return shoot;
-  if (memberAt(last, 'state') === 'Failed') {
+  const lastOperation = memberAt(old, 'status', 'lastOperation');
+  if (lastOperation === undefined) return shoot;
+  if (memberAt(lastOperation, 'state') === 'Failed') {
     return withoutOperations(
       shoot,
       operationAnnotationPath,
-      (each, all) => each === 'retry' && all.size === 1,
+      (each, requested) => each === 'retry' && requested.size === 1,
     );
   }
   const provider = memberAt(shoot, 'spec', 'provider');
@@ -176,10 +213,10 @@ function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
   return withoutOperations(
     shoot,
     operationAnnotationPath,
-    (operation, all) =>
+    (operation, requested) =>
       operation === 'reconcile' ||
       (operation === 'rotate-ssh-keypair' && !hasSsh) ||
-      stepsIncluding(operation).some((step) => all.has(`rotate-credentials-${step}`)),
+      operationsThatInclude(operation).some((name) => requested.has(name)),
   );
 }
 
@@ -189,12 +226,13 @@ function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
  */
 function withProfileReference(shoot: unknown, old: unknown): unknown {
   if (memberAt(shoot, ...deletionPath) !== undefined) return shoot;
-  const since134 = comparisonResult(
+  const comparison = comparisonResult(
     textOf(memberAt(shoot, 'spec', 'kubernetes', 'version')) ?? '',
     '>=',
     '1.34',
   );
-  const allowsName = !(since134.ok && since134.value);
+  const allowsName = !(comparison.ok && comparison.value);
+
   const name = memberAt(shoot, 'spec', 'cloudProfileName');
   const reference =
     memberAt(shoot, 'spec', 'cloudProfile') ??
@@ -208,11 +246,13 @@ function withProfileReference(shoot: unknown, old: unknown): unknown {
       ? withValueAt(referenced, ['spec', 'cloudProfileName'], equivalentName)
       : referenced;
   }
+
+  // From 1.34 on, a name that is only left over from the stored Shoot is removed.
   const isLeftOver = name === equivalentName && name === memberAt(old, 'spec', 'cloudProfileName');
   return isLeftOver ? withValueAt(referenced, ['spec', 'cloudProfileName'], undefined) : referenced;
 }
 
-/** Without these, a manifest that changes nothing would differ from the stored Shoot. */
+/** Copies the server's metadata, so that an unchanged manifest equals the stored Shoot. */
 const withStoredMetadata = (shoot: unknown, old: unknown): unknown =>
   ['uid', 'resourceVersion', 'creationTimestamp', 'deletionTimestamp'].reduce(
     (result, name) =>
@@ -224,32 +264,11 @@ const withStoredMetadata = (shoot: unknown, old: unknown): unknown =>
     shoot,
   );
 
-function withGeneration(shoot: unknown, old: unknown, increases: boolean): unknown {
+function withGeneration(shoot: unknown, old: unknown, change: 'increase' | 'keep'): unknown {
   const stored = memberAt(old, 'metadata', 'generation');
-  const nextGeneration = (typeof stored === 'number' ? stored : 0) + 1;
-  return withValueAt(shoot, ['metadata', 'generation'], increases ? nextGeneration : stored);
+  const next = (typeof stored === 'number' ? stored : 0) + 1;
+  return withValueAt(shoot, ['metadata', 'generation'], change === 'increase' ? next : stored);
 }
 
 const asksToReconcile = (shoot: unknown): boolean =>
   /\b(reconcile|retry)\b/.test(textOf(memberAt(shoot, ...operationAnnotationPath)) ?? '');
-
-/**
- * The last changes before validation. A client can neither set the status nor undo a deletion.
- * Gardener: `PrepareForCreate`, `PrepareForUpdate`.
- */
-function prepareForStorage(sent: unknown, old: unknown): unknown {
-  const shoot = withValueAt(sent, ['status'], memberAt(old, 'status'));
-  if (old === undefined) return withProfileReference(shoot, old);
-  const distinct = withoutOperations(
-    withoutOperations(shoot, operationAnnotationPath),
-    maintenanceOperationPath,
-  );
-  const hasChanged = startsReconciliation(shoot, old);
-  const consumed = hasChanged ? distinct : withoutConsumedOperations(distinct, old);
-  const prepared = withStoredMetadata(withProfileReference(consumed, old), old);
-  return withGeneration(
-    prepared,
-    old,
-    hasChanged || asksToReconcile(distinct) !== asksToReconcile(consumed),
-  );
-}

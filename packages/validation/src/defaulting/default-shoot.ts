@@ -1,3 +1,4 @@
+// Applies the static defaults of Gardener's Shoot API, which need no CloudProfile.
 import {
   isInPlace,
   isManualInPlace,
@@ -9,30 +10,6 @@ import {
 import { entriesOf, isMembers, memberAt, textOf, type Members } from '../model/input.js';
 import { isUnmanaged, readShoot } from '../model/shoot.js';
 import { mapPools, withDeepDefaults } from './edits.js';
-
-const poolsOf = (shoot: unknown): readonly unknown[] =>
-  entriesOf(memberAt(shoot, 'spec', 'provider', 'workers'));
-
-const hasBinding = (shoot: unknown): boolean =>
-  (memberAt(shoot, 'spec', 'credentialsBindingName') ??
-    memberAt(shoot, 'spec', 'secretBindingName')) !== undefined;
-
-/** A section that is filled in only as a whole: in one that is given, an omitted flag is false. */
-const ifAbsent = (parent: unknown, name: string, section: Members): Members =>
-  memberAt(parent, name) === undefined ? { [name]: section } : {};
-
-function strategyDefaults(pool: Members, defaultStrategy: string): Members {
-  const strategy = textOf(memberAt(pool, 'updateStrategy') ?? defaultStrategy);
-  const bounds = isInPlace(strategy)
-    ? { maxSurge: 0, maxUnavailable: 1 }
-    : { maxSurge: 1, maxUnavailable: 0 };
-  return {
-    updateStrategy: defaultStrategy,
-    ...(!isManualInPlace(strategy) && bounds),
-    ...ifAbsent(pool, 'systemComponents', { allow: true }),
-    ...(isInPlace(strategy) && { machineControllerManager: { disableHealthTimeout: true } }),
-  };
-}
 
 /**
  * Applies a pool's defaults: update strategy, surge and unavailability limits, health timeout and
@@ -48,12 +25,6 @@ export function defaultPool(pool: Input<ShootWorker>): ShootWorker {
     : plain;
 }
 
-const swapDefaults = (kubelet: unknown): Members =>
-  memberAt(kubelet, 'failSwapOn') === false &&
-  memberAt(kubelet, 'featureGates', 'NodeSwap') === true
-    ? { memorySwap: { swapBehavior: 'LimitedSwap' } }
-    : { failSwapOn: true };
-
 /**
  * Applies the API's defaults to every pool. Call it before validating, because rules only see the
  * values that are present. Malformed entries are left unchanged. `judgeShoot` does this for you,
@@ -66,6 +37,46 @@ const swapDefaults = (kubelet: unknown): Members =>
  */
 export const defaultShoot = (shoot: Input<Shoot>): Shoot => withPoolDefaults(toPlain<Shoot>(shoot));
 
+/**
+ * Applies {@link defaultShoot} and the API's defaults outside the pools. It omits the random
+ * maintenance window, tolerations, and optional sections such as autoscalers.
+ */
+export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
+  const spec = memberAt(shoot, 'spec');
+  const maintenance = defaultIfAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', {
+    kubernetesVersion: true,
+  });
+  const defaulted = withDeepDefaults(withPoolDefaults(shoot), {
+    spec: { ...controlPlaneDefaults, maintenance, networking: { ipFamilies: ['IPv4'] } },
+  });
+  if (poolsOf(shoot).length === 0) return defaulted;
+  return withDeepDefaults(defaulted, {
+    spec: {
+      kubernetes: {
+        kubelet: kubeletDefaults(memberAt(spec, 'kubernetes', 'kubelet')),
+        kubeAPIServer: {
+          defaultNotReadyTolerationSeconds: 300,
+          defaultUnreachableTolerationSeconds: 300,
+        },
+        kubeControllerManager: { nodeMonitorGracePeriod: '40s', ...nodeRangeDefaults(shoot, old) },
+        kubeScheduler: { profile: 'balanced' },
+        kubeProxy: { mode: 'IPTables', enabled: true },
+      },
+      provider: {
+        workersSettings: defaultIfAbsent(
+          memberAt(spec, 'provider', 'workersSettings'),
+          'sshAccess',
+          {
+            enabled: true,
+          },
+        ),
+      },
+      systemComponents: { coreDNS: { autoscaling: { mode: 'horizontal' } } },
+      ...(hasBinding(shoot) && { maintenance: { autoUpdate: { machineImageVersion: true } } }),
+    },
+  });
+}
+
 function withPoolDefaults(shoot: Shoot): Shoot {
   // Machines that Gardener did not create can't be replaced.
   const strategy = isUnmanaged(readShoot(shoot, 'shipped'))
@@ -75,7 +86,7 @@ function withPoolDefaults(shoot: Shoot): Shoot {
     const kubelet = memberAt(pool, 'kubernetes', 'kubelet');
     return withDeepDefaults(pool, {
       ...strategyDefaults(pool, strategy),
-      ...ifAbsent(pool, 'cri', { name: 'containerd' }),
+      ...defaultIfAbsent(pool, 'cri', { name: 'containerd' }),
       ...(isMembers(kubelet) && { kubernetes: { kubelet: swapDefaults(kubelet) } }),
     });
   }) as Shoot;
@@ -97,30 +108,39 @@ function kubeletDefaults(kubelet: unknown): Members {
   };
 }
 
-/**
- * A new Shoot gets two addresses per pod. The size can't change later, and `kubectl apply` leaves
- * it in the object that it sends, so a manifest that omits it is given the stored size.
- */
+/** The kubelet's default for `maxPods`. */
+const defaultMaxPods = 110;
+const ipv4AddressBits = 32;
+
+/** Defaults `nodeCIDRMaskSize`, the size of each node's range of pod addresses. */
 function nodeRangeDefaults(shoot: unknown, old: unknown): Members {
+  // The size can't change, and `kubectl apply` leaves it in the object that it sends. So a manifest
+  // that omits the size gets the stored one.
   const stored = memberAt(old, 'spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
   if (typeof stored === 'number') return { nodeCIDRMaskSize: stored };
+
   const families = entriesOf(memberAt(shoot, 'spec', 'networking', 'ipFamilies'));
-  const maxPodsIn = (specOrPool: unknown, otherwise: number): number => {
-    const maxPods = memberAt(specOrPool, 'kubernetes', 'kubelet', 'maxPods');
-    return typeof maxPods === 'number' ? maxPods : otherwise;
-  };
-  const most = poolsOf(shoot).reduce<number>(
-    (max, pool) => Math.max(max, maxPodsIn(pool, 0)),
-    maxPodsIn(memberAt(shoot, 'spec'), 110),
+  const usesIpv4 = families.length === 0 || families.includes('IPv4');
+  const highestMaxPods = poolsOf(shoot).reduce<number>(
+    (highest, pool) => Math.max(highest, maxPodsOf(pool) ?? 0),
+    maxPodsOf(memberAt(shoot, 'spec')) ?? defaultMaxPods,
   );
-  return most > 0 && (families.length === 0 || families.includes('IPv4'))
-    ? { nodeCIDRMaskSize: 31 - Math.ceil(Math.log2(most)) }
-    : {};
+  if (usesIpv4 && highestMaxPods > 0) {
+    // The extra bit gives each node two addresses per pod.
+    const hostBits = Math.ceil(Math.log2(highestMaxPods)) + 1;
+    return { nodeCIDRMaskSize: ipv4AddressBits - hostBits };
+  }
+  return {};
+}
+
+function maxPodsOf(specOrPool: unknown): number | undefined {
+  const maxPods = memberAt(specOrPool, 'kubernetes', 'kubelet', 'maxPods');
+  return typeof maxPods === 'number' ? maxPods : undefined;
 }
 
 /**
- * These do not affect nodes. They matter where whole specs are compared: in deletion, in migration,
- * and to see that nothing changed.
+ * Defaults that do not affect nodes. They are needed where whole specs are compared: during a
+ * deletion or migration, and to tell whether an update changes anything.
  */
 const controlPlaneDefaults = {
   purpose: 'evaluation',
@@ -135,38 +155,33 @@ const controlPlaneDefaults = {
   },
 };
 
-/**
- * {@link defaultShoot}, and the API's defaults outside the pools. Left out: the random maintenance
- * window, tolerations, and optional sections such as autoscalers.
- */
-export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
-  const spec = memberAt(shoot, 'spec');
-  const maintenance = ifAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', {
-    kubernetesVersion: true,
-  });
-  const defaulted = withDeepDefaults(withPoolDefaults(shoot), {
-    spec: { ...controlPlaneDefaults, maintenance, networking: { ipFamilies: ['IPv4'] } },
-  });
-  if (poolsOf(shoot).length === 0) return defaulted;
-  return withDeepDefaults(defaulted, {
-    spec: {
-      kubernetes: {
-        kubelet: kubeletDefaults(memberAt(spec, 'kubernetes', 'kubelet')),
-        kubeAPIServer: {
-          defaultNotReadyTolerationSeconds: 300,
-          defaultUnreachableTolerationSeconds: 300,
-        },
-        kubeControllerManager: { nodeMonitorGracePeriod: '40s', ...nodeRangeDefaults(shoot, old) },
-        kubeScheduler: { profile: 'balanced' },
-        kubeProxy: { mode: 'IPTables', enabled: true },
-      },
-      provider: {
-        workersSettings: ifAbsent(memberAt(spec, 'provider', 'workersSettings'), 'sshAccess', {
-          enabled: true,
-        }),
-      },
-      systemComponents: { coreDNS: { autoscaling: { mode: 'horizontal' } } },
-      ...(hasBinding(shoot) && { maintenance: { autoUpdate: { machineImageVersion: true } } }),
-    },
-  });
+/** A kubelet that allows swap gets limited swap. Any other kubelet fails if swap is on. */
+const swapDefaults = (kubelet: unknown): Members =>
+  memberAt(kubelet, 'failSwapOn') === false &&
+  memberAt(kubelet, 'featureGates', 'NodeSwap') === true
+    ? { memorySwap: { swapBehavior: 'LimitedSwap' } }
+    : { failSwapOn: true };
+
+const poolsOf = (shoot: unknown): readonly unknown[] =>
+  entriesOf(memberAt(shoot, 'spec', 'provider', 'workers'));
+
+const hasBinding = (shoot: unknown): boolean =>
+  (memberAt(shoot, 'spec', 'credentialsBindingName') ??
+    memberAt(shoot, 'spec', 'secretBindingName')) !== undefined;
+
+/** Defaults a section only if it is absent. In a section that is set, an omitted flag is false. */
+const defaultIfAbsent = (parent: unknown, name: string, section: Members): Members =>
+  memberAt(parent, name) === undefined ? { [name]: section } : {};
+
+function strategyDefaults(pool: Members, defaultStrategy: string): Members {
+  const strategy = textOf(memberAt(pool, 'updateStrategy') ?? defaultStrategy);
+  const bounds = isInPlace(strategy)
+    ? { maxSurge: 0, maxUnavailable: 1 }
+    : { maxSurge: 1, maxUnavailable: 0 };
+  return {
+    updateStrategy: defaultStrategy,
+    ...(!isManualInPlace(strategy) && bounds),
+    ...defaultIfAbsent(pool, 'systemComponents', { allow: true }),
+    ...(isInPlace(strategy) && { machineControllerManager: { disableHealthTimeout: true } }),
+  };
 }

@@ -1,3 +1,5 @@
+// Has what the defaulting steps share: the types of their inputs and results, and functions that
+// edit a copy of a Shoot. `asUpdateOf` uses those to turn a manifest into an update.
 import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { isMembers, memberAt, membersOf, type Members, type Settings } from '../model/input.js';
@@ -14,6 +16,7 @@ import {
 /** A rule that is checked while a Shoot is completed, not afterwards. */
 export type CompletionRule = Omit<Rule<never>, 'check'>;
 
+/** Builds the error of a completion rule for an invalid value. */
 export const completionErrors = (
   rule: CompletionRule,
   path: FieldPath,
@@ -23,7 +26,7 @@ export const completionErrors = (
   runRules([{ ...rule, check: () => [invalid(path, value, params)] }], undefined);
 
 /** What a Shoot is completed from. */
-export interface Sources {
+export interface CompletionInputs {
   /** The Shoot as it was sent. */
   readonly sent: ShootView;
   readonly old: ShootView | undefined;
@@ -31,7 +34,7 @@ export interface Sources {
   readonly settings: Settings;
 }
 
-/** What one step of the completion made of a value. */
+/** The result of one defaulting step: the completed value, and what could not be completed. */
 export interface Completion<Value = unknown> {
   readonly value: Value;
   readonly errors?: readonly FieldError[];
@@ -45,13 +48,13 @@ export interface Completion<Value = unknown> {
  */
 export function withDeepDefaults(value: unknown, defaults: unknown): unknown {
   if (!isMembers(defaults)) return value ?? defaults;
-  const given = value ?? {};
-  if (!isMembers(given)) return value;
+  const fields = value ?? {};
+  if (!isMembers(fields)) return value;
   const filled = Object.entries(defaults).map(([name, defaultValue]) => [
     name,
-    withDeepDefaults(memberAt(given, name), defaultValue),
+    withDeepDefaults(memberAt(fields, name), defaultValue),
   ]);
-  return { ...given, ...Object.fromEntries(filled) };
+  return { ...fields, ...Object.fromEntries(filled) };
 }
 
 /**
@@ -59,14 +62,14 @@ export function withDeepDefaults(value: unknown, defaults: unknown): unknown {
  * stays.
  */
 export function withValueAt(root: unknown, path: readonly string[], value: unknown): unknown {
-  const [name, ...rest] = path;
+  const [name, ...remainingPath] = path;
   if (name === undefined) return value;
   const parent = root ?? {};
   if (!isMembers(parent) || memberAt(parent, ...path) === value) return root;
-  const member = withValueAt(memberAt(parent, name), rest, value);
+  const member = withValueAt(memberAt(parent, name), remainingPath, value);
   if (member !== undefined) return { ...parent, [name]: member };
-  const { [name]: _removed, ...others } = parent;
-  return others;
+  const { [name]: _removed, ...otherFields } = parent;
+  return otherFields;
 }
 
 const workersPath = ['spec', 'provider', 'workers'];
@@ -86,17 +89,20 @@ export function mapPools(
 }
 
 /** A value with the errors and unresolved paths of the steps that led to it. */
-export const gathered = (value: unknown, steps: readonly Completion[]): Required<Completion> => ({
+export const combineCompletions = (
+  value: unknown,
+  steps: readonly Completion[],
+): Required<Completion> => ({
   value,
   errors: steps.flatMap(({ errors = [] }) => errors),
   unresolved: steps.flatMap(({ unresolved = [] }) => unresolved),
 });
 
 /**
- * Assigned once, by the scheduler or on creation. The server refuses, or picks again, if an update
- * leaves them out.
+ * The fields of the spec that the scheduler or the API server assigns once. If an update omits one,
+ * the server refuses the update or assigns a new value.
  */
-const assigned: readonly (readonly string[])[] = [
+const assignedSpecPaths: readonly (readonly string[])[] = [
   ['seedName'],
   ['schedulerName'],
   ['tolerations'],
@@ -123,23 +129,23 @@ const assigned: readonly (readonly string[])[] = [
 export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot {
   for (const shoot of [stored, manifest]) warnOfKind(shoot, 'Shoot');
   let spec = memberAt(manifest, 'spec');
-  for (const path of assigned) {
+  for (const path of assignedSpecPaths) {
     const value = memberAt(stored, 'spec', ...path);
     if (value !== undefined && memberAt(spec, ...path) === undefined) {
       spec = withValueAt(spec, path, value);
     }
   }
-  const before = membersOf(memberAt(stored, 'metadata'));
-  const after = membersOf(memberAt(manifest, 'metadata'));
-  const merged = (name: string): Members => ({
-    ...membersOf(before[name]),
-    ...membersOf(after[name]),
+  const storedMetadata = membersOf(memberAt(stored, 'metadata'));
+  const manifestMetadata = membersOf(memberAt(manifest, 'metadata'));
+  const mergeMap = (name: string): Members => ({
+    ...membersOf(storedMetadata[name]),
+    ...membersOf(manifestMetadata[name]),
   });
   const metadata = {
-    ...after,
-    ...before,
-    labels: merged('labels'),
-    annotations: merged('annotations'),
+    ...manifestMetadata,
+    ...storedMetadata,
+    labels: mergeMap('labels'),
+    annotations: mergeMap('annotations'),
   };
   return toPlain<unknown>({
     ...membersOf(stored),

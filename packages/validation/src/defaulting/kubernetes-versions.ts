@@ -1,3 +1,5 @@
+// Completes Kubernetes versions such as `1.34` to a version from the CloudProfile, as Gardener's
+// API server does. Without a CloudProfile it guesses, and lists the field as unresolved.
 import { kubernetesOffersIn, type KubernetesOffer } from '../model/cloud-profile.js';
 import type { Pool } from '../model/shoot.js';
 import {
@@ -11,35 +13,97 @@ import {
 import { fieldPath, type FieldPath } from '../rule.js';
 import {
   completionErrors,
-  gathered,
+  combineCompletions,
   mapPools,
   withValueAt,
   type Completion,
   type CompletionRule,
-  type Sources,
+  type CompletionInputs,
 } from './edits.js';
 
+/** The Kubernetes version of the control plane or of one pool. */
 interface VersionField {
   readonly path: FieldPath;
+  /** The version that was sent, which may be incomplete. */
   readonly version: string;
+  /** The old Shoot's version: empty if it names none, and undefined for a new Shoot or pool. */
   readonly stored: string | undefined;
 }
 
-/** The best guess without a list of versions. */
-function assumedVersion(
-  { path, version, stored }: VersionField,
-  prefix: Prefix,
-): Completion<string> {
-  const unresolved = [path.toString()];
-  if (stored === undefined || isTooOpen(stored)) return { value: version, unresolved };
-  // Another minor is a step forward, a skip or a step back whatever its patch, so the rules can
-  // judge it.
-  return beginsWith(stored, prefix) ? { value: stored, unresolved } : { value: version };
+/** Completes the Kubernetes version of the Shoot and of the pools that have their own. */
+export function completeKubernetesVersions(shoot: unknown, inputs: CompletionInputs): Completion {
+  const { sent, old, cloudProfile, settings } = inputs;
+  const offers = kubernetesOffersIn(cloudProfile);
+  const controlPlane = completeVersion(
+    {
+      path: fieldPath('spec', 'kubernetes', 'version'),
+      version: sent.version,
+      stored: old?.version,
+    },
+    offers,
+    settings.now,
+  );
+  const pools = sent.pools.map((pool) =>
+    completePoolVersion(pool, controlPlane.value, offers, inputs),
+  );
+
+  const withControlPlane =
+    controlPlane.value === sent.version
+      ? shoot
+      : withValueAt(shoot, ['spec', 'kubernetes', 'version'], controlPlane.value);
+  const completed = mapPools(withControlPlane, (pool, index) =>
+    withValueAt(pool, ['kubernetes', 'version'], pools[index]?.value),
+  );
+  return combineCompletions(completed, [controlPlane, ...pools]);
+}
+
+/** Completes a pool's own version. The value is undefined for a pool that inherits its version. */
+function completePoolVersion(
+  pool: Pool,
+  controlPlaneVersion: string,
+  offers: readonly KubernetesOffer[],
+  { sent, old, settings }: CompletionInputs,
+): Completion {
+  const path = pool.path.child('kubernetes', 'version');
+  const { pinnedVersion } = pool;
+  if (pinnedVersion === undefined) {
+    // The rules report errors about an inherited version at the pool's path too.
+    const unresolved = old && isTooOpen(old.version) ? [path.toString()] : [];
+    return { value: undefined, unresolved };
+  }
+
+  const stored = old?.poolsByName.get(pool.name)?.version;
+  const completion = completeVersion(
+    { path, version: pinnedVersion, stored },
+    offers,
+    settings.now,
+  );
+  if (completion.errors || offers.length > 0) return completion;
+
+  // Without a list of versions, the rest decides whether errors about this version are certain.
+  // If the control plane's incomplete version covers the pool's, the pool may or may not be ahead.
+  const { value } = completion;
+  const isBehind = highestVersion([{ version: value }, { version: controlPlaneVersion }]) !== value;
+  if (couldCompleteTo(sent.version, value) && !isBehind) {
+    return { ...completion, unresolved: [path.toString()] };
+  }
+
+  const keepsStoredVersions = value !== pinnedVersion && controlPlaneVersion === old?.version;
+  const prefix = parseVersionPrefix(pinnedVersion);
+  const isOnAnotherMinor = typeof prefix !== 'string' && !beginsWith(controlPlaneVersion, prefix);
+  // The skew between two minors does not depend on the patch, so an unknown patch must not hide it.
+  return isOnAnotherMinor && !keepsStoredVersions ? { value } : completion;
+}
+
+/** Whether the first version is incomplete and the second begins with it. */
+function couldCompleteTo(incompleteVersion: string, version: string): boolean {
+  const prefix = parseVersionPrefix(incompleteVersion);
+  return typeof prefix !== 'string' && beginsWith(version, prefix);
 }
 
 /**
- * The highest supported version with that beginning, whatever is stored. Gardener:
- * `defaultKubernetesVersion`.
+ * Completes a version to the highest supported one that begins with it, even if another patch is
+ * stored. Gardener: `defaultKubernetesVersion`.
  */
 export function completeVersion(
   field: VersionField,
@@ -47,83 +111,41 @@ export function completeVersion(
   now: number | undefined,
 ): Completion<string> {
   const { path, version } = field;
-  const refusal = (problem: string) =>
+  const buildErrors = (problem: string) =>
     completionErrors(kubernetesVersionFits, path, version, {
       problem,
       version,
       offered: offers.map((offer) => offer.version),
     });
+
   const prefix = parseVersionPrefix(version);
   if (prefix === 'complete') {
-    return field.stored === ''
-      ? { value: version, unresolved: [path.toString()] }
-      : { value: version };
+    // If the old manifest named no version, the step from it to this version is unknown.
+    if (field.stored === '') return { value: version, unresolved: [path.toString()] };
+    return { value: version };
   }
-  if (prefix === 'not-a-number') return { value: version, errors: refusal(prefix) };
-  if (offers.length === 0) return assumedVersion(field, prefix);
+  if (prefix === 'not-a-number') return { value: version, errors: buildErrors(prefix) };
+  if (offers.length === 0) return guessVersion(field, prefix);
+
   const candidates = offers.filter((offer) => beginsWith(offer.version, prefix));
   const supported = highestVersion(
     candidates.filter((offer) => classifyVersion(offer, now) === 'supported'),
   );
-  // An old manifest was applied while its minor was still supported; the last patch is the
-  // likeliest.
-  return supported === undefined
-    ? { value: highestVersion(candidates) ?? version, errors: refusal('no-version') }
-    : { value: supported };
+  if (supported !== undefined) return { value: supported };
+
+  // The value still matters for an old manifest, whose errors are ignored. That manifest was
+  // applied while its minor was supported, so it most likely got the last patch.
+  return { value: highestVersion(candidates) ?? version, errors: buildErrors('no-version') };
 }
 
-/** Completes the Kubernetes version of the Shoot and of the pools that have their own. */
-export function completeKubernetesVersions(
-  shoot: unknown,
-  { sent, old, cloudProfile, settings }: Sources,
-): Completion {
-  const offers = kubernetesOffersIn(cloudProfile);
-  const complete = (field: VersionField): Completion<string> =>
-    completeVersion(field, offers, settings.now);
-  const controlPlane = complete({
-    path: fieldPath('spec', 'kubernetes', 'version'),
-    version: sent.version,
-    stored: old?.version,
-  });
-  const open = parseVersionPrefix(sent.version);
-
-  const completePool = (pool: Pool): Completion => {
-    const path = pool.path.child('kubernetes', 'version');
-    // A pool that inherits its version is judged at this path too.
-    if (pool.pinnedVersion === undefined) {
-      return {
-        value: undefined,
-        unresolved: old && isTooOpen(old.version) ? [path.toString()] : [],
-      };
-    }
-    const own = complete({
-      path,
-      version: pool.pinnedVersion,
-      stored: old?.poolsByName.get(pool.name)?.version,
-    });
-    if (own.errors || offers.length > 0) return own;
-    // Whether the pool is ahead of the control plane depends on the part that is still open.
-    const isBehind =
-      highestVersion([{ version: own.value }, { version: controlPlane.value }]) !== own.value;
-    if (typeof open !== 'string' && beginsWith(own.value, open) && !isBehind) {
-      return { ...own, unresolved: [path.toString()] };
-    }
-    // The skew between two minors does not depend on the patch, so an open patch must not hide it.
-    const isUnchanged = own.value !== pool.pinnedVersion && controlPlane.value === old?.version;
-    const prefix = parseVersionPrefix(pool.pinnedVersion);
-    return isUnchanged || typeof prefix === 'string' || beginsWith(controlPlane.value, prefix)
-      ? own
-      : { value: own.value };
-  };
-  const pools = sent.pools.map(completePool);
-  const versioned =
-    controlPlane.value === sent.version
-      ? shoot
-      : withValueAt(shoot, ['spec', 'kubernetes', 'version'], controlPlane.value);
-  const completed = mapPools(versioned, (pool, index) =>
-    withValueAt(pool, ['kubernetes', 'version'], pools[index]?.value),
-  );
-  return gathered(completed, [controlPlane, ...pools]);
+/** Guesses the complete version when there is no list of versions to choose from. */
+function guessVersion({ path, version, stored }: VersionField, prefix: Prefix): Completion<string> {
+  const unresolved = [path.toString()];
+  if (stored === undefined || isTooOpen(stored)) return { value: version, unresolved };
+  if (beginsWith(stored, prefix)) return { value: stored, unresolved };
+  // The minor changes. Whether that is an upgrade, a skip or a downgrade does not depend on the
+  // patch, so the rules can judge the incomplete version.
+  return { value: version };
 }
 
 /** Gardener never picks a preview or deprecated version on the user's behalf. */
