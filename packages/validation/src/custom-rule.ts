@@ -1,3 +1,5 @@
+// Defines the type of a user's own Shoot rule. Such a rule gets the same context as the built-in
+// rules, but with the Shoot's API types instead of `unknown`.
 import type { Shoot, ShootWorker } from '@gardener-inplace/api';
 import type { ShootUpdate } from './model/shoot-update.js';
 import type { Pool, ShootView } from './model/shoot.js';
@@ -7,9 +9,9 @@ interface TypedPool extends Pool {
   readonly worker: Pool['worker'] & ShootWorker;
 }
 
-interface TypedShoot<Given extends Partial<Shoot>> extends ShootView {
-  readonly object: ShootView['object'] & Given;
-  readonly spec: Given['spec'];
+interface TypedShoot<ShootType extends Partial<Shoot>> extends ShootView {
+  readonly object: ShootView['object'] & ShootType;
+  readonly spec: ShootType['spec'];
   readonly pools: readonly TypedPool[];
   readonly poolsByName: ReadonlyMap<string, TypedPool>;
 }
@@ -37,5 +39,5 @@ interface TypedUpdate extends ShootUpdate {
  */
 export type ShootRule = Runnable<TypedUpdate>;
 
-/** The context is the same object for both. */
+/** Casts custom rules for `runRules`. Their context differs from `ShootUpdate` only in type. */
 export const untyped = (rules: readonly ShootRule[]) => rules as readonly Runnable<ShootUpdate>[];

@@ -1,3 +1,5 @@
+// Defines what a validation rule is, and runs rules: each check returns findings, which become
+// errors with a field path and a message.
 /** Error types, as in the Kubernetes API. */
 export type ErrorType = 'Invalid' | 'Forbidden' | 'Required' | 'NotSupported' | 'Duplicate';
 
@@ -39,28 +41,31 @@ export interface FieldPath {
  * Path steps are joined only when they are printed, so a rule may build paths it never reports. A
  * class, because rules build thousands: objects of one class share their functions.
  */
-class Step implements FieldPath {
+class PathStep implements FieldPath {
   constructor(
     private readonly parent: FieldPath | undefined,
+    /** A list index, a string that is appended as it is, or names that are joined by dots. */
     private readonly step: number | string | readonly string[],
   ) {}
 
   child(...names: readonly string[]): FieldPath {
-    return names.length === 0 ? this : new Step(this, names);
+    return names.length === 0 ? this : new PathStep(this, names);
   }
 
   index(position: number): FieldPath {
-    return new Step(this, position);
+    return new PathStep(this, position);
   }
 
   key(name: string): FieldPath {
-    return new Step(this, `[${name}]`);
+    return new PathStep(this, `[${name}]`);
   }
 
   toString(): string {
-    const above = this.parent?.toString() ?? '';
-    if (typeof this.step === 'number') return `${above}[${this.step}]`;
-    return typeof this.step === 'string' ? above + this.step : `${above}.${this.step.join('.')}`;
+    const parentPath = this.parent?.toString() ?? '';
+    if (typeof this.step === 'number') return `${parentPath}[${this.step}]`;
+    return typeof this.step === 'string'
+      ? parentPath + this.step
+      : `${parentPath}.${this.step.join('.')}`;
   }
 }
 
@@ -73,7 +78,7 @@ class Step implements FieldPath {
  * ```
  */
 export const fieldPath = (first: string, ...rest: readonly string[]): FieldPath =>
-  new Step(undefined, first).child(...rest);
+  new PathStep(undefined, first).child(...rest);
 
 /**
  * A violation found by a check. The runner adds the rule id and message to make it a
@@ -115,58 +120,63 @@ export interface Rule<Context> {
   readonly check: (context: Context) => readonly Finding[];
 }
 
-const finding =
+/** Creates the function that reports findings of one error type. */
+const createReporter =
   (type: ErrorType) =>
   (path: FieldPath, value?: unknown, params: Params = {}): Finding =>
     value === undefined ? { type, path, params } : { type, path, value, params };
 
 /** Reports an invalid value. */
-export const invalid = finding('Invalid');
+export const invalid = createReporter('Invalid');
 /**
  * Reports a well-formed value that is not allowed in this state or combination. Return it from the
  * `check` of a custom rule; `invalid`, `required`, `duplicate` and `notSupported` report the other
  * error types.
  */
-export const forbidden = finding('Forbidden');
+export const forbidden = createReporter('Forbidden');
 /** Reports a missing value. */
-export const required = finding('Required');
+export const required = createReporter('Required');
 /** Reports a value that is not among the supported ones. */
-export const notSupported = finding('NotSupported');
+export const notSupported = createReporter('NotSupported');
 /** Reports a repeated value. */
-export const duplicate = finding('Duplicate');
+export const duplicate = createReporter('Duplicate');
 
-type Words = Readonly<Record<string, string>>;
+type MessageTemplates = Readonly<Record<string, string>>;
 
 const maximumParamLength = 120;
+const maximumListEntries = 40;
+const maximumCachedTemplates = 1_000;
 
 const shorten = (text: string): string =>
   text.length > maximumParamLength ? `${text.slice(0, maximumParamLength)}…` : text;
 
-const showOne = (value: unknown): string => {
+const formatScalar = (value: unknown): string => {
   if (typeof value === 'string') return shorten(value);
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : 'that';
 };
 
-/** Strings, numbers and lists of them are shown; other values have no short form. */
-const show = (value: unknown): string =>
-  Array.isArray(value) ? shorten(value.slice(0, 40).map(showOne).join(', ')) : showOne(value);
+/** Formats a value for a message. An object has no short form, and becomes the word "that". */
+const formatParam = (value: unknown): string =>
+  Array.isArray(value)
+    ? shorten(value.slice(0, maximumListEntries).map(formatScalar).join(', '))
+    : formatScalar(value);
 
 /**
- * Messages split into text and, at the odd places, the names of parameters. A form fills the same
- * few in thousands of times.
+ * Caches split templates: literal text at the even indexes, parameter names at the odd ones. A form
+ * that checks every version on offer fills in the same few templates thousands of times.
  */
-const templates = new Map<string, readonly string[]>();
+const templateCache = new Map<string, readonly string[]>();
 
-function fill(template: string, params: Params): string {
-  if (templates.size >= 1_000) templates.clear();
-  let parts = templates.get(template);
+function fillTemplate(template: string, params: Params): string {
+  if (templateCache.size >= maximumCachedTemplates) templateCache.clear();
+  let parts = templateCache.get(template);
   if (!parts) {
     parts = template.split(/\{([A-Za-z]+)\}/);
-    templates.set(template, parts);
+    templateCache.set(template, parts);
   }
   return parts.reduce((text, part, index) => {
     if (index % 2 === 0) return text + part;
-    return text + (Object.hasOwn(params, part) ? show(params[part]) : 'none');
+    return text + (Object.hasOwn(params, part) ? formatParam(params[part]) : 'none');
   });
 }
 
@@ -175,14 +185,14 @@ export function describe(
   rule: string,
   params: Params,
   sentence: string,
-  words: Words = {},
+  messages: MessageTemplates = {},
 ): string {
   const key = typeof params['problem'] === 'string' ? `${rule}/${params['problem']}` : rule;
-  const template = Object.hasOwn(words, key) ? words[key] : undefined;
-  return template === undefined ? sentence : fill(template, params);
+  const template = Object.hasOwn(messages, key) ? messages[key] : undefined;
+  return template === undefined ? sentence : fillTemplate(template, params);
 }
 
-/** What running a rule takes. */
+/** A rule for which the fields that only document it are optional. */
 export type Runnable<Context> = Omit<Rule<Context>, 'condition' | 'source'> &
   Partial<Pick<Rule<Context>, 'condition' | 'source'>>;
 
@@ -219,6 +229,7 @@ export function runRules<Context>(
   for (const rule of rules) {
     if (rule.strict && !strict) continue;
     const findings = rule.check(context);
+    // A custom check may return anything, so its result is checked before it is used.
     if (findings?.length === 0) continue;
     if (!Array.isArray(findings as unknown)) {
       throw new TypeError(`the check of rule ${rule.id} must return a list of findings`);

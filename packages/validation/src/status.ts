@@ -1,3 +1,4 @@
+// Converts validation errors to the `Status` with which a Kubernetes API server rejects an object.
 import type { ErrorType, FieldError } from './rule.js';
 
 /** One error in a Kubernetes `Status`. */
@@ -43,7 +44,7 @@ const reasons: Readonly<Record<ErrorType, string>> = {
   Duplicate: 'FieldValueDuplicate',
 };
 
-const words: Readonly<Record<ErrorType, string>> = {
+const messagePrefixes: Readonly<Record<ErrorType, string>> = {
   Invalid: 'Invalid value',
   Forbidden: 'Forbidden',
   Required: 'Required value',
@@ -52,26 +53,6 @@ const words: Readonly<Record<ErrorType, string>> = {
 };
 
 const maximumValueLength = 120;
-
-/** Values are shown only where the violation is about the value, and only while they are short. */
-const shown = ({ type, value }: FieldError): string => {
-  if (type === 'Forbidden' || type === 'Required') return '';
-  if (typeof value === 'string') {
-    return `: ${JSON.stringify(value.length > maximumValueLength ? `${value.slice(0, maximumValueLength)}…` : value)}`;
-  }
-  return typeof value === 'number' || typeof value === 'boolean' ? `: ${value}` : '';
-};
-
-const toStatusCause = (error: FieldError): StatusCause => ({
-  reason: reasons[error.type],
-  message: `${words[error.type]}${shown(error)}: ${error.detail}`,
-  field: error.field,
-});
-
-const summary = (causes: readonly StatusCause[]): string => {
-  const lines = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))];
-  return lines.length === 1 ? (lines[0] ?? '') : `[${lines.join(', ')}]`;
-};
 
 /**
  * Converts errors to a `metav1.Status` with code 422, reason `Invalid` and one cause per error.
@@ -91,15 +72,42 @@ export function toStatus(
 ): Status {
   const { kind: kindName, group } = typeof kind === 'string' ? { kind, group: undefined } : kind;
   const causes = errors.map(toStatusCause);
-  const qualified = group ? `${kindName}.${group}` : kindName;
+  const qualifiedKind = group ? `${kindName}.${group}` : kindName;
+  const headline = `${qualifiedKind} ${JSON.stringify(name)} is invalid`;
   return {
     kind: 'Status',
     apiVersion: 'v1',
     metadata: {},
     status: 'Failure',
-    message: `${qualified} ${JSON.stringify(name)} is invalid${causes.length > 0 ? `: ${summary(causes)}` : ''}`,
+    message: causes.length > 0 ? `${headline}: ${summarize(causes)}` : headline,
     reason: 'Invalid',
     details: { name, ...(group ? { group } : {}), kind: kindName, causes },
     code: 422,
   };
 }
+
+/** Formats the refused value; undefined if the error is not about it or it is not a scalar. */
+function formatValue({ type, value }: FieldError): string | undefined {
+  if (type === 'Forbidden' || type === 'Required') return undefined;
+  if (typeof value === 'number' || typeof value === 'boolean') return String(value);
+  if (typeof value !== 'string') return undefined;
+  const isTooLong = value.length > maximumValueLength;
+  return JSON.stringify(isTooLong ? `${value.slice(0, maximumValueLength)}…` : value);
+}
+
+function toStatusCause(error: FieldError): StatusCause {
+  const prefix = messagePrefixes[error.type];
+  const value = formatValue(error);
+  const problem = value === undefined ? prefix : `${prefix}: ${value}`;
+  return {
+    reason: reasons[error.type],
+    message: `${problem}: ${error.detail}`,
+    field: error.field,
+  };
+}
+
+/** Joins the distinct causes in one line, in brackets if there are several. */
+const summarize = (causes: readonly StatusCause[]): string => {
+  const lines = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))];
+  return lines.length === 1 ? (lines[0] ?? '') : `[${lines.join(', ')}]`;
+};
