@@ -59,7 +59,7 @@ export type {
   UpdatePath,
   UpdatePathRequest,
   UpdateStep,
-} from './planning/path-rules.js';
+} from './planning/path-types.js';
 export {
   nextMaintenance,
   type MaintainedVersion,

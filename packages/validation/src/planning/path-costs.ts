@@ -1,98 +1,121 @@
-// What the search expects each step to cost. There are too many pairs of versions to judge them
-// all, so the validator is asked once about each version, and the distance between two is measured
-// as its rules measure it. Only its verdict allows a step.
+// Estimates what each update costs, for the search of an update path. There are too many pairs of
+// versions to run the rules on all of them. So the rules run once for each version, and this file
+// repeats their checks of the distance between two versions. The estimate only guides the search:
+// the rules judge every step of the path that it finds.
 import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
 import { isReachableFrom } from '../model/cloud-profile.js';
 import { holds } from '../model/shoot-update.js';
 import type { PathPools } from './path-pools.js';
 import {
-  imageBroken,
-  imageStage,
-  kubernetesBroken,
-  kubernetesStage,
-  togetherBroken,
+  classifyImage,
+  classifyKubernetes,
+  findImageViolations,
+  findKubeletViolations,
+  findKubernetesViolations,
   type Image,
   type PathContext,
 } from './path-rules.js';
-import { weights, type Costs } from './path-search.js';
+import { weights, type Axis, type Costs } from './path-search.js';
 
-/**
- * The versions that a path may use. A change on the open axis was not asked for, so it costs extra.
- */
-export interface Axes {
+/** The versions that a path may use. */
+export interface Candidates {
   readonly kubernetes: readonly string[];
   readonly images: readonly Image[];
-  readonly open: Costs['open'];
+  /** The axis without a target. The caller asked for no change on it, so a change costs extra. */
+  readonly freeAxis: Axis | undefined;
 }
 
-/** What cannot be compared counts too. */
-const isBack = (from: string, to: string): boolean => {
-  const lower = comparisonResult(to, '<', from);
-  return !lower.ok || lower.value;
-};
+/** Builds the tables of costs, with the same indexes as the lists of candidates. */
+export function estimateCosts(
+  candidates: Candidates,
+  pools: PathPools,
+  context: PathContext,
+): Costs {
+  const { kubernetes, images, freeAxis } = candidates;
+  return {
+    freeAxis,
+    kubernetes: kubernetes.map((to) => estimateKubernetesCosts(to, candidates, pools, context)),
+    image: images.map((to) => estimateImageCosts(to, candidates, pools, context)),
+    combination: estimateCombinationCosts(candidates, pools, context),
+  };
+}
 
-const arrivalCost = (rules: number, stage: string | undefined, isOpen: boolean): number =>
-  rules * weights.rule +
-  (stage === 'expired' ? weights.expired : 0) +
-  (isOpen ? weights.update : 0);
-
-function kubernetesCosts(
+/** Estimates the cost of changing to one Kubernetes version from each candidate. */
+function estimateKubernetesCosts(
   to: string,
-  { kubernetes, open }: Axes,
+  candidates: Candidates,
   pools: PathPools,
   context: PathContext,
 ): Float64Array {
-  const arrival = arrivalCost(
-    kubernetesBroken(to, context).length,
-    kubernetesStage(to, context),
-    open === 'kubernetes',
-  );
-  const stepwise = pools.isInPlace ? (version: string) => version : pools.controlPlaneAt;
-  return Float64Array.from(kubernetes, (from) => {
+  let baseCost = findKubernetesViolations(to, context).length * weights.violation;
+  if (classifyKubernetes(to, context) === 'expired') baseCost += weights.expired;
+  if (candidates.freeAxis === 'kubernetes') baseCost += weights.update;
+
+  return Float64Array.from(candidates.kubernetes, (from) => {
     if (from === to) return 0;
-    const isTooFar = isBack(from, to) || holds(minorSkipResult(stepwise(from), stepwise(to)));
-    return arrival + Number(isTooFar) * weights.rule;
+    const isRefused = mayBeDowngrade(from, to) || skipsMinor(from, to, pools);
+    return isRefused ? baseCost + weights.violation : baseCost;
   });
 }
 
-function imageCosts(
+/** Whether an update skips a minor. A rolled pool may do so, but its control plane may not. */
+function skipsMinor(from: string, to: string, pools: PathPools): boolean {
+  if (pools.isInPlace) return holds(minorSkipResult(from, to));
+  return holds(minorSkipResult(pools.controlPlaneAt(from), pools.controlPlaneAt(to)));
+}
+
+/** Estimates the cost of changing to one image from each candidate. */
+function estimateImageCosts(
   to: Image,
-  { images, open }: Axes,
+  candidates: Candidates,
   { isInPlace }: PathPools,
   context: PathContext,
 ): Float64Array {
   const offer = context.catalog.find(to.name, to.version);
-  const stage = imageStage(to, context);
-  const arrival = arrivalCost(imageBroken(to, context).length, stage, open === 'image');
-  return Float64Array.from(images, (from) => {
+  const classification = classifyImage(to, context);
+
+  let baseCost = findImageViolations(to, context).length * weights.violation;
+  if (classification === 'expired') baseCost += weights.expired;
+  if (candidates.freeAxis === 'image') baseCost += weights.update;
+
+  function isOfferedFrom(version: string): boolean {
+    if (offer === undefined || classification === 'unavailable') return false;
+    if (isInPlace && !isReachableFrom(offer, version)) return false;
+    // An existing pool may move up to an expired version, but not down to one.
+    return classification !== 'expired' || !holds(comparisonResult(to.version, '<', version));
+  }
+
+  return Float64Array.from(candidates.images, (from) => {
     if (from === to) return 0;
-    const goesBack = isBack(from.version, to.version);
-    const isOutOfReach =
-      offer === undefined || (isInPlace && !isReachableFrom(offer, from.version));
-    const isWithheld =
-      stage === 'unavailable' ||
-      (stage === 'expired' && holds(comparisonResult(to.version, '<', from.version)));
-    const againstKeepingTheMachine = isInPlace
-      ? Number(from.name !== to.name) + Number(goesBack)
-      : 0;
-    return arrival + (againstKeepingTheMachine + Number(isOutOfReach || isWithheld)) * weights.rule;
+
+    let cost = baseCost;
+    if (isInPlace && from.name !== to.name) cost += weights.violation;
+    if (isInPlace && mayBeDowngrade(from.version, to.version)) cost += weights.violation;
+    if (!isOfferedFrom(from.version)) cost += weights.violation;
+    return cost;
   });
 }
 
-export function estimateCosts(axes: Axes, pools: PathPools, context: PathContext): Costs {
-  const misfits = axes.images.map(pools.refusesImage);
-  return {
-    open: axes.open,
-    kubernetes: axes.kubernetes.map((to) => kubernetesCosts(to, axes, pools, context)),
-    image: axes.images.map((to) => imageCosts(to, axes, pools, context)),
-    together: axes.kubernetes.map((kubernetes) => {
-      const obstacle = pools.refusesKubernetes(kubernetes) ? weights.obstacle : 0;
-      const rulesAgainst = (image: Image, index: number): number =>
-        togetherBroken({ kubernetes, image }, context).length + Number(misfits[index]);
-      return Float64Array.from(
-        axes.images,
-        (image, index) => obstacle + rulesAgainst(image, index) * weights.rule,
-      );
-    }),
-  };
+/** Estimates the cost of running each Kubernetes version on each image. */
+function estimateCombinationCosts(
+  candidates: Candidates,
+  pools: PathPools,
+  context: PathContext,
+): Costs['combination'] {
+  const refusedImages = new Set(candidates.images.filter(pools.refusesImage));
+
+  return candidates.kubernetes.map((kubernetes) => {
+    const baseCost = pools.refusesKubernetes(kubernetes) ? weights.obstacle : 0;
+    return Float64Array.from(candidates.images, (image) => {
+      let violationCount = findKubeletViolations({ kubernetes, image }, context).length;
+      if (refusedImages.has(image)) violationCount += 1;
+      return baseCost + violationCount * weights.violation;
+    });
+  });
+}
+
+/** Whether a change is a downgrade, or is between versions that cannot be compared. */
+function mayBeDowngrade(from: string, to: string): boolean {
+  const isLower = comparisonResult(to, '<', from);
+  return !isLower.ok || isLower.value;
 }

@@ -2,14 +2,14 @@ import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { readImageCatalog } from '../../src/model/cloud-profile.js';
 import { resolveSettings } from '../../src/model/input.js';
-import { barePool } from '../../src/planning/path-pools.js';
+import { createPoolWithoutShoot } from '../../src/planning/path-pools.js';
 import {
-  imageBroken,
-  imageStage,
+  findImageViolations,
+  classifyImage,
   isSameImage,
-  kubernetesBroken,
-  kubernetesStage,
-  togetherBroken,
+  findKubernetesViolations,
+  classifyKubernetes,
+  findKubeletViolations,
   type PathContext,
 } from '../../src/planning/path-rules.js';
 import { planUpdatePath, type PoolVersions } from '../../src/index.js';
@@ -77,33 +77,35 @@ const costsOf = (
   context: PathContext,
 ) => {
   const { target, catalog } = context;
-  const { judge } = barePool(target, catalog, resolveSettings({ now }));
+  const { judge } = createPoolWithoutShoot(target, catalog, resolveSettings({ now }));
   const ofStep = (from: object, to: object, more: readonly unknown[]) =>
     (judge({ ...target, ...from }, { ...target, ...to }).length + more.length) * rule;
   const ofKubernetes = kubernetes.map((to) =>
     kubernetes.map((from) =>
       from === to
         ? 0
-        : ofStep({ kubernetes: from }, { kubernetes: to }, kubernetesBroken(to, context)),
+        : ofStep({ kubernetes: from }, { kubernetes: to }, findKubernetesViolations(to, context)),
     ),
   );
   const ofImages = images.map((to) =>
     images.map((from) =>
-      isSameImage(from, to) ? 0 : ofStep({ image: from }, { image: to }, imageBroken(to, context)),
+      isSameImage(from, to)
+        ? 0
+        : ofStep({ image: from }, { image: to }, findImageViolations(to, context)),
     ),
   );
   return kubernetes.flatMap((version, k) =>
     images.map((image, i) => {
       const to = { kubernetes: version, image };
-      const together = togetherBroken(to, context).length * rule;
+      const together = findKubeletViolations(to, context).length * rule;
       return ofKubernetes[k]!.flatMap((rules, fromK) =>
         ofImages[i]!.map((more, fromI) => {
           const from = { kubernetes: kubernetes[fromK]!, image: images[fromI]! };
           const expired = [
             from.kubernetes !== to.kubernetes &&
-              kubernetesStage(to.kubernetes, context) === 'expired',
+              classifyKubernetes(to.kubernetes, context) === 'expired',
             (from.image.name !== image.name || from.image.version !== image.version) &&
-              imageStage(image, context) === 'expired',
+              classifyImage(image, context) === 'expired',
           ];
           return rules + more + together + expired.filter(Boolean).length;
         }),
