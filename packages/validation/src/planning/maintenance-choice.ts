@@ -1,5 +1,5 @@
+// Chooses the version to which Gardener's maintenance moves a Kubernetes or image version.
 import { parseVersion, type Version } from '@gardener-inplace/api';
-import { memberAt, textOf } from '../model/input.js';
 import { highestVersion, classifyVersion, type Expirable } from '../model/versions.js';
 
 /** A version in a CloudProfile. */
@@ -13,134 +13,138 @@ export interface Offer extends Expirable {
  */
 export type MaintenanceReason = 'autoUpdate' | 'expired' | 'notOffered';
 
-/** `to` is undefined if the version must move and no other qualifies. */
+/** The decision to move a version. */
 export interface Choice {
   readonly reason: MaintenanceReason;
+  /** Undefined if the version must move and no other qualifies. */
   readonly to: string | undefined;
 }
 
+interface ChoiceOptions {
+  /** `kubernetes`, or the `updateStrategy` of a machine image: `patch`, `minor` or `major`. */
+  readonly strategy: string;
+  /** Whether the Shoot has turned on automatic updates for this kind of version. */
+  readonly autoUpdate: boolean;
+  /** The time of the maintenance, in milliseconds since 1970. */
+  readonly time: number;
+}
+
+/** An offered version that can be parsed. */
 interface Candidate extends Version {
   readonly version: string;
-  readonly stage: string;
-}
-
-/** The highest candidate, from another stage if possible. */
-const highestAvoiding = (stage: string, candidates: readonly Candidate[]): string | undefined =>
-  highestVersion(candidates.filter((each) => each.stage !== stage)) ?? highestVersion(candidates);
-
-/** Patches come first; then the update goes as far as the strategy allows. */
-function automatic(
-  higher: readonly Candidate[],
-  current: Version,
-  strategy: string,
-): string | undefined {
-  const active = higher.filter(({ stage }) => stage !== 'expired');
-  const sameMajor = active.filter(({ major }) => major === current.major);
-  const patches = sameMajor.filter(({ minor }) => minor === current.minor);
-  if (patches.length > 0 || strategy === 'patch' || strategy === 'kubernetes') {
-    return highestAvoiding('deprecated', patches);
-  }
-  return highestAvoiding('deprecated', strategy === 'minor' ? sameMajor : active);
+  readonly classification: string;
 }
 
 /**
- * An expired version with no automatic update moves to the nearest line of releases, even if that
- * has expired too.
- */
-function forced(
-  higher: readonly Candidate[],
-  current: Version,
-  strategy: string,
-  listed: readonly Candidate[],
-): string | undefined {
-  if (!['kubernetes', 'patch', 'minor'].includes(strategy)) return undefined;
-  const part = strategy === 'minor' ? 'major' : 'minor';
-  const beyond = higher.filter(
-    (each) => each[part] > current[part] && (part === 'major' || each.major === current.major),
-  );
-  const line =
-    strategy === 'kubernetes'
-      ? current.minor + 1
-      : beyond.reduce((lowest, each) => Math.min(lowest, each[part]), Infinity);
-  const nearest = beyond.filter((each) => each[part] === line);
-  // After passing over a line, such as one of previews, Gardener no longer avoids expired versions:
-  // `getVersionForMachineImageForceUpdate`.
-  const passesOver = listed.some((each) => each[part] > current[part] && each[part] < line);
-  return passesOver ? highestVersion(nearest) : highestAvoiding('expired', nearest);
-}
-
-/**
- * Where maintenance moves a version at some time; undefined if it stays. Gardener:
+ * Decides where maintenance moves a version. Returns undefined if the version stays. Gardener:
  * `DetermineVersionForStrategy`.
- *
- * @param strategy `kubernetes`, or the `updateStrategy` of a machine image
  */
 export function chooseVersion(
   version: string,
   offers: readonly Offer[],
-  {
-    strategy,
-    autoUpdate,
-    time,
-  }: { readonly strategy: string; readonly autoUpdate: boolean; readonly time: number },
+  options: ChoiceOptions,
 ): Choice | undefined {
-  const own = offers.find((offer) => offer.version === version);
-  const isForced = own === undefined || classifyVersion(own, time) === 'expired';
-  if (!isForced && !autoUpdate) return undefined;
+  const reason = findReason(version, offers, options);
+  if (reason === undefined) return undefined;
+
+  const isForced = reason !== 'autoUpdate';
   const current = parseVersion(version);
-  const listed = offers.flatMap((offer): readonly Candidate[] => {
-    const parsed = parseVersion(offer.version);
-    const stage = classifyVersion(offer, time);
-    return parsed.ok ? [{ ...parsed.value, version: offer.version, stage }] : [];
-  });
-  const higher = listed.filter(
-    (each) => each.stage !== 'preview' && isHigherVersion(each.version, version),
+  if (!current.ok) return isForced ? { reason, to: undefined } : undefined;
+
+  const { strategy, time } = options;
+  const candidates = parseOffers(offers, time);
+  const upgrades = candidates.filter(
+    (each) => each.classification !== 'preview' && isHigherVersion(each.version, version),
   );
-  const by = (way: typeof forced): string | undefined =>
-    current.ok ? way(higher, current.value, strategy, listed) : undefined;
-  const to = by(automatic);
-  if (isForced) {
-    return { reason: own === undefined ? 'notOffered' : 'expired', to: to ?? by(forced) };
+
+  const automaticUpdate = chooseAutomaticUpdate(current.value, strategy, upgrades);
+  if (automaticUpdate !== undefined) return { reason, to: automaticUpdate };
+  if (!isForced) return undefined;
+  return { reason, to: chooseForcedUpdate(current.value, strategy, upgrades, candidates) };
+}
+
+/** Returns why maintenance looks for another version, or undefined if it does not. */
+function findReason(
+  version: string,
+  offers: readonly Offer[],
+  { autoUpdate, time }: ChoiceOptions,
+): MaintenanceReason | undefined {
+  const currentOffer = offers.find((offer) => offer.version === version);
+  if (currentOffer === undefined) return 'notOffered';
+  if (classifyVersion(currentOffer, time) === 'expired') return 'expired';
+  return autoUpdate ? 'autoUpdate' : undefined;
+}
+
+function parseOffers(offers: readonly Offer[], time: number): readonly Candidate[] {
+  const candidates: Candidate[] = [];
+  for (const offer of offers) {
+    const parsed = parseVersion(offer.version);
+    if (!parsed.ok) continue;
+    const classification = classifyVersion(offer, time);
+    candidates.push({ ...parsed.value, version: offer.version, classification });
   }
-  return to === undefined ? undefined : { reason: 'autoUpdate', to };
-}
-
-export const isHigherVersion = (version: string, other: string): boolean =>
-  highestVersion([{ version: other }, { version }]) !== other;
-
-const day = 86_400_000;
-/** Gardener starts nothing in the last 15 minutes of a window: `EffectiveMaintenanceTimeWindow`. */
-const margin = 900_000;
-
-/** Milliseconds since 1970. */
-export interface Window {
-  readonly begin: number;
-  readonly end: number;
-}
-
-const withinDay = (time: number): number => ((time % day) + day) % day;
-
-/** Milliseconds after midnight UTC of a time such as `220000+0100`; NaN for anything else. */
-function timeOfDay(value: unknown): number {
-  const [, hours, minutes, seconds, zone] =
-    /^(\d\d)(\d\d)(\d\d)([+-]\d{4})$/.exec(textOf(value) ?? '') ?? [];
-  return zone === undefined
-    ? Number.NaN
-    : withinDay(
-        Date.parse(`1970-01-02T${hours}:${minutes}:${seconds}${zone.slice(0, 3)}:${zone.slice(3)}`),
-      );
+  return candidates;
 }
 
 /**
- * The first maintenance window from some time on. Without a readable `timeWindow` the server picks
- * one, so it is any time within a day.
+ * Chooses among the upgrades that have not expired. A patch of the current minor comes first.
+ * Without one, the update goes as far as the strategy allows.
  */
-export function windowFrom(timeWindow: unknown, time: number): Window {
-  const begin = timeOfDay(memberAt(timeWindow, 'begin'));
-  const length = withinDay(timeOfDay(memberAt(timeWindow, 'end')) - begin);
-  if (Number.isNaN(length)) return { begin: time, end: time + day };
-  const last = time - withinDay(time - begin);
-  return time < last + length - margin
-    ? { begin: time, end: last + length }
-    : { begin: last + day, end: last + day + length };
+function chooseAutomaticUpdate(
+  current: Version,
+  strategy: string,
+  upgrades: readonly Candidate[],
+): string | undefined {
+  const unexpired = upgrades.filter(({ classification }) => classification !== 'expired');
+  const sameMajor = unexpired.filter(({ major }) => major === current.major);
+  const patches = sameMajor.filter(({ minor }) => minor === current.minor);
+
+  const allowsOnlyPatches = strategy === 'patch' || strategy === 'kubernetes';
+  if (patches.length > 0 || allowsOnlyPatches) return pickHighestAvoiding('deprecated', patches);
+  return pickHighestAvoiding('deprecated', strategy === 'minor' ? sameMajor : unexpired);
 }
+
+/**
+ * Chooses for a version that must move but has no automatic update. It goes one level beyond its
+ * strategy, to the nearest higher minor or major, even if every version of that has expired too.
+ */
+function chooseForcedUpdate(
+  current: Version,
+  strategy: string,
+  upgrades: readonly Candidate[],
+  allCandidates: readonly Candidate[],
+): string | undefined {
+  // The strategy `major` has no level beyond it.
+  if (!['kubernetes', 'patch', 'minor'].includes(strategy)) return undefined;
+
+  const level = strategy === 'minor' ? 'major' : 'minor';
+  const eligible = upgrades
+    .filter((each) => each[level] > current[level])
+    .filter((each) => level === 'major' || each.major === current.major);
+  // Kubernetes never skips a minor. An image goes to the nearest number that has an upgrade.
+  const nextNumber =
+    strategy === 'kubernetes'
+      ? current.minor + 1
+      : eligible.reduce((lowest, each) => Math.min(lowest, each[level]), Infinity);
+  const nearest = eligible.filter((each) => each[level] === nextNumber);
+
+  // After skipping a minor or major, such as one that has only previews, Gardener no longer avoids
+  // expired versions. See its `getVersionForMachineImageForceUpdate`.
+  const skipsNumber = allCandidates.some(
+    (each) => each[level] > current[level] && each[level] < nextNumber,
+  );
+  return skipsNumber ? highestVersion(nearest) : pickHighestAvoiding('expired', nearest);
+}
+
+/** Picks the highest version. It has the avoided classification only if all candidates have it. */
+function pickHighestAvoiding(
+  avoided: string,
+  candidates: readonly Candidate[],
+): string | undefined {
+  const preferred = candidates.filter(({ classification }) => classification !== avoided);
+  return highestVersion(preferred) ?? highestVersion(candidates);
+}
+
+/** Whether `version` is higher than `other`. A release is higher than its pre-releases. */
+export const isHigherVersion = (version: string, other: string): boolean =>
+  highestVersion([{ version: other }, { version }]) !== other;

@@ -1,5 +1,5 @@
-// What maintenance does with a Shoot's operations. Gardener: `maintainOperation`,
-// pkg/controllermanager/controller/shoot/maintenance.
+// Simulates what maintenance does with the operations in a Shoot's annotations. Gardener:
+// `maintainOperation`, pkg/controllermanager/controller/shoot/maintenance.
 import { operations } from '@gardener-inplace/api';
 import { withValueAt } from '../defaulting/edits.js';
 import { memberAt, membersOf } from '../model/input.js';
@@ -10,54 +10,41 @@ import type { FieldError } from '../rule.js';
 const immediatePath = ['metadata', 'annotations', operations.annotation];
 const scheduledPath = ['metadata', 'annotations', operations.maintenanceAnnotation];
 
-const hasStatus = ({ object }: ShootView): boolean =>
-  Object.keys(membersOf(memberAt(object, 'status'))).length > 0;
-
 /**
- * Maintenance starts no operation on a Shoot that has failed, or has no last operation yet. A
- * manifest counts as a running Shoot.
- */
-function startsOperations(shoot: ShootView): boolean {
-  const lastOperation = memberAt(shoot.object, 'status', 'lastOperation');
-  if (lastOperation === undefined) return !hasStatus(shoot);
-  return memberAt(lastOperation, 'state') !== 'Failed';
-}
-
-/**
- * The changed Shoot with the operations that the server validates. Maintenance replaces the
- * immediate operations with the scheduled ones and `reconcile`. They stay in the maintenance
- * annotation here, so that an error names the annotation that the user has to edit.
+ * Gives a changed Shoot the operations that the API server will validate. Maintenance replaces the
+ * immediate operations with the scheduled ones and `reconcile`. Here those stay in the maintenance
+ * annotation, so that an error names the annotation that the user has to edit.
  */
 export function withMaintenanceOperations(
   shoot: ShootView,
   changed: unknown,
-  changesSpec: boolean,
+  { changesSpec }: { readonly changesSpec: boolean },
 ): unknown {
   if (!startsOperations(shoot)) {
     const isRequested = immediateOperations(shoot).some(({ name }) => name === 'maintain');
     return isRequested ? withValueAt(changed, immediatePath, undefined) : changed;
   }
-  // An operation of a newer Gardener would keep the rules from judging the others.
+
+  // Operations that only a newer Gardener knows are left out, because they would keep the rules
+  // from judging the others.
   const names = new Set(
     maintenanceOperations(shoot)
       .map(({ name }) => name)
       .filter(isKnown),
   );
+
   // The server removes `reconcile` before it validates, unless the new spec starts a reconciliation
-  // anyway.
-  if (changesSpec && memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') !== true) {
-    names.add('reconcile');
-  }
-  return withValueAt(
-    withValueAt(changed, immediatePath, undefined),
-    scheduledPath,
-    [...names].join(';'),
-  );
+  // anyway. A confined Shoot is not reconciled for a new spec.
+  const isConfined = memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') === true;
+  if (changesSpec && !isConfined) names.add('reconcile');
+
+  const withoutImmediate = withValueAt(changed, immediatePath, undefined);
+  return withValueAt(withoutImmediate, scheduledPath, [...names].join(';'));
 }
 
 /**
- * Whether an error is about an operation, and holds for this Shoot. A manifest has no status that
- * could show an operation's conditions.
+ * Whether an error refuses an operation of this Shoot. Some operations require a certain status.
+ * A manifest has no status at all, so the errors about those requirements do not count for it.
  */
 export function refusesOperation(shoot: ShootView, { field, rule, params }: FieldError): boolean {
   const isAboutOperation =
@@ -70,20 +57,35 @@ export function refusesOperation(shoot: ShootView, { field, rule, params }: Fiel
 }
 
 /**
- * The Shoot as a later window finds it. By then, an in-place update that runs today has ended.
- * Operations that have not started are still scheduled, and the rest of the status decides whether
- * they are refused again.
+ * Returns the Shoot as a later window finds it. By then, today's in-place updates have ended.
+ * Operations that have not started are still scheduled. In that case the rest of the status is
+ * kept, because it decides whether they are refused again.
  *
  * @param maintained the Shoot's object after this window
  */
-export function inLaterWindow(shoot: ShootView, maintained: unknown, isRefused: boolean): unknown {
+export function advanceToLaterWindow(
+  shoot: ShootView,
+  maintained: unknown,
+  { isRefused }: { readonly isRefused: boolean },
+): unknown {
   const withoutImmediate = withValueAt(maintained, immediatePath, undefined);
-  const stayScheduled =
+  const keepsSchedule =
     maintenanceOperations(shoot).length > 0 && (isRefused || !startsOperations(shoot));
-  if (stayScheduled) return withValueAt(withoutImmediate, ['status', 'inPlaceUpdates'], undefined);
-  return withValueAt(
-    withValueAt(withoutImmediate, scheduledPath, undefined),
-    ['status'],
-    undefined,
-  );
+  if (keepsSchedule) return withValueAt(withoutImmediate, ['status', 'inPlaceUpdates'], undefined);
+
+  const withoutOperations = withValueAt(withoutImmediate, scheduledPath, undefined);
+  return withValueAt(withoutOperations, ['status'], undefined);
+}
+
+const hasStatus = ({ object }: ShootView): boolean =>
+  Object.keys(membersOf(memberAt(object, 'status'))).length > 0;
+
+/**
+ * Maintenance starts no operation on a Shoot that has failed, or has no last operation yet. A
+ * manifest counts as a running Shoot.
+ */
+function startsOperations(shoot: ShootView): boolean {
+  const lastOperation = memberAt(shoot.object, 'status', 'lastOperation');
+  if (lastOperation === undefined) return !hasStatus(shoot);
+  return memberAt(lastOperation, 'state') !== 'Failed';
 }

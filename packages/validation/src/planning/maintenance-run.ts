@@ -20,7 +20,7 @@ import type { FieldError } from '../rule.js';
 import { judgeShoot } from '../verdict.js';
 import { chooseVersion, isHigherVersion, type Choice } from './maintenance-choice.js';
 import {
-  inLaterWindow,
+  advanceToLaterWindow,
   refusesOperation,
   withMaintenanceOperations,
 } from './maintenance-operations.js';
@@ -65,7 +65,7 @@ export function runMaintenance(input: MaintenanceInput): MaintenanceResult {
 
   let errors: readonly FieldError[] = [];
   if (hasNewVersions || maintenanceOperations(shoot).length > 0) {
-    const change = withMaintenanceOperations(shoot, updated, hasNewVersions);
+    const change = withMaintenanceOperations(shoot, updated, { changesSpec: hasNewVersions });
     errors = findRefusals(change, input).filter(
       (error) => isAboutSpec(error) || refusesOperation(shoot, error),
     );
@@ -73,7 +73,7 @@ export function runMaintenance(input: MaintenanceInput): MaintenanceResult {
 
   const isRefused = errors.length > 0;
   const stored = hasNewVersions && !isRefused ? updated : shoot.object;
-  const nextShoot = readShoot(inLaterWindow(shoot, stored, isRefused), 'shipped');
+  const nextShoot = readShoot(advanceToLaterWindow(shoot, stored, { isRefused }), 'shipped');
 
   if (!hasNewVersions) return { outcome: 'unchanged', choices, blockedBy: [], nextShoot };
   return { outcome: isRefused ? 'blocked' : 'updated', choices, blockedBy: errors, nextShoot };

@@ -15,17 +15,13 @@ import { immediateOperations } from '../model/operations.js';
 import { readShoot, type ShootView } from '../model/shoot.js';
 import { parseInstant, parseKubernetesMinor } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
-import {
-  windowFrom,
-  type Choice,
-  type MaintenanceReason,
-  type Window,
-} from './maintenance-choice.js';
+import type { Choice, MaintenanceReason } from './maintenance-choice.js';
 import {
   runMaintenance,
   type MaintenanceInput,
   type MaintenanceResult,
 } from './maintenance-run.js';
+import { findNextWindow, type Window } from './maintenance-window.js';
 import { findUnreachableImage, type UnreachableImage } from './unreachable-image.js';
 
 /** What maintenance does to one version. */
@@ -174,7 +170,7 @@ function* simulateWindows(today: MaintenanceInput): Generator<SimulatedWindow> {
   const isRequestedNow = immediateOperations(shoot).some(({ name }) => name === 'maintain');
   let upcoming = isRequestedNow
     ? { begin: today.time, end: today.time }
-    : windowFrom(timeWindow, today.time);
+    : findNextWindow(timeWindow, today.time);
 
   for (let count = 0; count < maxWindows; count += 1) {
     const { begin, end } = upcoming;
@@ -190,7 +186,7 @@ function* simulateWindows(today: MaintenanceInput): Generator<SimulatedWindow> {
     if (nextChange === undefined) return;
 
     shoot = result.nextShoot;
-    upcoming = windowFrom(timeWindow, nextChange);
+    upcoming = findNextWindow(timeWindow, nextChange);
   }
 }
 
