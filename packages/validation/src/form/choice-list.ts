@@ -1,3 +1,6 @@
+// Builds the list of choices for one version field of a form. Each offered version is judged, and
+// a version that is too far away for one update gets a path through lower versions.
+import type { ShootView } from '../model/shoot.js';
 import { compareVersionTexts } from '../model/versions.js';
 import { weights } from '../planning/path-search.js';
 import { isOnlyTooFar, type ChoiceReason } from './reasons.js';
@@ -6,8 +9,8 @@ import { isOnlyTooFar, type ChoiceReason } from './reasons.js';
 export interface VersionChoice {
   readonly version: string;
   /**
-   * Its stage at `now`: `preview`, `supported`, `deprecated`, `expired` or `unavailable`. Gardener
-   * allows some expired versions.
+   * The classification at `now`: `preview`, `supported`, `deprecated`, `expired` or `unavailable`.
+   * Gardener allows some expired versions.
    */
   readonly classification: string;
   /** The Shoot, or its draft, has this version already, so choosing it changes nothing. */
@@ -23,94 +26,89 @@ export interface VersionChoice {
   readonly path: readonly string[];
 }
 
-/**
- * One field of a Shoot with the versions on offer for it. `State` is the Shoot after an update of
- * that field.
- */
-export interface ChoiceField<Offer extends { readonly version: string }, State> {
+/** A version field of a Shoot, the versions on offer for it, and how to judge a change of it. */
+interface ChoiceField<Offer> {
   readonly offers: readonly Offer[];
-  /** The draft, if the Shoot is new. */
-  readonly stored: State;
-  readonly draft: State;
-  /** The state with this version: `draft` itself if that has it already. */
-  readonly choose: (offer: Offer) => State;
-  readonly judge: (from: State, to: State) => readonly ChoiceReason[];
+  /** Undefined for a new Shoot, which has no version that a path could start from. */
+  readonly stored: ShootView | undefined;
+  readonly draft: ShootView;
+  /** Returns the draft with this version, or `draft` itself if that has the version already. */
+  readonly choose: (offer: Offer) => ShootView;
+  readonly judge: (old: ShootView, shoot: ShootView) => readonly ChoiceReason[];
   readonly classify: (offer: Offer) => string;
-  /** False for a new Shoot, which has no version that a path could start from. */
-  readonly hasPaths: boolean;
   /**
-   * A quick test that spares the rules most pairs. If it holds for a version, it holds for every
-   * higher one.
+   * Whether one update could cover the distance from a version to an offer. This quick test keeps
+   * most pairs away from the rules. If it holds for `from`, it must hold for every higher `from`.
    */
   readonly isNear: (from: string, to: Offer) => boolean;
 }
 
-/** A version that can be reached, as the start of a further update. */
-interface ReachableVersion<State> {
+/** A version that the Shoot can reach, and from which a path may continue. */
+interface Waypoint {
   readonly version: string;
-  readonly state: State;
+  /** The draft with this version. */
+  readonly shoot: ShootView;
+  /** The versions to choose one after the other, ending with this one. */
   readonly path: readonly string[];
+  /** The cost of that path, by the weights of `planUpdatePath`. */
   readonly cost: number;
 }
 
-/**
- * The cheapest stop, and among equals the highest, from which one update leads to the offer.
- * `stops` are in ascending order.
- */
-function lastStop<Offer extends { readonly version: string }, State>(
-  { judge, isNear }: ChoiceField<Offer, State>,
-  stops: readonly ReachableVersion<State>[],
-  offer: Offer,
-  state: State,
-): ReachableVersion<State> | undefined {
-  const near = stops
-    .slice(stops.findLastIndex(({ version }) => !isNear(version, offer)) + 1)
-    .reverse();
-  for (const stop of near.sort((a, b) => a.cost - b.cost)) {
-    const reasons = judge(stop.state, state);
-    if (reasons.length === 0) return stop;
-    if (!isOnlyTooFar(reasons)) break;
-  }
-  return undefined;
-}
-
-/**
- * Judges every offer, in the order given. Paths only lead upwards, so each is an earlier path with
- * one more step.
- */
-export function judgeOffers<Offer extends { readonly version: string }, State>(
-  field: ChoiceField<Offer, State>,
+/** Judges every offer of a field, and returns the choices in the order of the offers. */
+export function judgeOffers<Offer extends { readonly version: string }>(
+  field: ChoiceField<Offer>,
 ): readonly VersionChoice[] {
-  const { offers, stored, draft, choose, judge, classify, hasPaths } = field;
+  const { offers, stored, draft, choose, judge, classify } = field;
+  const start = stored ?? draft;
+  const choices = Array.from<VersionChoice>({ length: offers.length });
+  const waypoints: Waypoint[] = [];
+
+  // Paths only lead upwards. In ascending order, each path is an earlier one with one more step.
   const ascending = offers
     .map((offer, index) => ({ offer, index }))
     .sort((a, b) => compareVersionTexts(a.offer.version, b.offer.version));
-  const choices = Array.from<VersionChoice>({ length: offers.length });
-  const stops: ReachableVersion<State>[] = [];
+
   for (const { offer, index } of ascending) {
     const { version } = offer;
-    const state = choose(offer);
+    const shoot = choose(offer);
     const classification = classify(offer);
-    const reasons = judge(stored, state);
-    const current = state === draft;
+    const reasons = judge(start, shoot);
     const allowed = reasons.length === 0;
-    const before =
-      hasPaths && !allowed && isOnlyTooFar(reasons)
-        ? lastStop(field, stops, offer, state)
-        : undefined;
-    const path = before ? [...before.path, version] : [];
-    choices[index] = { version, classification, current, allowed, reasons, path };
-    if (
-      state === stored ||
-      !(allowed || before) ||
-      classification === 'preview' ||
-      classification === 'unavailable'
-    ) {
-      continue;
-    }
-    const cost =
-      (before?.cost ?? 0) + weights.update + (classification === 'expired' ? weights.expired : 0);
-    stops.push({ version, state, path: before ? path : [version], cost });
+
+    const needsPath = stored !== undefined && !allowed && isOnlyTooFar(reasons);
+    const previous = needsPath ? findPreviousWaypoint(field, waypoints, offer, shoot) : undefined;
+    const path = previous ? [...previous.path, version] : [];
+    choices[index] = { version, classification, current: shoot === draft, allowed, reasons, path };
+
+    const isReachable = allowed || previous !== undefined;
+    const isReleased = classification !== 'preview' && classification !== 'unavailable';
+    if (shoot === start || !isReachable || !isReleased) continue;
+
+    const stepCost = weights.update + (classification === 'expired' ? weights.expired : 0);
+    const cost = (previous?.cost ?? 0) + stepCost;
+    waypoints.push({ version, shoot, path: previous ? path : [version], cost });
   }
   return choices;
+}
+
+/**
+ * Finds the cheapest waypoint from which one update leads to the offer. Among equally cheap ones,
+ * the highest version wins. `waypoints` must be in ascending order.
+ */
+function findPreviousWaypoint<Offer>(
+  { judge, isNear }: ChoiceField<Offer>,
+  waypoints: readonly Waypoint[],
+  offer: Offer,
+  shootWithOffer: ShootView,
+): Waypoint | undefined {
+  const lastDistantIndex = waypoints.findLastIndex(({ version }) => !isNear(version, offer));
+  const nearHighestFirst = waypoints.slice(lastDistantIndex + 1).reverse();
+
+  for (const waypoint of nearHighestFirst.sort((a, b) => a.cost - b.cost)) {
+    const reasons = judge(waypoint.shoot, shootWithOffer);
+    if (reasons.length === 0) return waypoint;
+    // Another waypoint is worth a try only if the distance was the problem.
+    if (!isOnlyTooFar(reasons)) return undefined;
+  }
+  return undefined;
 }

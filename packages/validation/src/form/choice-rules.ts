@@ -1,19 +1,20 @@
-// The rules of the verdict, run for hundreds of Shoots that differ in one version. Most rules give
-// the same answer for all of them.
+// Runs the rules of `judgeShoot` on hundreds of Shoots that differ in only one version. Most rules
+// give the same result for all of those Shoots, so their results are computed once and reused.
 import { newestMinor } from '../model/feature-history.generated.js';
+import type { Settings } from '../model/input.js';
 import { parseKubernetesMinor } from '../model/versions.js';
 import { runRules, type Block, type Rule } from '../rule.js';
 import { toChoiceReason, type ChoiceReason } from './reasons.js';
 
 /** The kind of version that a form changes. */
-export type Subject = 'image' | 'kubernetes';
+export type VersionKind = 'image' | 'kubernetes';
 
 /**
- * The rules whose findings depend on each kind of version. A test accounts for all others. `minor`
- * is for a rule that decides by the minor of a Kubernetes version, and treats all minors alike that
- * are newer than the known ones.
+ * The ids of the rules whose results depend on each kind of version. A test makes sure that every
+ * other rule is known to be independent. The rules under `minor` look only at the minor of a
+ * Kubernetes version, and treat all minors above the newest known one alike.
  */
-export const dependentRules: Readonly<Record<Subject | 'minor', readonly string[]>> = {
+export const dependentRules: Readonly<Record<VersionKind | 'minor', readonly string[]>> = {
   image: [
     'STRICT-01',
     'STRICT-02',
@@ -64,63 +65,99 @@ export const dependentRules: Readonly<Record<Subject | 'minor', readonly string[
   ],
 };
 
-/**
- * Runs rules on a Shoot with this Kubernetes version in the field of a list. No version stands for
- * the versions of the draft.
- */
-export type Runner<Context> = (
-  version: string | undefined,
-  context: Context,
-) => readonly ChoiceReason[];
+/** A rule, and its result for the form's draft. */
+export interface DraftResult<Context> {
+  readonly rule: Rule<Context>;
+  readonly reasons: readonly ChoiceReason[];
+}
 
-/**
- * Does what `runBlocks` does, for the versions of one list. A rule that doesn't depend on their
- * kind runs once, on the draft. One that depends on the minor runs on the first version of each,
- * unless its errors name that version.
- */
-export function createRunners<Context>(
-  all: readonly Block<Context>[],
+/** A rule, and the results that can be reused for it. Without any, it runs for every version. */
+interface CachedRule<Context> {
+  readonly rule: Rule<Context>;
+  /** Set if the rule does not depend on the version that changes. */
+  readonly constantReasons: readonly ChoiceReason[] | undefined;
+  /** Set if the rule depends only on the minor. The key `undefined` is for the draft's versions. */
+  readonly reasonsByMinor: Map<number | undefined, readonly ChoiceReason[]> | undefined;
+}
+
+type CachedBlock<Context> = readonly CachedRule<Context>[];
+
+/** Runs every rule once on the draft. All lists of a form share these results. */
+export function runOnDraft<Context>(
+  blocks: readonly Block<Context>[],
   draft: Context,
-  strict: boolean,
-): (subject: Subject) => Runner<Context> {
-  const run = (rule: Rule<Context>, context: Context): readonly ChoiceReason[] =>
-    runRules([rule], context, strict).map(toChoiceReason);
-  const ofDraft = all.map((block) =>
-    block.map((rule) => ({ rule, draftReasons: run(rule, draft) })),
+  { strict }: Settings,
+): readonly DraftResult<Context>[][] {
+  return blocks.map((block) =>
+    block.map((rule) => ({ rule, reasons: runRules([rule], draft, strict).map(toChoiceReason) })),
   );
+}
 
-  function planRule(subject: Subject, { rule, draftReasons }: (typeof ofDraft)[number][number]) {
-    const isByMinor = subject === 'kubernetes' && dependentRules.minor.includes(rule.id);
-    const byMinor = isByMinor ? new Map<number | undefined, readonly ChoiceReason[]>() : undefined;
-    return {
-      rule,
-      byMinor,
-      always: isByMinor || dependentRules[subject].includes(rule.id) ? undefined : draftReasons,
-    };
+/** Prepares the rules for one list. It drops those that pass for every version of the list. */
+export function cacheBlocks<Context>(
+  draftResults: readonly DraftResult<Context>[][],
+  kind: VersionKind,
+): readonly CachedBlock<Context>[] {
+  return draftResults.map((block) =>
+    block.map((result) => cacheRule(result, kind)).filter((rule) => !alwaysPasses(rule)),
+  );
+}
+
+function cacheRule<Context>(
+  { rule, reasons }: DraftResult<Context>,
+  kind: VersionKind,
+): CachedRule<Context> {
+  if (kind === 'kubernetes' && dependentRules.minor.includes(rule.id)) {
+    return { rule, constantReasons: undefined, reasonsByMinor: new Map() };
   }
+  const isDependent = dependentRules[kind].includes(rule.id);
+  return { rule, constantReasons: isDependent ? undefined : reasons, reasonsByMinor: undefined };
+}
 
-  return (subject) => {
-    const blocks = ofDraft.map((block) =>
-      block.map((each) => planRule(subject, each)).filter(({ always }) => always?.length !== 0),
-    );
-    return (version, context) => {
-      const minor =
-        version === undefined
-          ? undefined
-          : Math.min(parseKubernetesMinor(version), newestMinor + 1);
-      const reasons: ChoiceReason[] = [];
-      for (const block of blocks) {
-        for (const { rule, byMinor, always } of block) {
-          const known = always ?? byMinor?.get(minor);
-          const ruleReasons = known ?? run(rule, context);
-          if (!known && byMinor && !ruleReasons.some(({ params }) => 'version' in params)) {
-            byMinor.set(minor, ruleReasons);
-          }
-          for (const reason of ruleReasons) reasons.push(reason);
-          if (rule.decisive && ruleReasons.length > 0) break;
-        }
-      }
-      return reasons;
-    };
-  };
+const alwaysPasses = <Context>({ constantReasons }: CachedRule<Context>): boolean =>
+  constantReasons?.length === 0;
+
+/**
+ * Gives the same result as `runBlocks`, but runs only the rules that have no reusable result.
+ *
+ * @param chosenKubernetes the version that replaces a Kubernetes version of the draft, if any does
+ */
+export function runCachedBlocks<Context>(
+  blocks: readonly CachedBlock<Context>[],
+  context: Context,
+  chosenKubernetes: string | undefined,
+  settings: Settings,
+): readonly ChoiceReason[] {
+  // All minors above the newest known one share one entry of the cache.
+  const minor =
+    chosenKubernetes === undefined
+      ? undefined
+      : Math.min(parseKubernetesMinor(chosenKubernetes), newestMinor + 1);
+
+  const reasons: ChoiceReason[] = [];
+  for (const block of blocks) {
+    for (const cached of block) {
+      const ruleReasons = runCachedRule(cached, context, minor, settings);
+      for (const reason of ruleReasons) reasons.push(reason);
+      if (cached.rule.decisive && ruleReasons.length > 0) break;
+    }
+  }
+  return reasons;
+}
+
+function runCachedRule<Context>(
+  { rule, constantReasons, reasonsByMinor }: CachedRule<Context>,
+  context: Context,
+  minor: number | undefined,
+  { strict }: Settings,
+): readonly ChoiceReason[] {
+  const cachedReasons = constantReasons ?? reasonsByMinor?.get(minor);
+  if (cachedReasons !== undefined) return cachedReasons;
+
+  const reasons = runRules([rule], context, strict).map(toChoiceReason);
+  // A reason that names the full version would be wrong for the other patches of its minor.
+  if (reasonsByMinor && !reasons.some(({ params }) => 'version' in params)) {
+    reasonsByMinor.set(minor, reasons);
+  }
+  return reasons;
 }

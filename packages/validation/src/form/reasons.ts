@@ -1,3 +1,4 @@
+// Gives each error of the rules a code, by which a form can word why a version cannot be chosen.
 import type { FieldError } from '../rule.js';
 
 /**
@@ -51,7 +52,10 @@ export interface ChoiceReason extends FieldError {
   readonly code: ChoiceReasonCode;
 }
 
-/** By `ID/problem`, or else by `ID`. */
+/**
+ * The code for each rule. A key of the form `ID/problem` applies only to the errors with that
+ * `params.problem`, and takes precedence over the rule's id alone.
+ */
 const codes: Readonly<Record<string, ChoiceReasonCode>> = {
   'STRICT-02': 'OTHER_IMAGE',
   'STRICT-03': 'DOWNGRADE',
@@ -85,10 +89,11 @@ const codes: Readonly<Record<string, ChoiceReasonCode>> = {
   'V-SHOOT-54': 'SETTING_UNSUPPORTED',
 };
 
+/** Adds the code to an error. */
 export function toChoiceReason(error: FieldError): ChoiceReason {
   const { problem } = error.params;
-  const ofProblem = typeof problem === 'string' ? codes[`${error.rule}/${problem}`] : undefined;
-  return { code: ofProblem ?? codes[error.rule] ?? 'OTHER', ...error };
+  const problemCode = typeof problem === 'string' ? codes[`${error.rule}/${problem}`] : undefined;
+  return { code: problemCode ?? codes[error.rule] ?? 'OTHER', ...error };
 }
 
 /** Whether updates to other versions first could remove all of these reasons. */

@@ -1,38 +1,40 @@
-import { requireOptions, minorSkipResult, toPlain } from '@gardener-inplace/api';
+// Lists the image and Kubernetes versions that a form can offer for a Shoot, and says for each
+// whether it may be chosen.
+import { minorSkipResult, toPlain } from '@gardener-inplace/api';
 import type { ShootRule } from '../custom-rule.js';
-import { untyped } from '../custom-rule.js';
 import { withControlPlaneVersion, withImage, withPoolVersion } from '../defaulting/chosen-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';
-import { buildAdmission, isTouched, regionOf } from '../model/admission.js';
+import { regionOf } from '../model/admission.js';
 import {
   isReachableFrom,
   readImageCatalog,
-  type ImageVersion,
+  type ImageCatalog,
   type KubernetesOffer,
 } from '../model/cloud-profile.js';
 import { memberAt, resolveSettings } from '../model/input.js';
-import { offersIn, type Offers } from '../model/offers.js';
-import { buildShootUpdate } from '../model/shoot-update.js';
+import { offersIn } from '../model/offers.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
-import { classifyVersion, type Expirable } from '../model/versions.js';
-import { runBlocks, runRules, type FieldError } from '../rule.js';
+import { classifyVersion } from '../model/versions.js';
 import { readRequest } from '../rules/kinds.js';
-import { admissionRules, shootUpdateRules } from '../rules/shoot-rules.js';
-import { providerRules } from '../rules/shoot/providers.js';
-import { forAnyRelease } from '../verdict/any-release.js';
 import { requireValidOptions } from '../verdict/mistakes.js';
 import type { JudgeShootOptions } from '../verdict/request.js';
-import { creationErrors } from '../verdict/steps.js';
-import { judgeOffers, type VersionChoice } from './choice-list.js';
-import { createRunners, type Subject } from './choice-rules.js';
 import {
+  createNewShootJudge,
+  createUpdateJudge,
+  judgeDraftUpdate,
+  type ChoiceOptions,
+  type Judge,
+  type VersionField,
+} from './choice-judges.js';
+import { judgeOffers, type VersionChoice } from './choice-list.js';
+import { requireValidRequest } from './mistakes.js';
+import {
+  findKindProblem,
   findOpenVersions,
+  findProfileProblem,
   findRequestProblem,
-  unreadableOffers,
-  unreadableShoot,
-  wrongKind,
+  findShootProblem,
 } from './problems.js';
-import { toChoiceReason, type ChoiceReason } from './reasons.js';
 
 export type { VersionChoice };
 
@@ -71,88 +73,8 @@ export interface VersionChoices {
     | undefined;
 }
 
-type Options = Pick<
-  JudgeShootOptions<ShootRule>,
-  'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'
->;
-
-/** Returns the reasons against changing `old` into `shoot`. */
-type Judge = (old: ShootView, shoot: ShootView) => readonly ChoiceReason[];
-
-/**
- * Returns the judge for the versions of one field. `versionIn` reads that field if it is a
- * Kubernetes version.
- */
-type Judges = (subject: Subject, versionIn: (shoot: ShootView) => string | undefined) => Judge;
-
-/** The defaults of a new Shoot depend on its versions, so each choice gets a verdict of its own. */
-function creationJudges(cloudProfile: unknown, options: Options): Judges {
-  const judge: Judge = (_old, shoot) =>
-    creationErrors(shoot.object, cloudProfile, options).map(toChoiceReason);
-  return () => judge;
-}
-
-/** The steps of `judgeShoot` for an update to the draft with another version in one field. */
-function updateJudges(
-  stored: ShootView,
-  draft: ShootView,
-  offers: Offers,
-  options: Options,
-): Judges {
-  const settings = resolveSettings(options);
-  const drafted = buildShootUpdate(stored, draft, settings);
-  const createUpdateRunner = createRunners(shootUpdateRules, drafted, settings.strict);
-  const createAdmissionRunner = createRunners(
-    admissionRules,
-    buildAdmission(drafted, offers.cloudProfile, offers),
-    settings.strict,
-  );
-  const ofProvider = runRules(providerRules, drafted).map(toChoiceReason);
-  const custom = untyped(options.rules ?? []);
-  const accepted = new Map<ShootView, readonly FieldError[]>();
-  // The runners would add what is wrong only in the draft.
-  if (draft !== stored) {
-    accepted.set(
-      stored,
-      runBlocks(shootUpdateRules, buildShootUpdate(stored, stored, settings), settings.strict),
-    );
-  }
-
-  return (subject, versionIn) => {
-    const runUpdate = createUpdateRunner(subject);
-    const runAdmission = createAdmissionRunner(subject);
-    const chosenIn = (shoot: ShootView): string | undefined =>
-      shoot === draft ? undefined : versionIn(shoot);
-    const findExistingErrors = (old: ShootView): readonly FieldError[] => {
-      const errors =
-        accepted.get(old) ?? runUpdate(chosenIn(old), buildShootUpdate(old, old, settings));
-      accepted.set(old, errors);
-      return errors;
-    };
-    return (old, shoot) => {
-      const update = buildShootUpdate(old, shoot, settings);
-      const errors = forAnyRelease(runUpdate(chosenIn(shoot), update), () =>
-        findExistingErrors(old),
-      );
-      const refusals = runAdmission(
-        chosenIn(shoot),
-        buildAdmission(update, offers.cloudProfile, offers),
-      );
-      // A choice can take back the only edit of a draft.
-      const isRefused =
-        refusals.length > 0 &&
-        (draft === stored ? old !== shoot : isTouched(old.object, shoot.object));
-      return errors.concat(
-        ofProvider,
-        runRules(custom, update, settings.strict).map(toChoiceReason),
-        isRefused ? refusals : [],
-      );
-    };
-  };
-}
-
 /** The objects of a request, once they are known to be readable. */
-interface Form {
+interface FormObjects {
   /** Undefined for a new Shoot. */
   readonly stored: ShootView | undefined;
   readonly draft: ShootView;
@@ -160,118 +82,14 @@ interface Form {
   readonly cloudProfile: unknown;
 }
 
-function listChoices(
-  { stored, draft, pool, cloudProfile }: Form,
-  options: Options,
-): VersionChoices {
-  const settings = resolveSettings(options);
-  const catalog = readImageCatalog(cloudProfile, settings);
-  const offers = {
-    ...offersIn(cloudProfile, regionOf(draft)),
-    findImage: catalog.find,
-    kubernetes: catalog.kubernetes,
-  };
-  const createJudge = stored
-    ? updateJudges(stored, draft, offers, options)
-    : creationJudges(cloudProfile, options);
-  const classify = (offer: Expirable) => classifyVersion(offer, settings.now);
-  const common = { stored: stored ?? draft, draft, classify, hasPaths: stored !== undefined };
-  const open = stored && findOpenVersions(stored, pool && stored.poolsByName.get(pool.name));
-
-  function listImages(chosenPool: Pool): readonly ImageVersionChoice[] {
-    const versions = catalog.versions.filter(
-      (offer) => offer.image && offer.version && catalog.find(offer.image, offer.version) === offer,
-    );
-    const choices = judgeOffers<ImageVersion, ShootView>({
-      ...common,
-      offers: versions,
-      judge: createJudge('image', () => undefined),
-      isNear: (from, to) => isReachableFrom(to, from),
-      choose: ({ image: name, version }) =>
-        name === chosenPool.image?.name && version === chosenPool.image.version
-          ? draft
-          : withImage(draft, chosenPool, name, version),
-    });
-    return choices.map((choice, index) => ({ name: versions[index]?.image ?? '', ...choice }));
-  }
-
-  const listed = new Set(['']);
-  const distinct = catalog.kubernetes.filter(
-    ({ version }) => listed.size < listed.add(version).size,
-  );
-  const listKubernetes = (
-    versionIn: (shoot: ShootView) => string | undefined,
-    choose: (version: string) => ShootView,
-  ): readonly VersionChoice[] =>
-    judgeOffers<KubernetesOffer, ShootView>({
-      ...common,
-      offers: distinct,
-      judge: createJudge('kubernetes', versionIn),
-      isNear: (from, to) => {
-        const skips = minorSkipResult(from, to.version);
-        return skips.ok && !skips.value;
-      },
-      choose: ({ version }) => (version === versionIn(draft) ? draft : choose(version)),
-    });
-  const listPoolVersions = (chosenPool: Pool) =>
-    listKubernetes(
-      ({ pools }) => pools[chosenPool.index]?.version,
-      (version) => withPoolVersion(draft, chosenPool, version),
-    );
-  const listControlPlaneVersions = () =>
-    listKubernetes(
-      ({ version }) => version,
-      (version) => withControlPlaneVersion(draft, version),
-    );
-
-  return {
-    images: pool && !open?.images ? listImages(pool) : [],
-    kubernetes: pool && !open?.kubernetes ? listPoolVersions(pool) : [],
-    controlPlane: open?.controlPlane ? [] : listControlPlaneVersions(),
-    problem: unreadableOffers(catalog) ?? open?.images ?? open?.kubernetes,
-  };
-}
-
-/** Keys that are likely to be meant as one of the optional keys. */
-const requestKeyLookalikes = {
-  old: /^(old|stored|previous)(Shoot|Object)?$/,
-  pool: /^(pool|worker|workerPool)(Name)?$/,
-};
-
-/**
- * Throws for a mistake that would give a wrong answer. A component's other props may be among the
- * keys, so only clear slips count.
- */
-function checkRequest(request: Parameters<typeof versionChoices>[0], options: Options): void {
-  requireOptions('versionChoices', request, [], ['shoot', 'cloudProfile']);
-  const { operation, old, pool } = request;
-  if (typeof (pool ?? '') !== 'string') {
-    throw new TypeError('versionChoices: "pool" must be the name of a pool');
-  }
-  for (const [name, lookalike] of Object.entries(requestKeyLookalikes)) {
-    const slip =
-      name in request ? undefined : Object.keys(request).find((key) => lookalike.test(key));
-    if (slip !== undefined) {
-      throw new TypeError(`versionChoices: unknown key "${slip}": did you mean "${name}"?`);
-    }
-  }
-  if (operation === undefined && memberAt(options, 'operation') === 'CREATE') {
-    throw new TypeError(
-      'versionChoices: "operation" is not an option: pass it in the first argument, beside "shoot"',
-    );
-  }
-  if (operation === 'CREATE' && old) {
-    throw new TypeError(
-      'versionChoices: a new Shoot has no "old": omit either "old" or "operation"',
-    );
-  }
-  if (
-    typeof operation === 'string' &&
-    operation !== 'CREATE' &&
-    operation.toUpperCase() === 'CREATE'
-  ) {
-    throw new TypeError(`versionChoices: unknown operation "${operation}": did you mean "CREATE"?`);
-  }
+/** What the three lists of choices have in common. */
+interface ListContext {
+  /** Undefined for a new Shoot. */
+  readonly stored: ShootView | undefined;
+  readonly draft: ShootView;
+  readonly catalog: ImageCatalog;
+  readonly now: number | undefined;
+  readonly createJudge: (field: VersionField) => Judge;
 }
 
 /**
@@ -319,26 +137,136 @@ export function versionChoices(
     'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'
   >,
 ): VersionChoices {
-  checkRequest(request, options);
+  requireValidRequest(request, options);
   const { vocabulary } = requireValidOptions(options);
+
   const old = toPlain(request.old) ?? undefined;
   const shoot = toPlain(request.shoot);
   const poolName = request.pool ?? undefined;
   const stored = readShoot(old ?? shoot, vocabulary);
-  // A draft has no status, or that of the moment when the form was opened.
+  // The draft gets the stored status. Its own is missing, or dates from when the form was opened.
   const draft =
     old === undefined
       ? stored
       : readShoot(withValueAt(shoot, ['status'], memberAt(old, 'status')), vocabulary);
+
   const { cloudProfile, errors } = readRequest(request);
   const problem =
-    wrongKind(errors, cloudProfile) ??
+    findKindProblem(errors, cloudProfile) ??
     findRequestProblem(draft, poolName, cloudProfile) ??
-    unreadableShoot(stored, 'the stored Shoot');
+    findShootProblem(stored, 'the stored Shoot');
   if (problem) return { images: [], kubernetes: [], controlPlane: [], problem };
+
   const pool = poolName === undefined ? undefined : draft.poolsByName.get(poolName);
   return listChoices(
     { stored: request.operation === 'CREATE' ? undefined : stored, draft, pool, cloudProfile },
     options,
   );
+}
+
+function listChoices(form: FormObjects, options: ChoiceOptions): VersionChoices {
+  const { stored, pool } = form;
+  const context = createListContext(form, options);
+
+  // A list stays empty if the stored Shoot leaves open the version that its choices are compared
+  // with. A new Shoot has no such version.
+  const storedPool = pool === undefined ? undefined : stored?.poolsByName.get(pool.name);
+  const openVersions = stored === undefined ? {} : findOpenVersions(stored, storedPool);
+
+  return {
+    images: pool && !openVersions.images ? listImages(pool, context) : [],
+    kubernetes: pool && !openVersions.kubernetes ? listPoolVersions(pool, context) : [],
+    controlPlane: openVersions.controlPlane ? [] : listControlPlaneVersions(context),
+    // Only one problem is reported. `kubernetes` also covers an open control plane version.
+    problem: findProfileProblem(context.catalog) ?? openVersions.images ?? openVersions.kubernetes,
+  };
+}
+
+function createListContext(
+  { stored, draft, cloudProfile }: FormObjects,
+  options: ChoiceOptions,
+): ListContext {
+  const settings = resolveSettings(options);
+  const catalog = readImageCatalog(cloudProfile, settings);
+  const common = { stored, draft, catalog, now: settings.now };
+  if (stored === undefined) {
+    return { ...common, createJudge: () => createNewShootJudge(cloudProfile, options) };
+  }
+
+  const offers = {
+    ...offersIn(cloudProfile, regionOf(draft)),
+    findImage: catalog.find,
+    kubernetes: catalog.kubernetes,
+  };
+  const draftUpdate = judgeDraftUpdate(stored, draft, offers, options);
+  return { ...common, createJudge: (field) => createUpdateJudge(draftUpdate, field) };
+}
+
+function listImages(pool: Pool, context: ListContext): readonly ImageVersionChoice[] {
+  const { stored, draft, catalog, now } = context;
+  // Of duplicate entries, only the one that the rules look up is listed.
+  const offers = catalog.versions
+    .filter(({ image, version }) => image !== '' && version !== '')
+    .filter((offer) => catalog.find(offer.image, offer.version) === offer);
+
+  const choices = judgeOffers({
+    offers,
+    stored,
+    draft,
+    judge: context.createJudge({ kind: 'image' }),
+    classify: (offer) => classifyVersion(offer, now),
+    isNear: (from, to) => isReachableFrom(to, from),
+    choose: ({ image: name, version }) => {
+      const isCurrent = name === pool.image?.name && version === pool.image.version;
+      return isCurrent ? draft : withImage(draft, pool, name, version);
+    },
+  });
+  return choices.map((choice, index) => ({ name: offers[index]?.image ?? '', ...choice }));
+}
+
+function listPoolVersions(pool: Pool, context: ListContext): readonly VersionChoice[] {
+  return listKubernetesVersions(context, {
+    read: (shoot) => shoot.pools[pool.index]?.version,
+    write: (shoot, version) => withPoolVersion(shoot, pool, version),
+  });
+}
+
+function listControlPlaneVersions(context: ListContext): readonly VersionChoice[] {
+  return listKubernetesVersions(context, {
+    read: (shoot) => shoot.version,
+    write: withControlPlaneVersion,
+  });
+}
+
+/** Reads and writes one of the Kubernetes versions of a Shoot. */
+interface KubernetesField {
+  readonly read: (shoot: ShootView) => string | undefined;
+  readonly write: (shoot: ShootView, version: string) => ShootView;
+}
+
+function listKubernetesVersions(
+  { stored, draft, catalog, now, createJudge }: ListContext,
+  { read, write }: KubernetesField,
+): readonly VersionChoice[] {
+  return judgeOffers({
+    offers: listDistinctOffers(catalog.kubernetes),
+    stored,
+    draft,
+    judge: createJudge({ kind: 'kubernetes', read }),
+    classify: (offer) => classifyVersion(offer, now),
+    isNear: (from, to) => {
+      const skipsMinor = minorSkipResult(from, to.version);
+      return skipsMinor.ok && !skipsMinor.value;
+    },
+    choose: ({ version }) => (version === read(draft) ? draft : write(draft, version)),
+  });
+}
+
+/** Keeps the first entry for each version, and drops the entries that have no version. */
+function listDistinctOffers(offers: readonly KubernetesOffer[]): readonly KubernetesOffer[] {
+  const byVersion = new Map<string, KubernetesOffer>();
+  for (const offer of offers) {
+    if (offer.version !== '' && !byVersion.has(offer.version)) byVersion.set(offer.version, offer);
+  }
+  return [...byVersion.values()];
 }
