@@ -1,2 +1,4 @@
+// The entry `@gardener-inplace/api/check`, which checks objects against their schemas.
+
 export { check, checkShoot } from './check/check.js';
 export type { StructureProblem } from './check/problem.js';

@@ -1,4 +1,5 @@
-// Each name reads like a yes or a no, but returns an object, which is always true in an `if`.
+// Deprecated names, kept for existing callers. Each sounds as if it returned a boolean, but returns
+// an object, which is always true in an `if`.
 import type { Result } from './values/result.js';
 import { comparisonResult, minorSkipResult } from './values/version-comparison.js';
 import { forceReading } from './vocabulary/force.js';

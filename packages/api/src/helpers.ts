@@ -1,3 +1,5 @@
+// The entry `@gardener-inplace/api/helpers`: small helpers that several of our packages need.
+
 export { annotationsOf, controllerOf, findCondition, isReady, nameOf } from './helpers/objects.js';
 export { groupBy, listed } from './helpers/lists.js';
 export { mergePatch, own, parseJson, sameContent } from './helpers/json.js';

@@ -1,3 +1,5 @@
+// Walks through an object and collects its structural problems. The generated validators in
+// validators.generated.ts each check one value, and call the methods of `Walk` for its members.
 import { own } from '../helpers/json.js';
 import { formatDate, timeOf } from '../input/time.js';
 import { parseDuration } from '../values/duration.js';
@@ -26,6 +28,7 @@ export interface Validator {
 
 const strictRfc3339 = /^\d{4}-\d\d-\d\dT(?!24)\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
+/** The string formats that the schemas use. The generated validators call these functions. */
 export const formats = {
   time: (text: string): boolean =>
     text.length <= longestText && strictRfc3339.test(text) && timeOf(text) !== undefined,
@@ -34,12 +37,19 @@ export const formats = {
 };
 
 /**
- * Far more than API server stores. YAML aliases can make a small file stand for billions of values.
+ * The walk stops after this many values, which is far more than an API server stores in one object.
+ * Without a limit, YAML aliases could make a small file expand to billions of values.
  */
 const maxValues = 5_000_000;
 const maxProblems = 1_000;
 
 type Parent = Readonly<Record<string | number, unknown>>;
+
+interface WalkOptions {
+  readonly reportsUnknownFields: boolean;
+  /** Picks the problems that are not reported. Default: all are reported. */
+  readonly tolerates?: ((problem: StructureProblem) => boolean) | undefined;
+}
 
 /**
  * One pass over an object: tracks the path, collects what the validators find, and stops at the
@@ -50,51 +60,50 @@ export class Walk {
   format: string | undefined;
   private readonly problems: StructureProblem[] = [];
   private readonly path: PathStep[] = [];
-  private values = 0;
+  private visitedValues = 0;
 
-  constructor(
-    private readonly reportsUnknownFields: boolean,
-    private readonly tolerates?: (problem: StructureProblem) => boolean,
-  ) {}
+  constructor(private readonly options: WalkOptions) {}
 
   run(validator: Validator, value: unknown): readonly StructureProblem[] {
     this.validate(validator, value);
-    return this.values > maxValues
+    return this.visitedValues > maxValues
       ? [...this.problems, { problem: 'size', path: [], limit: maxValues }]
       : this.problems;
   }
 
-  /** A required field or a list item. */
+  /** Checks a required field or a list item. */
   present(validator: Validator, parent: Parent, key: string | number): void {
     if (this.advance()) this.descend(validator, own(parent, key), key);
   }
 
-  /** An optional field. As for an API server, `null` counts as absent. */
+  /** Checks an optional field. As for an API server, `null` counts as absent. */
   optional(validator: Validator, parent: Parent, key: string | number, step: PathStep = key): void {
     const value = own(parent, key);
-    if (this.advance() && value !== undefined && value !== null) {
-      this.descend(validator, value, step);
-    }
+    if (!this.advance()) return;
+    if (value !== undefined && value !== null) this.descend(validator, value, step);
   }
 
-  /** An entry of a map. */
+  /** Checks an entry of a map. */
   entry(validator: Validator, map: Parent, key: string): void {
     this.optional(validator, map, key, { key });
   }
 
   /** Reports every field that is not among the known ones. */
   only(object: Parent, known: readonly string[]): void {
-    if (!this.reportsUnknownFields) return;
+    if (!this.options.reportsUnknownFields) return;
     for (const name of Object.keys(object)) {
-      if (known.includes(name) || !this.advance() || object[name] === undefined) continue;
+      if (known.includes(name)) continue;
+      if (!this.advance()) continue;
+      if (object[name] === undefined) continue;
       this.report({ problem: 'unknown', path: [...this.path, name], expected: [...known] });
     }
   }
 
+  /** Counts one more value. Returns false once the walk has reached one of its limits. */
   private advance(): boolean {
     if (this.problems.length >= maxProblems) return false;
-    this.values += 1;
-    return this.values <= maxValues;
+    this.visitedValues += 1;
+    return this.visitedValues <= maxValues;
   }
 
   private descend(validator: Validator, value: unknown, step: PathStep): void {
@@ -105,12 +114,13 @@ export class Walk {
     this.path.pop();
   }
 
-  private validate(validator: Validator, given: unknown): void {
-    const value = formatDate(given) ?? given;
+  private validate(validator: Validator, input: unknown): void {
+    const value = formatDate(input) ?? input;
     this.format = undefined;
     if (validator.call(this, value)) return;
     for (const error of validator.errors ?? []) {
       this.report(this.toStructureProblem(error, value));
+      // Once the type is wrong, further errors about the same value would only repeat that.
       if (error.keyword === 'type') break;
     }
   }
@@ -131,7 +141,7 @@ export class Walk {
   }
 
   private report(problem: StructureProblem): void {
-    if (this.problems.length < maxProblems && this.tolerates?.(problem) !== true) {
+    if (this.problems.length < maxProblems && this.options.tolerates?.(problem) !== true) {
       this.problems.push(problem);
     }
   }

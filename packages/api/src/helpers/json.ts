@@ -1,3 +1,4 @@
+// Reads, patches and compares JSON values.
 import { isRecord } from '../values/record.js';
 
 /**
@@ -29,9 +30,8 @@ export function mergePatch(target: unknown, patch: unknown): unknown {
   for (const [key, value] of Object.entries(patch)) {
     if (value === null) {
       delete merged[key];
-    }
-    // Assigning to this key would replace the prototype.
-    else if (key === '__proto__') {
+    } else if (key === '__proto__') {
+      // An assignment to this key would replace the prototype. An object literal defines the key.
       merged = { ...merged, [key]: mergePatch(own(merged, key), value) };
     } else {
       merged[key] = mergePatch(own(merged, key), value);
@@ -56,18 +56,22 @@ export function sameContent(
   b: unknown,
   isAbsent: (value: unknown) => boolean = isNullish,
 ): boolean {
-  const compared = new Map<unknown, Set<unknown>>();
+  // A stack instead of recursion allows any depth, and comparing each pair once allows cycles.
   const pending: (readonly [unknown, unknown])[] = [[a, b]];
+  const comparedPairs = new Map<unknown, Set<unknown>>();
+
   for (let pair = pending.pop(); pair; pair = pending.pop()) {
     const [left, right] = pair;
-    if (left === right || (isAbsent(left) && isAbsent(right))) continue;
-    if (!isObject(left) || !isObject(right) || Array.isArray(left) !== Array.isArray(right)) {
-      return false;
-    }
+    if (left === right) continue;
+    if (isAbsent(left) && isAbsent(right)) continue;
+    if (!isObject(left) || !isObject(right)) return false;
+    if (Array.isArray(left) !== Array.isArray(right)) return false;
     if (Array.isArray(left) && left.length !== right['length']) return false;
-    const partners = compared.get(left) ?? new Set();
-    if (partners.has(right)) continue;
-    compared.set(left, partners.add(right));
+
+    const comparedWithLeft = comparedPairs.get(left) ?? new Set();
+    if (comparedWithLeft.has(right)) continue;
+    comparedPairs.set(left, comparedWithLeft.add(right));
+
     for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
       pending.push([own(left, key), own(right, key)]);
     }

@@ -1,3 +1,5 @@
+// Groups lists, and shortens them for messages.
+
 /** Groups items by key, in order of first appearance. Items whose key is undefined are left out. */
 export function groupBy<T, Key>(
   items: Iterable<T>,
@@ -15,11 +17,11 @@ export function groupBy<T, Key>(
 }
 
 /**
- * Joins names for a message, and counts those beyond `most`. Default: 5.
+ * Joins names for a message, and counts those beyond `limit`. Default: 5.
  *
  * @example listed(['a', 'b', 'c'], 2) // 'a, b and 1 more'
  */
-export const listed = (names: readonly string[], most = 5): string =>
-  names.length > most
-    ? `${names.slice(0, most).join(', ')} and ${names.length - most} more`
+export const listed = (names: readonly string[], limit = 5): string =>
+  names.length > limit
+    ? `${names.slice(0, limit).join(', ')} and ${names.length - limit} more`
     : names.join(', ');

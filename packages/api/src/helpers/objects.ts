@@ -1,3 +1,4 @@
+// Reads the metadata and conditions that all Kubernetes objects have in common.
 import type { ObjectMeta, OwnerReference } from '../kinds/meta.js';
 
 /** The name of an object. Empty if it has none. */

@@ -1,3 +1,4 @@
+// Decides by labels whether a node belongs to a pool or to the control plane.
 import type { LabelSelector, ObjectMeta } from '../kinds/meta.js';
 import { marks } from '../marks.js';
 import { own } from './json.js';
@@ -11,19 +12,34 @@ export const matches = (
   labels: Readonly<Record<string, string>>,
 ): boolean =>
   Object.entries(selector.matchLabels ?? {}).every(([key, value]) => own(labels, key) === value) &&
-  (selector.matchExpressions ?? []).every(({ key, operator, values = [] }) => {
-    const value = own(labels, key);
-    if (operator === 'Exists') return value !== undefined;
-    if (operator === 'DoesNotExist') return value === undefined;
-    if (operator === 'In') return value !== undefined && values.includes(value);
-    return operator === 'NotIn' ? value === undefined || !values.includes(value) : false;
-  });
+  (selector.matchExpressions ?? []).every((requirement) => meetsRequirement(requirement, labels));
+
+type Requirement = NonNullable<LabelSelector['matchExpressions']>[number];
+
+function meetsRequirement(
+  { key, operator, values = [] }: Requirement,
+  labels: Readonly<Record<string, string>>,
+): boolean {
+  const value = own(labels, key);
+  switch (operator) {
+    case 'Exists':
+      return value !== undefined;
+    case 'DoesNotExist':
+      return value === undefined;
+    case 'In':
+      return value !== undefined && values.includes(value);
+    case 'NotIn':
+      return value === undefined || !values.includes(value);
+    default:
+      return false;
+  }
+}
 
 type Labelled = { readonly metadata?: Pick<ObjectMeta, 'labels'> };
 
 /**
- * Whether an InPlacePool selects a node. None selects a node of a Gardener pool, because Gardener
- * would update it a second time.
+ * Whether an InPlacePool selects a node. It never selects a node of a Gardener pool, because
+ * Gardener would update that node a second time.
  */
 export const selectsNode = (
   { spec }: { readonly spec: { readonly nodeSelector: LabelSelector } },
@@ -33,8 +49,8 @@ export const selectsNode = (
   matches(spec.nodeSelector, metadata?.labels ?? {});
 
 /**
- * The labels of nodes that vote or serve the API: as kubeadm, older kubeadm, k3s and RKE2, and
- * MicroK8s show them.
+ * The labels of nodes that run etcd or an API server. They are, in this order, those of kubeadm,
+ * older kubeadm, k3s and RKE2, and MicroK8s.
  */
 export const controlPlaneLabels: readonly string[] = [
   marks.controlPlane,

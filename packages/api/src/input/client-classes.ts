@@ -1,43 +1,11 @@
-// The typed API of @kubernetes/client-node copies only the fields that its classes were generated
-// with, and drops newer ones.
+// Warns when @kubernetes/client-node has dropped a field that we need. Its typed API copies only
+// the fields that its classes were generated with, so an older client silently drops newer fields.
 import { warn } from './warn.js';
 
 type Fields = readonly { readonly name: string }[];
 
 interface ClientClass {
   readonly getAttributeTypeMap?: () => Fields;
-}
-
-/**
- * The fields that the class of an object can hold. Undefined if it is not a class of the client.
- */
-export function readClassFields(object: object): Fields | undefined {
-  const made: unknown = object.constructor;
-  // JSON may have a member of that name.
-  return made !== Object && typeof made === 'function'
-    ? (made as ClientClass).getAttributeTypeMap?.()
-    : undefined;
-}
-
-/** Each class is asked once for each field, which also keeps a list of thousands to one warning. */
-const asked = new WeakMap<object, Set<string>>();
-
-function isNewlyDropped(owner: object, field: string): boolean {
-  const fields = readClassFields(owner);
-  if (fields === undefined) return false;
-  const known = asked.get(owner.constructor) ?? new Set<string>();
-  if (known.has(field)) return false;
-  asked.set(owner.constructor, known.add(field));
-  return !fields.some(({ name }) => name === field);
-}
-
-function dropsPath(value: unknown, [field, ...rest]: readonly string[]): boolean {
-  if (field === undefined || typeof value !== 'object' || value === null) return false;
-  const member = (value as Readonly<Record<string, unknown>>)[field];
-  if (member === undefined) return isNewlyDropped(value, field);
-  return Array.isArray(member)
-    ? member.some((entry) => dropsPath(entry, rest))
-    : dropsPath(member, rest);
 }
 
 /**
@@ -48,10 +16,46 @@ function dropsPath(value: unknown, [field, ...rest]: readonly string[]): boolean
  * @example warnOfDroppedFields(node, [['status', 'declaredFeatures']]);
  */
 export function warnOfDroppedFields(object: unknown, paths: readonly (readonly string[])[]): void {
-  const dropped = paths.filter((path) => dropsPath(object, path)).map((path) => path.join('.'));
+  const dropped = paths
+    .filter((path) => findsDroppedField(object, path))
+    .map((path) => path.join('.'));
   if (dropped.length === 0) return;
   warn(
     `gardener-inplace: this version of @kubernetes/client-node drops ${dropped.join(', ')}, so answers about declared features may be wrong. ` +
       'Read the objects as raw JSON, as the client of @gardener-inplace/kube-runtime does, or use a newer version if one has the field',
   );
+}
+
+/**
+ * The fields that the class of an object can hold. Undefined if it is not a class of the client.
+ */
+export function readClassFields(object: object): Fields | undefined {
+  const constructor: unknown = object.constructor;
+  // Parsed JSON may have its own member named `constructor`, which is not a function.
+  return constructor !== Object && typeof constructor === 'function'
+    ? (constructor as ClientClass).getAttributeTypeMap?.()
+    : undefined;
+}
+
+/** Follows a path to its first missing member, and checks whether the client has dropped that. */
+function findsDroppedField(value: unknown, [field, ...innerPath]: readonly string[]): boolean {
+  if (field === undefined || typeof value !== 'object' || value === null) return false;
+  const member = (value as Readonly<Record<string, unknown>>)[field];
+  if (member === undefined) return checkFieldOnce(value, field);
+  return Array.isArray(member)
+    ? member.some((entry) => findsDroppedField(entry, innerPath))
+    : findsDroppedField(member, innerPath);
+}
+
+/** Each field of a class is checked once, so a list of thousands of objects gives one warning. */
+const checkedFieldsByClass = new WeakMap<object, Set<string>>();
+
+/** Returns true if the object's class lacks the field, but only on the first call for the two. */
+function checkFieldOnce(owner: object, field: string): boolean {
+  const fields = readClassFields(owner);
+  if (fields === undefined) return false;
+  const checkedFields = checkedFieldsByClass.get(owner.constructor) ?? new Set<string>();
+  if (checkedFields.has(field)) return false;
+  checkedFieldsByClass.set(owner.constructor, checkedFields.add(field));
+  return !fields.some(({ name }) => name === field);
 }

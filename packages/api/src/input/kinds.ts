@@ -1,9 +1,11 @@
-// Most fields are optional, so a promise, a list or an object of another kind would pass for an
-// empty object of the right one.
+// Recognizes an argument that cannot be the expected Kubernetes object, and names the mistake. Most
+// fields are optional, so a promise, a list or an object of another kind would otherwise pass for
+// an empty object of the right kind.
 import { isRecord } from '../values/record.js';
 import { readClassFields } from './client-classes.js';
 import { warn } from './warn.js';
 
+/** The members by which the usual mistakes are recognized. */
 interface Unchecked {
   readonly kind?: unknown;
   readonly then?: unknown;
@@ -14,31 +16,6 @@ interface Unchecked {
   readonly spec?: { readonly template?: unknown; readonly jobTemplate?: unknown } | null;
 }
 
-/** The items of a Kubernetes list have no `kind`, but a client's class is named after it. */
-function detectKind(object: Unchecked): string | undefined {
-  if (typeof object.kind === 'string' && object.kind !== '') return object.kind;
-  return readClassFields(object)?.some(({ name }) => name === 'kind')
-    ? /^V1(\D+)$/.exec(object.constructor.name)?.[1]
-    : undefined;
-}
-
-function mistakeIn(value: unknown, kind: string): string | undefined {
-  if (typeof value === 'string' || ArrayBuffer.isView(value)) return 'text: parse it first';
-  if (typeof value !== 'object') return `a ${typeof value}`;
-  const object = value as Unchecked;
-  if (object.kind === kind) return undefined;
-  if (typeof object.then === 'function') return 'a promise: await it first';
-  if (Symbol.iterator in object || Array.isArray(object.items)) {
-    return kind === 'array' ? 'a list: pass its items' : 'a list: pass one of its items';
-  }
-  if (typeof object.ok === 'boolean') return 'a result: pass what it holds';
-  const template = object.template ?? object.spec?.template ?? object.spec?.jobTemplate;
-  if (kind === 'Pod' && isRecord(template)) return 'a workload: pass its pod template';
-  if (kind === 'Pod' && Array.isArray(object.containers)) return 'its spec: pass { spec }';
-  const actualKind = detectKind(object) ?? kind;
-  return actualKind === kind ? undefined : `the kind ${JSON.stringify(actualKind.slice(0, 63))}`;
-}
-
 /**
  * Says why a value cannot be an object of this kind, in words that follow "must be". Undefined if
  * it may be one, also without a `kind`, and for `undefined` and `null`.
@@ -46,8 +23,12 @@ function mistakeIn(value: unknown, kind: string): string | undefined {
  * @example kindProblem(Promise.resolve(node), 'Node') // 'a Node, not a promise: await it first'
  */
 export function kindProblem(value: unknown, kind: string): string | undefined {
-  const mistake = value === undefined || value === null ? undefined : mistakeIn(value, kind);
-  return mistake && `${/^[aeiou]/i.test(kind) ? 'an' : 'a'} ${kind}, not ${mistake}`;
+  if (value === undefined || value === null) return undefined;
+  const mistake = describeMistake(value, kind);
+  if (mistake === undefined) return undefined;
+
+  const article = /^[aeiou]/i.test(kind) ? 'an' : 'a';
+  return `${article} ${kind}, not ${mistake}`;
 }
 
 /**
@@ -60,4 +41,38 @@ export function warnOfKind(value: unknown, kind: string): boolean {
   const problem = kindProblem(value, kind);
   if (problem !== undefined) warn(new TypeError(`expected ${problem}`));
   return problem !== undefined;
+}
+
+/** Says what a value is, if it is clearly not of the expected kind. */
+function describeMistake(value: unknown, kind: string): string | undefined {
+  if (typeof value === 'string' || ArrayBuffer.isView(value)) return 'text: parse it first';
+  if (typeof value !== 'object') return `a ${typeof value}`;
+
+  const object = value as Unchecked;
+  if (object.kind === kind) return undefined;
+  if (typeof object.then === 'function') return 'a promise: await it first';
+  if (Symbol.iterator in object || Array.isArray(object.items)) {
+    return kind === 'array' ? 'a list: pass its items' : 'a list: pass one of its items';
+  }
+  if (typeof object.ok === 'boolean') return 'a result: pass what it holds';
+
+  const template = object.template ?? object.spec?.template ?? object.spec?.jobTemplate;
+  if (kind === 'Pod' && isRecord(template)) return 'a workload: pass its pod template';
+  if (kind === 'Pod' && Array.isArray(object.containers)) return 'its spec: pass { spec }';
+
+  const actualKind = detectKind(object) ?? kind;
+  return actualKind === kind
+    ? undefined
+    : `the kind ${JSON.stringify(actualKind.slice(0, maxKindLength))}`;
+}
+
+/** Limits how much of an unchecked `kind` a message quotes. */
+const maxKindLength = 63;
+
+function detectKind(object: Unchecked): string | undefined {
+  if (typeof object.kind === 'string' && object.kind !== '') return object.kind;
+
+  // The items of a list have no `kind`, but the client's class is named after it, as `V1Pod` is.
+  const isClassOfKind = readClassFields(object)?.some(({ name }) => name === 'kind');
+  return isClassOfKind ? /^V1(\D+)$/.exec(object.constructor.name)?.[1] : undefined;
 }

@@ -1,55 +1,4 @@
-/**
- * How many letters must be added, removed, replaced or swapped with a neighbor to turn one word
- * into the other.
- */
-export function editDistance(a: string, b: string): number {
-  let twoAbove: readonly number[] = [];
-  let above = Array.from({ length: b.length + 1 }, (_, index) => index);
-  for (let i = 0; i < a.length; i += 1) {
-    const row = [i + 1];
-    for (let j = 0; j < b.length; j += 1) {
-      const swap = a[i] === b[j - 1] && a[i - 1] === b[j] ? (twoAbove[j - 1] ?? 0) + 1 : Infinity;
-      row.push(
-        Math.min(
-          (row[j] ?? 0) + 1,
-          (above[j + 1] ?? 0) + 1,
-          (above[j] ?? 0) + Number(a[i] !== b[j]),
-          swap,
-        ),
-      );
-    }
-    twoAbove = above;
-    above = row;
-  }
-  return above[b.length] ?? 0;
-}
-
-const letters = (name: string): string => name.slice(0, 100).toLowerCase().replace(/[-_ ]/g, '');
-
-const sorted = (word: string): string => word.split('').toSorted().join('');
-
-/**
- * Suggests the known name for one that is certainly wrong: the same but for letter case, separators
- * and up to two letters. This is plumbing for the messages of our own packages.
- */
-export function nearestName(name: string, known: readonly string[]): string | undefined {
-  const written = letters(name);
-  const distances = known.map((each) => editDistance(written, letters(each)));
-  const least = Math.min(...distances);
-  const maxDistance = written.length < 4 ? 1 : 2;
-  return least <= maxDistance ? known[distances.indexOf(least)] : undefined;
-}
-
-/**
- * Short words have many neighbors that are words of their own: `new` is not a typo of `now`, nor
- * `string` of `strict`.
- */
-function isTypo(written: string, meant: string): boolean {
-  if (meant.length < 4) {
-    return sorted(written) === sorted(meant) && editDistance(written, meant) <= 1;
-  }
-  return meant.length > 6 || editDistance(written, meant) <= 1;
-}
+// Finds the name that a user probably meant, for messages of the form "did you mean".
 
 /**
  * Reports the keys of an object that are probably typos of known keys, where other unknown keys are
@@ -66,11 +15,71 @@ export function nearMisses(
   known: readonly string[],
   noun: string,
 ): readonly string[] {
-  const unknown = Object.keys(object ?? {}).filter((key) => !known.includes(key));
-  return unknown.flatMap((key) => {
+  const messages: string[] = [];
+  for (const key of Object.keys(object ?? {})) {
+    if (known.includes(key)) continue;
     const meant = nearestName(key, known);
-    return meant !== undefined && isTypo(letters(key), letters(meant))
-      ? [`unknown ${noun} "${key}": did you mean "${meant}"?`]
-      : [];
-  });
+    if (meant !== undefined && isTypo(simplify(key), simplify(meant))) {
+      messages.push(`unknown ${noun} "${key}": did you mean "${meant}"?`);
+    }
+  }
+  return messages;
+}
+
+/**
+ * Suggests the known name for one that is certainly wrong: the same but for letter case, separators
+ * and up to two letters. This is plumbing for the messages of our own packages.
+ */
+export function nearestName(name: string, known: readonly string[]): string | undefined {
+  const written = simplify(name);
+  const distances = known.map((each) => editDistance(written, simplify(each)));
+  const smallestDistance = Math.min(...distances);
+  const maxDistance = written.length < 4 ? 1 : 2;
+  return smallestDistance <= maxDistance ? known[distances.indexOf(smallestDistance)] : undefined;
+}
+
+/**
+ * Whether a name that `nearestName` has matched is close enough to count as a typo. The shorter a
+ * word is, the more of its neighbors are words of their own: `new` is not a typo of `now`, nor
+ * `string` of `strict`.
+ */
+function isTypo(written: string, meant: string): boolean {
+  if (meant.length > 6) return true;
+  if (editDistance(written, meant) > 1) return false;
+  // In a word of up to three letters, the one edit must be a swap.
+  return meant.length > 3 || sortLetters(written) === sortLetters(meant);
+}
+
+/** Only the start of a name is compared, because `editDistance` is slow for long strings. */
+const maxComparedLength = 100;
+
+/** Removes the differences that do not count: letter case and separators. */
+const simplify = (name: string): string =>
+  name.slice(0, maxComparedLength).toLowerCase().replace(/[-_ ]/g, '');
+
+const sortLetters = (word: string): string => word.split('').toSorted().join('');
+
+/**
+ * How many letters must be added, removed, replaced or swapped with a neighbor to turn one word
+ * into the other.
+ */
+export function editDistance(a: string, b: string): number {
+  // This fills the table of the Damerau-Levenshtein distance, with a row for each letter of `a`.
+  let secondLastRow: readonly number[] = [];
+  let lastRow = Array.from({ length: b.length + 1 }, (_, index) => index);
+
+  for (let i = 0; i < a.length; i += 1) {
+    const row = [i + 1];
+    for (let j = 0; j < b.length; j += 1) {
+      const insertion = (row[j] ?? 0) + 1;
+      const deletion = (lastRow[j + 1] ?? 0) + 1;
+      const replacement = (lastRow[j] ?? 0) + (a[i] === b[j] ? 0 : 1);
+      const isSwapped = a[i] === b[j - 1] && a[i - 1] === b[j];
+      const swap = isSwapped ? (secondLastRow[j - 1] ?? 0) + 1 : Infinity;
+      row.push(Math.min(insertion, deletion, replacement, swap));
+    }
+    secondLastRow = lastRow;
+    lastRow = row;
+  }
+  return lastRow[b.length] ?? 0;
 }

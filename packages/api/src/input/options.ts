@@ -1,3 +1,4 @@
+// Types and checks for the options that callers pass to our functions.
 import type { Input } from './input.js';
 
 /**
@@ -23,17 +24,20 @@ export function requireOptions<Options extends object>(
   required: readonly (keyof Options & string)[],
   fromObjects: readonly (keyof Options & string)[] = [],
 ): void {
-  const given: Partial<Options> = typeof options === 'object' && options !== null ? options : {};
+  const passed: Partial<Options> = typeof options === 'object' && options !== null ? options : {};
   const isUnset = (name: keyof Options): boolean =>
-    given[name] === undefined || given[name] === null;
-  const isUnnamed = (name: keyof Options): boolean => !(name in given);
-  if (!required.some(isUnset) && !fromObjects.some(isUnnamed)) return;
-  const missing = [...fromObjects.filter(isUnnamed), ...required.filter(isUnset)].map(
+    passed[name] === undefined || passed[name] === null;
+  const isLeftOut = (name: keyof Options): boolean => !(name in passed);
+  if (!required.some(isUnset) && !fromObjects.some(isLeftOut)) return;
+
+  const missing = [...fromObjects.filter(isLeftOut), ...required.filter(isUnset)].map(
     (name) => `"${name}"`,
   );
   const subject =
     missing.length === 1 ? `option ${missing.join()} is` : `options ${missing.join(', ')} are`;
-  throw new TypeError(
-    `${caller}: the ${subject} required. Got: ${Object.keys(given).slice(0, 20).join(', ') || 'no options'}.`,
-  );
+  const passedNames = Object.keys(passed).slice(0, maxListedOptions).join(', ') || 'no options';
+  throw new TypeError(`${caller}: the ${subject} required. Got: ${passedNames}.`);
 }
+
+/** Keeps the error short if a caller passes a large object by mistake. */
+const maxListedOptions = 20;

@@ -1,45 +1,4 @@
-/**
- * The milliseconds in a Date of any realm, NaN for an invalid one. `instanceof` misses the Dates of
- * iframes and of jest's sandbox.
- */
-function millisecondsIn(value: unknown): number | undefined {
-  if (typeof value !== 'object' || typeof (value as Partial<Date> | null)?.getTime !== 'function') {
-    return undefined;
-  }
-  try {
-    return Date.prototype.getTime.call(value);
-  } catch {
-    return undefined;
-  }
-}
-
-/**
- * A Date as Kubernetes writes it: UTC, without a fraction that is zero. Undefined for other
- * values. @internal
- */
-export function formatDate(value: unknown): string | undefined {
-  const time = millisecondsIn(value);
-  if (time === undefined) return undefined;
-  return Number.isNaN(time) ? 'Invalid Date' : formatTime(time);
-}
-
-const formatTime = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
-
-const isoTime =
-  /^(\d{4}-\d\d-(\d\d))(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/i;
-const printedDate = /^\w{3},? \w{2,3} \w{2,3} \d{4} \d\d:\d\d:\d\d GMT/;
-
-/**
- * `Date.parse` alone finds a time in `1.5` and `never 2030`, and takes February 30 for a day in
- * March.
- */
-function parseTime(text: string): number {
-  const parts = isoTime.exec(text);
-  if (!parts) return printedDate.test(text) ? Date.parse(text) : Number.NaN;
-  const [, date = '', day, clock = '00:00', zone = 'Z'] = parts;
-  if (Number(day) > 28 && new Date(date).getUTCDate() !== Number(day)) return Number.NaN;
-  return Date.parse(`${date}T${clock}${zone.toUpperCase()}`);
-}
+// Reads times that arrive as Dates or as strings, and prints them as Kubernetes does.
 
 /**
  * Milliseconds since 1970 of a Date or an RFC 3339 string; undefined for anything else, including
@@ -51,7 +10,7 @@ function parseTime(text: string): number {
  * ```
  */
 export function timeOf(value: unknown): number | undefined {
-  const time = typeof value === 'string' ? parseTime(value) : millisecondsIn(value);
+  const time = typeof value === 'string' ? parseTime(value) : readDateMilliseconds(value);
   return Number.isNaN(time) ? undefined : time;
 }
 
@@ -65,12 +24,12 @@ export function timeOf(value: unknown): number | undefined {
 export function requireTime(value: unknown, name: string): number {
   const time = timeOf(value);
   if (time !== undefined) return time;
-  const shownValue =
+  const quotedValue =
     typeof value === 'string'
       ? JSON.stringify(value.slice(0, 60))
       : (formatDate(value) ?? typeof value);
   const problem =
-    value === undefined || value === null ? 'is required' : `is not a time (got ${shownValue})`;
+    value === undefined || value === null ? 'is required' : `is not a time (got ${quotedValue})`;
   throw new TypeError(
     `${name} ${problem}. Pass a Date or an RFC 3339 string such as "2026-03-01T12:00:00Z".`,
   );
@@ -88,8 +47,54 @@ export function requireTimestamp(value: unknown, name: string): string {
 }
 
 /**
- * Whether `Date.parse` reads a string, and it has at most 40 characters. The limit keeps what a
- * node wrote from filling a record.
+ * Whether `Date.parse` can read a string of at most 40 characters. Nodes write such strings, and
+ * the limit keeps them from filling the rollout's record.
  */
 export const isMoment = (text: string): boolean =>
   text.length <= 40 && !Number.isNaN(Date.parse(text));
+
+/**
+ * Returns the milliseconds of a Date, NaN for an invalid Date, and undefined for any other value.
+ * It avoids `instanceof`, which misses the Dates of iframes and of jest's sandbox.
+ */
+function readDateMilliseconds(value: unknown): number | undefined {
+  if (typeof value !== 'object' || typeof (value as Partial<Date> | null)?.getTime !== 'function') {
+    return undefined;
+  }
+  try {
+    return Date.prototype.getTime.call(value);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * A Date as Kubernetes writes it: UTC, without a fraction that is zero. Undefined for other
+ * values. @internal
+ */
+export function formatDate(value: unknown): string | undefined {
+  const time = readDateMilliseconds(value);
+  if (time === undefined) return undefined;
+  return Number.isNaN(time) ? 'Invalid Date' : formatTime(time);
+}
+
+const formatTime = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
+
+/** Matches a date with an optional time and zone. Captures the date, its day, time and zone. */
+const isoTime =
+  /^(\d{4}-\d\d-(\d\d))(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/i;
+/** Matches what `toString` and `toUTCString` of a Date print. */
+const printedDate = /^\w{3},? \w{2,3} \w{2,3} \d{4} \d\d:\d\d:\d\d GMT/;
+
+/**
+ * Returns the milliseconds of a time, or NaN. `Date.parse` alone is too lenient: it finds a time in
+ * `1.5` and `never 2030`, and takes February 30 for a day in March.
+ */
+function parseTime(text: string): number {
+  const parts = isoTime.exec(text);
+  if (!parts) return printedDate.test(text) ? Date.parse(text) : Number.NaN;
+  const [, date = '', day, clock = '00:00', zone = 'Z'] = parts;
+  const overflowsMonth = Number(day) > 28 && new Date(date).getUTCDate() !== Number(day);
+  if (overflowsMonth) return Number.NaN;
+  return Date.parse(`${date}T${clock}${zone.toUpperCase()}`);
+}

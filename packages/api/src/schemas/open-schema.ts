@@ -1,14 +1,5 @@
+// Derives a schema that accepts unknown fields from one that rejects them.
 import type { JsonSchema } from './json-schema.js';
-
-const open = (value: unknown): unknown => {
-  if (Array.isArray(value)) return value.map(open);
-  if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(
-    Object.entries(value)
-      .filter(([keyword, inner]) => keyword !== 'additionalProperties' || inner !== false)
-      .map(([keyword, inner]) => [keyword, open(inner)]),
-  );
-};
 
 /**
  * The variant of a schema that lets unknown fields pass, for objects of a newer API than this
@@ -18,4 +9,16 @@ const open = (value: unknown): unknown => {
  * const validate = ajv.compile(openSchema(schemas.Shoot));
  * ```
  */
-export const openSchema = (schema: JsonSchema): JsonSchema => open(schema) as JsonSchema;
+export const openSchema = (schema: JsonSchema): JsonSchema =>
+  allowUnknownFields(schema) as JsonSchema;
+
+/** Copies a part of a schema without any `additionalProperties: false`. */
+function allowUnknownFields(schema: unknown): unknown {
+  if (Array.isArray(schema)) return schema.map(allowUnknownFields);
+  if (typeof schema !== 'object' || schema === null) return schema;
+  return Object.fromEntries(
+    Object.entries(schema)
+      .filter(([keyword, value]) => keyword !== 'additionalProperties' || value !== false)
+      .map(([keyword, value]) => [keyword, allowUnknownFields(value)]),
+  );
+}

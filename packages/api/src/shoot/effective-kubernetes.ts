@@ -1,3 +1,4 @@
+// Resolves the Kubernetes settings that a worker pool may set itself or inherit from its Shoot.
 import { toPlain, type Input } from '../input/input.js';
 import type { KubeletConfig } from '../kinds/kubelet.js';
 import type { Shoot } from '../kinds/shoot.js';

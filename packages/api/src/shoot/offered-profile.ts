@@ -1,9 +1,10 @@
+// Turns either kind of profile into the CloudProfile that applies to a Shoot.
 import type { NamespacedCloudProfile } from '../kinds/cloud-profile.js';
 import { isRecord } from '../values/record.js';
 
 /**
- * The CloudProfile that Gardener holds a Shoot against. For a stored NamespacedCloudProfile that is
- * its `status.cloudProfileSpec`. Until Gardener has filled that in, the result has the kind
+ * The CloudProfile against which Gardener checks a Shoot. For a stored NamespacedCloudProfile that
+ * is its `status.cloudProfileSpec`. Until Gardener has filled that in, the result has the kind
  * `NamespacedCloudProfile`. Any other value is returned as it is.
  *
  * @source Gardener, `GetCloudProfile`
@@ -11,13 +12,14 @@ import { isRecord } from '../values/record.js';
 export function offeredProfile(profile: unknown): unknown {
   if (!isRecord(profile)) return profile;
   const { kind, metadata, spec, status } = profile as Partial<NamespacedCloudProfile>;
-  // The items of a list have no kind.
+  // The items of a list have no kind, so their fields have to tell which kind they are.
   const isNamespaced = kind
     ? kind === 'NamespacedCloudProfile'
     : Boolean(spec?.parent ?? status?.cloudProfileSpec);
   if (!isNamespaced) return profile;
+
   const merged = status?.cloudProfileSpec;
-  // The server sends an empty spec until the merge.
+  // The server sends an empty spec until Gardener has merged the profile with its parent.
   const isMerged = Boolean(merged?.kubernetes?.versions?.length || merged?.machineImages?.length);
   return isMerged
     ? { kind: 'CloudProfile', metadata, spec: merged }

@@ -1,3 +1,5 @@
+// Classifies the `updateStrategy` of a Shoot's worker pool.
+
 /**
  * Whether a pool of this strategy is updated in place. An absent, rolling or unknown strategy is
  * not.

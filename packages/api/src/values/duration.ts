@@ -1,7 +1,8 @@
+// Parses and prints durations in Go's syntax, which Kubernetes and Gardener objects use.
 import { longestText } from './longest-text.js';
 import { fail, ok, type Result } from './result.js';
 
-const nanoseconds: Readonly<Record<string, bigint>> = {
+const nanosecondsPerUnit: Readonly<Record<string, bigint>> = {
   ns: 1n,
   // Both code points that look like a micro sign.
   '\u00b5s': 1_000n,
@@ -13,14 +14,19 @@ const nanoseconds: Readonly<Record<string, bigint>> = {
   h: 3_600_000_000_000n,
 };
 
+/** Matches one number with its unit, such as the `30.5s` of `1m30.5s`. */
 const segment = /(\d+(?:\.\d*)?|\.\d+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g;
+/** Matches a whole duration, and captures its sign and its segments. */
 const durationSyntax =
   /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/;
-const limit = 9_223_372_036_854_775_808n;
+/** This is 2^63. Go stores a duration in a signed 64-bit integer. */
+const int64Limit = 9_223_372_036_854_775_808n;
 
 const toNanoseconds = (number: string, unit: string): bigint => {
   const [whole = '', fraction = ''] = number.split('.');
-  return (BigInt(whole + fraction) * (nanoseconds[unit] ?? 0n)) / 10n ** BigInt(fraction.length);
+  return (
+    (BigInt(whole + fraction) * (nanosecondsPerUnit[unit] ?? 0n)) / 10n ** BigInt(fraction.length)
+  );
 };
 
 /**
@@ -41,19 +47,22 @@ export function parseDuration(text: string): Result<bigint> {
   if (!match) {
     return fail('DURATION_UNPARSABLE', text, 'is not a duration such as 20m, 1h30m or 1.5s');
   }
-  const amount = [...(match[2] ?? '').matchAll(segment)].reduce(
-    (sum, [, number = '', unit = '']) => sum + toNanoseconds(number, unit),
-    0n,
-  );
-  const signed = match[1] === '-' ? -amount : amount;
-  return signed >= -limit && signed < limit
+
+  const [, sign, segments = ''] = match;
+  let amount = 0n;
+  for (const [, number = '', unit = ''] of segments.matchAll(segment)) {
+    amount += toNanoseconds(number, unit);
+  }
+
+  const signed = sign === '-' ? -amount : amount;
+  return signed >= -int64Limit && signed < int64Limit
     ? ok(signed)
     : fail('DURATION_OUT_OF_RANGE', text, 'is longer than 2^63 nanoseconds (about 292 years)');
 }
 
 /**
- * The milliseconds of the usual form, such as `20m`. Plans read many of those, and need no big
- * integers for them.
+ * Returns the milliseconds of a duration in the usual form, such as `20m`, and undefined for any
+ * other form. Plans read many durations, and this is faster than `parseDuration`.
  */
 export function simpleDuration(text: string): number | undefined {
   if (typeof text !== 'string' || !/^\d{1,5}[hms]$/.test(text)) return undefined;
@@ -71,13 +80,14 @@ export function simpleDuration(text: string): number | undefined {
  * ```
  */
 export function durationMilliseconds(text: string): Result<number> {
-  const simple = simpleDuration(text);
-  if (simple !== undefined) return ok(simple);
+  const milliseconds = simpleDuration(text);
+  if (milliseconds !== undefined) return ok(milliseconds);
   const duration = parseDuration(text);
   return duration.ok ? ok(Number(duration.value) / 1e6) : duration;
 }
 
-const decimal = (amount: bigint, unit: bigint): string => {
+/** Prints `amount / unit` without trailing zeros. `unit` must be a power of ten. */
+const formatDecimal = (amount: bigint, unit: bigint): string => {
   const fraction = (amount % unit)
     .toString()
     .padStart(unit.toString().length - 1, '0')
@@ -98,10 +108,10 @@ export function formatDuration(duration: bigint): string {
   if (duration < 0n) return `-${formatDuration(-duration)}`;
   if (duration === 0n) return '0s';
   if (duration < 1_000n) return `${duration}ns`;
-  if (duration < 1_000_000n) return `${decimal(duration, 1_000n)}µs`;
-  if (duration < 1_000_000_000n) return `${decimal(duration, 1_000_000n)}ms`;
+  if (duration < 1_000_000n) return `${formatDecimal(duration, 1_000n)}µs`;
+  if (duration < 1_000_000_000n) return `${formatDecimal(duration, 1_000_000n)}ms`;
   const minute = 60_000_000_000n;
-  const seconds = `${decimal(duration % minute, 1_000_000_000n)}s`;
+  const seconds = `${formatDecimal(duration % minute, 1_000_000_000n)}s`;
   const minutes = duration / minute;
   if (minutes === 0n) return seconds;
   return minutes < 60n ? `${minutes}m${seconds}` : `${minutes / 60n}h${minutes % 60n}m${seconds}`;

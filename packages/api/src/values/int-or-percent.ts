@@ -1,8 +1,12 @@
+// Reads fields such as `maxUnavailable`, which hold either a number or a percentage.
 import type { IntOrString } from '../kinds/meta.js';
 import { longestText } from './longest-text.js';
 import { fail, ok, type Result } from './result.js';
 
-/** Without repetition in the pattern: on megabytes of digits, `\d+` can overflow the stack. */
+/**
+ * Whether a string is digits followed by `%`. The pattern `^\d+%$` would be simpler, but can
+ * overflow the stack on megabytes of digits.
+ */
 const isPercent = (text: string): boolean =>
   text.length > 1 && text.endsWith('%') && text.search(/\D/) === text.length - 1;
 
@@ -40,6 +44,8 @@ export function resolveIntOrPercent(
   if (!Number.isSafeInteger(total) || total < 0) {
     return fail('TOTAL_INVALID', total, 'is not a non-negative integer');
   }
+
+  // Integer division rounds down, so adding 99 first rounds up.
   const hundredths = BigInt(value.slice(0, -1)) * BigInt(total);
   const resolved = Number((hundredths + (round === 'up' ? 99n : 0n)) / 100n);
   return Number.isSafeInteger(resolved)

@@ -1,5 +1,5 @@
 /**
- * Characters of the longest text that is read as a number of any kind. None that makes sense is
- * longer; computing one takes time in the square of its length, and a manifest may hold megabytes.
+ * The most characters that a duration, quantity or percentage may have. No sensible value is
+ * longer. Parsing takes quadratic time, so a value of megabytes in a manifest must be refused.
  */
 export const longestText = 1_000;

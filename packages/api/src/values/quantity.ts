@@ -1,3 +1,4 @@
+// Parses, compares and prints Kubernetes quantities, such as `500m` or `2Gi`, with exact integers.
 import { longestText } from './longest-text.js';
 import { fail, ok, compareNumbers, type Order, type Result } from './result.js';
 
@@ -12,28 +13,35 @@ export interface Quantity {
   readonly format: QuantityFormat;
 }
 
-const unit = 1_000_000_000n;
+const nanoPerUnit = 1_000_000_000n;
+
+/** Captures the sign, the number, and either `e` with an exponent or a suffix. */
 const quantitySyntax =
   /^([+-]?)(\d+(?:\.\d*)?|\.\d+)(?:([eE])([+-]?\d+)|([numkMGTPE]|[KMGTPE]i)?)$/;
 
 /** Suffixes of 10^-9, 10^-6 and so on. */
 const decimalSuffixes = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
+/** Returns the power of ten for an index into `decimalSuffixes`. */
+const powerAt = (index: number): number => 3 * index - 9;
+
 /** Suffixes of 1024^0, 1024^1 and so on. */
 const binarySuffixes = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 
 /** Keeps a hostile `1e999999999` from filling memory; the largest suffix is 10^18. */
 const maximumExponent = 1000;
 
-/** Rounds away from zero, so a tiny amount never becomes 0. */
-const divideUp = (dividend: bigint, divisor: bigint): bigint => {
+/** Divides and rounds away from zero, so that a tiny amount never becomes 0. */
+const divideAwayFromZero = (dividend: bigint, divisor: bigint): bigint => {
   const quotient = dividend / divisor;
   if (dividend % divisor === 0n) return quotient;
   return quotient + (dividend < 0n ? -1n : 1n);
 };
 
-/** `digits` × 10^power, in billionths. */
-const scale = (digits: bigint, power: number): bigint =>
-  power >= -9 ? digits * 10n ** BigInt(power + 9) : divideUp(digits, 10n ** BigInt(-power - 9));
+/** Converts `digits` × 10^power to billionths. */
+const toNano = (digits: bigint, power: number): bigint =>
+  power >= -9
+    ? digits * 10n ** BigInt(power + 9)
+    : divideAwayFromZero(digits, 10n ** BigInt(-power - 9));
 
 /**
  * Reads a Kubernetes quantity: a decimal number with a suffix `n u m k M G T P E`,
@@ -61,20 +69,21 @@ export function parseQuantity(text: string | number): Result<Quantity> {
   }
   const [, sign, number = '', exponentMark, exponentText, suffix = ''] = match;
   const [whole = '', fraction = ''] = number.split('.');
-  const digits = BigInt(`${sign === '-' ? '-' : ''}1`) * BigInt(whole + fraction);
+  const digits = (sign === '-' ? -1n : 1n) * BigInt(whole + fraction);
 
   if (suffix.endsWith('i')) {
     return ok({
-      nano: scale(digits * 1024n ** BigInt(binarySuffixes.indexOf(suffix)), -fraction.length),
+      nano: toNano(digits * 1024n ** BigInt(binarySuffixes.indexOf(suffix)), -fraction.length),
       format: 'binary',
     });
   }
-  const exponent = exponentMark ? Number(exponentText) : 3 * decimalSuffixes.indexOf(suffix) - 9;
+
+  const exponent = exponentMark ? Number(exponentText) : powerAt(decimalSuffixes.indexOf(suffix));
   if (Math.abs(exponent) > maximumExponent) {
     return fail('QUANTITY_OUT_OF_RANGE', text, `has an exponent beyond ${maximumExponent}`);
   }
   return ok({
-    nano: scale(digits, exponent - fraction.length),
+    nano: toNano(digits, exponent - fraction.length),
     format: exponentMark ? 'exponent' : 'decimal',
   });
 }
@@ -94,10 +103,12 @@ export function compareQuantities(a: string | number, b: string | number): Resul
 }
 
 /** How often a number can be divided by a factor without remainder, at most `limit` times. */
-const timesDivisible = (value: bigint, factor: bigint, limit: number): number => {
-  let times = 0;
-  for (let rest = value; times < limit && rest % factor === 0n; rest /= factor) times += 1;
-  return times;
+const countDivisions = (value: bigint, factor: bigint, limit: number): number => {
+  let divisions = 0;
+  for (let quotient = value; divisions < limit && quotient % factor === 0n; quotient /= factor) {
+    divisions += 1;
+  }
+  return divisions;
 };
 
 /**
@@ -108,20 +119,20 @@ const timesDivisible = (value: bigint, factor: bigint, limit: number): number =>
  */
 export function formatQuantity({ nano, format }: Quantity): string {
   if (nano === 0n) return '0';
-  if (format === 'binary' && (nano >= 1024n * unit || nano <= -1024n * unit)) {
-    const whole = divideUp(nano, unit);
-    const times = timesDivisible(whole, 1024n, binarySuffixes.length - 1);
-    return `${whole / 1024n ** BigInt(times)}${binarySuffixes[times]}`;
+  const reachesOneKi = nano >= 1024n * nanoPerUnit || nano <= -1024n * nanoPerUnit;
+  if (format === 'binary' && reachesOneKi) {
+    const whole = divideAwayFromZero(nano, nanoPerUnit);
+    const divisions = countDivisions(whole, 1024n, binarySuffixes.length - 1);
+    return `${whole / 1024n ** BigInt(divisions)}${binarySuffixes[divisions]}`;
   }
-  const times = timesDivisible(
-    nano,
-    1000n,
-    format === 'exponent' ? Number.POSITIVE_INFINITY : decimalSuffixes.length - 1,
-  );
-  const power = 3 * times - 9;
-  const exponentSuffix = power === 0 ? '' : `e${power}`;
-  const suffix = format === 'exponent' ? exponentSuffix : decimalSuffixes[times];
-  return `${nano / 1000n ** BigInt(times)}${suffix}`;
+
+  const maxDivisions = format === 'exponent' ? Infinity : decimalSuffixes.length - 1;
+  const divisions = countDivisions(nano, 1000n, maxDivisions);
+  const digits = nano / 1000n ** BigInt(divisions);
+  if (format !== 'exponent') return `${digits}${decimalSuffixes[divisions]}`;
+
+  const power = powerAt(divisions);
+  return power === 0 ? `${digits}` : `${digits}e${power}`;
 }
 
 /**

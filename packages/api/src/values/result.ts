@@ -1,3 +1,5 @@
+// The result types of the functions that parse and compare values.
+
 /**
  * A value or an error. Invalid input is returned as an error and not thrown, since it usually comes
  * from a manifest.

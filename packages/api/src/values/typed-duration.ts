@@ -3,7 +3,7 @@
 import { durationMilliseconds, simpleDuration } from './duration.js';
 import { longestText } from './longest-text.js';
 
-const hoursIn: Readonly<Record<string, number>> = { d: 24, w: 168 };
+const hoursPerUnit: Readonly<Record<string, number>> = { d: 24, w: 168 };
 
 /**
  * Reads a duration from a flag, a policy or a configuration, in milliseconds. It takes Go's syntax,
@@ -16,18 +16,28 @@ export function readDuration(text: string): number | undefined {
   if (typeof text !== 'string' || text.length > longestText) return undefined;
   const simple = simpleDuration(text);
   if (simple !== undefined) return simple;
-  const inGoSyntax = text
-    .trim()
-    .replace(
-      /(?<=[\d.]) ?(?:(sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|([a-zµμ]+)) ?/g,
-      (_, word?: string, unit?: string) => word?.[0] ?? unit!,
-    )
-    .replace(
-      /(?<![\d.])(\d+\.?\d*|\.\d+)([dw])/g,
-      (_, count: string, unit: string) => `${(Number(count) * hoursIn[unit]!).toFixed(10)}h`,
-    );
-  const duration = durationMilliseconds(inGoSyntax);
+
+  const duration = durationMilliseconds(toGoSyntax(text));
   return duration.ok && duration.value >= 0 ? duration.value : undefined;
+}
+
+/** Matches the unit after a number, with its spaces. Captures a word, or else any other unit. */
+const unitAfterNumber =
+  /(?<=[\d.]) ?(?:(sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?|([a-zµμ]+)) ?/g;
+
+/** Matches a number of days or weeks, for which Go has no unit. */
+const daysOrWeeks = /(?<![\d.])(\d+\.?\d*|\.\d+)([dw])/g;
+
+/** Removes spaces, shortens each word to its first letter, and turns days and weeks into hours. */
+function toGoSyntax(text: string): string {
+  return text
+    .trim()
+    .replace(unitAfterNumber, (_, word?: string, unit?: string) => word?.[0] ?? unit!)
+    .replace(daysOrWeeks, (_, count: string, unit: string) => {
+      const hours = Number(count) * hoursPerUnit[unit]!;
+      // `toFixed` keeps a tiny number from being printed with an exponent.
+      return `${hours.toFixed(10)}h`;
+    });
 }
 
 /**
@@ -45,9 +55,7 @@ export function durationText(milliseconds: number): string {
 
 /** Prints `count` small units, of which `perLarge` make a large one. */
 function formatTwoUnits(count: number, perLarge: number, large: string, small: string): string {
-  return (
-    [`${Math.floor(count / perLarge)}${large}`, `${count % perLarge}${small}`]
-      .filter((part) => !part.startsWith('0'))
-      .join('') || '0s'
-  );
+  const parts = [`${Math.floor(count / perLarge)}${large}`, `${count % perLarge}${small}`];
+  const nonZeroParts = parts.filter((part) => !part.startsWith('0'));
+  return nonZeroParts.length > 0 ? nonZeroParts.join('') : '0s';
 }

@@ -1,84 +1,10 @@
+// Compares versions with the same results as Gardener, including its special cases.
 import SemVer from 'semver/classes/semver.js';
 import { fail, ok, type Order, type Result } from './result.js';
 import { cached, normalizeVersion, parseVersion, unparsable } from './version.js';
 
 /** How two versions are compared. */
 export type VersionOperator = '<' | '<=' | '>' | '>=' | '=';
-
-/**
- * The one way from a version as Gardener reads it to one that semver compares: without `v`, suffix
- * and leading zeros, and with 0 for missing parts. Gardener: `CompareVersions`,
- * pkg/utils/version/version.go.
- */
-const toSemVer = cached((text): Result<SemVer> => {
-  const version = parseVersion(normalizeVersion(text));
-  if (!version.ok) return unparsable(text, version.error.detail);
-  const { major, minor, patch } = version.value;
-  return ok(new SemVer(`${major}.${minor}.${patch}`));
-});
-
-/**
- * The right side of a comparison: with missing parts it stands for a whole range, not for one
- * version.
- */
-interface Bound {
-  /** Lowest version of the range. */
-  readonly floor: SemVer;
-  /** How many leading parts are given; 3 is one exact version. */
-  readonly given: 0 | 1 | 2 | 3;
-}
-
-const number = /^\d+$/;
-const wildcard = /^[xX*]$/;
-
-const isSpace = (character: string | undefined): boolean =>
-  character !== undefined && ' \t\n\f\r'.includes(character);
-
-/** Spaces around the right side are ignored; around the left side they make it no version. */
-const trimmed = (text: string): string => {
-  let from = 0;
-  let to = text.length;
-  while (from < to && isSpace(text[from])) from += 1;
-  while (from < to && isSpace(text[to - 1])) to -= 1;
-  return text.slice(from, to);
-};
-
-const parseBound = cached((text): Result<Bound> => {
-  const parts = trimmed(normalizeVersion(text)).split('.');
-  if (parts.length > 3 || !parts.every((part) => number.test(part) || wildcard.test(part))) {
-    return unparsable(text, 'is not one to three numbers or wildcards');
-  }
-  const firstWildcard = parts.findIndex((part) => wildcard.test(part));
-  const numbers = firstWildcard < 0 ? parts : parts.slice(0, firstWildcard);
-  const floor = toSemVer(numbers.join('.') || '0');
-  return floor.ok
-    ? ok({ floor: floor.value, given: numbers.length as Bound['given'] })
-    : unparsable(text, floor.error.detail);
-});
-
-/** Whether the leading parts that the bound gives are those of the version. */
-const isInRange = (version: SemVer, { floor, given }: Bound): boolean =>
-  given === 0 ||
-  (version.major === floor.major &&
-    (given < 2 || version.minor === floor.minor) &&
-    (given < 3 || version.patch === floor.patch));
-
-/**
- * A lone wildcard bounds `<=` at 0.0 and `>` at 0.0.0: an accident upstream, kept because answers
- * must agree.
- */
-const precise = (bound: Bound, given: 2 | 3): Bound =>
-  bound.given === 0 ? { ...bound, given } : bound;
-
-const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) => boolean>> = {
-  '<': (version, { floor }) => version.compareMain(floor) < 0,
-  '>=': (version, { floor }) => version.compareMain(floor) >= 0,
-  '<=': (version, bound) =>
-    version.compareMain(bound.floor) < 0 || isInRange(version, precise(bound, 2)),
-  '>': (version, bound) =>
-    version.compareMain(bound.floor) > 0 && !isInRange(version, precise(bound, 3)),
-  '=': isInRange,
-};
 
 /**
  * Compares two versions as Gardener does: without suffixes, and with a **range on the right**. A
@@ -94,13 +20,13 @@ const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) =>
  * @source Gardener, `CompareVersions`
  */
 export function comparisonResult(a: string, operator: VersionOperator, b: string): Result<boolean> {
-  if (typeof operator !== 'string' || !Object.hasOwn(holds, operator)) {
+  if (typeof operator !== 'string' || !Object.hasOwn(comparisons, operator)) {
     return fail('VERSION_OPERATOR_UNKNOWN', operator, 'is not one of < <= > >= =');
   }
   const bound = parseBound(b);
   if (!bound.ok) return bound;
   const version = toSemVer(a);
-  return version.ok ? ok(holds[operator](version.value, bound.value)) : version;
+  return version.ok ? ok(comparisons[operator](version.value, bound.value)) : version;
 }
 
 /**
@@ -136,3 +62,81 @@ export function orderVersions(a: string, b: string): Result<Order> {
   const right = toSemVer(b);
   return right.ok ? ok(left.value.compareMain(right.value)) : right;
 }
+
+/**
+ * Converts a version as Gardener reads it into one that semver compares: without `v`, suffix and
+ * leading zeros, and with 0 for missing parts. Gardener: `CompareVersions`,
+ * pkg/utils/version/version.go.
+ */
+const toSemVer = cached((text): Result<SemVer> => {
+  const version = parseVersion(normalizeVersion(text));
+  if (!version.ok) return unparsable(text, version.error.detail);
+  const { major, minor, patch } = version.value;
+  return ok(new SemVer(`${major}.${minor}.${patch}`));
+});
+
+/** The right side of a comparison. With missing parts it means a whole range of versions. */
+interface Bound {
+  /** Lowest version of the range. */
+  readonly floor: SemVer;
+  /** How many leading parts are numbers. With 3, the range is one exact version. */
+  readonly fixedParts: 0 | 1 | 2 | 3;
+}
+
+const numberPart = /^\d+$/;
+const wildcardPart = /^[xX*]$/;
+
+const isSpace = (character: string | undefined): boolean =>
+  character !== undefined && ' \t\n\f\r'.includes(character);
+
+/**
+ * Removes the ASCII white space around the right side of a comparison. The left side is not
+ * trimmed, so a space makes it unparsable.
+ */
+const trimAsciiSpace = (text: string): string => {
+  let from = 0;
+  let to = text.length;
+  while (from < to && isSpace(text[from])) from += 1;
+  while (from < to && isSpace(text[to - 1])) to -= 1;
+  return text.slice(from, to);
+};
+
+const parseBound = cached((text): Result<Bound> => {
+  const parts = trimAsciiSpace(normalizeVersion(text)).split('.');
+  const arePartsValid = parts.every((part) => numberPart.test(part) || wildcardPart.test(part));
+  if (parts.length > 3 || !arePartsValid) {
+    return unparsable(text, 'is not one to three numbers or wildcards');
+  }
+
+  // The parts after a wildcard are ignored, so `1.x.3` means `1.x`.
+  const firstWildcard = parts.findIndex((part) => wildcardPart.test(part));
+  const numbers = firstWildcard < 0 ? parts : parts.slice(0, firstWildcard);
+  const floor = toSemVer(numbers.join('.') || '0');
+  return floor.ok
+    ? ok({ floor: floor.value, fixedParts: numbers.length as Bound['fixedParts'] })
+    : unparsable(text, floor.error.detail);
+});
+
+/** Whether a version has the leading parts that the bound fixes. */
+function isInRange(version: SemVer, { floor, fixedParts }: Bound): boolean {
+  if (fixedParts >= 1 && version.major !== floor.major) return false;
+  if (fixedParts >= 2 && version.minor !== floor.minor) return false;
+  return fixedParts < 3 || version.patch === floor.patch;
+}
+
+/**
+ * Narrows a bound that is only a wildcard, so that `<= *` means `<= 0.0` and `> *` means `> 0.0.0`.
+ * That is an accident upstream, which we keep because our answers must agree with Gardener's.
+ */
+const narrowLoneWildcard = (bound: Bound, fixedParts: 2 | 3): Bound =>
+  bound.fixedParts === 0 ? { ...bound, fixedParts } : bound;
+
+const comparisons: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) => boolean>> = {
+  '<': (version, { floor }) => version.compareMain(floor) < 0,
+  '>=': (version, { floor }) => version.compareMain(floor) >= 0,
+  '<=': (version, bound) =>
+    version.compareMain(bound.floor) < 0 || isInRange(version, narrowLoneWildcard(bound, 2)),
+  '>': (version, bound) =>
+    version.compareMain(bound.floor) > 0 && !isInRange(version, narrowLoneWildcard(bound, 3)),
+  '=': isInRange,
+};

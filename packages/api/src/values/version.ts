@@ -1,3 +1,4 @@
+// Parses versions of Kubernetes and of machine images, as loosely as Gardener does.
 import { fail, ok, type Result } from './result.js';
 
 /** A version of Kubernetes or of a machine image. Missing minor and patch are 0. */
@@ -14,57 +15,6 @@ export interface Version {
   readonly build: string;
 }
 
-const loose =
-  /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?(?:\+([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?$/;
-const zeroLed = /^0\d+$/;
-const longestVersion = 256;
-
-/** @internal */
-export const unparsable = (text: unknown, detail: string) =>
-  fail('VERSION_UNPARSABLE', text, detail);
-
-const cacheSize = 4_096;
-
-/**
- * Rules compare the same few versions thousands of times per request, so each is read
- * once. @internal
- */
-export function cached<T>(read: (text: string) => Result<T>): (text: string) => Result<T> {
-  const results = new Map<string, Result<T>>();
-  return (text) => {
-    const known = results.get(text);
-    if (known) return known;
-    const result = read(text);
-    if (results.size >= cacheSize) results.clear();
-    if (result.ok && text.length <= longestVersion) results.set(text, result);
-    return result;
-  };
-}
-
-const readVersion = cached((text): Result<Version> => {
-  if (typeof text === 'string' && text.length > longestVersion) {
-    return unparsable(text, `is longer than ${longestVersion} characters`);
-  }
-  const match = typeof text === 'string' ? loose.exec(text) : null;
-  if (!match) {
-    return unparsable(
-      text,
-      'is not a version: one to three numbers, then optionally -prerelease and +build',
-    );
-  }
-  const major = Number(match[1]);
-  const minor = Number(match[2] ?? 0);
-  const patch = Number(match[3] ?? 0);
-  if (![major, minor, patch].every(Number.isSafeInteger)) {
-    return unparsable(text, 'has a number above 9007199254740991');
-  }
-  const prerelease = match[4] ?? '';
-  if (prerelease.split('.').some((identifier) => zeroLed.test(identifier))) {
-    return unparsable(text, 'has a numeric pre-release identifier that starts with 0');
-  }
-  return ok({ major, minor, patch, prerelease, build: match[5] ?? '' });
-});
-
 /**
  * Reads a version loosely: an optional `v`, one to three numbers (leading zeros are fine),
  * `-prerelease`, `+build`. A Debian suffix (`~`) is not part of this grammar;
@@ -79,6 +29,7 @@ const readVersion = cached((text): Result<Version> => {
  */
 export function parseVersion(text: string): Result<Version> {
   const version = readVersion(text);
+  // The caller gets a copy, so that it cannot change what is in the cache.
   return version.ok ? ok({ ...version.value }) : version;
 }
 
@@ -103,3 +54,55 @@ export function majorMinor(text: string): Result<string> {
   const version = parseVersion(text);
   return version.ok ? ok(`${version.value.major}.${version.value.minor}`) : version;
 }
+
+/** Captures major, minor, patch, pre-release and build. Only the major number is required. */
+const versionSyntax =
+  /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?(?:\+([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?$/;
+const numberWithLeadingZero = /^0\d+$/;
+const maxVersionLength = 256;
+
+/** @internal */
+export const unparsable = (text: unknown, detail: string) =>
+  fail('VERSION_UNPARSABLE', text, detail);
+
+const cacheSize = 4_096;
+
+/**
+ * Adds a cache to a parser. Rules compare the same few versions thousands of times per request. The
+ * cache is bounded, and keeps neither errors nor long strings. @internal
+ */
+export function cached<T>(read: (text: string) => Result<T>): (text: string) => Result<T> {
+  const results = new Map<string, Result<T>>();
+  return (text) => {
+    const cachedResult = results.get(text);
+    if (cachedResult) return cachedResult;
+    const result = read(text);
+    if (results.size >= cacheSize) results.clear();
+    if (result.ok && text.length <= maxVersionLength) results.set(text, result);
+    return result;
+  };
+}
+
+const readVersion = cached((text): Result<Version> => {
+  if (typeof text === 'string' && text.length > maxVersionLength) {
+    return unparsable(text, `is longer than ${maxVersionLength} characters`);
+  }
+  const match = typeof text === 'string' ? versionSyntax.exec(text) : null;
+  if (!match) {
+    return unparsable(
+      text,
+      'is not a version: one to three numbers, then optionally -prerelease and +build',
+    );
+  }
+  const major = Number(match[1]);
+  const minor = Number(match[2] ?? 0);
+  const patch = Number(match[3] ?? 0);
+  if (![major, minor, patch].every(Number.isSafeInteger)) {
+    return unparsable(text, 'has a number above 9007199254740991');
+  }
+  const prerelease = match[4] ?? '';
+  if (prerelease.split('.').some((identifier) => numberWithLeadingZero.test(identifier))) {
+    return unparsable(text, 'has a numeric pre-release identifier that starts with 0');
+  }
+  return ok({ major, minor, patch, prerelease, build: match[5] ?? '' });
+});

@@ -1,9 +1,16 @@
+// Reads and writes the Shoot annotation that forces a change during an in-place update, in both
+// vocabularies.
 import { toPlain, type Input } from '../input/input.js';
 import { warnOfKind } from '../input/kinds.js';
 import type { Shoot } from '../kinds/shoot.js';
 import { operations } from '../marks.js';
-import { shown } from './shown.js';
-import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
+import { formatValue } from './format-value.js';
+import {
+  disagreement,
+  type Reading,
+  type Vocabulary,
+  type VocabularyConflict,
+} from './vocabulary.js';
 
 /**
  * Whether changes are allowed although pools are still being updated in place. The shipped spelling
@@ -15,19 +22,21 @@ import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
 export function forceReading(shoot: Input<Shoot>): Reading<boolean> {
   warnOfKind(shoot, 'Shoot');
   const annotations = shoot?.metadata?.annotations ?? {};
-  const gep = annotations[operations.gepForceAnnotation] ?? undefined;
-  const shipped = annotations[operations.annotation] === operations.force;
-  const conflicts =
-    shipped && gep !== undefined && gep !== 'true'
-      ? [
-          disagreement(
-            `metadata.annotations[${operations.gepForceAnnotation}]`,
-            `metadata.annotations[${operations.annotation}]`,
-            `${operations.gepForceAnnotation} is ${shown(gep)}, but the operation is ${operations.force}`,
-          ),
-        ]
-      : [];
-  return { value: shipped || gep === 'true', conflicts };
+  const gepValue = annotations[operations.gepForceAnnotation] ?? undefined;
+  const hasForceOperation = annotations[operations.annotation] === operations.force;
+
+  const conflicts: VocabularyConflict[] = [];
+  const isDeniedByGep = gepValue !== undefined && gepValue !== 'true';
+  if (hasForceOperation && isDeniedByGep) {
+    conflicts.push(
+      disagreement(
+        `metadata.annotations[${operations.gepForceAnnotation}]`,
+        `metadata.annotations[${operations.annotation}]`,
+        `${operations.gepForceAnnotation} is ${formatValue(gepValue)}, but the operation is ${operations.force}`,
+      ),
+    );
+  }
+  return { value: hasForceOperation || gepValue === 'true', conflicts };
 }
 
 /**
@@ -40,22 +49,19 @@ export function writeForce(
   vocabulary: Vocabulary,
 ): Shoot {
   const shoot = toPlain<Shoot>(shootInput);
+  if (!forced && !shoot?.metadata?.annotations) return { ...shoot };
+
+  // Remove both spellings, and then add back what applies.
   const {
     [operations.gepForceAnnotation]: _gep,
     [operations.annotation]: operation,
-    ...rest
+    ...otherAnnotations
   } = shoot?.metadata?.annotations ?? {};
-  const kept =
-    operation === undefined || operation === operations.force
-      ? rest
-      : { ...rest, [operations.annotation]: operation };
-  const force =
-    vocabulary === 'gep'
-      ? { [operations.gepForceAnnotation]: 'true' }
-      : { [operations.annotation]: operations.force };
-  if (!forced && !shoot?.metadata?.annotations) return { ...shoot };
-  return {
-    ...shoot,
-    metadata: { ...shoot?.metadata, annotations: forced ? { ...kept, ...force } : kept },
-  };
+  const annotations: Record<string, string> = otherAnnotations;
+  const isOtherOperation = operation !== undefined && operation !== operations.force;
+  if (isOtherOperation) annotations[operations.annotation] = operation;
+
+  if (forced && vocabulary === 'gep') annotations[operations.gepForceAnnotation] = 'true';
+  else if (forced) annotations[operations.annotation] = operations.force;
+  return { ...shoot, metadata: { ...shoot?.metadata, annotations } };
 }

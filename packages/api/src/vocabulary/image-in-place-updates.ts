@@ -1,6 +1,7 @@
+// Reads and writes the section of an image version about in-place updates, in both vocabularies.
 import { toPlain, type Input } from '../input/input.js';
 import type { ImageInPlaceUpdates, MachineImageVersion } from '../kinds/cloud-profile.js';
-import { shown } from './shown.js';
+import { formatValue } from './format-value.js';
 import {
   disagreement,
   type Reading,
@@ -13,30 +14,6 @@ import {
  * either from an image version.
  */
 export type InPlaceUpdateConfig = ImageInPlaceUpdates;
-
-/** The minimum under either of its two names, always returned as `minVersionForUpdate`. */
-const readSection = (given: ImageInPlaceUpdates): ImageInPlaceUpdates => {
-  if (given.minVersionForInPlaceUpdate === undefined) return given;
-  const { minVersionForInPlaceUpdate, ...section } = given;
-  const minimum = section.minVersionForUpdate ?? minVersionForInPlaceUpdate;
-  return minimum === undefined ? section : { ...section, minVersionForUpdate: minimum };
-};
-
-/** What a field that is left out means. */
-const unset = { supported: false, minVersionForUpdate: undefined } as const;
-
-const minimaDisagree = (
-  path: string,
-  section: ImageInPlaceUpdates | undefined,
-): readonly VocabularyConflict[] => {
-  const comment = section?.minVersionForInPlaceUpdate ?? undefined;
-  const field = section?.minVersionForUpdate ?? undefined;
-  if (comment === undefined || field === undefined || comment === field) return [];
-  const detail = `${path} sets two different minimums: ${shown(comment)} and ${shown(field)}`;
-  return [
-    disagreement(`${path}.minVersionForInPlaceUpdate`, `${path}.minVersionForUpdate`, detail),
-  ];
-};
 
 /**
  * Whether, and from which version, an image version can be reached in place. Undefined if it has no
@@ -55,28 +32,15 @@ export function inPlaceConfigOf(
   const { inPlaceUpdateConfig, inPlaceUpdates } = (imageVersion ?? {}) as MachineImageVersion;
   const gepSection = inPlaceUpdateConfig ?? undefined;
   const shippedSection = inPlaceUpdates ?? undefined;
-  const gep = gepSection && readSection(gepSection);
-  const shipped = shippedSection && readSection(shippedSection);
-  const between = (['supported', 'minVersionForUpdate'] as const)
-    .filter(
-      (field) =>
-        gep && shipped && (gep[field] ?? unset[field]) !== (shipped[field] ?? unset[field]),
-    )
-    .map((field) =>
-      disagreement(
-        `inPlaceUpdateConfig.${field}`,
-        `inPlaceUpdates.${field}`,
-        `inPlaceUpdateConfig and inPlaceUpdates disagree on ${field}: ${shown(gep?.[field])} and ${shown(shipped?.[field])}`,
-      ),
-    );
-  return {
-    value: shipped ?? gep,
-    conflicts: [
-      ...minimaDisagree('inPlaceUpdateConfig', gepSection),
-      ...minimaDisagree('inPlaceUpdates', shippedSection),
-      ...between,
-    ],
-  };
+  const gep = gepSection && normalizeMinimum(gepSection);
+  const shipped = shippedSection && normalizeMinimum(shippedSection);
+
+  const conflicts = [
+    ...compareMinimums('inPlaceUpdateConfig', gepSection),
+    ...compareMinimums('inPlaceUpdates', shippedSection),
+  ];
+  if (gep && shipped) conflicts.push(...compareSections(gep, shipped));
+  return { value: shipped ?? gep, conflicts };
 }
 
 /** Sets an image version's in-place section, in one spelling only. Undefined removes it. */
@@ -86,10 +50,59 @@ export function writeInPlaceConfig(
   vocabulary: Vocabulary,
 ): MachineImageVersion {
   const imageVersion = toPlain<MachineImageVersion>(imageVersionInput);
-  const { inPlaceUpdateConfig: _gep, inPlaceUpdates: _shipped, ...rest } = imageVersion ?? {};
-  if (value === undefined || value === null) return rest;
-  const section = readSection(value);
+  const {
+    inPlaceUpdateConfig: _gep,
+    inPlaceUpdates: _shipped,
+    ...otherFields
+  } = imageVersion ?? {};
+  if (value === undefined || value === null) return otherFields;
+  const section = normalizeMinimum(value);
   return vocabulary === 'gep'
-    ? { ...rest, inPlaceUpdateConfig: section }
-    : { ...rest, inPlaceUpdates: section };
+    ? { ...otherFields, inPlaceUpdateConfig: section }
+    : { ...otherFields, inPlaceUpdates: section };
+}
+
+/** Moves the minimum to `minVersionForUpdate`, which wins if both of its names are set. */
+function normalizeMinimum(section: ImageInPlaceUpdates): ImageInPlaceUpdates {
+  if (section.minVersionForInPlaceUpdate === undefined) return section;
+  const { minVersionForInPlaceUpdate, ...otherFields } = section;
+  return {
+    ...otherFields,
+    minVersionForUpdate: section.minVersionForUpdate ?? minVersionForInPlaceUpdate,
+  };
+}
+
+/** Reports a section that has different values under the two names of its minimum. */
+function compareMinimums(
+  path: string,
+  section: ImageInPlaceUpdates | undefined,
+): readonly VocabularyConflict[] {
+  const alias = section?.minVersionForInPlaceUpdate ?? undefined;
+  const minimum = section?.minVersionForUpdate ?? undefined;
+  if (alias === undefined || minimum === undefined) return [];
+  if (alias === minimum) return [];
+
+  const detail = `${path} sets two different minimums: ${formatValue(alias)} and ${formatValue(minimum)}`;
+  return [
+    disagreement(`${path}.minVersionForInPlaceUpdate`, `${path}.minVersionForUpdate`, detail),
+  ];
+}
+
+/** What a field that is left out means. */
+const defaults = { supported: false, minVersionForUpdate: undefined } as const;
+
+/** Reports each field in which the sections of the two vocabularies differ. */
+function compareSections(
+  gep: ImageInPlaceUpdates,
+  shipped: ImageInPlaceUpdates,
+): readonly VocabularyConflict[] {
+  return (['supported', 'minVersionForUpdate'] as const)
+    .filter((field) => (gep[field] ?? defaults[field]) !== (shipped[field] ?? defaults[field]))
+    .map((field) =>
+      disagreement(
+        `inPlaceUpdateConfig.${field}`,
+        `inPlaceUpdates.${field}`,
+        `inPlaceUpdateConfig and inPlaceUpdates disagree on ${field}: ${formatValue(gep[field])} and ${formatValue(shipped[field])}`,
+      ),
+    );
 }

@@ -1,3 +1,4 @@
+// Reads and writes the kubelet settings of a Worker's pool, in both vocabularies.
 import { sameContent } from '../helpers/json.js';
 import { toPlain, type Input } from '../input/input.js';
 import type { KubeletConfig } from '../kinds/kubelet.js';
@@ -27,7 +28,9 @@ export function writeKubeletConfig(
   vocabulary: Vocabulary,
 ): WorkerPool {
   const pool = toPlain<WorkerPool>(poolInput);
-  const { kubelet: _gep, kubeletConfig: _shipped, ...rest } = pool ?? {};
-  if (value === undefined || value === null) return rest;
-  return vocabulary === 'gep' ? { ...rest, kubelet: value } : { ...rest, kubeletConfig: value };
+  const { kubelet: _gep, kubeletConfig: _shipped, ...otherFields } = pool ?? {};
+  if (value === undefined || value === null) return otherFields;
+  return vocabulary === 'gep'
+    ? { ...otherFields, kubelet: value }
+    : { ...otherFields, kubeletConfig: value };
 }

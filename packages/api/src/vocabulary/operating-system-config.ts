@@ -1,3 +1,5 @@
+// Reads and writes the in-place fields of an OperatingSystemConfig, in both vocabularies: the
+// versions to reach in its spec, and the update command in its status.
 import { sameContent } from '../helpers/json.js';
 import { toPlain, type Input } from '../input/input.js';
 import type {
@@ -9,22 +11,21 @@ import type {
 import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
 
 /** Where GEP-0031 puts each field of the shipped section: directly in `spec`. */
-const fields = [
-  ['osVersion', 'operatingSystemVersion'],
-  ['kubeletVersion', 'kubelet'],
-  ['credentialsRotation', 'credentialsRotation'],
-] as const satisfies readonly (readonly [
-  keyof OperatingSystemConfigSpec,
-  keyof OperatingSystemConfigInPlaceUpdates,
-])[];
+const fieldNames = [
+  { gep: 'osVersion', shipped: 'operatingSystemVersion' },
+  { gep: 'kubeletVersion', shipped: 'kubelet' },
+  { gep: 'credentialsRotation', shipped: 'credentialsRotation' },
+] as const;
 
+const isSet = (value: unknown): boolean => value !== undefined && value !== null;
+
+/** Builds the shipped section from the fields of GEP-0031. Returns undefined if none is set. */
 const readGepFields = (
   spec: OperatingSystemConfigSpec,
 ): OperatingSystemConfigInPlaceUpdates | undefined => {
   const { osVersion, kubeletVersion, credentialsRotation } = spec;
-  if ((osVersion ?? kubeletVersion ?? credentialsRotation ?? undefined) === undefined) {
-    return undefined;
-  }
+  if (![osVersion, kubeletVersion, credentialsRotation].some(isSet)) return undefined;
+
   const versions = { operatingSystemVersion: osVersion ?? '', kubelet: kubeletVersion ?? '' };
   return credentialsRotation ? { ...versions, credentialsRotation } : versions;
 };
@@ -45,21 +46,19 @@ export function inPlaceSpecOf(
 ): Reading<OperatingSystemConfigInPlaceUpdates | undefined> {
   const config = toPlain<OperatingSystemConfig>(configInput);
   const spec: OperatingSystemConfigSpec = config?.spec ?? {};
-  const shipped = spec.inPlaceUpdates ?? undefined;
-  if (!shipped) return { value: readGepFields(spec), conflicts: [] };
-  const conflicts = fields
-    .filter(
-      ([gep, field]) =>
-        (spec[gep] ?? undefined) !== undefined && !sameContent(spec[gep], shipped[field]),
-    )
-    .map(([gep, field]) =>
+  const section = spec.inPlaceUpdates;
+  if (!section) return { value: readGepFields(spec), conflicts: [] };
+
+  const conflicts = fieldNames
+    .filter(({ gep, shipped }) => isSet(spec[gep]) && !sameContent(spec[gep], section[shipped]))
+    .map(({ gep, shipped }) =>
       disagreement(
         `spec.${gep}`,
-        `spec.inPlaceUpdates.${field}`,
-        `spec.${gep} and spec.inPlaceUpdates.${field} disagree`,
+        `spec.inPlaceUpdates.${shipped}`,
+        `spec.${gep} and spec.inPlaceUpdates.${shipped} disagree`,
       ),
     );
-  return { value: shipped, conflicts };
+  return { value: section, conflicts };
 }
 
 /** Sets the in-place section, in one spelling only. Undefined removes it. */
@@ -98,18 +97,19 @@ export function osUpdateOf(
   const config = toPlain<OperatingSystemConfig>(configInput);
   const update = config?.status?.inPlaceUpdates?.osUpdate ?? undefined;
   if (!isList(update)) return { value: update, conflicts: [] };
-  const [first, ...others] = update;
+
+  const [first, ...laterEntries] = update;
+  if (laterEntries.every((entry) => sameContent(entry, first))) {
+    return { value: first, conflicts: [] };
+  }
+
   const path = 'status.inPlaceUpdates.osUpdate';
-  const conflicts = others.some((other) => !sameContent(other, first))
-    ? [
-        {
-          path: [`${path}[1]`, `${path}[0]`] as const,
-          detail: `${path} lists ${update.length} commands, but only one can run`,
-          help: `keep one; until then ${path}[0] counts`,
-        },
-      ]
-    : [];
-  return { value: first, conflicts };
+  const conflict = {
+    path: [`${path}[1]`, `${path}[0]`] as const,
+    detail: `${path} lists ${update.length} commands, but only one can run`,
+    help: `keep one; until then ${path}[0] counts`,
+  };
+  return { value: first, conflicts: [conflict] };
 }
 
 /** Sets the OS update command, in one spelling only. Undefined removes it. */
@@ -120,14 +120,20 @@ export function writeOsUpdate(
 ): OperatingSystemConfig {
   const config = toPlain<OperatingSystemConfig>(configInput);
   const { inPlaceUpdates, ...status } = config?.status ?? {};
-  const { osUpdate: _previous, ...others } = inPlaceUpdates ?? {};
+  const { osUpdate: _previous, ...otherInPlaceFields } = inPlaceUpdates ?? {};
   if (value !== undefined) {
     const osUpdate = vocabulary === 'gep' ? [value] : value;
-    return { ...config, status: { ...status, inPlaceUpdates: { ...others, osUpdate } } };
+    return {
+      ...config,
+      status: { ...status, inPlaceUpdates: { ...otherInPlaceFields, osUpdate } },
+    };
   }
   if (!config?.status) return { ...config };
   return {
     ...config,
-    status: Object.keys(others).length > 0 ? { ...status, inPlaceUpdates: others } : status,
+    status:
+      Object.keys(otherInPlaceFields).length > 0
+        ? { ...status, inPlaceUpdates: otherInPlaceFields }
+        : status,
   };
 }

@@ -1,3 +1,4 @@
+// Reads and writes the orchestration type of a MachineDeployment, in both vocabularies.
 import { toPlain, type Input } from '../input/input.js';
 import type {
   MachineDeployment,
@@ -24,10 +25,8 @@ export function orchestrationTypeOf(
   deployment: Input<MachineDeployment>,
 ): Reading<'Auto' | 'Manual' | undefined> {
   const written: unknown = deployment?.spec?.strategy?.inPlaceUpdate?.orchestrationType;
-  const value =
-    typeof written === 'string' && Object.hasOwn(shippedSpelling, written)
-      ? shippedSpelling[written as OrchestrationType]
-      : undefined;
+  const isKnown = typeof written === 'string' && Object.hasOwn(shippedSpelling, written);
+  const value = isKnown ? shippedSpelling[written as OrchestrationType] : undefined;
   return { value, conflicts: [] };
 }
 

@@ -1,3 +1,5 @@
+// Reads and writes the list of pools with a running update in a Shoot's status, in both
+// vocabularies.
 import { toPlain, type Input } from '../input/input.js';
 import { warnOfKind } from '../input/kinds.js';
 import type { Shoot, ShootStatus } from '../kinds/shoot.js';
@@ -16,36 +18,6 @@ export interface PendingWorkers {
 const gepField = 'status.pendingWorkersInPlaceUpdate';
 const shippedField = 'status.inPlaceUpdates.pendingWorkerUpdates';
 
-const names = (list: unknown): readonly string[] =>
-  Array.isArray(list) ? list.filter((name) => typeof name === 'string') : [];
-
-const readShipped = (status: Input<ShootStatus> | undefined): PendingWorkers | undefined => {
-  const pending = status?.inPlaceUpdates?.pendingWorkerUpdates ?? undefined;
-  if (typeof pending !== 'object') return undefined;
-  return { auto: names(pending.autoInPlaceUpdate), manual: names(pending.manualInPlaceUpdate) };
-};
-
-/**
- * A name that belongs to no manual pool goes to `auto`: the list that the next successful operation
- * clears.
- */
-const readGep = (shoot: Input<Shoot>): PendingWorkers | undefined => {
-  const pending = shoot?.status?.pendingWorkersInPlaceUpdate ?? undefined;
-  if (pending === undefined) return undefined;
-  const workers: unknown = shoot.spec?.provider?.workers;
-  const pools: readonly (ShootWorker | null)[] = Array.isArray(workers) ? workers : [];
-  const manualPools = new Set(
-    pools.filter((pool) => isManualInPlace(pool?.updateStrategy)).map((pool) => pool?.name),
-  );
-  return {
-    auto: names(pending).filter((name) => !manualPools.has(name)),
-    manual: names(pending).filter((name) => manualPools.has(name)),
-  };
-};
-
-const nameSet = ({ auto, manual }: PendingWorkers): string =>
-  JSON.stringify([...new Set([...auto, ...manual])].sort());
-
 /**
  * The pools whose in-place update is running. Undefined if none is recorded. GEP-0031 keeps one
  * list, which is split here by the strategy that each pool has now.
@@ -56,21 +28,14 @@ export function pendingWorkersOf(shoot: Input<Shoot>): Reading<PendingWorkers | 
   warnOfKind(shoot, 'Shoot');
   const gep = readGep(shoot);
   const shipped = readShipped(shoot?.status);
-  const conflicts =
-    gep && shipped && nameSet(gep) !== nameSet(shipped)
-      ? [
-          disagreement(
-            gepField,
-            shippedField,
-            `${gepField} and ${shippedField} name different pools`,
-          ),
-        ]
-      : [];
-  return { value: shipped ?? gep, conflicts };
-}
+  if (!gep || !shipped) return { value: shipped ?? gep, conflicts: [] };
+  if (toComparableNames(gep) === toComparableNames(shipped)) {
+    return { value: shipped, conflicts: [] };
+  }
 
-const list = <Key extends string>(key: Key, value: readonly string[]) =>
-  value.length > 0 ? { [key]: value } : {};
+  const detail = `${gepField} and ${shippedField} name different pools`;
+  return { value: shipped, conflicts: [disagreement(gepField, shippedField, detail)] };
+}
 
 /**
  * Sets a Shoot's pending pools, in one spelling only. Undefined, or two empty lists, removes the
@@ -84,9 +49,15 @@ export function writePendingWorkers(
   vocabulary: Vocabulary,
 ): Shoot {
   const shoot = toPlain<Shoot>(shootInput);
-  const { pendingWorkersInPlaceUpdate: _gep, inPlaceUpdates, ...rest } = shoot?.status ?? {};
-  const { pendingWorkerUpdates: _shipped, ...others } = inPlaceUpdates ?? {};
-  const status = Object.keys(others).length > 0 ? { ...rest, inPlaceUpdates: others } : rest;
+
+  // Remove both spellings, and with them an `inPlaceUpdates` that has nothing else.
+  const { pendingWorkersInPlaceUpdate: _gep, inPlaceUpdates, ...otherStatus } = shoot?.status ?? {};
+  const { pendingWorkerUpdates: _shipped, ...otherInPlaceFields } = inPlaceUpdates ?? {};
+  const status =
+    Object.keys(otherInPlaceFields).length > 0
+      ? { ...otherStatus, inPlaceUpdates: otherInPlaceFields }
+      : otherStatus;
+
   const { auto = [], manual = [] } = value ?? {};
   if (auto.length + manual.length === 0) return shoot?.status ? { ...shoot, status } : { ...shoot };
   if (vocabulary === 'gep') {
@@ -96,8 +67,45 @@ export function writePendingWorkers(
     };
   }
   const pendingWorkerUpdates = {
-    ...list('autoInPlaceUpdate', auto),
-    ...list('manualInPlaceUpdate', manual),
+    ...(auto.length > 0 && { autoInPlaceUpdate: auto }),
+    ...(manual.length > 0 && { manualInPlaceUpdate: manual }),
   };
-  return { ...shoot, status: { ...status, inPlaceUpdates: { ...others, pendingWorkerUpdates } } };
+  return {
+    ...shoot,
+    status: { ...status, inPlaceUpdates: { ...otherInPlaceFields, pendingWorkerUpdates } },
+  };
 }
+
+const readNames = (list: unknown): readonly string[] =>
+  Array.isArray(list) ? list.filter((name) => typeof name === 'string') : [];
+
+const readShipped = (status: Input<ShootStatus> | undefined): PendingWorkers | undefined => {
+  const pending = status?.inPlaceUpdates?.pendingWorkerUpdates ?? undefined;
+  if (typeof pending !== 'object') return undefined;
+  return {
+    auto: readNames(pending.autoInPlaceUpdate),
+    manual: readNames(pending.manualInPlaceUpdate),
+  };
+};
+
+/**
+ * Splits the single list of GEP-0031 by the pools' strategies. A name that belongs to no manual
+ * pool goes to `auto`, because the next successful operation clears that list.
+ */
+const readGep = (shoot: Input<Shoot>): PendingWorkers | undefined => {
+  const pending = shoot?.status?.pendingWorkersInPlaceUpdate ?? undefined;
+  if (pending === undefined) return undefined;
+  const workers: unknown = shoot.spec?.provider?.workers;
+  const pools: readonly (ShootWorker | null)[] = Array.isArray(workers) ? workers : [];
+  const manualPools = new Set(
+    pools.filter((pool) => isManualInPlace(pool?.updateStrategy)).map((pool) => pool?.name),
+  );
+  return {
+    auto: readNames(pending).filter((name) => !manualPools.has(name)),
+    manual: readNames(pending).filter((name) => manualPools.has(name)),
+  };
+};
+
+/** Returns a string that is equal for the same pools, whatever their order and strategy. */
+const toComparableNames = ({ auto, manual }: PendingWorkers): string =>
+  JSON.stringify([...new Set([...auto, ...manual])].sort());
