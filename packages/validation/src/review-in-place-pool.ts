@@ -1,3 +1,5 @@
+// Reviews an InPlacePool: runs its rules, collects its warnings, and finds the nodes that must not
+// get its Kubernetes version.
 import {
   type InPlacePool,
   type Input,
@@ -7,7 +9,13 @@ import {
   parseVersion,
   nearMisses,
 } from '@gardener-inplace/api';
-import { isControlPlaneNode, selectsNode, warnOfKind } from '@gardener-inplace/api/helpers';
+import {
+  groupBy,
+  isControlPlaneNode,
+  nameOf,
+  selectsNode,
+  warnOfKind,
+} from '@gardener-inplace/api/helpers';
 import { type FieldError, runRules } from './rule.js';
 import {
   nodeVersionRules,
@@ -16,7 +24,11 @@ import {
   notAheadOfApiServer,
 } from './rules/in-place-pool/node-versions.js';
 import { inPlacePoolRules } from './rules/in-place-pool/pool.js';
-import { forgottenLabels, poolWarnings, someNodes } from './rules/in-place-pool/warnings.js';
+import {
+  describeNodes,
+  findLabelsWithoutValue,
+  findPoolWarnings,
+} from './rules/in-place-pool/warnings.js';
 import { checkStructure } from './rules/structure.js';
 
 /** The cluster around an InPlacePool. Rules that need what is left out are not checked. */
@@ -87,52 +99,68 @@ const noRefusals: Refusals = { refusals: {}, versionErrors: [] };
  * @throws TypeError if an option is misspelt
  */
 export function reviewInPlacePool(
-  given: Input<InPlacePool>,
+  input: Input<InPlacePool>,
   surroundings: InPlacePoolSurroundings = {},
 ): InPlacePoolReview {
-  const [misspelt] = nearMisses(
-    surroundings,
-    ['pools', 'nodes', 'serverVersion', 'namespace'],
-    'option',
+  const optionNames = ['pools', 'nodes', 'serverVersion', 'namespace'];
+  const [typo] = nearMisses(surroundings, optionNames, 'option');
+  if (typo !== undefined) throw new TypeError(`reviewInPlacePool: ${typo}`);
+
+  const structureErrors = checkStructure('InPlacePool', input).filter(
+    (error) => !isUnknownFieldOutsideSpec(error),
   );
-  if (misspelt !== undefined) throw new TypeError(`reviewInPlacePool: ${misspelt}`);
-  const malformed = checkStructure('InPlacePool', given).filter(
-    ({ field, params }) => params['problem'] !== 'unknown' || /^spec\b/.test(field),
-  );
-  if (malformed.length > 0) return { errors: malformed, warnings: [], ...noRefusals };
+  if (structureErrors.length > 0) return { errors: structureErrors, warnings: [], ...noRefusals };
 
   const { pools, serverVersion, namespace } = surroundings;
   warnOfKind(surroundings, 'set of options');
-  const nodes = [surroundings.nodes ?? []]
-    .flat()
-    .filter((node) => !warnOfKind(node, 'Node')) as readonly Node[];
-  const pool = withPlainSelector(given as InPlacePool);
-  const name = pool.metadata?.name ?? '';
-  const readable = (pools ?? []).filter(
-    (each) => checkStructure('InPlacePool', each, { unknownFields: 'ignore' }).length === 0,
-  );
-  const others = new Map(
-    (readable as readonly InPlacePool[]).map((readablePool) => [
-      readablePool.metadata?.name ?? '',
-      withPlainSelector(readablePool),
-    ]),
-  );
-  others.delete(name);
-  const state = { pool, name, others, namespace };
+  const nodes = readNodes(surroundings.nodes);
+  const pool = normalizeSelector(input as InPlacePool);
+  const name = nameOf(pool);
+  const state = { pool, name, others: readOtherPools(pools ?? [], name), namespace };
+
   return {
     errors: runRules(inPlacePoolRules, state),
     get warnings() {
       return [
-        ...forgottenLabels(given as InPlacePool),
-        ...poolWarnings(state, nodes, pools !== undefined),
+        // This takes the input, because `normalizeSelector` has removed such labels from `pool`.
+        ...findLabelsWithoutValue(input as InPlacePool),
+        ...findPoolWarnings(state, { nodes, hasAllPools: pools !== undefined }),
       ];
     },
     ...findVersionRefusals(pool, nodes, serverVersion),
   };
 }
 
-/** A file may have `null` where an API server would have dropped the field. */
-function withPlainSelector(pool: InPlacePool): InPlacePool {
+const isUnknownFieldOutsideSpec = ({ field, params }: FieldError): boolean =>
+  params['problem'] === 'unknown' && !/^spec\b/.test(field);
+
+/** Returns the values that can be Nodes, and logs a warning about every other value. */
+function readNodes(input: InPlacePoolSurroundings['nodes']): readonly Node[] {
+  // A caller without types may pass something other than an array, such as a NodeList.
+  const values = [input ?? []].flat();
+  const nodes: Node[] = [];
+  for (const value of values) {
+    const isWrongKind = warnOfKind(value, 'Node');
+    if (!isWrongKind) nodes.push(value as Node);
+  }
+  return nodes;
+}
+
+/** Returns the well-formed pools by name, without the reviewed pool. */
+function readOtherPools(
+  inputs: readonly Input<InPlacePool>[],
+  reviewedName: string,
+): ReadonlyMap<string, InPlacePool> {
+  const wellFormed = inputs.filter(
+    (input) => checkStructure('InPlacePool', input, { unknownFields: 'ignore' }).length === 0,
+  ) as readonly InPlacePool[];
+  const pools = new Map(wellFormed.map((pool) => [nameOf(pool), normalizeSelector(pool)]));
+  pools.delete(reviewedName);
+  return pools;
+}
+
+/** Removes each `null` from a pool's selector. An API server drops them, but a file has them. */
+function normalizeSelector(pool: InPlacePool): InPlacePool {
   const { matchLabels, matchExpressions } = pool.spec.nodeSelector;
   const nodeSelector: LabelSelector = {
     matchLabels: Object.fromEntries(
@@ -147,31 +175,10 @@ function withPlainSelector(pool: InPlacePool): InPlacePool {
   return { ...pool, spec: { ...pool.spec, nodeSelector } };
 }
 
-const readVersion = (version: unknown): string | undefined =>
-  typeof version === 'string' && parseVersion(version).ok ? version : undefined;
-
-const kubeletOf = ({ status }: Node): string | undefined => status?.nodeInfo?.kubeletVersion;
-
-function compareVersionsOrNaN(a: string, b: string): number {
-  const result = orderVersions(a, b);
-  return result.ok ? result.value : Number.NaN;
-}
-
-/**
- * A request reaches only one of the API servers. The others are at least as new as the kubelets of
- * their nodes.
- */
-function oldestServer(
-  nodes: readonly Node[],
-  serverVersion: string | undefined,
-): string | undefined {
-  const versions = [
-    ...(serverVersion === undefined ? [] : [serverVersion]),
-    ...nodes.filter(isControlPlaneNode).map(kubeletOf),
-  ].map(readVersion);
-  return versions.every((each) => each !== undefined)
-    ? versions.sort(compareVersionsOrNaN)[0]
-    : undefined;
+/** Nodes that have the same role and kubelet version, and the error that they all get. */
+interface RefusedGroup {
+  readonly error: FieldError;
+  readonly nodes: readonly Node[];
 }
 
 function findVersionRefusals(
@@ -181,42 +188,84 @@ function findVersionRefusals(
 ): Refusals {
   const version = readVersion(pool.spec.kubernetesVersion);
   if (version === undefined) return noRefusals;
-  const server = oldestServer(nodes, serverVersion);
-  // Thousands of nodes share a few versions, so the rules run once for each.
-  const alike = new Map<string, Node[]>();
-  for (const node of nodes) {
-    if (!selectsNode(pool, node)) continue;
-    const key = `${isControlPlaneNode(node)} ${kubeletOf(node)}`;
-    if (alike.get(key)?.push(node) === undefined) alike.set(key, [node]);
+  const server = findOldestServerVersion(nodes, serverVersion);
+
+  const refusedGroups: RefusedGroup[] = [];
+  for (const group of groupByRoleAndVersion(nodes.filter((node) => selectsNode(pool, node)))) {
+    const [node] = group;
+    const kubelet = readVersion(kubeletVersionOf(node));
+    const isUpToDate = kubelet !== undefined && compareVersionsOrNaN(kubelet, version) === 0;
+    if (isUpToDate) continue;
+
+    const versions = { version, kubelet, isControlPlane: isControlPlaneNode(node), server };
+    for (const error of runRules(nodeVersionRules, versions)) {
+      refusedGroups.push({ error, nodes: group });
+    }
   }
-  const refused = [...alike.keys()].sort().flatMap((key) => {
-    const members = alike.get(key)!;
-    const kubelet = readVersion(kubeletOf(members[0]!));
-    const isControlPlane = isControlPlaneNode(members[0]!);
-    if (kubelet !== undefined && compareVersionsOrNaN(kubelet, version) === 0) return [];
-    return runRules(nodeVersionRules, { version, kubelet, isControlPlane, server }).map(
-      (error) => ({ error, members }),
-    );
+  return { refusals: toRefusals(refusedGroups), versionErrors: toVersionErrors(refusedGroups) };
+}
+
+/**
+ * Groups the nodes for which the rules give the same answer. Thousands of nodes share a few
+ * versions, so the rules run once for each group. The groups are sorted for a stable result.
+ */
+function groupByRoleAndVersion(nodes: readonly Node[]): readonly (readonly [Node, ...Node[]])[] {
+  const groups = groupBy(nodes, (node) => `${isControlPlaneNode(node)} ${kubeletVersionOf(node)}`);
+  return [...groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, group]) => group);
+}
+
+/** Separates the cause from the remedy in the messages of `nodeVersionRules`. */
+const helpSeparator = '; ';
+
+function toRefusals(groups: readonly RefusedGroup[]): Refusals['refusals'] {
+  const entries = groups.flatMap(({ error, nodes }) => {
+    const code = error.rule === notAheadOfApiServer.id ? 'API_SERVER_BEHIND' : 'VERSION_REFUSED';
+    const [cause = '', help = ''] = error.detail.split(helpSeparator);
+    const refusal = { code, cause, help } as const;
+    return nodes.map((node) => [nameOf(node), refusal] as const);
   });
-  const refusals = refused.flatMap(({ error, members }) => {
-    const [cause = '', help = ''] = error.detail.split('; ');
-    const refusal = {
-      code: error.rule === notAheadOfApiServer.id ? 'API_SERVER_BEHIND' : 'VERSION_REFUSED',
-      cause,
-      help,
-    } as const;
-    return members.map(({ metadata }) => [metadata?.name ?? '', refusal] as const);
-  });
-  const versionErrors = [noNodeDowngrade, noNodeMinorSkip].flatMap(({ id }) => {
-    const first = refused.find(({ error }) => error.rule === id);
-    return first
-      ? [
-          {
-            ...first.error,
-            detail: first.error.detail.replace('; ', () => ` on ${someNodes(first.members)}; `),
-          },
-        ]
-      : [];
-  });
-  return { refusals: Object.fromEntries(refusals), versionErrors };
+  return Object.fromEntries(entries);
+}
+
+/** Returns the first downgrade and the first skipped minor, with their nodes after the cause. */
+function toVersionErrors(groups: readonly RefusedGroup[]): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  for (const rule of [noNodeDowngrade, noNodeMinorSkip]) {
+    const group = groups.find(({ error }) => error.rule === rule.id);
+    if (group === undefined) continue;
+
+    const nodesAndSeparator = ` on ${describeNodes(group.nodes)}${helpSeparator}`;
+    // A function keeps `replace` from interpreting a `$` in the names.
+    const detail = group.error.detail.replace(helpSeparator, () => nodesAndSeparator);
+    errors.push({ ...group.error, detail });
+  }
+  return errors;
+}
+
+/**
+ * Returns the oldest version that an API server may have, or undefined if that is unknown.
+ * `serverVersion` is that of only one API server. The others are at least as new as the kubelets of
+ * their nodes.
+ */
+function findOldestServerVersion(
+  nodes: readonly Node[],
+  serverVersion: string | undefined,
+): string | undefined {
+  const versions = nodes
+    .filter(isControlPlaneNode)
+    .map((node) => readVersion(kubeletVersionOf(node)));
+  if (serverVersion !== undefined) versions.unshift(readVersion(serverVersion));
+
+  if (!versions.every((version) => version !== undefined)) return undefined;
+  return versions.sort(compareVersionsOrNaN)[0];
+}
+
+const readVersion = (version: unknown): string | undefined =>
+  typeof version === 'string' && parseVersion(version).ok ? version : undefined;
+
+const kubeletVersionOf = ({ status }: Node): string | undefined => status?.nodeInfo?.kubeletVersion;
+
+function compareVersionsOrNaN(a: string, b: string): number {
+  const result = orderVersions(a, b);
+  return result.ok ? result.value : Number.NaN;
 }

@@ -1,3 +1,4 @@
+// Collects the descriptions and messages of all rules, for documentation and translations.
 import { kubernetesVersionFits } from '../defaulting/kubernetes-versions.js';
 import { imageFits } from '../defaulting/machine-images.js';
 import { machineSizeKnown } from '../defaulting/reserved-resources.js';
@@ -16,7 +17,7 @@ import { knownStructure } from './structure.js';
 /** A rule without its check: for tables, help strings and translations. */
 export type RuleDescription = Omit<Rule<never>, 'check' | 'decisive' | 'messages'>;
 
-const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>
+const listRules = (): readonly Omit<Rule<never>, 'check'>[] =>
   [
     ...shootCreateRules,
     ...shootUpdateRules,
@@ -33,9 +34,10 @@ const allRules = (): readonly Omit<Rule<never>, 'check'>[] =>
     nodeVersionRules,
   ].flat();
 
-const describeAll = (): readonly RuleDescription[] => {
+const describeRules = (): readonly RuleDescription[] => {
+  // A rule can be in several lists, and is described once.
   const byId = new Map<string, RuleDescription>(
-    [...allRules(), ...(pathRules as readonly RuleDescription[])].map(
+    [...listRules(), ...(pathRules as readonly RuleDescription[])].map(
       ({ id, sentence, condition, exceptions, source, since, strict }) => [
         id,
         {
@@ -54,7 +56,7 @@ const describeAll = (): readonly RuleDescription[] => {
 };
 
 /** Describes every rule id that an error or update path can contain, sorted by id. */
-export const ruleDescriptions: readonly RuleDescription[] = describeAll();
+export const ruleDescriptions: readonly RuleDescription[] = describeRules();
 
 /**
  * Every message of this package, keyed by `ID`, or by `ID/problem` where a rule has several.
@@ -62,5 +64,5 @@ export const ruleDescriptions: readonly RuleDescription[] = describeAll();
  * in a table like this one.
  */
 export const messages: Readonly<Record<string, string>> = Object.fromEntries(
-  allRules().flatMap((rule) => Object.entries(rule.messages ?? {})),
+  listRules().flatMap((rule) => Object.entries(rule.messages ?? {})),
 );

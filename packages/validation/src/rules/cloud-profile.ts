@@ -1,3 +1,6 @@
+// Rules for the image versions of a CloudProfile, and for the versions that a
+// NamespacedCloudProfile overrides in its parent. The end of the file lists all rules of both
+// kinds.
 import { orderVersions, parseVersion, type Vocabulary } from '@gardener-inplace/api';
 import type { ImageVersion, KubernetesEntry } from '../model/cloud-profile.js';
 import { memberAt, type Settings } from '../model/input.js';
@@ -33,13 +36,14 @@ import {
   versionsOffered,
 } from './version-lists.js';
 
-/** The in-place section of an image version. */
+/** Returns the path of an image version's section about in-place updates. */
 const sectionPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
   version.child(vocabulary === 'gep' ? 'inPlaceUpdateConfig' : 'inPlaceUpdates');
 
 /**
- * The minimum of an image version. Upstream's errors leave the section out and use a name of their
- * own.
+ * Returns the path of the minimum, which is the lowest version from which a node can be updated in
+ * place. Gardener's errors leave the section out of that path, and use another name than the field
+ * has. Ours do the same.
  */
 const minimumPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
   vocabulary === 'gep'
@@ -86,12 +90,12 @@ export const readableVersion: Rule<ProfileState> = {
   check: ({ versions }) =>
     versions.flatMap(({ path, image, version }) => {
       const field = path.child('version');
-      return [
-        ...(version === '' ? [required(field, undefined, { problem: 'empty', image })] : []),
-        ...(parseVersion(version).ok
-          ? []
-          : [invalid(field, version, { problem: 'unparsable', image, version })]),
-      ];
+      if (parseVersion(version).ok) return [];
+
+      const unparsable = invalid(field, version, { problem: 'unparsable', image, version });
+      if (version !== '') return [unparsable];
+      // Gardener reports an empty version twice: as missing, and as unparsable.
+      return [required(field, undefined, { problem: 'empty', image }), unparsable];
     }),
 };
 
@@ -115,25 +119,20 @@ export const minimumWithinReach: Rule<ProfileState> = {
       .map((each) => invalidMinimum(each, settings)),
 };
 
-function forbiddenFields(
+/** Reports each field of an override that only the parent may set. */
+function findForbiddenFields(
   { path, image, version, entry, inPlace }: ImageVersion,
   { vocabulary }: Settings,
 ): readonly Finding[] {
-  const section = sectionPath(path, vocabulary);
-  return [
-    ...listDefiningFields(entry).map((field) =>
-      forbidden(path.child(field), memberAt(entry, field), { image, version, field }),
-    ),
-    ...(inPlace
-      ? [
-          forbidden(section, undefined, {
-            image,
-            version,
-            field: section.toString().split('.').at(-1),
-          }),
-        ]
-      : []),
-  ];
+  const findings = listDefiningFields(entry).map((field) =>
+    forbidden(path.child(field), memberAt(entry, field), { image, version, field }),
+  );
+  if (inPlace) {
+    const section = sectionPath(path, vocabulary);
+    const field = section.toString().split('.').at(-1);
+    findings.push(forbidden(section, undefined, { image, version, field }));
+  }
+  return findings;
 }
 
 /**
@@ -155,42 +154,52 @@ export const overrideOnlyExpiration: Rule<NamespacedProfileState> = {
       'cannot be set: version {version} of image {image} belongs to the parent, and only its expiration date or lifecycle may differ',
   },
   check: ({ overrides, settings }) =>
-    overrides.flatMap(({ version }) => forbiddenFields(version, settings)),
+    overrides.flatMap(({ version }) => findForbiddenFields(version, settings)),
 };
 
+/** A version of the parent that a NamespacedCloudProfile lists with another expiry. */
 interface Override {
   readonly version: ImageVersion | KubernetesEntry;
+  /** The version's entry in the NamespacedCloudProfile before this update. */
   readonly before: Expirable | undefined;
+  /** What Shoots were offered before this update, by this profile or its parent. */
   readonly offered?: Expirable | undefined;
 }
 
-function refusedExpiry(
+/** Checks that an override has an expiry, and that an update does not move it into the past. */
+function checkExpiry(
   { version, before, offered = before }: Override,
   { isUpdate, settings }: NamespacedProfileState,
-  about: Params = {},
+  imageParams: Params = {},
 ): readonly Finding[] {
   const hasStages = version.lifecycle.length > 0;
   const field = version.path.child(hasStages ? 'lifecycle' : 'expirationDate');
   const expirationDate = expiryOf(version);
-  const params = { ...about, version: version.version };
-  const mayStayOpen = before !== undefined && 'image' in version;
+  const params = { ...imageParams, version: version.version };
+
   if (!hasStages && expirationDate === undefined) {
-    return mayStayOpen ? [] : [invalid(field, null, { ...params, problem: 'missing' })];
+    // Only an image version that the profile listed before may do without an expiry.
+    const isStoredImageVersion = before !== undefined && 'image' in version;
+    return isStoredImageVersion ? [] : [invalid(field, null, { ...params, problem: 'missing' })];
   }
-  if (!isUpdate || whyInactive(version, settings.now) !== 'expired') return [];
+
+  const hasExpired = (entry: Expirable): boolean => whyInactive(entry, settings.now) === 'expired';
+  if (!isUpdate || !hasExpired(version)) return [];
+
+  // An expiry that has passed may stay. `Object.is` also takes two unreadable dates (NaN) as equal.
   const isUnchanged =
     offered &&
-    whyInactive(offered, settings.now) === 'expired' &&
+    hasExpired(offered) &&
     Object.is(parseInstant(expiryOf(offered)), parseInstant(expirationDate));
-  return isUnchanged
-    ? []
-    : [
-        invalid(field, expirationDate, {
-          ...params,
-          problem: 'past',
-          expirationDate: expirationDate ?? 'the expiry',
-        }),
-      ];
+  if (isUnchanged) return [];
+
+  return [
+    invalid(field, expirationDate, {
+      ...params,
+      problem: 'past',
+      expirationDate: expirationDate ?? 'the expiry',
+    }),
+  ];
 }
 
 /** An expiry that is moved into the past would withdraw the version at once. */
@@ -210,7 +219,7 @@ export const overrideExpiration: Rule<NamespacedProfileState> = {
   },
   check: (state) =>
     [...state.overrides, ...state.overtaken].flatMap((each) =>
-      refusedExpiry(each, state, { image: each.version.image }),
+      checkExpiry(each, state, { image: each.version.image }),
     ),
 };
 
@@ -263,12 +272,12 @@ export const kubernetesOverrides: Rule<NamespacedProfileState & KubernetesOverri
     state.kubernetes.flatMap((override) => {
       const { path, version } = override.version;
       return override.isInParent
-        ? refusedExpiry(override, state)
+        ? checkExpiry(override, state)
         : [notSupported(path.child('version'), version, { problem: 'unknown', version })];
     }),
 };
 
-const listRules = [
+const versionListRules = [
   versionsOffered,
   distinctVersions,
   latestVersionStays,
@@ -278,15 +287,16 @@ const listRules = [
   knownFlavors,
 ];
 
-/** A CloudProfile by itself. */
+/** The rules for a CloudProfile. */
 export const cloudProfileRules: readonly Block<ProfileState & VersionLists>[] = [
   [readable, oneVocabulary],
   [readableVersion, readableMinimum, minimumWithinReach, staysAvailable],
-  listRules,
+  versionListRules,
 ];
 
 /**
- * A NamespacedCloudProfile against its parent; versions of its own are judged as in a CloudProfile.
+ * The rules for a NamespacedCloudProfile. The versions that it adds are checked as in a
+ * CloudProfile.
  */
 export const namespacedCloudProfileRules: readonly Block<
   NamespacedProfileState & KubernetesOverrides & VersionLists
@@ -302,5 +312,5 @@ export const namespacedCloudProfileRules: readonly Block<
     minimumWithinReach,
     additionsComplete,
   ],
-  listRules,
+  versionListRules,
 ];

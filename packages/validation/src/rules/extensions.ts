@@ -1,3 +1,5 @@
+// Rules for the two resources that Gardener hands to its extensions for a worker pool: the Worker
+// and the OperatingSystemConfig.
 import {
   createReader,
   entriesOf,
@@ -44,35 +46,30 @@ const readExtension = (object: unknown): ExtensionView => ({
   isInDeletion: textOf(memberAt(object, 'metadata', 'deletionTimestamp')) !== undefined,
 });
 
-const wrongTypes = (object: unknown): readonly Defect[] => {
+/** Reads the fields that the rules use. The reader records each field that has the wrong type. */
+const findWrongTypes = (object: unknown): readonly Defect[] => {
   const read = createReader();
   const path = fieldPath('spec');
   const spec = read.members(memberAt(object, 'spec'), path);
-  read.text(spec, path, 'type');
-  read.text(spec, path, 'region');
-  read.text(spec, path, 'purpose');
-  read.text(spec, path, 'osVersion');
-  read.text(spec, path, 'kubeletVersion');
+  for (const name of ['type', 'region', 'purpose', 'osVersion', 'kubeletVersion']) {
+    read.text(spec, path, name);
+  }
+
   const section = read.members(spec, path, 'inPlaceUpdates');
   read.text(section, path.child('inPlaceUpdates'), 'operatingSystemVersion');
   read.text(section, path.child('inPlaceUpdates'), 'kubelet');
-  read.list(spec, path, 'pools').forEach((given, index) => {
-    const at = path.child('pools').index(index);
-    const pool = read.object(given, at);
-    for (const names of [
-      ['name'],
-      ['machineType'],
-      ['architecture'],
-      ['machineImage', 'name'],
-      ['machineImage', 'version'],
-    ]) {
-      read.text(pool, at, ...names);
-    }
+
+  read.list(spec, path, 'pools').forEach((entry, index) => {
+    const poolPath = path.child('pools').index(index);
+    const pool = read.object(entry, poolPath);
+    for (const name of ['name', 'machineType', 'architecture']) read.text(pool, poolPath, name);
+    read.text(pool, poolPath, 'machineImage', 'name');
+    read.text(pool, poolPath, 'machineImage', 'version');
   });
   return read.defects();
 };
 
-/** Context for rules about an extension resource of any shape. Without an old one it is created. */
+/** Builds what the rules look at, from unchecked objects. `old` is absent for a new resource. */
 export const extensionState = (
   old: unknown,
   current: unknown,
@@ -81,7 +78,7 @@ export const extensionState = (
   settings: resolveSettings(options),
   old: old === undefined || old === null ? undefined : readExtension(old),
   current: readExtension(current),
-  defects: wrongTypes(current),
+  defects: findWrongTypes(current),
   contradictions: [],
 });
 
@@ -94,43 +91,46 @@ export const unchangedInDeletion: Rule<ExtensionState> = {
   source: 'ValidateWorkerUpdate, ValidateOperatingSystemConfigUpdate',
   decisive: true,
   messages: { 'V-EXT-02b': 'cannot change while the object is being deleted' },
-  check: ({ old, current }) =>
-    old && current.isInDeletion && !semanticallyEqual(old.spec, current.spec)
-      ? [forbidden(fieldPath('spec'))]
-      : [],
+  check({ old, current }) {
+    if (old === undefined || !current.isInDeletion) return [];
+    return semanticallyEqual(old.spec, current.spec) ? [] : [forbidden(fieldPath('spec'))];
+  },
 };
 
 /** After such a change, the extension that created the resources would no longer clean them up. */
-const immutable = (fields: readonly string[]): Rule<ExtensionState> => ({
+const createImmutabilityRule = (fields: readonly string[]): Rule<ExtensionState> => ({
   id: 'V-EXT-02c',
   sentence: 'The type, region and purpose of an extension resource are immutable.',
   condition:
     'Invalid when type or region of a Worker, or type or purpose of an OperatingSystemConfig, differs from before.',
   source: 'ValidateWorkerUpdate, ValidateOperatingSystemConfigUpdate',
   messages: { 'V-EXT-02c': 'cannot change from {from} to {to}' },
-  check: ({ old, current }) =>
-    fields
-      .map((field) => ({
-        field,
-        from: memberAt(old?.spec, field) ?? '',
-        to: memberAt(current.spec, field) ?? '',
-      }))
-      .filter(({ from, to }) => old !== undefined && from !== to)
-      .map(({ field, from, to }) => invalid(fieldPath('spec', field), to, { field, from, to })),
+  check({ old, current }) {
+    if (old === undefined) return [];
+    return fields.flatMap((field) => {
+      const from = memberAt(old.spec, field) ?? '';
+      const to = memberAt(current.spec, field) ?? '';
+      return from === to ? [] : [invalid(fieldPath('spec', field), to, { field, from, to })];
+    });
+  },
 });
 
 /** A new extension would inherit resources it did not create, and the old one would orphan them. */
-export const immutableWorkerFields: Rule<ExtensionState> = immutable(['type', 'region']);
+export const immutableWorkerFields: Rule<ExtensionState> = createImmutabilityRule([
+  'type',
+  'region',
+]);
 
 /** Type and purpose determine which extension handles it, and how. */
-export const immutableOperatingSystemConfigFields: Rule<ExtensionState> = immutable([
+export const immutableOperatingSystemConfigFields: Rule<ExtensionState> = createImmutabilityRule([
   'type',
   'purpose',
 ]);
 
 const architectures: readonly unknown[] = ['amd64', 'arm64'];
 
-const emptyString = (
+/** Reports a field that is missing, empty or not a string. */
+const requireString = (
   parent: unknown,
   path: FieldPath,
   ...names: readonly string[]
@@ -141,23 +141,21 @@ const emptyString = (
     : [required(path.child(...names), undefined, { field: names.join('.') })];
 };
 
-const poolFindings = (pool: unknown, index: number): readonly Finding[] => {
+const checkWorkerPool = (pool: unknown, index: number): readonly Finding[] => {
   const path = fieldPath('spec', 'pools').index(index);
-  const architecture = memberAt(pool, 'architecture');
-  return [
-    ...emptyString(pool, path, 'machineType'),
-    ...emptyString(pool, path, 'machineImage', 'name'),
-    ...emptyString(pool, path, 'machineImage', 'version'),
-    ...emptyString(pool, path, 'name'),
-    ...(architecture === undefined || architectures.includes(architecture)
-      ? []
-      : [
-          notSupported(path.child('architecture'), architecture, {
-            value: architecture,
-            supported: architectures,
-          }),
-        ]),
+  const findings = [
+    ...requireString(pool, path, 'machineType'),
+    ...requireString(pool, path, 'machineImage', 'name'),
+    ...requireString(pool, path, 'machineImage', 'version'),
+    ...requireString(pool, path, 'name'),
   ];
+
+  const architecture = memberAt(pool, 'architecture');
+  if (architecture !== undefined && !architectures.includes(architecture)) {
+    const params = { value: architecture, supported: architectures };
+    findings.push(notSupported(path.child('architecture'), architecture, params));
+  }
+  return findings;
 };
 
 /**
@@ -173,13 +171,14 @@ export const workerFields: Rule<ExtensionState> = {
   source: 'ValidateWorker of the extensions API',
   messages: { 'V-EXT-02': 'must be set to a supported value' },
   check: ({ current: { spec } }) => [
-    ...emptyString(spec, fieldPath('spec'), 'type'),
-    ...emptyString(spec, fieldPath('spec'), 'region'),
-    ...emptyString(spec, fieldPath('spec'), 'secretRef', 'name'),
-    ...entriesOf(memberAt(spec, 'pools')).flatMap(poolFindings),
+    ...requireString(spec, fieldPath('spec'), 'type'),
+    ...requireString(spec, fieldPath('spec'), 'region'),
+    ...requireString(spec, fieldPath('spec'), 'secretRef', 'name'),
+    ...entriesOf(memberAt(spec, 'pools')).flatMap(checkWorkerPool),
   ],
 };
 
+/** Reports each field that is missing. An empty string counts as present. */
 const requireFields = (
   parent: unknown,
   path: FieldPath,
@@ -190,35 +189,36 @@ const requireFields = (
     .map((name) => required(path.child(name), undefined, { field: name }));
 
 const specPath = fieldPath('spec');
-const updatePath = fieldPath('status', 'inPlaceUpdates', 'osUpdate');
+const osUpdatePath = fieldPath('status', 'inPlaceUpdates', 'osUpdate');
 
-const specFindings = ({ current: { spec }, settings }: ExtensionState): readonly Finding[] => {
+const checkTargetVersions = ({
+  current: { spec },
+  settings,
+}: ExtensionState): readonly Finding[] => {
   const section = memberAt(spec, 'inPlaceUpdates');
-  const shipped =
-    section === undefined
-      ? []
-      : requireFields(section, specPath.child('inPlaceUpdates'), [
-          'kubelet',
-          'operatingSystemVersion',
-        ]);
-  const gepNames = ['osVersion', 'kubeletVersion'];
-  const isGep =
-    settings.vocabulary === 'gep' &&
-    section === undefined &&
-    gepNames.some((name) => memberAt(spec, name) !== undefined);
-  return [...shipped, ...(isGep ? requireFields(spec, specPath, gepNames) : [])];
+  if (section !== undefined) {
+    return requireFields(section, specPath.child('inPlaceUpdates'), [
+      'kubelet',
+      'operatingSystemVersion',
+    ]);
+  }
+  if (settings.vocabulary !== 'gep') return [];
+
+  // GEP-0031 has no section, and puts the two versions directly into the spec.
+  const gepFields = ['osVersion', 'kubeletVersion'];
+  const asksForUpdate = gepFields.some((name) => memberAt(spec, name) !== undefined);
+  return asksForUpdate ? requireFields(spec, specPath, gepFields) : [];
 };
 
-const statusFindings = ({ current: { object } }: ExtensionState): readonly Finding[] => {
-  const given = memberAt(object, 'status', 'inPlaceUpdates', 'osUpdate');
-  if (given === undefined) return [];
-  // GEP-0031 shows a list.
-  if (Array.isArray(given)) {
-    return given.flatMap((each, index) =>
-      requireFields(each, updatePath.index(index), ['command']),
-    );
-  }
-  return requireFields(given, updatePath, ['command']);
+const checkOsUpdateCommand = ({ current: { object } }: ExtensionState): readonly Finding[] => {
+  const osUpdate = memberAt(object, 'status', 'inPlaceUpdates', 'osUpdate');
+  if (osUpdate === undefined) return [];
+
+  // Gardener's releases have one object here, and GEP-0031 has a list of them.
+  if (!Array.isArray(osUpdate)) return requireFields(osUpdate, osUpdatePath, ['command']);
+  return osUpdate.flatMap((entry, index) =>
+    requireFields(entry, osUpdatePath.index(index), ['command']),
+  );
 };
 
 /**
@@ -234,17 +234,17 @@ export const inPlaceSectionComplete: Rule<ExtensionState> = {
   source: 'CustomResourceDefinition operatingsystemconfigs.extensions.gardener.cloud',
   since: '1.113',
   messages: { 'V-EXT-01': 'must be set' },
-  check: (state) => [...specFindings(state), ...statusFindings(state)],
+  check: (state) => [...checkTargetVersions(state), ...checkOsUpdateCommand(state)],
 };
 
-/** A Worker: no rule about strategies, versions or in-place sections. */
+/** The rules for a Worker. Its update strategies and versions are checked on the Shoot instead. */
 export const workerRules: readonly Block<ExtensionState>[] = [
   [readable],
   [unchangedInDeletion, immutableWorkerFields],
   [workerFields],
 ];
 
-/** An OperatingSystemConfig. */
+/** The rules for an OperatingSystemConfig. */
 export const operatingSystemConfigRules: readonly Block<ExtensionState>[] = [
   [readable],
   [unchangedInDeletion, immutableOperatingSystemConfigFields],

@@ -1,4 +1,5 @@
-// The check at the door: whether each argument can be an object of its kind at all.
+// Checks the arguments of this package's functions before any rule runs: a Shoot must be a Shoot,
+// and a profile must be usable for that Shoot.
 import { kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
 import { memberAt, textOf } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
@@ -9,37 +10,41 @@ import { kindError } from './structure.js';
 /** An error for each argument that cannot be of this kind. Its field is the argument's name. */
 export const kindErrors = (
   kind: string,
-  given: Readonly<Record<string, unknown>>,
+  argumentsByName: Readonly<Record<string, unknown>>,
 ): readonly FieldError[] =>
-  Object.entries(given).flatMap(([name, value]) => {
+  Object.entries(argumentsByName).flatMap(([name, value]) => {
     const problem = kindProblem(value, kind);
     return problem === undefined ? [] : [kindError(name, problem)];
   });
 
-const notMerged =
+const expectedMergedProfile =
   'merged with its parent: pass the NamespacedCloudProfile once it has a status.cloudProfileSpec, or mergeCloudProfile(parent, namespaced)';
 
-/** The profile that a Shoot is held against, or why the argument `cloudProfile` cannot be used. */
-export function readProfile(given: unknown): {
+/** The profile that a request is checked against. It can be used only if there are no errors. */
+interface ProfileReading {
   readonly cloudProfile: unknown;
   readonly errors: readonly FieldError[];
-} {
-  const cloudProfile = offeredProfile(given) ?? undefined;
-  const isNamespaced = memberAt(cloudProfile, 'kind') === 'NamespacedCloudProfile';
+}
+
+/** Reads the argument `cloudProfile`, which may also be a stored NamespacedCloudProfile. */
+export function readProfile(argument: unknown): ProfileReading {
+  const cloudProfile = offeredProfile(argument) ?? undefined;
+  // `offeredProfile` keeps this kind only if Gardener has not merged the profile with its parent.
+  const isUnmerged = memberAt(cloudProfile, 'kind') === 'NamespacedCloudProfile';
   return {
     cloudProfile,
-    errors: isNamespaced
-      ? [kindError('cloudProfile', notMerged)]
+    errors: isUnmerged
+      ? [kindError('cloudProfile', expectedMergedProfile)]
       : kindErrors('CloudProfile', { cloudProfile }),
   };
 }
 
-/** {@link readProfile}, with the errors of the two Shoots too. */
+/** Reads the profile as {@link readProfile} does, and also checks the kinds of both Shoots. */
 export function readRequest({
   shoot,
   old,
   cloudProfile,
-}: Partial<Record<'shoot' | 'old' | 'cloudProfile', unknown>>) {
+}: Partial<Record<'shoot' | 'old' | 'cloudProfile', unknown>>): ProfileReading {
   const profile = readProfile(cloudProfile);
   return {
     cloudProfile: profile.cloudProfile,
@@ -47,11 +52,11 @@ export function readRequest({
   };
 }
 
-/** Says so if the Shoot names another profile. Undefined if either has no name. */
+/** Returns a warning if the Shoot names another profile than the one that was passed. */
 export function otherProfile(shoot: ShootView, profile: unknown): string | undefined {
-  const wanted = readProfileReference(shoot).name;
-  const given = textOf(memberAt(profile, 'metadata', 'name'));
-  return wanted && given && wanted !== given
-    ? `the Shoot uses profile ${wanted}, not ${given}`
-    : undefined;
+  const referencedName = readProfileReference(shoot).name;
+  const passedName = textOf(memberAt(profile, 'metadata', 'name'));
+  if (!referencedName || !passedName) return undefined;
+  if (referencedName === passedName) return undefined;
+  return `the Shoot uses profile ${referencedName}, not ${passedName}`;
 }

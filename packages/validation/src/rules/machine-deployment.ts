@@ -1,3 +1,5 @@
+// Rules for a MachineDeployment. They follow the validation of machine-controller-manager, which
+// also reports some malformed values as Required rather than Invalid.
 import {
   createReader,
   memberAt,
@@ -23,12 +25,12 @@ import { readable } from './structure.js';
 export interface MachineDeploymentState extends InputProblems {
   readonly settings: Settings;
   readonly replicas: unknown;
-  /** Empty when absent. */
+  /** The value of `spec.strategy.type`, or an empty string if that is absent. */
   readonly strategy: string;
   readonly isInPlace: boolean;
   /**
-   * Whether the strategy's own section, `rollingUpdate` or `inPlaceUpdate`, is absent. The bounds
-   * are read from it.
+   * Whether the strategy's own section, `rollingUpdate` or `inPlaceUpdate`, is absent. That section
+   * holds the two bounds, `maxSurge` and `maxUnavailable`.
    */
   readonly lacksSection?: boolean;
   readonly maxSurge: unknown;
@@ -40,40 +42,39 @@ export interface MachineDeploymentState extends InputProblems {
   readonly className: string;
 }
 
-const spec = fieldPath('spec');
+const specPath = fieldPath('spec');
+const strategyPath: FieldPath = specPath.child('strategy', 'type');
+const inPlacePath: FieldPath = specPath.child('strategy', 'inPlaceUpdate');
 
-const strategyPath: FieldPath = spec.child('strategy', 'type');
-const inPlacePath: FieldPath = spec.child('strategy', 'inPlaceUpdate');
-
-/** Context for rules about a MachineDeployment of any shape. */
+/** Builds what the rules look at, from an unchecked MachineDeployment. */
 export function machineDeploymentState(
   machineDeployment: unknown,
   options: ValidationOptions,
 ): MachineDeploymentState {
   const read = createReader();
-  const given = read.object(memberAt(membersOf(machineDeployment), 'spec'), spec);
-  const strategy = read.text(given, spec, 'strategy', 'type') ?? '';
+  const spec = read.object(memberAt(membersOf(machineDeployment), 'spec'), specPath);
+  const strategy = read.text(spec, specPath, 'strategy', 'type') ?? '';
   const section = read.members(
-    given,
     spec,
+    specPath,
     'strategy',
     strategy === 'RollingUpdate' ? 'rollingUpdate' : 'inPlaceUpdate',
   );
-  const text = (...names: readonly string[]): string =>
-    read.text(given, spec, 'template', 'spec', 'class', ...names) ?? '';
+  const readClassField = (...names: readonly string[]): string =>
+    read.text(spec, specPath, 'template', 'spec', 'class', ...names) ?? '';
   return {
     settings: resolveSettings(options),
-    replicas: memberAt(given, 'replicas'),
+    replicas: memberAt(spec, 'replicas'),
     strategy,
     isInPlace: strategy === 'InPlaceUpdate',
     lacksSection: section === undefined,
     maxSurge: memberAt(section, 'maxSurge'),
     maxUnavailable: memberAt(section, 'maxUnavailable'),
     orchestrationType: memberAt(section, 'orchestrationType'),
-    matchLabels: membersOf(read.members(given, spec, 'selector', 'matchLabels')),
-    templateLabels: membersOf(read.members(given, spec, 'template', 'metadata', 'labels')),
-    classKind: text('kind'),
-    className: text('name'),
+    matchLabels: membersOf(read.members(spec, specPath, 'selector', 'matchLabels')),
+    templateLabels: membersOf(read.members(spec, specPath, 'template', 'metadata', 'labels')),
+    classKind: readClassField('kind'),
+    className: readClassField('name'),
     defects: read.defects(),
     contradictions: [],
   };
@@ -86,10 +87,11 @@ export const replicas: Rule<MachineDeploymentState> = {
   condition: 'Required at spec.replicas when it is negative or not an integer.',
   source: 'machine-controller-manager ValidateMachineDeployment',
   messages: { 'V-MD-06': 'must be a non-negative integer' },
-  check: ({ replicas: given }) =>
-    given === undefined || (typeof given === 'number' && Number.isSafeInteger(given) && given >= 0)
-      ? []
-      : [required(fieldPath('spec', 'replicas'), given, { replicas: given })],
+  check({ replicas: count }) {
+    if (count === undefined) return [];
+    const isValid = typeof count === 'number' && Number.isSafeInteger(count) && count >= 0;
+    return isValid ? [] : [required(fieldPath('spec', 'replicas'), count, { replicas: count })];
+  },
 };
 
 /** machine-controller-manager does not reconcile a deployment with an unknown strategy. */
@@ -107,28 +109,29 @@ export const knownStrategy: Rule<MachineDeploymentState> = {
       : [invalid(strategyPath, strategy, { strategy })],
 };
 
-/** The number of machines that a bound means; NaN if it is neither a number nor a percentage. */
-const countMachines = (given: unknown, total: unknown): number => {
-  if (typeof given === 'number') return given;
-  if (typeof given !== 'string' || !/^[+-]?\d{1,1000}%$/.test(given)) return Number.NaN;
-  return Math.ceil((Number.parseFloat(given) * (typeof total === 'number' ? total : 0)) / 100);
-};
+/** Resolves a bound to a number of machines. Returns NaN unless it is a number or a percentage. */
+function countMachines(bound: unknown, total: unknown): number {
+  if (typeof bound === 'number') return bound;
+  const isPercentage = typeof bound === 'string' && /^[+-]?\d{1,1000}%$/.test(bound);
+  if (!isPercentage) return Number.NaN;
 
-const deploymentBoundFindings = (
-  path: FieldPath,
-  bound: string,
-  given: unknown,
+  const totalMachines = typeof total === 'number' ? total : 0;
+  return Math.ceil((Number.parseFloat(bound) * totalMachines) / 100);
+}
+
+const isInt32 = (value: number): boolean =>
+  Number.isInteger(value) && value >= -(2 ** 31) && value < 2 ** 31;
+
+function checkBound(
+  section: FieldPath,
+  name: string,
+  value: unknown,
   total: unknown,
-): readonly Finding[] => {
-  const machines = countMachines(given, total);
-  if (Number.isInteger(machines) && machines >= -(2 ** 31) && machines < 2 ** 31) return [];
-  return [
-    required(path.child(bound), given, {
-      problem: given === undefined ? 'missing' : 'form',
-      bound,
-    }),
-  ];
-};
+): readonly Finding[] {
+  if (isInt32(countMachines(value, total))) return [];
+  const problem = value === undefined ? 'missing' : 'form';
+  return [required(section.child(name), value, { problem, bound: name })];
+}
 
 /** The bounds have no default. They are required even for manual updates, which ignore them. */
 export const inPlaceBounds: Rule<MachineDeploymentState> = {
@@ -152,8 +155,8 @@ export const inPlaceBounds: Rule<MachineDeploymentState> = {
     const path = isInPlace ? inPlacePath : fieldPath('spec', 'strategy', 'rollingUpdate');
     if (lacksSection) return [required(path, undefined, { problem: 'section', strategy })];
     return [
-      ...deploymentBoundFindings(path, 'maxUnavailable', maxUnavailable, total),
-      ...deploymentBoundFindings(path, 'maxSurge', maxSurge, total),
+      ...checkBound(path, 'maxUnavailable', maxUnavailable, total),
+      ...checkBound(path, 'maxSurge', maxSurge, total),
     ];
   },
 };
@@ -171,17 +174,15 @@ export const orchestrationType: Rule<MachineDeploymentState> = {
     'V-MD-03/vocabulary':
       'must be Auto or Manual: {value} is the spelling of GEP-0031, which counts only if the option vocabulary is gep',
   },
-  check: ({ isInPlace, lacksSection, orchestrationType: given, settings }) => {
-    const isOfProposal = given === 'auto' || given === 'manual';
-    const isKnown =
-      given === 'Auto' || given === 'Manual' || (isOfProposal && settings.vocabulary === 'gep');
-    if (!isInPlace || lacksSection || isKnown) return [];
-    return [
-      invalid(inPlacePath.child('orchestrationType'), given ?? '', {
-        value: given ?? '',
-        ...(isOfProposal && { problem: 'vocabulary' }),
-      }),
-    ];
+  check({ isInPlace, lacksSection, orchestrationType: type, settings }) {
+    if (!isInPlace || lacksSection) return [];
+    if (type === 'Auto' || type === 'Manual') return [];
+    const isGepSpelling = type === 'auto' || type === 'manual';
+    if (isGepSpelling && settings.vocabulary === 'gep') return [];
+
+    const value = type ?? '';
+    const params = isGepSpelling ? { value, problem: 'vocabulary' } : { value };
+    return [invalid(inPlacePath.child('orchestrationType'), value, params)];
   },
 };
 
@@ -215,10 +216,10 @@ export const machineClass: Rule<MachineDeploymentState> = {
   messages: { 'V-MD-05': 'must be set' },
   check: ({ classKind, className }) => {
     const path = fieldPath('spec', 'template', 'spec', 'class');
-    return [
-      ...(classKind === '' ? [required(path.child('kind'))] : []),
-      ...(className === '' ? [required(path.child('name'))] : []),
-    ];
+    const findings: Finding[] = [];
+    if (classKind === '') findings.push(required(path.child('kind')));
+    if (className === '') findings.push(required(path.child('name')));
+    return findings;
   },
 };
 
@@ -233,15 +234,18 @@ export const boundsMakeSense: Rule<MachineDeploymentState> = {
   source: 'this project; closes a gap of the machine-controller-manager validation',
   strict: true,
   messages: { 'STRICT-06/negative': 'must not be negative' },
-  check: ({ isInPlace, maxSurge, maxUnavailable }) =>
-    Object.entries({ maxUnavailable, maxSurge })
-      .filter(([, given]) => isInPlace && countMachines(given, 100) < 0)
-      .map(([bound, given]) =>
-        invalid(inPlacePath.child(bound), given, { problem: 'negative', bound }),
-      ),
+  check({ isInPlace, maxSurge, maxUnavailable }) {
+    if (!isInPlace) return [];
+    // A total of 100 keeps the sign of a percentage, even in a deployment without replicas.
+    return Object.entries({ maxUnavailable, maxSurge })
+      .filter(([, value]) => countMachines(value, 100) < 0)
+      .map(([bound, value]) =>
+        invalid(inPlacePath.child(bound), value, { problem: 'negative', bound }),
+      );
+  },
 };
 
-/** A MachineDeployment by itself. */
+/** The rules for a MachineDeployment. */
 export const machineDeploymentRules: readonly Block<MachineDeploymentState>[] = [
   [readable],
   [

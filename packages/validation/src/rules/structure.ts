@@ -1,3 +1,5 @@
+// Checks that an object has the fields and types of its kind. The api package finds the problems,
+// and this file turns them into errors with advice.
 import { nearestName, type schemas } from '@gardener-inplace/api';
 import { check, checkShoot, type StructureProblem } from '@gardener-inplace/api/check';
 import { kindProblem, own } from '@gardener-inplace/api/helpers';
@@ -69,124 +71,6 @@ export const knownStructure: Omit<Rule<never>, 'check'> = {
   },
 };
 
-const typeNames: Readonly<Record<string, string>> = {
-  object: 'an object',
-  array: 'a list',
-  string: 'a string',
-  boolean: 'true or false',
-  integer: 'an integer',
-  number: 'a number',
-  time: 'a time such as 2026-01-02T03:04:05Z',
-  duration: 'a duration such as 1h20m',
-  quantity: 'a quantity such as 500m or 2Gi',
-};
-
-/** Fields of an InPlacePool for which quotes would only lead to the next error. */
-const formatHints: Readonly<Record<string, string>> = {
-  'spec.reboot': 'write Always, IfRequired or Never',
-  'spec.kubernetesVersion': 'write all three numbers, as in 1.34.3',
-  'spec.interval': 'add a unit, as in 5m',
-};
-
-/** Advice for common YAML mistakes. */
-function typeHint(value: unknown, type: string): string | undefined {
-  if (type === 'string' && (typeof value === 'number' || typeof value === 'boolean')) {
-    return 'put it in quotes';
-  }
-  if (type === 'array' && value !== null) return 'start each item with "- "';
-  const literal = { boolean: /^(true|false)$/i, integer: /^-?\d+$/, number: /^-?\d+(\.\d+)?$/ }[
-    type
-  ];
-  return typeof value === 'string' && literal?.test(value) ? 'remove the quotes' : undefined;
-}
-
-const fieldName = /^[A-Za-z]\w*$/;
-
-const formatFieldPath = ({ path }: Pick<StructureProblem, 'path'>): string =>
-  path
-    .map((step, depth) => {
-      if (typeof step === 'object') return `[${step.key}]`;
-      if (typeof step === 'number' || !fieldName.test(step)) return `[${step}]`;
-      return depth === 0 ? step : `.${step}`;
-    })
-    .join('');
-
-function explain({
-  problem,
-  path,
-  value,
-  expected = [],
-  limit = 0,
-}: StructureProblem): [ErrorType, Params, (string | undefined)?] {
-  switch (problem) {
-    case 'missing':
-      return ['Required', {}];
-    case 'unknown': {
-      const name = path.at(-1) as string;
-      const suggestion = nearestName(name, expected);
-      return suggestion === undefined
-        ? ['Invalid', { name }, 'check its spelling and indentation']
-        : ['Invalid', { name, suggestion }, `did you mean ${suggestion}?`];
-    }
-    case 'type':
-      return [
-        'Invalid',
-        { expected: expected.map((type) => typeNames[type]).join(' or ') },
-        own(formatHints, formatFieldPath({ path })) ?? typeHint(value, expected.join()),
-      ];
-    case 'enum':
-      return ['NotSupported', { supported: expected }];
-    case 'range':
-      return ['Invalid', { comparison: Number(value) > limit ? 'at most' : 'at least', limit }];
-    case 'size':
-      return ['Invalid', { limit }];
-  }
-}
-
-function toStructureError(kind: string, structureProblem: StructureProblem): FieldError {
-  const [type, details, hint] = explain(structureProblem);
-  const params = { problem: structureProblem.problem, ...details };
-  const message = describe(
-    knownStructure.id,
-    params,
-    knownStructure.sentence,
-    knownStructure.messages,
-  );
-  return {
-    rule: knownStructure.id,
-    type,
-    field: formatFieldPath(structureProblem) || kind,
-    ...(structureProblem.value === undefined ? {} : { value: structureProblem.value }),
-    detail: hint === undefined ? message : `${message}: ${hint}`,
-    params,
-  };
-}
-
-/** @param expected what the whole argument must be */
-export const kindError = (field: string, expected: string): FieldError => ({
-  rule: 'STRUCTURE-01',
-  type: 'Invalid',
-  field,
-  detail: `must be ${expected}`,
-  params: { problem: 'type', expected },
-});
-
-/**
- * A schema takes a promise for an empty object. Its own errors about the whole object or its `kind`
- * say enough.
- */
-function toErrors(
-  kind: string,
-  object: unknown,
-  problems: readonly StructureProblem[],
-): readonly FieldError[] {
-  const isReported = problems.some(({ path }) => path.length === 0 || path[0] === 'kind');
-  const problem = isReported ? undefined : kindProblem(object, kind);
-  return problem === undefined
-    ? problems.map((each) => toStructureError(kind, each))
-    : [kindError(kind, problem)];
-}
-
 /**
  * Checks that an object has the fields and types of its kind, as of Gardener v1.155. Call it before
  * the rules, which treat a field of the wrong type as absent. Times may be Dates. Returns at most
@@ -214,3 +98,133 @@ export function checkShootStructure(
 ): readonly FieldError[] {
   return toErrors('Shoot', object, checkShoot(object, options?.unknownFields ?? 'error'));
 }
+
+/**
+ * Turns problems into errors. A schema takes a promise for an empty object, so such an argument
+ * gets one error that names the mistake. That is not needed if the schema has already rejected the
+ * whole object or its `kind`.
+ */
+function toErrors(
+  kind: string,
+  object: unknown,
+  problems: readonly StructureProblem[],
+): readonly FieldError[] {
+  const isKindRejected = problems.some(({ path }) => path.length === 0 || path[0] === 'kind');
+  const problem = isKindRejected ? undefined : kindProblem(object, kind);
+  return problem === undefined
+    ? problems.map((each) => toStructureError(kind, each))
+    : [kindError(kind, problem)];
+}
+
+/** Builds the error for an argument that is not of its kind. `expected` follows "must be". */
+export const kindError = (field: string, expected: string): FieldError => ({
+  rule: 'STRUCTURE-01',
+  type: 'Invalid',
+  field,
+  detail: `must be ${expected}`,
+  params: { problem: 'type', expected },
+});
+
+function toStructureError(kind: string, structureProblem: StructureProblem): FieldError {
+  const { problem, path, value } = structureProblem;
+  const { id, sentence, messages } = knownStructure;
+  const { type, details, hint } = explain(structureProblem);
+  const params = { problem, ...details };
+  const message = describe(id, params, sentence, messages);
+  return {
+    rule: id,
+    type,
+    // A problem of the whole object has an empty path.
+    field: formatFieldPath(path) || kind,
+    ...(value === undefined ? {} : { value }),
+    detail: hint === undefined ? message : `${message}: ${hint}`,
+    params,
+  };
+}
+
+interface Explanation {
+  readonly type: ErrorType;
+  /** The parameters of the problem's message. */
+  readonly details?: Params;
+  /** Advice that follows the message. */
+  readonly hint?: string | undefined;
+}
+
+function explain(structureProblem: StructureProblem): Explanation {
+  const { problem, path, value, expected = [], limit = 0 } = structureProblem;
+  switch (problem) {
+    case 'missing':
+      return { type: 'Required' };
+    case 'unknown': {
+      const name = path.at(-1) as string;
+      const suggestion = nearestName(name, expected);
+      return suggestion === undefined
+        ? { type: 'Invalid', details: { name }, hint: 'check its spelling and indentation' }
+        : { type: 'Invalid', details: { name, suggestion }, hint: `did you mean ${suggestion}?` };
+    }
+    case 'type':
+      return {
+        type: 'Invalid',
+        details: { expected: expected.map((type) => typeNames[type]).join(' or ') },
+        hint: own(formatHints, formatFieldPath(path)) ?? findYamlHint(value, expected.join()),
+      };
+    case 'enum':
+      return { type: 'NotSupported', details: { supported: expected } };
+    case 'range': {
+      const comparison = Number(value) > limit ? 'at most' : 'at least';
+      return { type: 'Invalid', details: { comparison, limit } };
+    }
+    case 'size':
+      return { type: 'Invalid', details: { limit } };
+  }
+}
+
+const typeNames: Readonly<Record<string, string>> = {
+  object: 'an object',
+  array: 'a list',
+  string: 'a string',
+  boolean: 'true or false',
+  integer: 'an integer',
+  number: 'a number',
+  time: 'a time such as 2026-01-02T03:04:05Z',
+  duration: 'a duration such as 1h20m',
+  quantity: 'a quantity such as 500m or 2Gi',
+};
+
+/**
+ * Advice for three fields of an InPlacePool. It replaces "put it in quotes", which would only lead
+ * to the next error there.
+ */
+const formatHints: Readonly<Record<string, string>> = {
+  'spec.reboot': 'write Always, IfRequired or Never',
+  'spec.kubernetesVersion': 'write all three numbers, as in 1.34.3',
+  'spec.interval': 'add a unit, as in 5m',
+};
+
+/** Matches a string that YAML would read as the given type if it had no quotes. */
+const literalPatterns: Readonly<Record<string, RegExp>> = {
+  boolean: /^(true|false)$/i,
+  integer: /^-?\d+$/,
+  number: /^-?\d+(\.\d+)?$/,
+};
+
+/** Returns advice if a common YAML mistake explains why a value does not have the expected type. */
+function findYamlHint(value: unknown, expectedType: string): string | undefined {
+  const isNumberOrBoolean = typeof value === 'number' || typeof value === 'boolean';
+  if (expectedType === 'string' && isNumberOrBoolean) return 'put it in quotes';
+  if (expectedType === 'array' && value !== null) return 'start each item with "- "';
+  const isQuotedLiteral = typeof value === 'string' && literalPatterns[expectedType]?.test(value);
+  return isQuotedLiteral ? 'remove the quotes' : undefined;
+}
+
+const fieldName = /^[A-Za-z]\w*$/;
+
+/** Prints a path as Kubernetes does, such as `spec.workers[0].labels[app]`. */
+const formatFieldPath = (path: StructureProblem['path']): string =>
+  path
+    .map((step, depth) => {
+      if (typeof step === 'object') return `[${step.key}]`;
+      if (typeof step === 'number' || !fieldName.test(step)) return `[${step}]`;
+      return depth === 0 ? step : `.${step}`;
+    })
+    .join('');

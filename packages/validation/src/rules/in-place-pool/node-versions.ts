@@ -1,16 +1,16 @@
-// Whether a node may take the Kubernetes version of its InPlacePool. Each message is the cause, a
-// semicolon, and what to do.
+// Rules that decide whether a node may get the Kubernetes version of its InPlacePool. Each message
+// has the cause, a semicolon and the remedy, because `reviewInPlacePool` splits it there.
 import { orderVersions, parseVersion, minorSkipResult } from '@gardener-inplace/api';
 import { type Block, fieldPath, forbidden, type Params, type Rule } from '../../rule.js';
 
-/** The versions around one node. Suffixes of vendors, such as `+k3s1`, never count. */
+/** The versions that matter for one node. Suffixes of vendors, such as `+k3s1`, never count. */
 export interface NodeVersions {
-  /** The pool's. */
+  /** The Kubernetes version that the pool asks for. */
   readonly version: string;
-  /** The node's, or undefined if it is unreadable. It differs from the pool's. */
+  /** The node's kubelet version, or undefined if it is unreadable. It differs from `version`. */
   readonly kubelet: string | undefined;
   readonly isControlPlane: boolean;
-  /** The oldest API server's, or undefined if it is unknown. */
+  /** The version of the oldest API server, or undefined if it is unknown. */
   readonly server: string | undefined;
 }
 
@@ -21,13 +21,17 @@ const refuse = ({ version, kubelet, server }: NodeVersions, params?: Params) => 
   forbidden(kubernetesVersionPath, version, { version, kubelet, server, ...params }),
 ];
 
-/** `1.35` for `1.34.3` and one step. */
-function minorAfter(text: string | undefined, steps: number): string {
+/**
+ * Returns the minor version that is `steps` later, such as `1.35` for `1.34.3` and one step. An
+ * unreadable version gives an empty string.
+ */
+function addMinors(text: string | undefined, steps: number): string {
   const version = parseVersion(text ?? '');
   return version.ok ? `${version.value.major}.${version.value.minor + steps}` : '';
 }
 
-const isLater = (a: string, b: string | undefined): boolean => {
+/** Whether `a` is later than `b`. An unreadable version gives true, so that the node is refused. */
+const mayBeLater = (a: string, b: string | undefined): boolean => {
   const order = orderVersions(a, b ?? '');
   return !order.ok || order.value > 0;
 };
@@ -56,7 +60,7 @@ export const noNodeDowngrade: Rule<NodeVersions> = {
     'V-POOL-10':
       '{version} would downgrade the kubelet from {kubelet}; raise the version, or take the node out of the pool',
   },
-  check: (node) => (isLater(node.kubelet ?? '', node.version) ? refuse(node) : []),
+  check: (node) => (mayBeLater(node.kubelet ?? '', node.version) ? refuse(node) : []),
 };
 
 /** Migrations of stored state are tested only from one minor to the next. */
@@ -70,8 +74,10 @@ export const noNodeMinorSkip: Rule<NodeVersions> = {
     'V-POOL-11': '{version} would skip a minor version from {kubelet}; update to {next} first',
   },
   check(node) {
-    const skips = minorSkipResult(node.kubelet ?? '', node.version);
-    return skips.ok && !skips.value ? [] : refuse(node, { next: minorAfter(node.kubelet, 1) });
+    const skipsMinor = minorSkipResult(node.kubelet ?? '', node.version);
+    return skipsMinor.ok && !skipsMinor.value
+      ? []
+      : refuse(node, { next: addMinors(node.kubelet, 1) });
   },
 };
 
@@ -92,16 +98,17 @@ export const notAheadOfApiServer: Rule<NodeVersions> = {
       '{version} is too new for a control plane that still runs {server}; update the control plane to {needed} first',
   },
   check(node) {
-    const lead = node.isControlPlane ? 1 : 0;
+    // A control plane node updates its own API server too, so it may be one minor ahead.
+    const allowedLead = node.isControlPlane ? 1 : 0;
     if (node.server === undefined) return refuse(node, { problem: 'unknown' });
-    const isAhead = isLater(minorAfter(node.version, 0), minorAfter(node.server, lead));
+    const isAhead = mayBeLater(addMinors(node.version, 0), addMinors(node.server, allowedLead));
     return isAhead
-      ? refuse(node, { problem: 'behind', needed: minorAfter(node.version, -lead) })
+      ? refuse(node, { problem: 'behind', needed: addMinors(node.version, -allowedLead) })
       : [];
   },
 };
 
-/** At most one of them fails. */
+/** The rules for one node. At most one fails, because a `decisive` rule ends the run. */
 export const nodeVersionRules: Block<NodeVersions> = [
   readableKubeletVersion,
   noNodeDowngrade,

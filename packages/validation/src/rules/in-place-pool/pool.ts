@@ -1,5 +1,5 @@
-// What an InPlacePool may ask of the controller, of other pools, and while its rollout runs. If a
-// rule fails, no node of the pool starts.
+// Rules for what an InPlacePool may ask of the controller, how it may depend on other pools, and
+// what may change during its rollout. If a rule fails, no node of the pool starts.
 import { type InPlacePool, marks } from '@gardener-inplace/api';
 import {
   isSafeInCode,
@@ -19,6 +19,7 @@ import {
 } from '../../rule.js';
 import { collect, type Findings } from '../field-checks.js';
 import {
+  commandFields,
   type InPlacePoolState,
   poolCommands,
   poolInterval,
@@ -26,18 +27,24 @@ import {
   poolWithinBounds,
 } from './form.js';
 
-const spec = fieldPath('spec');
+const specPath = fieldPath('spec');
 const source = 'this project';
 
-const inActions = (
-  { spec: { policy } }: InPlacePool,
-  check: (action: unknown, path: FieldPath) => Findings,
-): Findings =>
-  collect(['checks', 'hooks'], (list) =>
-    collect(entriesOf(memberAt(policy, list)).slice(0, 100), (action, index) =>
-      check(action, spec.child('policy', list).index(index)),
-    ),
-  );
+/** Limits the work on a huge policy, whose size these rules do not check. */
+const maxCheckedActions = 100;
+
+/** Runs a function on each action of the pool's policy. An action is a check or a hook. */
+function checkActions(
+  pool: InPlacePool,
+  checkAction: (action: unknown, path: FieldPath) => Findings,
+): Findings {
+  return collect(['checks', 'hooks'], (list) => {
+    const actions = entriesOf(memberAt(pool.spec.policy, list)).slice(0, maxCheckedActions);
+    return collect(actions, (action, index) =>
+      checkAction(action, specPath.child('policy', list).index(index)),
+    );
+  });
+}
 
 /** The right to write a pool must not give the controller's own permissions, files or token. */
 export const noControllerCommands: Rule<InPlacePoolState> = {
@@ -50,7 +57,7 @@ export const noControllerCommands: Rule<InPlacePoolState> = {
     'V-POOL-05/secretDirectory': "a pool reads none of the controller's files: use secret",
   },
   check: ({ pool }) =>
-    inActions(pool, (action, path) =>
+    checkActions(pool, (action, path) =>
       collect(['command', 'secretDirectory'], (key) =>
         memberAt(action, key) === undefined
           ? []
@@ -71,22 +78,13 @@ export const ownSecretsOnly: Rule<InPlacePoolState> = {
       "must be in the controller's namespace: move the Secret there, and write {namespace}/NAME",
   },
   check: ({ pool, namespace }) =>
-    inActions(pool, (action, path) => {
+    checkActions(pool, (action, path) => {
       const secret = memberAt(action, 'secret');
-      const isOwn =
-        secret === undefined ||
-        namespace === undefined ||
-        textOf(secret)?.startsWith(`${namespace}/`) === true;
-      return isOwn ? [] : [forbidden(path.child('secret'), secret, { namespace })];
+      if (secret === undefined || namespace === undefined) return [];
+      const isInNamespace = textOf(secret)?.startsWith(`${namespace}/`);
+      return isInNamespace ? [] : [forbidden(path.child('secret'), secret, { namespace })];
     }),
 };
-
-function pastesTarget(command: readonly string[]): boolean {
-  const script = scriptIndex(command);
-  const hasTarget = (word: string): boolean =>
-    replaceVariables(word, (name) => (name === 'TARGET' ? '' : undefined)) !== word;
-  return command.some((word, at) => at !== script && hasTarget(word) && mayBeCode(command, at));
-}
 
 /** A query with `$NODE_NAME` matches no series, and so would pass while the node's alert fires. */
 export const replacedVariables: Rule<InPlacePoolState> = {
@@ -97,33 +95,36 @@ export const replacedVariables: Rule<InPlacePoolState> = {
   exceptions: 'A query may refer to a named group of its own. A notification only gets a warning.',
   source,
   messages: { 'V-POOL-14': '{detail}' },
-  check: ({ pool }) => [
-    ...inActions(pool, (action, path) =>
-      unreplacedVariables(memberAt(action, 'notification') === true ? {} : action).map(
-        ([field, detail]) => invalid(path.child(field), undefined, { detail }),
-      ),
-    ),
-    ...(['upToDate', 'prepare', 'apply'] as const)
-      .filter((key) => !isSafeInCode(pool.spec.target ?? '') && pastesTarget(pool.spec[key] ?? []))
-      .map((key) =>
-        invalid(spec.child(key), undefined, {
-          detail: 'may run $(TARGET) as code; use a script with "$TARGET"',
-        }),
-      ),
-  ],
+  check: ({ pool }) => [...checkActions(pool, checkVariables), ...checkTargetInCommands(pool)],
 };
 
-/** The shortest way from a pool back to this one, along `after`. */
-function wayBack(from: string, { name, others }: InPlacePoolState): readonly string[] | undefined {
-  const ways = new Map([[from, [from]]]);
-  for (const [current, way] of ways) {
-    if (current === name) return way;
-    for (const next of others.get(current)?.spec.after ?? []) {
-      if (!ways.has(next)) ways.set(next, [...way, next]);
-    }
-  }
-  return undefined;
+function checkVariables(action: unknown, path: FieldPath): Findings {
+  if (memberAt(action, 'notification') === true) return [];
+  return unreplacedVariables(action).map(([field, detail]) =>
+    invalid(path.child(field), undefined, { detail }),
+  );
 }
+
+/** Reports each command that could run the pool's target as code. */
+function checkTargetInCommands({ spec }: InPlacePool): Findings {
+  if (isSafeInCode(spec.target ?? '')) return [];
+  const detail = 'may run $(TARGET) as code; use a script with "$TARGET"';
+  return commandFields
+    .filter((field) => putsTargetIntoCode(spec[field] ?? []))
+    .map((field) => invalid(specPath.child(field), undefined, { detail }));
+}
+
+function putsTargetIntoCode(command: readonly string[]): boolean {
+  // `$(TARGET)` is not replaced in a script, so it is harmless there.
+  const script = scriptIndex(command);
+  return command.some(
+    (word, index) => index !== script && usesTarget(word) && mayBeCode(command, index),
+  );
+}
+
+/** Whether a word has `$(TARGET)` under any of its names: removing it then changes the word. */
+const usesTarget = (word: string): boolean =>
+  replaceVariables(word, (name) => (name === 'TARGET' ? '' : undefined)) !== word;
 
 /** Pools that wait for each other would never start. */
 export const noCycleOfPools: Rule<InPlacePoolState> = {
@@ -135,19 +136,32 @@ export const noCycleOfPools: Rule<InPlacePoolState> = {
     'V-POOL-07': 'makes the pool wait for itself ({cycle}): remove one of these entries',
   },
   check: (state) =>
-    collect(state.pool.spec.after ?? [], (first, index) => {
-      const way = wayBack(first, state);
-      return way
-        ? [
-            invalid(spec.child('after').index(index), first, {
-              cycle: [state.name, ...way].join(' after '),
-            }),
-          ]
-        : [];
+    collect(state.pool.spec.after ?? [], (predecessor, index) => {
+      const chain = findChainToPool(predecessor, state);
+      if (chain === undefined) return [];
+      const cycle = [state.name, ...chain].join(' after ');
+      return [invalid(specPath.child('after').index(index), predecessor, { cycle })];
     }),
 };
 
-const withoutV = (version: string | undefined): string | undefined => version?.replace(/^v/, '');
+/** Follows `spec.after` from the pool `start`. Returns the shortest chain to the reviewed pool. */
+function findChainToPool(
+  start: string,
+  { name, others }: InPlacePoolState,
+): readonly string[] | undefined {
+  // This is a breadth-first search: the loop also visits the entries that it adds to the map.
+  const chains = new Map([[start, [start]]]);
+  for (const [current, chain] of chains) {
+    if (current === name) return chain;
+    for (const next of others.get(current)?.spec.after ?? []) {
+      if (!chains.has(next)) chains.set(next, [...chain, next]);
+    }
+  }
+  return undefined;
+}
+
+const withoutLeadingV = (version: string | undefined): string | undefined =>
+  version?.replace(/^v/, '');
 
 /**
  * A second change would leave the pool with three versions, and hide whether the first one worked.
@@ -164,16 +178,20 @@ export const pendingPoolVersion: Rule<InPlacePoolState> = {
     'V-POOL-08':
       'the rollout of {pending} is not complete: set it back to {pending} and wait, or force it with the annotation {force}',
   },
-  check({ pool: { metadata, spec: given, status } }) {
+  check({ pool: { metadata, spec, status } }) {
     const pending = status?.pendingKubernetesVersion;
-    const version = given.kubernetesVersion ?? '';
-    const accepted = [pending, metadata?.annotations?.[marks.forceVersion]].map(withoutV);
-    if (!pending || accepted.includes(withoutV(version))) return [];
+    if (!pending) return [];
+
+    // An empty string means that the version was removed, here and in the annotation.
+    const version = spec.kubernetesVersion ?? '';
+    const forced = metadata?.annotations?.[marks.forceVersion];
+    const isUnchanged = withoutLeadingV(version) === withoutLeadingV(pending);
+    const isForced = withoutLeadingV(version) === withoutLeadingV(forced);
+    if (isUnchanged || isForced) return [];
+
+    const force = `${marks.forceVersion}=${version || '""'}`;
     return [
-      forbidden(spec.child('kubernetesVersion'), version || undefined, {
-        pending,
-        force: `${marks.forceVersion}=${version || '""'}`,
-      }),
+      forbidden(specPath.child('kubernetesVersion'), version || undefined, { pending, force }),
     ];
   },
 };
@@ -190,7 +208,7 @@ export const noOwnerOfPool: Rule<InPlacePoolState> = {
   messages: { 'V-POOL-13': 'the controller owns the cordons of all pools: leave it out' },
   check({ pool }) {
     const owner = memberAt(pool.spec.policy, 'owner');
-    return owner === undefined ? [] : [forbidden(spec.child('policy', 'owner'), owner)];
+    return owner === undefined ? [] : [forbidden(specPath.child('policy', 'owner'), owner)];
   },
 };
 

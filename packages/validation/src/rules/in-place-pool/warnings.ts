@@ -1,9 +1,8 @@
-// What is allowed in an InPlacePool, but probably not meant. An API server shows 120 characters of
-// a warning, so the point comes first.
+// Finds what is allowed in an InPlacePool, but probably not meant. This file covers the nodes that
+// a pool selects and its order among other pools. An API server may cut a warning after 120
+// characters, so each warning makes its point first.
 import {
   type InPlacePool,
-  type InPlacePoolSpec,
-  isRecord,
   type LabelSelector,
   marks,
   type Node,
@@ -13,14 +12,124 @@ import {
 import {
   isControlPlaneNode,
   matches,
+  nameOf,
   sameContent,
-  scriptIndex,
   selectsNode,
-  unreplacedVariables,
 } from '@gardener-inplace/api/helpers';
-import { entriesOf, memberAt, textOf } from '../../model/input.js';
+import { findActionWarnings, findCommandWarnings } from './command-warnings.js';
 import type { InPlacePoolState } from './form.js';
 
+interface Cluster {
+  readonly nodes: readonly Node[];
+  /** Whether the caller has passed every pool. If not, a pool that seems missing may exist. */
+  readonly hasAllPools: boolean;
+}
+
+/** Lists the warnings about a pool. Each begins with its field. */
+export function findPoolWarnings(
+  state: InPlacePoolState,
+  { nodes, hasAllPools }: Cluster,
+): readonly string[] {
+  return [
+    ...findSelectorWarnings(state, nodes),
+    ...(hasAllPools ? findMissingPredecessors(state) : []),
+    ...findWorkersBeforeControlPlane(state, nodes),
+    ...findCommandWarnings(state.pool.spec),
+    ...findActionWarnings(state.pool.spec),
+  ];
+}
+
+/**
+ * Warns if `matchLabels` or one of its labels has no value, which YAML reads as `null`. An API
+ * server drops such a key, and an empty selector selects every node.
+ */
+export function findLabelsWithoutValue({ spec }: InPlacePool): readonly string[] {
+  const { matchLabels } = spec.nodeSelector;
+  const hasNull = matchLabels === null || Object.values<unknown>(matchLabels ?? {}).includes(null);
+  if (!hasNull) return [];
+  return [
+    'spec.nodeSelector.matchLabels: a key without a value is dropped, so more nodes are selected',
+  ];
+}
+
+/** Names nodes in a message: `node a`, or `3 nodes (a, b, …)`. */
+export function describeNodes(nodes: readonly Node[]): string {
+  const names = nodes.map(nameOf).sort();
+  if (names.length === 1) return `node ${names[0]}`;
+  const ellipsis = names.length > 2 ? ', …' : '';
+  return `${names.length} nodes (${names.slice(0, 2).join(', ')}${ellipsis})`;
+}
+
+function findSelectorWarnings(
+  { pool, others }: InPlacePoolState,
+  nodes: readonly Node[],
+): readonly string[] {
+  const { nodeSelector } = pool.spec;
+  const matchingNodes = nodes.filter((node) => matches(nodeSelector, node.metadata?.labels ?? {}));
+  const warnings: string[] = [];
+
+  if (canAnyKubeletJoin(nodeSelector)) {
+    warnings.push(
+      'spec.nodeSelector: any kubelet can set these labels and join; use one under node-restriction.kubernetes.io/',
+    );
+  }
+  if (nodes.length > 0 && matchingNodes.length === 0) {
+    warnings.push('spec.nodeSelector: selects none of the nodes');
+  }
+
+  for (const [name, otherPool] of others) {
+    if (!haveDifferentVersions(pool, otherPool)) continue;
+    const sharedNodes = matchingNodes.filter((node) => selectsNode(otherPool, node));
+    if (sharedNodes.length > 0) {
+      warnings.push(
+        `spec.nodeSelector: ${name} names another version, so neither pool updates ${describeNodes(sharedNodes)}`,
+      );
+    } else if (sameContent(nodeSelector, otherPool.spec.nodeSelector)) {
+      warnings.push(
+        `spec.nodeSelector: ${name} has the same one and another version, so neither pool updates a node`,
+      );
+    }
+  }
+
+  const gardenerNodes = matchingNodes.filter(
+    (node) => node.metadata?.labels?.[marks.pool] !== undefined,
+  );
+  if (gardenerNodes.length > 0) {
+    warnings.push(
+      `spec.nodeSelector: nodes of Gardener's pools are left alone: ${describeNodes(gardenerNodes)}`,
+    );
+  }
+  return warnings;
+}
+
+/** Whether both pools name a readable Kubernetes version, and the two versions differ. */
+function haveDifferentVersions(a: InPlacePool, b: InPlacePool): boolean {
+  const order = orderVersions(a.spec.kubernetesVersion ?? '', b.spec.kubernetesVersion ?? '');
+  return order.ok && order.value !== 0;
+}
+
+/** Whether a kubelet can join the pool by changing the labels of its own node. */
+function canAnyKubeletJoin(selector: LabelSelector): boolean {
+  const keys = [
+    ...Object.keys(selector.matchLabels ?? {}),
+    ...(selector.matchExpressions ?? []).map(({ key }) => key),
+  ];
+  // Only a protected label that must be present keeps a kubelet out. One that must be absent does
+  // not help, because most nodes lack it anyway.
+  return keys.some(kubeletMaySet) && listRequiredLabels(selector).every(kubeletMaySet);
+}
+
+/** Lists the keys of the labels that a node must have to match a selector. */
+function listRequiredLabels(selector: LabelSelector): readonly string[] {
+  const { matchLabels = {}, matchExpressions = [] } = selector;
+  const expressionKeys = matchExpressions
+    .filter(({ operator }) => operator === 'In' || operator === 'Exists')
+    .map(({ key }) => key);
+  return [...Object.keys(matchLabels), ...expressionKeys];
+}
+
+const kubernetesDomain = /(?:^|\.)(?:kubernetes|k8s)\.io\//;
+const kubeletDomain = /(?:^|\.)(?:kubelet|node)\.kubernetes\.io\//;
 const kubeletLabel =
   /^(?:(?:beta\.)?kubernetes\.io\/(?:os|arch)|kubernetes\.io\/hostname|beta\.kubernetes\.io\/instance-type)$/;
 const topologyLabel = /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(?:zone|region)$/;
@@ -31,220 +140,76 @@ const topologyLabel = /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(?:zo
  *
  * @source Kubernetes, the admission plugin NodeRestriction
  */
-const kubeletMaySet = (key: string): boolean =>
-  !/(?:^|\.)(?:kubernetes|k8s)\.io\//.test(key) ||
-  /(?:^|\.)(?:kubelet|node)\.kubernetes\.io\//.test(key) ||
-  kubeletLabel.test(key) ||
-  topologyLabel.test(key);
-
-const neededLabels = ({
-  matchLabels = {},
-  matchExpressions = [],
-}: LabelSelector): readonly string[] => [
-  ...Object.keys(matchLabels),
-  ...matchExpressions.flatMap(({ key, operator }) =>
-    operator === 'In' || operator === 'Exists' ? key : [],
-  ),
-];
-
-function openSelector(selector: LabelSelector): readonly string[] {
-  const keys = [
-    ...Object.keys(selector.matchLabels ?? {}),
-    ...(selector.matchExpressions ?? []).map(({ key }) => key),
-  ];
-  // A label that has to be absent keeps few nodes out.
-  if (!keys.some(kubeletMaySet) || !neededLabels(selector).every(kubeletMaySet)) return [];
-  return [
-    'spec.nodeSelector: any kubelet can set these labels and join; use one under node-restriction.kubernetes.io/',
-  ];
+function kubeletMaySet(key: string): boolean {
+  if (!kubernetesDomain.test(key)) return true;
+  return [kubeletDomain, kubeletLabel, topologyLabel].some((pattern) => pattern.test(key));
 }
 
-/** An API server drops a key without a value, and an empty selector selects everything. */
-export const forgottenLabels = ({ spec: { nodeSelector } }: InPlacePool): readonly string[] =>
-  [nodeSelector.matchLabels, ...Object.values(nodeSelector.matchLabels ?? {})].includes(
-    null as never,
-  )
-    ? [
-        'spec.nodeSelector.matchLabels: a key without a value is dropped, so more nodes are selected',
-      ]
-    : [];
-
-function slipIn(command: readonly string[], spec: InPlacePoolSpec): string | undefined {
-  const [program = ''] = command;
-  const script = scriptIndex(command);
-  const words = command.filter((_, at) => at !== script);
-  const unset = Object.entries({
-    TARGET: spec.target,
-    KUBERNETES_VERSION: spec.kubernetesVersion,
-  }).find(([name, value]) => !value && words.some((word) => word.includes(`$(${name})`)));
-  if (unset !== undefined) return `$(${unset[0]}) is empty in this pool`;
-  if (command.some((word) => secretInUrl.test(word))) {
-    return 'every node can read this token; keep it in a file on the hosts';
-  }
-  if (/^\w+=/.test(program)) return 'a variable is no program; write [env, NAME=VALUE, PROGRAM]';
-  if (script >= 0 && script < command.length - 1 && !/[\s$]/.test(command[script]!)) {
-    return "the shell runs only the first word after -c; write [sh, -c, 'COMMAND ARGUMENTS']";
-  }
-  const needsShell =
-    script < 0 &&
-    (program.includes(' ') || command.some((word) => /^(?:&&|\|\|?|>>?)$/.test(word)));
-  return needsShell
-    ? "no shell reads this; give each argument by itself, or write [sh, -c, 'COMMAND']"
-    : undefined;
+function findMissingPredecessors({ pool, others }: InPlacePoolState): readonly string[] {
+  return (pool.spec.after ?? [])
+    .filter((name) => !others.has(name) && name !== pool.metadata?.name)
+    .map((name) => `spec.after: no node starts until a pool ${name} exists and is complete`);
 }
-
-/** The address of a chat's webhook is its password. */
-const secretInUrl =
-  /[?&][\w-]{0,30}(?:token|key|sig|signature|secret|password)=(?!\$)|:\/\/[^\s/:@]+:[^\s/@$]+@|hooks\.slack\.com\/|\/api\/webhooks\/|\/webhookb2\/|\/bot\d+:|\.\w+(?::\d+)?\/hooks\/[a-z\d]{20}/i;
-
-const callWarnings = ({ policy }: InPlacePoolSpec): readonly string[] =>
-  ['checks', 'hooks'].flatMap((list) =>
-    entriesOf(memberAt(policy, list)).flatMap((action, at) => {
-      const headers = Object.entries(memberAt(action, 'headers') ?? {}).flatMap(([name, value]) =>
-        String(value).includes('$(') ? [] : name,
-      );
-      const place = `spec.policy.${list}[${at}]`;
-      // A notification is sent with the variable of another tool, but that is worth a warning.
-      const [[field, misspelt] = []] = unreplacedVariables(
-        isRecord(action) ? { ...action, notification: false } : {},
-      );
-      if (misspelt !== undefined) {
-        return memberAt(action, 'notification') === true ? `${place}.${field}: ${misspelt}` : [];
-      }
-      if (secretInUrl.test(textOf(memberAt(action, 'url')) ?? '')) {
-        return `${place}.url: every node can read this token; put the address into a Secret under the key url`;
-      }
-      return headers.some((name) => /token|key|secret/i.test(name))
-        ? `${place}.headers: every node can read this token; use secret`
-        : [];
-    }),
-  );
 
 /**
- * YAML takes a bare `!` for a tag, and drops it or leaves an empty string. Every healthy node would
- * then ask for the update.
+ * Warns if a pool of control plane nodes waits for a pool of workers, and both go to a new minor
+ * version. Workers wait until the control plane has that version, so neither pool would start.
  */
-const lacksNegation = (command: readonly string[]): boolean =>
-  command[0] === 'test' &&
-  !command.includes('!') &&
-  command.some((word) => /^-[ef]$/.test(word)) &&
-  command.some((word) => word === '' || word.endsWith('/reboot-required'));
+function findWorkersBeforeControlPlane(
+  state: InPlacePoolState,
+  nodes: readonly Node[],
+): readonly string[] {
+  const { pool, others } = state;
+  if (pool.spec.after === undefined || !hasControlPlane(pool, nodes)) return [];
 
-const commandWarnings = (spec: InPlacePoolSpec): readonly string[] => [
-  ...(lacksNegation(spec.upToDate)
-    ? [
-        "spec.upToDate: must exit with 0 if no update is needed, unlike kured's; write [test, '!', …], with the quotes",
-      ]
-    : []),
-  ...unreplacedVariables(spec).map(([key, detail]) => `spec.${key}: ${detail}`),
-  ...(['upToDate', 'prepare', 'apply'] as const).flatMap((key) =>
-    [slipIn(spec[key] ?? [], spec) ?? []].flat().map((slip) => `spec.${key}: ${slip}`),
-  ),
-];
+  const targetMinor = parseMinor(pool.spec.kubernetesVersion);
+  const runningMinors = nodes
+    .filter(isControlPlaneNode)
+    .map(({ status }) => parseMinor(status?.nodeInfo?.kubeletVersion));
+  const isControlPlaneUpdated =
+    runningMinors.length > 0 && runningMinors.every((minor) => minor >= targetMinor);
+  if (isControlPlaneUpdated) return [];
 
-/** Without nodes, as in a file that has only pools, the selector has to tell. */
+  const warnings: string[] = [];
+  for (const name of findAllPredecessors(state)) {
+    const predecessor = others.get(name);
+    if (predecessor === undefined) continue;
+    const needsTargetMinor = parseMinor(predecessor.spec.kubernetesVersion) >= targetMinor;
+    if (needsTargetMinor && hasOnlyWorkers(predecessor, nodes)) {
+      warnings.push(
+        `spec.after: reverse the order; a new minor version must reach the control plane before the workers of ${name}`,
+      );
+    }
+  }
+  return warnings;
+}
+
+/** Returns the names of the pools that a pool waits for, directly or through other pools. */
+function findAllPredecessors({ pool, others }: InPlacePoolState): ReadonlySet<string> {
+  const names = new Set(pool.spec.after);
+  // The loop also visits the names that it adds.
+  for (const name of names) {
+    for (const next of others.get(name)?.spec.after ?? []) names.add(next);
+  }
+  return names;
+}
+
+/** Whether a pool has control plane nodes. The selector counts too, as a file may have no nodes. */
 const hasControlPlane = (pool: InPlacePool, nodes: readonly Node[]): boolean =>
-  neededLabels(pool.spec.nodeSelector).includes(marks.controlPlane) ||
+  listRequiredLabels(pool.spec.nodeSelector).includes(marks.controlPlane) ||
   nodes.some((node) => isControlPlaneNode(node) && selectsNode(pool, node));
 
 function hasOnlyWorkers(pool: InPlacePool, nodes: readonly Node[]): boolean {
   const { matchExpressions = [] } = pool.spec.nodeSelector;
-  if (
-    matchExpressions.some(
-      ({ key, operator }) => key === marks.controlPlane && operator === 'DoesNotExist',
-    )
-  ) {
-    return true;
-  }
+  const excludesControlPlane = matchExpressions.some(
+    ({ key, operator }) => key === marks.controlPlane && operator === 'DoesNotExist',
+  );
+  if (excludesControlPlane) return true;
   return !hasControlPlane(pool, nodes) && nodes.some((node) => selectsNode(pool, node));
 }
 
-/** NaN for a missing or unreadable version, so that no comparison with it holds. */
+/** Returns the minor number. It is NaN for an unreadable version, so that no comparison holds. */
 function parseMinor(text: string | undefined): number {
   const version = parseVersion(text ?? '');
   return version.ok ? version.value.minor : Number.NaN;
-}
-
-/** Workers wait for the control plane's next minor version, so neither pool would ever start. */
-function workersFirst(
-  { pool, others }: InPlacePoolState,
-  nodes: readonly Node[],
-): readonly string[] {
-  if (pool.spec.after === undefined || !hasControlPlane(pool, nodes)) return [];
-  const wanted = parseMinor(pool.spec.kubernetesVersion);
-  const running = nodes
-    .filter(isControlPlaneNode)
-    .map(({ status }) => parseMinor(status?.nodeInfo?.kubeletVersion));
-  if (running.length > 0 && running.every((minor) => minor >= wanted)) return [];
-  const earlier = new Set(pool.spec.after);
-  for (const name of earlier) {
-    for (const next of others.get(name)?.spec.after ?? []) earlier.add(next);
-  }
-  return [...earlier].flatMap((name) => {
-    const other = others.get(name);
-    return other !== undefined &&
-      parseMinor(other.spec.kubernetesVersion) >= wanted &&
-      hasOnlyWorkers(other, nodes)
-      ? `spec.after: reverse the order; a new minor version must reach the control plane before the workers of ${name}`
-      : [];
-  });
-}
-
-/** `node a`, or `3 nodes (a, b, …)`. */
-export function someNodes(nodes: readonly Node[]): string {
-  const names = nodes.map(({ metadata }) => metadata?.name ?? '').sort();
-  if (names.length === 1) return `node ${names[0]}`;
-  const ellipsis = names.length > 2 ? ', …' : '';
-  return `${names.length} nodes (${names.slice(0, 2).join(', ')}${ellipsis})`;
-}
-
-/** @param knowsPools whether `others` has all other pools */
-export function poolWarnings(
-  state: InPlacePoolState,
-  nodes: readonly Node[],
-  knowsPools: boolean,
-): readonly string[] {
-  const { pool, others } = state;
-  const { nodeSelector, after } = pool.spec;
-  const matching = nodes.filter(({ metadata }) => matches(nodeSelector, metadata?.labels ?? {}));
-  const ofGardener = matching.filter(
-    ({ metadata }) => metadata?.labels?.[marks.pool] !== undefined,
-  );
-  const overlaps = [...others].flatMap(([name, other]) => {
-    const order = orderVersions(
-      pool.spec.kubernetesVersion ?? '',
-      other.spec.kubernetesVersion ?? '',
-    );
-    if (!order.ok || order.value === 0) return [];
-    const shared = matching.filter((node) => selectsNode(other, node));
-    if (shared.length > 0) {
-      return [
-        `spec.nodeSelector: ${name} names another version, so neither pool updates ${someNodes(shared)}`,
-      ];
-    }
-    return sameContent(nodeSelector, other.spec.nodeSelector)
-      ? [
-          `spec.nodeSelector: ${name} has the same one and another version, so neither pool updates a node`,
-        ]
-      : [];
-  });
-  const missing = knowsPools
-    ? (after ?? []).filter((name) => !others.has(name) && name !== pool.metadata?.name)
-    : [];
-  return [
-    ...openSelector(nodeSelector),
-    ...(nodes.length > 0 && matching.length === 0
-      ? ['spec.nodeSelector: selects none of the nodes']
-      : []),
-    ...overlaps,
-    ...(ofGardener.length === 0
-      ? []
-      : [`spec.nodeSelector: nodes of Gardener's pools are left alone: ${someNodes(ofGardener)}`]),
-    ...missing.map(
-      (name) => `spec.after: no node starts until a pool ${name} exists and is complete`,
-    ),
-    ...workersFirst(state, nodes),
-    ...commandWarnings(pool.spec),
-    ...callWarnings(pool.spec),
-  ];
 }
