@@ -1,6 +1,12 @@
+// Separates the nodes that can be updated safely from those that are blocked, and says which pods
+// and features block each of them.
+import { groupBy } from '@gardener-inplace/api/helpers';
 import { sortedNames } from '../byte-order.js';
-import type { Departure } from './departures.js';
+import type { DisplacedPod } from './departures.js';
 import type { NodePlan } from './node-plan.js';
+import { orderUpdates } from './order.js';
+import type { Placement } from './placement.js';
+import { missingOnNode, type PodClassifier } from './pod-classes.js';
 import type { PodReference } from './pods.js';
 
 /** A node that can't be updated without stranding a pod. */
@@ -15,26 +21,64 @@ export interface BlockedNode {
   readonly pods: readonly PodReference[];
 }
 
-/** @internal */
-export const blockedNode = (
-  plan: NodePlan,
-  departures: readonly Departure[],
-  uncovered: readonly string[] = [],
-): BlockedNode => ({
-  node: plan.name,
-  features: sortedNames([...departures.flatMap(({ affected }) => affected.missing), ...uncovered]),
-  pods: departures.map(({ affected: { namespace, name } }) => ({ namespace, name })),
-});
+/** What the preflight has found out about a cluster's nodes and pods. @internal */
+export interface ClusterAnalysis {
+  readonly plans: readonly NodePlan[];
+  readonly displaced: readonly DisplacedPod[];
+  readonly classifier: PodClassifier;
+  readonly placement: Placement;
+}
 
-/** @internal */
-export const byNode = (
-  departures: readonly Departure[],
-): ReadonlyMap<NodePlan, readonly Departure[]> => {
-  const departuresByNode = new Map<NodePlan, Departure[]>();
-  for (const departure of departures) {
-    const known = departuresByNode.get(departure.plan);
-    if (known) known.push(departure);
-    else departuresByNode.set(departure.plan, [departure]);
+/** The changing nodes, divided into those with a safe update and those without. */
+interface NodeSchedule {
+  readonly order: readonly string[];
+  readonly blocked: readonly BlockedNode[];
+}
+
+/**
+ * Orders the changing nodes. A node is blocked if its kubelet would reject a pod that is tied to it,
+ * or if its update would leave a displaced pod without a feasible node.
+ *
+ * @internal
+ */
+export function orderOrBlockNodes(cluster: ClusterAnalysis): NodeSchedule {
+  const { plans, displaced, classifier, placement } = cluster;
+  const tiedPods = groupByNode(displaced.filter(({ isTied }) => isTied));
+  const movablePods = groupByNode(displaced.filter(({ isTied }) => !isTied));
+  const blocked = [...tiedPods].map(([node, pods]) => describeBlockedNode(node, pods));
+
+  const updates = plans
+    .filter((node) => node.isChanging && !tiedPods.has(node))
+    .map((node) => placement.describeUpdate(node, movablePods.get(node) ?? []));
+  const { order, unsafe } = orderUpdates(updates, placement.countFeasibleNodes(plans, 'before'));
+
+  for (const { node, strandedClasses } of unsafe) {
+    const classes = new Set(strandedClasses.map((classId) => placement.classes[classId] ?? []));
+    const pods = (movablePods.get(node) ?? []).filter(({ podClass }) => classes.has(podClass));
+    // Pods on other nodes may depend on this node too, so the features come from the classes.
+    const missingForClasses = [...classes].flatMap((podClass) =>
+      missingOnNode(podClass, node.features.after, classifier),
+    );
+    blocked.push(describeBlockedNode(node, pods, missingForClasses));
   }
-  return departuresByNode;
-};
+  return { order, blocked };
+}
+
+function groupByNode(
+  pods: readonly DisplacedPod[],
+): ReadonlyMap<NodePlan, readonly DisplacedPod[]> {
+  return groupBy(pods, ({ node }) => node);
+}
+
+function describeBlockedNode(
+  node: NodePlan,
+  strandedPods: readonly DisplacedPod[],
+  missingForClasses: readonly string[] = [],
+): BlockedNode {
+  const missingForPods = strandedPods.flatMap(({ pod }) => pod.missing);
+  return {
+    node: node.name,
+    features: sortedNames([...missingForPods, ...missingForClasses]),
+    pods: strandedPods.map(({ pod }) => ({ namespace: pod.namespace, name: pod.name })),
+  };
+}

@@ -1,8 +1,14 @@
+// Finds the running pods that need a feature which their node will lack after the change.
 import type { Input, Pod } from '@gardener-inplace/api';
 import { filterByKind, readable } from '../reading.js';
 import type { NodePlan } from './node-plan.js';
-import { missingForKubelet, missingOn, type PodClass, type PodClassifier } from './pod-classes.js';
-import { isTerminal, isTied, referenceTo, type PodReference } from './pods.js';
+import {
+  missingForKubelet,
+  missingOnNode,
+  type PodClass,
+  type PodClassifier,
+} from './pod-classes.js';
+import { isTerminal, isTiedToNode, referenceTo, type PodReference } from './pods.js';
 
 /** A pod and the features its node will not have. */
 export interface AffectedPod extends PodReference {
@@ -10,54 +16,58 @@ export interface AffectedPod extends PodReference {
   readonly missing: readonly string[];
 }
 
-/** A pod that can't stay, or can't come back, once its node has changed. @internal */
-export interface Departure {
-  readonly affected: AffectedPod;
-  readonly plan: NodePlan;
+/** An affected pod that cannot stay on its node, or cannot return to it after a drain. @internal */
+export interface DisplacedPod {
+  readonly pod: AffectedPod;
+  readonly node: NodePlan;
   readonly podClass: PodClass;
+  /** Whether the pod cannot move to another node, because it is a DaemonSet's or a static pod. */
   readonly isTied: boolean;
 }
 
-/** What the change means for the pods, one by one. @internal */
-export interface Departures {
-  readonly refused: readonly AffectedPod[];
-  readonly ignored: readonly AffectedPod[];
-  readonly departures: readonly Departure[];
-  readonly unreadable: readonly (PodReference & { readonly detail: string })[];
+/** What the change means for the running pods. @internal */
+export interface PodImpact {
+  /** The pods that the kubelet would reject after its restart. */
+  readonly refused: AffectedPod[];
+  /** The pods that the kubelet would keep running without a feature that they need. */
+  readonly ignored: AffectedPod[];
+  /** All refused pods, and the ignored pods that are not tied to their nodes. */
+  readonly displaced: DisplacedPod[];
+  /** The pods whose requirements could not be inferred. */
+  readonly unreadable: (PodReference & { readonly detail: string })[];
 }
 
-/** @internal */
-export const findDepartures = (
+/** Checks each pod on a changing node against the features that the node will have. @internal */
+export function findAffectedPods(
   pods: Iterable<Input<Pod>>,
   plans: ReadonlyMap<string, NodePlan>,
   classifier: PodClassifier,
-): Departures => {
-  const refused: AffectedPod[] = [];
-  const ignored: AffectedPod[] = [];
-  const departures: Departure[] = [];
-  const unreadable: (PodReference & { readonly detail: string })[] = [];
+): PodImpact {
+  const impact: PodImpact = { refused: [], ignored: [], displaced: [], unreadable: [] };
   for (const pod of filterByKind('Pod', pods)) {
-    const plan = plans.get(readable(() => pod.spec?.nodeName) ?? '');
-    if (!plan?.isChanging || isTerminal(pod)) continue;
-    const answer = classifier.classify(pod);
-    if (!answer.ok) {
-      unreadable.push({ ...referenceTo(pod), detail: answer.error.detail });
+    const nodeName = readable(() => pod.spec?.nodeName);
+    const node = nodeName === undefined ? undefined : plans.get(nodeName);
+    if (!node?.isChanging || isTerminal(pod)) continue;
+
+    const classified = classifier.classify(pod);
+    if (!classified.ok) {
+      impact.unreadable.push({ ...referenceTo(pod), detail: classified.error.detail });
       continue;
     }
-    const podClass = answer.value;
+    const podClass = classified.value;
     if (podClass === undefined) continue;
-    const { after } = plan.prospect;
-    const host = { outlook: after, viewpoint: classifier.viewpointOf(after.version) };
-    const missing = missingOn(podClass, host);
+
+    const missing = missingOnNode(podClass, node.features.after, classifier);
     if (missing.length === 0) continue;
-    const affected = { ...referenceTo(pod), node: plan.name, missing };
-    const isRefused = missingForKubelet(podClass, host).length > 0;
-    if (isRefused) refused.push(affected);
-    else ignored.push(affected);
-    // A pod that is tied to its node is never rescheduled, so only the kubelet can reject it.
-    if (isRefused || !isTied(pod)) {
-      departures.push({ affected, plan, podClass, isTied: isTied(pod) });
-    }
+
+    const affected = { ...referenceTo(pod), node: node.name, missing };
+    const isRefused = missingForKubelet(podClass, node.features.after, classifier).length > 0;
+    if (isRefused) impact.refused.push(affected);
+    else impact.ignored.push(affected);
+
+    // A pod that is tied to its node is never rescheduled, so only the kubelet can displace it.
+    const isTied = isTiedToNode(pod);
+    if (isRefused || !isTied) impact.displaced.push({ pod: affected, node, podClass, isTied });
   }
-  return { refused, ignored, departures, unreadable };
-};
+  return impact;
+}

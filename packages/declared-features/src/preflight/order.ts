@@ -1,151 +1,199 @@
+// Searches for an order of node updates in which every displaced pod has a node at all times. Pod
+// classes are identified by numbers, and each list of them is in ascending order.
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { createLedger, type Kind, type Ledger, type Move } from './ledger.js';
+import type { NodePlan } from './node-plan.js';
+import { UpdateSimulation, type Batch, type UpdateGroup } from './update-simulation.js';
 
-/** A node that changes, in terms of pod classes (numbered from 0, in rising order). */
-export interface Step {
-  readonly node: string;
-  /** Classes that the node stops accepting. */
+/** What the update of one node means for the pod classes. @internal */
+export interface NodeUpdate {
+  readonly node: NodePlan;
+  /** The classes that the node stops accepting. */
   readonly loses: readonly number[];
-  /** Classes that the node starts accepting. */
+  /** The classes that the node starts accepting. */
   readonly gains: readonly number[];
-  /** Classes whose pods leave the node permanently and so need another. */
+  /** The classes whose pods leave the node permanently, and so need another node. */
   readonly displaces: readonly number[];
 }
 
-export interface Order {
+/** An update that does not fit into the order. @internal */
+export interface UnsafeUpdate {
+  readonly node: NodePlan;
+  /** The classes that would have no node after this update. */
+  readonly strandedClasses: readonly number[];
+}
+
+/** The result of the search. @internal */
+export interface UpdateOrder {
+  /** The names of the nodes that can be updated, in a safe order. */
   readonly order: readonly string[];
-  /** Nodes left over, with the classes that would have nowhere to go. */
-  readonly blocked: readonly { readonly node: string; readonly classes: readonly number[] }[];
+  readonly unsafe: readonly UnsafeUpdate[];
+}
+
+/** A state to which the search can backtrack. */
+interface SearchFrame {
+  /** The number of batches that lead to this state. */
+  readonly batchCount: number;
+  /** The batches that have not been tried from this state yet. */
+  readonly candidates: Iterator<Batch, void>;
 }
 
 /**
- * Enough for any mixture seen in practice, and less than a second; beyond it the best order found
- * so far is used.
+ * The search stops after this much work, and uses the best order that it has found. The limit is
+ * enough for any cluster seen in practice, and is reached in less than a second.
  */
-const maximumLooks = 20_000_000;
+const maxOperations = 20_000_000;
 
 /**
- * An order of updates after each of which every displaced class still has a node. Nodes with the
- * same effect are exchangeable, so the search runs over kinds: those that take nothing away go as
- * soon as they can, those that give nothing go last, and only kinds that do both are tried in turn.
+ * Orders the updates so that every displaced class has a node after each of them.
  *
- * @param coverage for each class, how many nodes accept it initially
+ * Nodes with the same effect are interchangeable, so the search runs over groups of nodes. Groups
+ * that lose no class go as early as they can, and groups that only lose classes go last. Only the
+ * groups that both lose and gain classes have to be tried in different orders.
+ *
+ * @param feasibleByClass for each class, the number of nodes that accept it before any update
  * @internal
  */
-export const orderUpdates = (steps: readonly Step[], coverage: readonly number[]): Order => {
-  const kinds = groupIntoKinds(steps);
-  const ledger = createLedger(kinds, coverage);
-  const best = search(kinds, ledger);
-  ledger.undo(0);
-  for (const { kind, count } of best) ledger.take(kind, count);
-  ledger.takeAll([...kinds.keys()]);
+export function orderUpdates(
+  updates: readonly NodeUpdate[],
+  feasibleByClass: readonly number[],
+): UpdateOrder {
+  const groups = groupByEffect(updates);
+  const simulation = new UpdateSimulation(groups, feasibleByClass);
+  const bestBatches = searchBestBatches(groups, simulation);
+
+  simulation.rewindTo(0);
+  for (const batch of bestBatches) simulation.update(batch);
+  simulation.updateWhileSafe(groups);
+
   return {
-    order: namesInOrder(kinds, ledger.moves),
-    blocked: kinds.flatMap(({ nodes }, kind) => {
-      const left = ledger.left(kind);
-      const classes = left > 0 ? ledger.uncovered(kind) : [];
-      return nodes.slice(nodes.length - left).map((node) => ({ node, classes }));
-    }),
+    order: listNodeNames(simulation.batches),
+    unsafe: groups.flatMap((group) => listUnsafeUpdates(group, simulation)),
   };
-};
+}
 
-/**
- * Numbers lists so that equal ones get the same number. Most equal ones are the same list, which is
- * cheaper to see.
- */
-const createNumbering = (): ((list: readonly number[]) => number) => {
-  const byList = new Map<readonly number[], number>();
-  const byContent = new Map<string, number>();
-  return (list) => {
-    const known = byList.get(list);
-    if (known !== undefined) return known;
-    const content = list.join();
-    const number = byContent.get(content) ?? byContent.size;
-    byContent.set(content, number);
-    byList.set(list, number);
-    return number;
-  };
-};
-
-const groupIntoKinds = (steps: readonly Step[]): readonly Kind[] => {
-  const numberOf = createNumbering();
-  const sets = new Map<readonly number[], ReadonlySet<number>>();
-  const toCachedSet = (list: readonly number[]): ReadonlySet<number> => {
-    const set = sets.get(list) ?? new Set(list);
-    sets.set(list, set);
-    return set;
-  };
-  const kinds = groupBy(steps, (step) =>
-    [step.loses, step.gains, step.displaces].map(numberOf).join(),
+function groupByEffect(updates: readonly NodeUpdate[]): readonly UpdateGroup[] {
+  const assignListId = createListNumbering();
+  const updatesByEffect = groupBy(updates, ({ loses, gains, displaces }) =>
+    [loses, gains, displaces].map(assignListId).join(),
   );
-  return [...kinds.values()].map((members) => {
+
+  // Many groups share one long `loses` array, so its set is built only once.
+  const lostSets = new Map<readonly number[], ReadonlySet<number>>();
+  return [...updatesByEffect.values()].map((members, id) => {
     const [{ loses, gains, displaces }] = members;
-    const lost = toCachedSet(loses);
+    const lost = lostSets.get(loses) ?? new Set(loses);
+    lostSets.set(loses, lost);
     return {
+      id,
       nodes: members.map(({ node }) => node),
       loses,
       gains,
-      displaces: displaces.filter((id) => !lost.has(id)),
+      displaces: displaces.filter((classId) => !lost.has(classId)),
     };
   });
-};
-
-const isFree = ({ loses }: Kind): boolean => loses.length === 0;
-const isExchange = ({ loses, gains }: Kind): boolean => loses.length > 0 && gains.length > 0;
+}
 
 /**
- * The moves after which the most nodes are done, with every exchange among them if there is such an
- * order. Leaves the ledger anywhere.
+ * Returns a function that gives equal lists the same number. Most equal lists are the same array,
+ * so the function looks a list up by identity before it reads the contents.
  */
-const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
-  const positions = [...kinds.keys()];
-  const free = positions.filter((position) => isFree(kinds[position]!));
-  const exchanges = positions.filter((position) => isExchange(kinds[position]!)).reverse();
-  const isComplete = (): boolean => exchanges.every((position) => ledger.left(position) === 0);
+function createListNumbering(): (list: readonly number[]) => number {
+  const idsByIdentity = new Map<readonly number[], number>();
+  const idsByContent = new Map<string, number>();
+  return (list) => {
+    const cachedId = idsByIdentity.get(list);
+    if (cachedId !== undefined) return cachedId;
 
-  ledger.takeAll(free);
-  let best = { moves: [...ledger.moves], total: ledger.total };
-  const visited = new Set<string>();
-  const frames = [{ length: ledger.moves.length, choices: generateChoices(exchanges, ledger) }];
-  while (frames.length > 0 && !isComplete() && ledger.looks < maximumLooks) {
-    const frame = frames.at(-1)!;
-    ledger.undo(frame.length);
-    const choice = frame.choices.next();
-    if (choice.done) {
-      frames.pop();
+    const content = list.join();
+    const id = idsByContent.get(content) ?? idsByContent.size;
+    idsByContent.set(content, id);
+    idsByIdentity.set(list, id);
+    return id;
+  };
+}
+
+/**
+ * Searches depth-first for batches that update all groups which both lose and gain classes. If it
+ * finds none, it returns the batches that updated the most nodes. The caller has to rewind the
+ * simulation afterwards.
+ */
+function searchBestBatches(
+  groups: readonly UpdateGroup[],
+  simulation: UpdateSimulation,
+): readonly Batch[] {
+  const losslessGroups = groups.filter(({ loses }) => loses.length === 0);
+  const mixedGroups = groups
+    .filter(({ loses, gains }) => loses.length > 0 && gains.length > 0)
+    .reverse();
+  const isSolved = (): boolean => mixedGroups.every((group) => simulation.remainingIn(group) === 0);
+  const captureFrame = (): SearchFrame => ({
+    batchCount: simulation.batches.length,
+    candidates: generateCandidates(mixedGroups, simulation),
+  });
+
+  simulation.updateWhileSafe(losslessGroups);
+  let best = { batches: [...simulation.batches], updatedCount: simulation.updatedCount };
+  const visitedStates = new Set<string>();
+  const stack = [captureFrame()];
+
+  while (!isSolved() && simulation.operations < maxOperations) {
+    const frame = stack.at(-1);
+    if (frame === undefined) break;
+
+    simulation.rewindTo(frame.batchCount);
+    const candidate = frame.candidates.next();
+    if (candidate.done) {
+      stack.pop();
       continue;
     }
-    ledger.take(choice.value.kind, choice.value.count);
-    ledger.takeAll(free);
-    const state = ledger.state();
-    if (visited.has(state)) continue;
-    visited.add(state);
-    if (ledger.total > best.total) best = { moves: [...ledger.moves], total: ledger.total };
-    frames.push({ length: ledger.moves.length, choices: generateChoices(exchanges, ledger) });
+    simulation.update(candidate.value);
+    simulation.updateWhileSafe(losslessGroups);
+
+    const state = simulation.stateKey();
+    if (visitedStates.has(state)) continue;
+    visitedStates.add(state);
+
+    if (simulation.updatedCount > best.updatedCount) {
+      best = { batches: [...simulation.batches], updatedCount: simulation.updatedCount };
+    }
+    stack.push(captureFrame());
   }
-  return isComplete() ? [...ledger.moves] : best.moves;
-};
+  return isSolved() ? [...simulation.batches] : best.batches;
+}
 
 /**
- * Tries the larger step first, which usually finishes at once. Restore the ledger before asking for
- * the next one.
+ * Yields, for each group, the largest safe batch and then a single node. The largest batch comes
+ * first because it usually ends the search at once. The generator reads the simulation lazily, so
+ * the caller has to rewind the simulation before it asks for the next batch.
  */
-function* generateChoices(
-  exchanges: readonly number[],
-  ledger: Ledger,
-): Generator<Move, void, undefined> {
-  for (const kind of exchanges) {
-    const most = ledger.allowance(kind);
-    if (most > 0) yield { kind, count: most };
-    if (most > 1) yield { kind, count: 1 };
+function* generateCandidates(
+  groups: readonly UpdateGroup[],
+  simulation: UpdateSimulation,
+): Generator<Batch, void, undefined> {
+  for (const group of groups) {
+    const safeCount = simulation.countSafeUpdates(group);
+    if (safeCount > 0) yield { group, count: safeCount };
+    if (safeCount > 1) yield { group, count: 1 };
   }
 }
 
-const namesInOrder = (kinds: readonly Kind[], moves: readonly Move[]): readonly string[] => {
-  const done = kinds.map(() => 0);
-  return moves.flatMap(({ kind, count }) => {
-    const from = done[kind] ?? 0;
-    done[kind] = from + count;
-    return (kinds[kind]?.nodes ?? []).slice(from, from + count);
-  });
-};
+/** Turns batches into node names. Each batch takes the next nodes from the front of its group. */
+function listNodeNames(batches: readonly Batch[]): readonly string[] {
+  const nextIndexByGroup = new Map<UpdateGroup, number>();
+  const names: string[] = [];
+  for (const { group, count } of batches) {
+    const start = nextIndexByGroup.get(group) ?? 0;
+    for (const node of group.nodes.slice(start, start + count)) names.push(node.name);
+    nextIndexByGroup.set(group, start + count);
+  }
+  return names;
+}
+
+/** Lists the nodes at the end of a group that the simulation has not updated. */
+function listUnsafeUpdates(group: UpdateGroup, simulation: UpdateSimulation): UnsafeUpdate[] {
+  const remaining = simulation.remainingIn(group);
+  if (remaining === 0) return [];
+
+  const strandedClasses = simulation.findStrandedClasses(group);
+  return group.nodes.slice(-remaining).map((node) => ({ node, strandedClasses }));
+}

@@ -1,92 +1,122 @@
+// Sorts pods into classes by the features that they need. Thousands of pods fall into a few
+// classes, so the preflight can reason about classes instead of pods.
+//
+// What a pod needs depends on the version of the component that asks. Versions that know and have
+// retired the same features give the same answer, and form one version group.
 import type { Input, Pod, Result } from '@gardener-inplace/api';
 import { requiredForScheduling } from '../inference.js';
 import type { Registry } from '../registry/registry.js';
 import { registryFor } from '../registry/releases.js';
 import { retiredFeatures } from '../registry/retirement.js';
 import { readVersion } from '../version.js';
-import type { Outlook } from './outlook.js';
+import type { NodeFeatures } from './node-features.js';
 
 /**
- * Pods that need the same features from every viewpoint, with one list of names per viewpoint.
- * Thousands of pods fall into few classes. Equal lists of a class are one object.
+ * The features that the pods of a class need, with one list for each version group. Pods with equal
+ * needs share one object, so classes can be compared by identity.
  */
 export type PodClass = readonly (readonly string[])[];
 
-/**
- * Versions that know the same features, and have dropped the same, ask for the same: they share one
- * viewpoint, numbered from 0.
- */
+/** Finds the class of a pod, and the version group of a kubelet. */
 export interface PodClassifier {
-  /** Undefined for a pod that needs nothing; an error where a predicate failed. */
+  /** Returns undefined as the value if the pod needs no feature, and an error if inference fails. */
   classify(pod: Input<Pod>): Result<PodClass | undefined>;
-  /** The kubelet's viewpoint; the scheduler's, 0, for a kubelet of unknown version. */
-  viewpointOf(version: string | undefined): number;
+  /** Returns an index into a `PodClass`. A kubelet of unknown version gets the scheduler's. */
+  versionGroupOf(kubeletVersion: string | undefined): number;
 }
 
-/** @internal */
-export const createPodClassifier = (
-  controlPlaneVersion: string,
-  kubeletVersions: Iterable<string>,
-  custom: Registry | undefined,
-): PodClassifier => {
-  const viewpoints: { readonly version: string; readonly registry: Registry }[] = [];
-  const byKey = new Map<string, number>();
-  const byVersion = new Map<string, number>();
-  for (const version of [controlPlaneVersion, ...kubeletVersions]) {
-    const registry = custom ?? registryFor(version);
-    const key = readVersion(version)
-      ? JSON.stringify([registry.names, retiredFeatures(version, registry)])
-      : version;
-    const position = byKey.get(key) ?? viewpoints.push({ version, registry }) - 1;
-    byKey.set(key, position);
-    byVersion.set(version, position);
-  }
-  const classes = new Map<string, PodClass>();
-  return {
-    viewpointOf: (version) => (version === undefined ? undefined : byVersion.get(version)) ?? 0,
-    classify: (pod) => {
-      const required: (readonly string[])[] = [];
-      let isNeedy = false;
-      for (const { version, registry } of viewpoints) {
-        const answer = requiredForScheduling(pod, version, registry);
-        if (!answer.ok) return answer;
-        required.push(answer.value);
-        isNeedy ||= answer.value.length > 0;
-      }
-      if (!isNeedy) return { ok: true, value: undefined };
-      const key = JSON.stringify(required);
-      const known = classes.get(key) ?? withSharedLists(required);
-      classes.set(key, known);
-      return { ok: true, value: known };
-    },
-  };
-};
+/** The version that represents a group in inference, with the features that it knows. */
+interface VersionGroup {
+  readonly version: string;
+  readonly registry: Registry;
+}
 
-const withSharedLists = (required: PodClass): PodClass => {
+/** The index of the scheduler's version group. @internal */
+export const schedulerVersionGroup = 0;
+
+/** Creates the classifier for a cluster that runs these versions. @internal */
+export function createPodClassifier(
+  schedulerVersion: string,
+  kubeletVersions: Iterable<string>,
+  customRegistry: Registry | undefined,
+): PodClassifier {
+  const groups: VersionGroup[] = [];
+  const indexByKey = new Map<string, number>();
+  const indexByVersion = new Map<string, number>();
+  // The scheduler comes first, so that its index is `schedulerVersionGroup`.
+  for (const version of [schedulerVersion, ...kubeletVersions]) {
+    const group = { version, registry: customRegistry ?? registryFor(version) };
+    const key = versionGroupKey(group);
+    const index = indexByKey.get(key) ?? groups.length;
+    if (index === groups.length) groups.push(group);
+    indexByKey.set(key, index);
+    indexByVersion.set(version, index);
+  }
+
+  function versionGroupOf(kubeletVersion: string | undefined): number {
+    if (kubeletVersion === undefined) return schedulerVersionGroup;
+    return indexByVersion.get(kubeletVersion) ?? schedulerVersionGroup;
+  }
+
+  const classes = new Map<string, PodClass>();
+  return { versionGroupOf, classify: (pod) => classifyPod(pod, groups, classes) };
+}
+
+/** Returns equal keys for versions that require the same. An invalid version has its own key. */
+function versionGroupKey({ version, registry }: VersionGroup): string {
+  if (!readVersion(version)) return version;
+  return JSON.stringify([registry.names, retiredFeatures(version, registry)]);
+}
+
+/** Infers the class of a pod, and adds it to `classes` if it is new. */
+function classifyPod(
+  pod: Input<Pod>,
+  groups: readonly VersionGroup[],
+  classes: Map<string, PodClass>,
+): Result<PodClass | undefined> {
+  const requiredByGroup: (readonly string[])[] = [];
+  for (const { version, registry } of groups) {
+    const required = requiredForScheduling(pod, version, registry);
+    if (!required.ok) return required;
+    requiredByGroup.push(required.value);
+  }
+  if (requiredByGroup.every((names) => names.length === 0)) return { ok: true, value: undefined };
+
+  const key = JSON.stringify(requiredByGroup);
+  const podClass = classes.get(key) ?? shareEqualLists(requiredByGroup);
+  classes.set(key, podClass);
+  return { ok: true, value: podClass };
+}
+
+/** Returns the class with one array for all of its lists that are equal. */
+function shareEqualLists(podClass: PodClass): PodClass {
   const lists = new Map<string, readonly string[]>();
-  return required.map((list) => {
+  return podClass.map((list) => {
     const key = JSON.stringify(list);
     const shared = lists.get(key) ?? list;
     lists.set(key, shared);
     return shared;
   });
-};
-
-/** What pods meet on a node. @internal */
-export interface Host {
-  readonly outlook: Outlook;
-  readonly viewpoint: number;
 }
 
-/**
- * What a pod lacks when its node's kubelet decides: nothing where the kubelet doesn't
- * look. @internal
- */
-export const missingForKubelet = (pod: PodClass, { outlook, viewpoint }: Host): readonly string[] =>
-  outlook.isChecking ? (pod[viewpoint] ?? []).filter((name) => !outlook.declared.has(name)) : [];
+/** Lists the features that the scheduler or the kubelet requires and the node lacks. @internal */
+export function missingOnNode(
+  podClass: PodClass,
+  node: NodeFeatures,
+  classifier: PodClassifier,
+): readonly string[] {
+  const required = podClass[schedulerVersionGroup] ?? [];
+  const missingForScheduler = required.filter((name) => !node.declared.has(name));
+  return [...new Set([...missingForScheduler, ...missingForKubelet(podClass, node, classifier)])];
+}
 
-/** What a pod lacks on a node by the scheduler's view or the kubelet's. @internal */
-export const missingOn = (pod: PodClass, host: Host): readonly string[] => {
-  const forScheduler = (pod[0] ?? []).filter((name) => !host.outlook.declared.has(name));
-  return [...new Set([...forScheduler, ...missingForKubelet(pod, host)])];
-};
+/** Lists the features for whose lack the node's kubelet would reject such a pod. @internal */
+export function missingForKubelet(
+  podClass: PodClass,
+  node: NodeFeatures,
+  classifier: PodClassifier,
+): readonly string[] {
+  if (!node.checksPods) return [];
+  const required = podClass[classifier.versionGroupOf(node.version)] ?? [];
+  return required.filter((name) => !node.declared.has(name));
+}

@@ -1,3 +1,4 @@
+// Reads what the preflight needs to know about a pod, apart from the features that it requires.
 import type { Input, Pod } from '@gardener-inplace/api';
 import { nameOf, readable } from '../reading.js';
 import { stringOrEmpty } from '../text.js';
@@ -8,29 +9,36 @@ export interface PodReference {
   readonly name: string;
 }
 
-/** @internal */
+/** Returns a pod's namespace and name. A missing one is an empty string. @internal */
 export const referenceTo = (pod: Input<Pod>): PodReference => ({
   namespace: stringOrEmpty(readable(() => pod.metadata?.namespace)),
   name: nameOf(pod) ?? '',
 });
 
-/** A pod that has ended is not admitted again when the kubelet restarts. @internal */
+/**
+ * Whether a pod has ended. The kubelet does not admit such a pod again when it restarts.
+ *
+ * @internal
+ */
 export const isTerminal = (pod: Input<Pod>): boolean => {
   const phase = readable(() => pod.status?.phase);
   return phase === 'Succeeded' || phase === 'Failed';
 };
 
 /**
- * A pod that no other node would take over: of a DaemonSet, or read by the kubelet from a
- * file. @internal
+ * Whether a pod can run only on its own node, because it belongs to a DaemonSet or is a static pod.
+ * The mirror pod of a static pod is owned by its Node, and has the mirror annotation.
+ *
+ * @internal
  */
-export const isTied = (pod: Input<Pod>): boolean =>
-  readable(() => {
-    const owners: unknown = pod.metadata?.ownerReferences;
-    const isOwnedByNode =
-      Array.isArray(owners) &&
-      owners.some((owner) => owner?.kind === 'DaemonSet' || owner?.kind === 'Node');
-    return (
-      isOwnedByNode || pod.metadata?.annotations?.['kubernetes.io/config.mirror'] !== undefined
-    );
-  }) === true;
+export const isTiedToNode = (pod: Input<Pod>): boolean =>
+  readable(() => isOwnedByDaemonSetOrNode(pod) || hasMirrorAnnotation(pod)) === true;
+
+function isOwnedByDaemonSetOrNode(pod: Input<Pod>): boolean {
+  const owners: unknown = pod.metadata?.ownerReferences;
+  if (!Array.isArray(owners)) return false;
+  return owners.some((owner) => owner?.kind === 'DaemonSet' || owner?.kind === 'Node');
+}
+
+const hasMirrorAnnotation = (pod: Input<Pod>): boolean =>
+  pod.metadata?.annotations?.['kubernetes.io/config.mirror'] !== undefined;

@@ -1,16 +1,16 @@
-import { newestMinor } from '../registry/releases.js';
+// Predicts what a change of the nodes' features does to running pods, before any node is updated.
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import type { Registry } from '../registry/registry.js';
+import { newestMinor } from '../registry/releases.js';
 import { warnOfUnknownChange } from '../slips.js';
 import { isLater, readVersion } from '../version.js';
-import { blockedNode, byNode, type BlockedNode } from './blocked.js';
-import { findDepartures, type AffectedPod } from './departures.js';
-import { planNodes } from './node-plan.js';
-import { orderUpdates } from './order.js';
+import { orderOrBlockNodes, type BlockedNode, type ClusterAnalysis } from './blocked.js';
+import { findAffectedPods, type AffectedPod } from './departures.js';
+import { planNodes, type NodePlan } from './node-plan.js';
 import type { NodeChange } from './outlook.js';
-import { createPodClassifier, missingOn, type PodClass } from './pod-classes.js';
+import { createPlacement } from './placement.js';
+import { createPodClassifier } from './pod-classes.js';
 import type { PodReference } from './pods.js';
-import { createRefuges } from './steps.js';
 
 /** The nodes and pods of a cluster, and the change that `preflight` tries on them. */
 export interface PreflightInput<N = Node, P = Pod> {
@@ -87,75 +87,71 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
   const { nodes, pods, change, controlPlaneVersion, registry } = input;
   const changes = [change].flat();
   for (const nodeChange of changes) warnOfUnknownChange(nodeChange);
-  const plans = planNodes(nodes, changes, registry);
-  const all = [...plans.values()];
-  const versions = new Set(
-    all
-      .flatMap(({ prospect: { before, after } }) => [before.version, after.version])
-      .filter((version) => version !== undefined),
-  );
-  const classifier = createPodClassifier(
-    controlPlaneVersion ?? newest(versions),
-    versions,
-    registry,
+
+  const plansByName = planNodes(nodes, changes, registry);
+  const plans = [...plansByName.values()];
+
+  const kubeletVersions = collectKubeletVersions(plans);
+  const schedulerVersion = controlPlaneVersion ?? findNewestVersion(kubeletVersions);
+  const classifier = createPodClassifier(schedulerVersion, kubeletVersions, registry);
+  const { refused, ignored, displaced, unreadable } = findAffectedPods(
+    pods,
+    plansByName,
+    classifier,
   );
 
-  const { refused, ignored, departures, unreadable } = findDepartures(pods, plans, classifier);
-  const tied = byNode(departures.filter(({ isTied }) => isTied));
-  const moving = byNode(departures.filter(({ isTied }) => !isTied));
-  const classes = [
-    ...new Set(departures.filter(({ isTied }) => !isTied).map(({ podClass }) => podClass)),
-  ];
-  const refuges = createRefuges(classes, classifier);
-  const homes = refuges.coverage(all, 'after');
-  const hasHome = new Set(classes.filter((_, id) => (homes[id] ?? 0) > 0));
+  const movablePods = displaced.filter(({ isTied }) => !isTied);
+  const placement = createPlacement(movablePods, classifier);
+  const cluster = { plans, displaced, classifier, placement };
+  const stranded = listStrandedPods(cluster);
+  const { order, blocked } = orderOrBlockNodes(cluster);
 
-  const updatable = all.filter((plan) => plan.isChanging && !tied.has(plan));
-  const { order, blocked } = orderUpdates(
-    refuges.steps(updatable, moving),
-    refuges.coverage(all, 'before'),
-  );
   return {
-    changes: all
-      .filter(({ prospect: { gained, lost } }) => gained.length > 0 || lost.length > 0)
-      .map(({ name, prospect: { gained, lost } }) => ({ node: name, gained, lost })),
+    changes: listFeatureChanges(plans),
     refused,
     ignored,
-    stranded: departures
-      .filter(({ podClass, isTied }) => isTied || !hasHome.has(podClass))
-      .map(({ affected, isTied }) => ({ ...affected, reason: isTied ? 'tied' : 'no-node' })),
+    stranded,
     order,
-    blocked: [
-      ...[...tied].map(([plan, pods]) => blockedNode(plan, pods)),
-      ...blocked.flatMap(({ node, classes: ids }) => {
-        const plan = plans.get(node);
-        if (!plan) return [];
-        const uncovered = new Set<PodClass>(ids.map((id) => classes[id] ?? []));
-        const { after } = plan.prospect;
-        const host = { outlook: after, viewpoint: classifier.viewpointOf(after.version) };
-        const stuck = moving.get(plan)?.filter(({ podClass }) => uncovered.has(podClass)) ?? [];
-        return [
-          blockedNode(
-            plan,
-            stuck,
-            [...uncovered].flatMap((podClass) => missingOn(podClass, host)),
-          ),
-        ];
-      }),
-    ],
+    blocked,
     unreadable,
   };
 }
 
-/** The fallback if no kubelet reports its version. */
-const latestKnown = `${newestMinor}.0`;
+/** Collects the versions that kubelets have before or after the change. */
+function collectKubeletVersions(plans: readonly NodePlan[]): ReadonlySet<string> {
+  const versions = plans.flatMap(({ features }) => [
+    features.before.version,
+    features.after.version,
+  ]);
+  return new Set(versions.filter((version) => version !== undefined));
+}
 
-const newest = (versions: Iterable<string>): string => {
-  let best: string | undefined;
+/** Returns the newest valid version. Without one, it assumes the newest minor that is known here. */
+function findNewestVersion(versions: Iterable<string>): string {
+  let newest: string | undefined;
   for (const version of versions) {
-    const read = readVersion(version);
-    const other = best === undefined ? undefined : readVersion(best);
-    if (read && (!other || isLater(read, other))) best = version;
+    const parsed = readVersion(version);
+    if (parsed === undefined) continue;
+
+    const parsedNewest = newest === undefined ? undefined : readVersion(newest);
+    if (parsedNewest === undefined || isLater(parsed, parsedNewest)) newest = version;
   }
-  return best ?? latestKnown;
-};
+  return newest ?? `${newestMinor}.0`;
+}
+
+/** Lists the displaced pods that cannot move, or that no node accepts after all updates. */
+function listStrandedPods({ plans, displaced, placement }: ClusterAnalysis): StrandedPod[] {
+  const feasibleByClass = placement.countFeasibleNodes(plans, 'after');
+  const placeableClasses = new Set(
+    placement.classes.filter((_, classId) => (feasibleByClass[classId] ?? 0) > 0),
+  );
+  return displaced
+    .filter(({ podClass, isTied }) => isTied || !placeableClasses.has(podClass))
+    .map(({ pod, isTied }) => ({ ...pod, reason: isTied ? 'tied' : 'no-node' }));
+}
+
+function listFeatureChanges(plans: readonly NodePlan[]): Preflight['changes'] {
+  return plans
+    .filter(({ features }) => features.gained.length > 0 || features.lost.length > 0)
+    .map(({ name, features }) => ({ node: name, gained: features.gained, lost: features.lost }));
+}

@@ -1,6 +1,8 @@
+// Finds the nodes that cannot be drained, because no other node has the features that one of their
+// pods needs.
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '../inference.js';
-import { createNodeFeatureIndex } from '../nodes/node-feature-index.js';
+import { createNodeFeatureIndex, type NodeFeatureIndex } from '../nodes/node-feature-index.js';
 import { nameOf, filterByKind, readable } from '../reading.js';
 import { referenceTo } from './pods.js';
 
@@ -19,20 +21,6 @@ export interface StrandedPodsInput<N = Node, P = Pod> {
   readonly kubernetesVersion: string;
 }
 
-const canTakePods = (node: Input<Node>): boolean =>
-  readable(
-    () =>
-      node.spec?.unschedulable !== true &&
-      node.status?.conditions?.some(
-        (condition) => condition?.type === 'Ready' && condition.status === 'True',
-      ) === true,
-  ) === true;
-
-const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
-  for (const node of nodes) if (nameOf(node) !== name) return true;
-  return false;
-};
-
 /**
  * Finds the nodes that run a pod whose required features no other node declares. Call it before
  * cordoning. To try a change of the nodes' features, use `preflight`.
@@ -45,28 +33,49 @@ export function strandedPods(
   requireOptions('strandedPods', input, ['nodes', 'allNodes', 'podsOf'], ['kubernetesVersion']);
   const { nodes, allNodes, podsOf, kubernetesVersion } = input;
   const index = createNodeFeatureIndex(filterByKind('Node', allNodes).filter(canTakePods));
-  const reasonFor = (name: string): string | undefined => {
-    for (const pod of podsOf(name)) {
-      const required = requiredForScheduling(pod, kubernetesVersion);
-      if (
-        required.ok &&
-        (required.value.length === 0 || isElsewhere(name, index.feasible(required.value)))
-      ) {
-        continue;
-      }
-      const subject = referenceTo(pod);
-      const which = `${subject.namespace}/${subject.name}`;
-      return required.ok
-        ? `pod ${which} needs ${required.value.join(', ')}, which no other node declares`
-        : `cannot infer the features that pod ${which} needs: ${required.error.detail}`;
+
+  const reasons = new Map<string, string>();
+  for (const node of filterByKind('Node', nodes)) {
+    const nodeName = nameOf(node) ?? '';
+    for (const pod of podsOf(nodeName)) {
+      const reason = whyStranded(pod, nodeName, index, kubernetesVersion);
+      if (reason === undefined) continue;
+      reasons.set(nodeName, reason);
+      break;
     }
-    return undefined;
-  };
-  return Object.fromEntries(
-    filterByKind('Node', nodes).flatMap((node) => {
-      const name = nameOf(node) ?? '';
-      const reason = reasonFor(name);
-      return reason === undefined ? [] : [[name, reason] as const];
-    }),
-  );
+  }
+  return Object.fromEntries(reasons);
 }
+
+/** Says why a pod cannot move away from its node. Returns undefined if it can. */
+function whyStranded(
+  pod: Input<Pod>,
+  nodeName: string,
+  availableNodes: NodeFeatureIndex<Input<Node>>,
+  kubernetesVersion: string,
+): string | undefined {
+  const required = requiredForScheduling(pod, kubernetesVersion);
+  if (!required.ok) {
+    return `cannot infer the features that pod ${formatPodName(pod)} needs: ${required.error.detail}`;
+  }
+  if (required.value.length === 0) return undefined;
+
+  for (const node of availableNodes.feasible(required.value)) {
+    if (nameOf(node) !== nodeName) return undefined;
+  }
+  return `pod ${formatPodName(pod)} needs ${required.value.join(', ')}, which no other node declares`;
+}
+
+function formatPodName(pod: Input<Pod>): string {
+  const { namespace, name } = referenceTo(pod);
+  return `${namespace}/${name}`;
+}
+
+/** Whether a node is ready and not cordoned. A node that cannot be read takes no pods. */
+const canTakePods = (node: Input<Node>): boolean =>
+  readable(() => node.spec?.unschedulable !== true && isReady(node)) === true;
+
+const isReady = (node: Input<Node>): boolean =>
+  node.status?.conditions?.some(
+    (condition) => condition?.type === 'Ready' && condition.status === 'True',
+  ) === true;
