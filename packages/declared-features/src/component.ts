@@ -1,7 +1,8 @@
+// Describes the Kubernetes component that a function acts as, and fills in its defaults.
 import { isMechanismOn } from './registry/gates.js';
 import type { Registry } from './registry/registry.js';
 import { forVersion, releaseOf, type Release } from './registry/releases.js';
-import { warnOfMisspeltGate } from './slips.js';
+import { warnOfMisspeltGate } from './warnings.js';
 
 /**
  * The scheduler, API server or kubelet to act as. `{ version: '1.36.3' }` selects the defaults of
@@ -19,20 +20,21 @@ export interface Component {
 }
 
 /** A component with all defaults filled in. @internal */
-export interface Settled {
+export interface ResolvedComponent {
   readonly version: string | null | undefined;
   readonly release: Release;
   readonly registry: Registry;
-  readonly isOn: boolean;
+  /** Whether the component uses declared features at all. */
+  readonly isEnabled: boolean;
 }
 
-/** @internal */
-export function settle({
+/** Fills in a component's defaults, and warns of a misspelt gate. @internal */
+export function resolveComponent({
   version,
   release = releaseOf(version),
   registry = forVersion(release),
   featureGates,
-}: Component): Settled {
+}: Component): ResolvedComponent {
   warnOfMisspeltGate(featureGates);
-  return { version, release, registry, isOn: isMechanismOn(release, featureGates) };
+  return { version, release, registry, isEnabled: isMechanismOn(release, featureGates) };
 }

@@ -1,16 +1,9 @@
+// Computes the features that a kubelet declares, from its version, gates and container runtime.
 import type { Feature, NodeConfiguration } from './feature.js';
 import { isMechanismOn } from './registry/gates.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
 import { registryFor, releaseOf } from './registry/releases.js';
 import { readVersion } from './version.js';
-
-const isDeclaredBy = (feature: Feature, configuration: NodeConfiguration): boolean => {
-  try {
-    return feature.isDeclaredBy(configuration);
-  } catch {
-    return false;
-  }
-};
 
 /**
  * Returns the features that a kubelet declares in `status.declaredFeatures`, in byte order. An
@@ -36,10 +29,12 @@ export function discover(
   registry: Registry = registryFor(configuration?.kubeletVersion),
 ): readonly string[] {
   const { featureGates, kubeletVersion } = configuration ?? {};
-  const isOff =
+  // A gate that is not listed counts as on here, even in a release that has it off by default.
+  const isGateOff =
     featureGates?.['NodeDeclaredFeatures'] === false &&
     !isMechanismOn(releaseOf(kubeletVersion), featureGates);
-  if (isOff) return [];
+  if (isGateOff) return [];
+
   const version = typeof kubeletVersion === 'string' ? readVersion(kubeletVersion) : undefined;
   return registry.features
     .filter(
@@ -48,3 +43,12 @@ export function discover(
     )
     .map(({ name }) => name);
 }
+
+/** Runs a feature's predicate. A feature whose predicate throws is not declared. */
+const isDeclaredBy = (feature: Feature, configuration: NodeConfiguration): boolean => {
+  try {
+    return feature.isDeclaredBy(configuration);
+  } catch {
+    return false;
+  }
+};

@@ -1,3 +1,4 @@
+// Represents a set of features by their positions in a registry, as Kubernetes' own bit sets do.
 import type { Result } from '@gardener-inplace/api';
 import type { Registry } from './registry/registry.js';
 
@@ -24,6 +25,7 @@ export const featureSet = (size: number, positions: Iterable<number>): FeatureSe
 export const featureSetOf = (registry: Registry, names: Iterable<string>): FeatureSet =>
   featureSet(
     registry.names.length,
+    // An unregistered name gets a position outside the registry, which `featureSet` drops.
     [...names].map((name) => registry.positions.get(name) ?? -1),
   );
 

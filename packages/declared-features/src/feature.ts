@@ -1,3 +1,4 @@
+// Defines the interface that every feature implements, whether it is built in or custom.
 import type { Pod } from '@gardener-inplace/api';
 
 /** The kubelet's configuration at startup, which is the only input of discovery. */

@@ -1,10 +1,17 @@
+// Infers which features a pod needs from its node, either to run there or to be updated there.
 import type { Input, Pod, Result } from '@gardener-inplace/api';
-import type { Settled } from './component.js';
+import type { ResolvedComponent } from './component.js';
 import type { Feature } from './feature.js';
 import { warnOfDroppedPodFields } from './features/newer-fields.js';
-import { readable, describeThrown, withoutDates, wrongKind } from './reading.js';
+import { tryRead, describeThrown, withoutDates, describeWrongKind } from './reading.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
-import { builtIn, isBuiltIn, isSince, registryFor, releaseOf } from './registry/releases.js';
+import {
+  builtInRegistries,
+  isBuiltIn,
+  isSince,
+  registryFor,
+  releaseOf,
+} from './registry/releases.js';
 import { readVersion } from './version.js';
 
 /** Names of the required features in byte order, or an error. */
@@ -14,67 +21,16 @@ type Version = string | null | undefined;
 
 const nothingRequired: Requirement = { ok: true, value: Object.freeze([]) };
 
-const fail = (code: string, value: unknown, detail: string): Requirement => ({
-  ok: false,
-  error: { code, value, detail },
-});
-
-/** The error for a value that cannot be a pod. Undefined if it may be one. @internal */
-export function notAPod(pod: unknown): Requirement | undefined {
-  const detail = wrongKind(pod, 'Pod');
-  return detail === undefined ? undefined : fail('WRONG_KIND', undefined, detail);
-}
-
-function podFor(registry: Registry, pod: Input<Pod>): Pod {
-  readable(() => warnOfDroppedPodFields(pod, registry));
-  // The built-in features read no time, so only the predicates of a custom registry need a
-  // converted pod.
-  return (isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod)) ?? {};
-}
-
 /**
- * About half of the built-in features concern only updates. Leaving them out makes the question
- * about a pod faster.
+ * For each built-in registry, the features that a pod can need in order to run. About half of all
+ * features concern only updates, and skipping them makes `requiredForScheduling` faster.
  */
-const runningFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
-  builtIn.map((registry) => [
+const schedulingFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
+  builtInRegistries.map((registry) => [
     registry,
     registry.features.filter((feature) => 'isNeededToRun' in feature),
   ]),
 );
-
-const infer = (
-  features: readonly Feature[],
-  targetVersion: Version,
-  isNeeded: (feature: Feature) => boolean,
-): Requirement => {
-  if (typeof targetVersion !== 'string') {
-    return fail('TARGET_VERSION_MISSING', targetVersion, 'target version cannot be nil');
-  }
-  const version = readVersion(targetVersion);
-  if (version === undefined) {
-    return fail(
-      'VERSION_UNPARSABLE',
-      targetVersion,
-      'target version is not a version such as 1.36.2',
-    );
-  }
-  let required: string[] | undefined;
-  for (const feature of features) {
-    try {
-      if (isPastMaxVersion(feature, version) || !isNeeded(feature)) continue;
-    } catch (error) {
-      return fail(
-        'PREDICATE_FAILED',
-        feature.name,
-        `predicate of feature ${feature.name} failed: ${describeThrown(error)}`,
-      );
-    }
-    required ??= [];
-    required.push(feature.name);
-  }
-  return required === undefined ? nothingRequired : { ok: true, value: required };
-};
 
 /**
  * Infers which features a node must declare to run a pod. They follow from its spec and, from 1.38
@@ -98,13 +54,13 @@ export function requiredForScheduling(
   targetVersion: Version,
   registry: Registry = registryFor(targetVersion),
 ): Requirement {
-  const refusal = notAPod(pod);
-  if (refusal !== undefined) return refusal;
-  const subject = podFor(registry, pod);
-  return infer(
-    runningFeatures.get(registry) ?? registry.features,
+  const kindError = errorIfNotPod(pod);
+  if (kindError !== undefined) return kindError;
+  const preparedPod = preparePod(registry, pod);
+  return collectRequired(
+    schedulingFeatures.get(registry) ?? registry.features,
     targetVersion,
-    (feature) => feature.isNeededToRun?.(subject) === true,
+    (feature) => feature.isNeededToRun?.(preparedPod) === true,
   );
 }
 
@@ -133,26 +89,83 @@ export function requiredForUpdate(
 }
 
 /**
- * {@link requiredForUpdate} for a component, whose release may differ from that of its
- * version. @internal
+ * Does what {@link requiredForUpdate} does, for a component whose release may differ from that of
+ * its version.
+ *
+ * @internal
  */
 export function inferForUpdate(
   oldPod: Input<Pod>,
   newPod: Input<Pod>,
-  { version, release, registry }: Omit<Settled, 'isOn'>,
+  { version, release, registry }: Omit<ResolvedComponent, 'isEnabled'>,
 ): Requirement {
-  const refusal = notAPod(oldPod) ?? notAPod(newPod);
-  if (refusal !== undefined) return refusal;
-  const before = podFor(registry, oldPod);
-  const after = podFor(registry, newPod);
-  const countsNewNeeds = isSince(release, '1.38');
-  return infer(
+  const kindError = errorIfNotPod(oldPod) ?? errorIfNotPod(newPod);
+  if (kindError !== undefined) return kindError;
+  const before = preparePod(registry, oldPod);
+  const after = preparePod(registry, newPod);
+  const includesNewRunFeatures = isSince(release, '1.38');
+  return collectRequired(
     registry.features,
     version,
     (feature) =>
       feature.isNeededToUpdate?.(before, after) === true ||
-      (countsNewNeeds &&
+      (includesNewRunFeatures &&
         feature.isNeededToRun?.(after) === true &&
         feature.isNeededToRun(before) !== true),
   );
 }
+
+/** Lists the features that pass `isNeeded` and are not retired in the target version. */
+const collectRequired = (
+  features: readonly Feature[],
+  targetVersion: Version,
+  isNeeded: (feature: Feature) => boolean,
+): Requirement => {
+  if (typeof targetVersion !== 'string') {
+    return fail('TARGET_VERSION_MISSING', targetVersion, 'target version cannot be nil');
+  }
+  const version = readVersion(targetVersion);
+  if (version === undefined) {
+    return fail(
+      'VERSION_UNPARSABLE',
+      targetVersion,
+      'target version is not a version such as 1.36.2',
+    );
+  }
+
+  // Most pods need nothing, so the list is allocated only when the first feature is found.
+  let required: string[] | undefined;
+  for (const feature of features) {
+    try {
+      if (isPastMaxVersion(feature, version) || !isNeeded(feature)) continue;
+    } catch (error) {
+      return fail(
+        'PREDICATE_FAILED',
+        feature.name,
+        `predicate of feature ${feature.name} failed: ${describeThrown(error)}`,
+      );
+    }
+    required ??= [];
+    required.push(feature.name);
+  }
+  return required === undefined ? nothingRequired : { ok: true, value: required };
+};
+
+/** Returns the pod as the registry's predicates expect it, and warns if its client drops fields. */
+function preparePod(registry: Registry, pod: Input<Pod>): Pod {
+  tryRead(() => warnOfDroppedPodFields(pod, registry));
+  // Predicates expect timestamps as strings. The built-in ones read no timestamp, so the pod is
+  // converted only for a custom registry.
+  return (isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod)) ?? {};
+}
+
+/** Returns the error `WRONG_KIND` if a value cannot be a pod, and otherwise undefined. @internal */
+export function errorIfNotPod(pod: unknown): Requirement | undefined {
+  const detail = describeWrongKind(pod, 'Pod');
+  return detail === undefined ? undefined : fail('WRONG_KIND', undefined, detail);
+}
+
+const fail = (code: string, value: unknown, detail: string): Requirement => ({
+  ok: false,
+  error: { code, value, detail },
+});

@@ -1,5 +1,6 @@
+// Checks a node's list of feature names against the features that a component knows.
 import type { Result } from '@gardener-inplace/api';
-import { byBytes, sortedNames } from './byte-order.js';
+import { compareBytes, sortedNames } from './byte-order.js';
 import type { Registry } from './registry/registry.js';
 import { stringOrEmpty } from './text.js';
 
@@ -42,7 +43,7 @@ export function registeredNames(
     if (!registry.positions.has(name)) {
       return fail('FEATURE_UNKNOWN', name, `unknown feature ${stringOrEmpty(name)}`);
     }
-    if (previous !== undefined && byBytes(previous, name) >= 0) {
+    if (previous !== undefined && compareBytes(previous, name) >= 0) {
       return fail(
         'LIST_NOT_SORTED',
         name,

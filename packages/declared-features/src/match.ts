@@ -1,6 +1,7 @@
+// Checks whether a node declares all the features that a pod requires.
 import type { Input, Node, Result } from '@gardener-inplace/api';
 import { sortedNames } from './byte-order.js';
-import { declaredFeaturesOf, wrongKind } from './reading.js';
+import { declaredFeaturesOf, describeWrongKind } from './reading.js';
 
 /** Whether a node has what is required, and if not, which names it lacks. */
 export type Match =
@@ -17,7 +18,7 @@ export type Match =
 const matched: Match = { isMatch: true };
 
 /** For this many required features or fewer, scanning the list is faster than building a set. */
-const fewNames = 16;
+const maxNamesToScan = 16;
 
 /**
  * Checks whether every required feature is declared. A missing list declares nothing, and an empty
@@ -37,10 +38,11 @@ export function match(
 ): Match {
   if (required.length === 0) return matched;
   const names: readonly string[] = Array.isArray(declared) ? declared : [];
-  const set = required.length > fewNames ? new Set(names) : undefined;
+  const nameSet = required.length > maxNamesToScan ? new Set(names) : undefined;
+
   let missing: string[] | undefined;
   for (const name of required) {
-    const isDeclared = set ? set.has(name) : names.includes(name);
+    const isDeclared = nameSet ? nameSet.has(name) : names.includes(name);
     if (isDeclared) continue;
     missing ??= [];
     missing.push(name);
@@ -69,7 +71,7 @@ export function matchNode(
       error: { code: 'NODE_MISSING', value: node, detail: 'node cannot be nil' },
     };
   }
-  const detail = wrongKind(node, 'Node');
+  const detail = describeWrongKind(node, 'Node');
   if (detail !== undefined) {
     return { ok: false, error: { code: 'WRONG_KIND', value: undefined, detail } };
   }

@@ -1,11 +1,13 @@
+// Reads pods and nodes that have not been validated. Callers may pass anything, so these functions
+// return a fallback or warn where a plain read would throw.
 import { toPlain, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import { kindProblem, warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/helpers';
 
 /**
- * Returns undefined if reading throws. An unvalidated object may have null anywhere, or a getter
- * that throws.
+ * Returns the result of `read`, or undefined if it throws. An unvalidated object may have null
+ * anywhere, or a getter that throws.
  */
-export const readable = <T>(read: () => T): T | undefined => {
+export const tryRead = <T>(read: () => T): T | undefined => {
   try {
     return read();
   } catch {
@@ -13,62 +15,70 @@ export const readable = <T>(read: () => T): T | undefined => {
   }
 };
 
-/** The message of a thrown value. */
+/** Returns the message of a thrown value, which need not be an Error. */
 export const describeThrown = (error: unknown): string =>
-  readable(() => (error instanceof Error ? String(error.message) : undefined)) ?? 'no reason given';
+  tryRead(() => (error instanceof Error ? String(error.message) : undefined)) ?? 'no reason given';
 
-/** The name of an object; undefined where it has none. */
+/** Returns the name of an object, or undefined if the name is missing or empty. */
 export const nameOf = (object: Input<Node> | Input<Pod>): string | undefined => {
-  const name: unknown = readable(() => object.metadata?.name);
+  const name: unknown = tryRead(() => object.metadata?.name);
   return typeof name === 'string' && name !== '' ? name : undefined;
 };
 
-/** Says why a value cannot be a pod or a node. Undefined if it may be one. */
-export function wrongKind(
+/** Says why a value cannot be an object of this kind. Returns undefined if it may be one. */
+export function describeWrongKind(
   value: unknown,
   kind: 'Pod' | 'Node' | 'ResourceSlice',
 ): string | undefined {
-  const problem = readable(() => kindProblem(value, kind));
+  const problem = tryRead(() => kindProblem(value, kind));
   return problem && `expected ${problem}`;
 }
 
 /**
- * Whether a value may be a pod or a node. Warns if not, for functions whose result has no place for
- * an error.
+ * Returns whether a value may be of this kind, and warns if it cannot. This is for functions whose
+ * result has no place for an error.
  */
-export const isOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean =>
-  readable(() => warnOfKind(value, kind)) !== true;
+export const checkKindOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean =>
+  tryRead(() => warnOfKind(value, kind)) !== true;
 
 /**
- * The entries that may be of this kind; the others get a warning. Text is one such entry, not a
- * list of letters or bytes.
+ * Returns the entries that may be of this kind, and warns of the others. A string or a buffer
+ * counts as one wrong entry, so that it does not cause a warning for each character.
  */
 export function filterByKind<T>(kind: 'Pod' | 'Node', entries: Iterable<T>): T[] {
   const isText = typeof entries === 'string' || ArrayBuffer.isView(entries);
-  return (isText ? [entries as T] : [...entries]).filter((entry) => isOrWarn(entry, kind));
+  return (isText ? [entries as T] : [...entries]).filter((entry) => checkKindOrWarn(entry, kind));
 }
 
-const featuresPath = [['status', 'declaredFeatures']];
+const declaredFeaturesPaths = [['status', 'declaredFeatures']];
 
-/** A node's declared features, or an empty list. */
+/**
+ * Returns a node's declared features. If the list is missing, it returns an empty one, and warns if
+ * the node comes from a client that drops the field.
+ */
 export const declaredFeaturesOf = (node: Input<Node> | null | undefined): readonly string[] => {
-  const list: unknown = readable(() => node?.status?.declaredFeatures);
+  const list: unknown = tryRead(() => node?.status?.declaredFeatures);
   if (Array.isArray(list)) return list;
-  readable(() => warnOfDroppedFields(node, featuresPath));
+  tryRead(() => warnOfDroppedFields(node, declaredFeaturesPaths));
   return [];
 };
 
-/** {@link declaredFeaturesOf} for a value whose kind has not been checked. */
-export const featuresOrWarn = (node: Input<Node> | null | undefined): readonly string[] =>
-  isOrWarn(node, 'Node') ? declaredFeaturesOf(node) : [];
+/**
+ * Like {@link declaredFeaturesOf}, but warns and returns no features if the value is not a Node.
+ */
+export const declaredFeaturesOrWarn = (node: Input<Node> | null | undefined): readonly string[] =>
+  checkKindOrWarn(node, 'Node') ? declaredFeaturesOf(node) : [];
 
 /**
- * An object for code outside this package, which expects strings as times. A client that makes
- * Dates makes them in the metadata too, so objects without one there are not searched.
+ * Converts the Dates in an object to strings, which is what code outside this package expects. A
+ * client that creates Dates creates them in the metadata too, so an object without one there is
+ * returned as it is.
  */
 export function withoutDates<T extends Node | Pod>(object: Input<Node | Pod>): T {
-  const time = readable(
+  const timestamp = tryRead(
     () => object.metadata?.creationTimestamp ?? object.metadata?.deletionTimestamp,
   );
-  return (typeof time === 'object' && time !== null ? toPlain<unknown>(object) : object) as T;
+  return (
+    typeof timestamp === 'object' && timestamp !== null ? toPlain<unknown>(object) : object
+  ) as T;
 }

@@ -1,5 +1,7 @@
+// Reads a string from a field that has not been validated.
+
 /**
- * The value if it is a string, and otherwise an empty string. It never calls `toString`, which a
- * request may have overridden.
+ * Returns the value if it is a string, and otherwise an empty string. It never calls `toString`,
+ * which a request may have overridden.
  */
 export const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? value : '');

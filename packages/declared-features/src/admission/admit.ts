@@ -1,9 +1,11 @@
+// Decides admission requests as kube-apiserver's `NodeDeclaredFeatureValidator` does, by passing
+// each to the check for its resource.
 import { requireOptions, type Input, type Node } from '@gardener-inplace/api';
-import { settle, type Component } from '../component.js';
+import { resolveComponent, type Component } from '../component.js';
 import { nodeAllocatableGate } from '../features/dra-node-allocatable-resources.js';
-import { readable, describeThrown } from '../reading.js';
+import { tryRead, describeThrown } from '../reading.js';
 import { defaultGates } from '../registry/gates.js';
-import { isSince } from '../registry/releases.js';
+import { isSince, type Release } from '../registry/releases.js';
 import { stringOrEmpty } from '../text.js';
 import { admitPodUpdate } from './pod-update.js';
 import { admitResourceSlice } from './resource-slice.js';
@@ -36,24 +38,22 @@ export function admit(
   server: Component,
 ): AdmissionVerdict {
   requireOptions('admit', state, ['nodes']);
-  const settled = settle(server);
-  if (!settled.isOn) return allowed;
+  const resolved = resolveComponent(server);
+  if (!resolved.isEnabled) return allowed;
+
   try {
     if (typeof request.resource !== 'string') {
       throw new TypeError('"resource" must be a name such as "pods"');
     }
-    if (request.resource === 'pods') return admitPodUpdate(request, state, settled);
-    const { release } = settled;
-    const isGateOn =
-      (server.featureGates?.[nodeAllocatableGate] ?? defaultGates(release)[nodeAllocatableGate]) ===
-      true;
-    const checksSlices = isSince(release, '1.37') && isGateOn;
-    return request.resource === 'resourceslices' && checksSlices
-      ? admitResourceSlice(request, state, release)
-      : allowed;
+    if (request.resource === 'pods') return admitPodUpdate(request, state, resolved);
+    const isSliceCheckEnabled = checksResourceSlices(server, resolved.release);
+    if (request.resource === 'resourceslices' && isSliceCheckEnabled) {
+      return admitResourceSlice(request, state, resolved.release);
+    }
+    return allowed;
   } catch (error) {
-    const resource = readable(() => request.resource);
-    const name = readable(() => (request.object as Named).metadata?.name);
+    const resource = tryRead(() => request.resource);
+    const name = tryRead(() => (request.object as NamedObject).metadata?.name);
     return forbidden(
       stringOrEmpty(resource),
       name,
@@ -62,6 +62,12 @@ export function admit(
   }
 }
 
-interface Named {
+/** Whether the server checks ResourceSlices, which it does from 1.37 on if their gate is on. */
+function checksResourceSlices({ featureGates }: Component, release: Release): boolean {
+  const gate = featureGates?.[nodeAllocatableGate] ?? defaultGates(release)[nodeAllocatableGate];
+  return isSince(release, '1.37') && gate === true;
+}
+
+interface NamedObject {
   readonly metadata?: { readonly name?: unknown };
 }

@@ -1,3 +1,4 @@
+// Validates the node selector of a ResourceSlice, and matches nodes against it.
 import type { Input, Node } from '@gardener-inplace/api';
 import { stringOrEmpty } from '../text.js';
 
@@ -18,117 +19,132 @@ export interface NodeSelector {
   readonly nodeSelectorTerms?: readonly NodeSelectorTerm[] | null;
 }
 
-const list = <T>(value: readonly T[] | null | undefined): readonly T[] =>
-  Array.isArray(value) ? value.filter((item) => item) : [];
+/** A requirement in which every missing or malformed field has been replaced by an empty one. */
+interface NormalizedRequirement {
+  readonly key: string;
+  readonly operator: string;
+  readonly values: readonly string[];
+}
 
-const read = ({ key, operator, values }: SelectorRequirement) => ({
-  key: stringOrEmpty(key),
-  operator: stringOrEmpty(operator),
-  given: (Array.isArray(values) ? values : []).map(stringOrEmpty),
-});
-
-const part = '[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?';
+/** Up to 63 characters that begin and end with a letter or digit. */
+const labelName = '[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?';
+/** A name with an optional DNS subdomain as its prefix, such as `example.com/gpu`. */
 const labelKey = new RegExp(
-  `^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*/)?${part}$`,
+  `^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*/)?${labelName}$`,
 );
-const labelValue = new RegExp(`^(?:${part})?$`);
+const labelValue = new RegExp(`^(?:${labelName})?$`);
 const integer = /^[+-]?[0-9]+$/;
+/** A 64-bit integer has at most a sign and 19 digits. */
+const maxInt64Length = 20;
 
-/** Go parses these as 64-bit integers and rejects larger ones. */
-const parseInt64 = (text: string | undefined): bigint | undefined => {
-  if (text === undefined || text.length > 20 || !integer.test(text)) return undefined;
-  const value = BigInt(text.replace(/^\+/, ''));
-  return BigInt.asIntN(64, value) === value ? value : undefined;
+/** Says why a selector is invalid. Returns undefined if it is valid. @internal */
+export const findSelectorProblem = (selector: NodeSelector): string | undefined => {
+  const terms: unknown = selector.nodeSelectorTerms ?? [];
+  if (typeof selector !== 'object' || !Array.isArray(terms)) {
+    return 'nodeSelectorTerms is not a list';
+  }
+  return presentEntries(selector.nodeSelectorTerms)
+    .flatMap((term) => [
+      ...presentEntries(term.matchExpressions).map(findExpressionProblem),
+      ...presentEntries(term.matchFields).map(findFieldProblem),
+    ])
+    .find((problem) => problem !== undefined);
 };
 
-const problemWithExpression = (requirement: SelectorRequirement): string | undefined => {
-  const { key, operator, given } = read(requirement);
+const findExpressionProblem = (requirement: SelectorRequirement): string | undefined => {
+  const { key, operator, values } = normalize(requirement);
   if (!labelKey.test(key)) return `"${key}" is not a label key`;
   switch (operator) {
     case 'In':
     case 'NotIn':
-      if (given.length === 0) return `${operator} needs values`;
+      if (values.length === 0) return `${operator} needs values`;
       break;
     case 'Exists':
     case 'DoesNotExist':
-      if (given.length > 0) return `${operator} takes no values`;
+      if (values.length > 0) return `${operator} takes no values`;
       break;
     case 'Gt':
     case 'Lt':
-      if (given.length !== 1 || parseInt64(given[0]) === undefined) {
+      if (values.length !== 1 || parseInt64(values[0]) === undefined) {
         return `${operator} needs one integer`;
       }
       break;
     default:
       return `"${operator}" is not a node selector operator`;
   }
-  const odd = given.find((value) => !labelValue.test(value));
-  return odd === undefined ? undefined : `"${odd}" is not a label value`;
+  const invalidValue = values.find((value) => !labelValue.test(value));
+  return invalidValue === undefined ? undefined : `"${invalidValue}" is not a label value`;
 };
 
-const problemWithField = (requirement: SelectorRequirement): string | undefined => {
-  const { key, operator, given } = read(requirement);
+const findFieldProblem = (requirement: SelectorRequirement): string | undefined => {
+  const { key, operator, values } = normalize(requirement);
   if (key !== 'metadata.name') return `"${key}" is not a selectable node field`;
   if (operator !== 'In' && operator !== 'NotIn') {
     return `"${operator}" is not an operator for node fields`;
   }
-  return given.length === 1 ? undefined : `${operator} needs one value`;
+  return values.length === 1 ? undefined : `${operator} needs one value`;
 };
 
-/** Why a selector can't be used, or undefined. @internal */
-export const problemWith = (selector: NodeSelector): string | undefined => {
-  const terms: unknown = selector.nodeSelectorTerms ?? [];
-  if (typeof selector !== 'object' || !Array.isArray(terms)) {
-    return 'nodeSelectorTerms is not a list';
-  }
-  return list(selector.nodeSelectorTerms)
-    .flatMap((term) => [
-      ...list(term.matchExpressions).map(problemWithExpression),
-      ...list(term.matchFields).map(problemWithField),
-    ])
-    .find((problem) => problem !== undefined);
+/** Whether a selector selects the node. Check it with `findSelectorProblem` first. @internal */
+export const selectsNode = (selector: NodeSelector, node: Input<Node>): boolean =>
+  presentEntries(selector.nodeSelectorTerms).some((term) => meetsTerm(node, term));
+
+/** Whether a node meets every requirement of a term. As upstream, an empty term selects nothing. */
+const meetsTerm = (node: Input<Node>, term: NodeSelectorTerm): boolean => {
+  const expressions = presentEntries(term.matchExpressions);
+  const fields = presentEntries(term.matchFields);
+  if (expressions.length === 0 && fields.length === 0) return false;
+  return (
+    expressions.every((requirement) => meetsExpression(node.metadata?.labels ?? {}, requirement)) &&
+    fields.every((requirement) => meetsField(node, requirement))
+  );
 };
 
 const meetsExpression = (
   labels: Readonly<Record<string, string>>,
   requirement: SelectorRequirement,
 ): boolean => {
-  const { key, operator, given } = read(requirement);
+  const { key, operator, values } = normalize(requirement);
   const value = Object.hasOwn(labels, key) ? stringOrEmpty(labels[key]) : undefined;
   switch (operator) {
     case 'In':
-      return value !== undefined && given.includes(value);
+      return value !== undefined && values.includes(value);
     case 'NotIn':
-      return value === undefined || !given.includes(value);
+      return value === undefined || !values.includes(value);
     case 'Exists':
       return value !== undefined;
     case 'DoesNotExist':
       return value === undefined;
     default: {
-      const own = parseInt64(value);
-      const bound = parseInt64(given[0]);
-      if (own === undefined || bound === undefined) return false;
-      return operator === 'Gt' ? own > bound : own < bound;
+      // The selector is valid, so the operator is `Gt` or `Lt`.
+      const labelNumber = parseInt64(value);
+      const bound = parseInt64(values[0]);
+      if (labelNumber === undefined || bound === undefined) return false;
+      return operator === 'Gt' ? labelNumber > bound : labelNumber < bound;
     }
   }
 };
 
-/** A term without requirements selects nothing. */
-const meetsTerm = (node: Input<Node>, term: NodeSelectorTerm): boolean => {
-  const expressions = list(term.matchExpressions);
-  const fields = list(term.matchFields);
-  return (
-    expressions.length + fields.length > 0 &&
-    expressions.every((requirement) => meetsExpression(node.metadata?.labels ?? {}, requirement)) &&
-    fields
-      .map(read)
-      .every(
-        ({ operator, given }) =>
-          given.includes(stringOrEmpty(node.metadata?.name)) === (operator === 'In'),
-      )
-  );
+/** Matches a valid field requirement, which is `In` or `NotIn` on `metadata.name`. */
+const meetsField = (node: Input<Node>, requirement: SelectorRequirement): boolean => {
+  const { operator, values } = normalize(requirement);
+  const isListed = values.includes(stringOrEmpty(node.metadata?.name));
+  return operator === 'In' ? isListed : !isListed;
 };
 
-/** Whether a selector without a problem selects the node. @internal */
-export const selects = (selector: NodeSelector, node: Input<Node>): boolean =>
-  list(selector.nodeSelectorTerms).some((term) => meetsTerm(node, term));
+/** Parses a 64-bit integer. Returns undefined for a larger number, which Go would reject. */
+const parseInt64 = (text: string | undefined): bigint | undefined => {
+  if (text === undefined || text.length > maxInt64Length || !integer.test(text)) return undefined;
+  const value = BigInt(text.replace(/^\+/, ''));
+  return BigInt.asIntN(64, value) === value ? value : undefined;
+};
+
+/** Returns the entries of a list without nulls, or none if the value is not a list. */
+const presentEntries = <T>(value: readonly T[] | null | undefined): readonly T[] =>
+  Array.isArray(value) ? value.filter((item) => item) : [];
+
+const normalize = ({ key, operator, values }: SelectorRequirement): NormalizedRequirement => ({
+  key: stringOrEmpty(key),
+  operator: stringOrEmpty(operator),
+  values: (Array.isArray(values) ? values : []).map(stringOrEmpty),
+});

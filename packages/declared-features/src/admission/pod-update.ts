@@ -1,10 +1,10 @@
 // Admits or rejects the update of a pod, as kube-apiserver's `NodeDeclaredFeatureValidator` does.
 // A pod that is bound to a node must not change in a way that needs a feature which the node lacks.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
-import type { Settled } from '../component.js';
+import type { ResolvedComponent } from '../component.js';
 import { inferForUpdate } from '../inference.js';
 import { match } from '../match.js';
-import { featuresOrWarn, wrongKind } from '../reading.js';
+import { declaredFeaturesOrWarn, describeWrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { stringOrEmpty } from '../text.js';
 import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
@@ -33,13 +33,13 @@ interface BoundPodUpdate {
 export function admitPodUpdate(
   request: AdmissionRequest,
   { nodes, isReady = true }: AdmissionState<Input<Node>>,
-  server: Settled,
+  server: ResolvedComponent,
 ): AdmissionVerdict {
   const { operation, subresource, object: pod, oldObject: oldPod } = request;
   if (operation !== 'UPDATE' || !isCheckedSubresource(subresource, server)) return allowed;
 
   if (!isPod(pod)) return badRequest(`expected a pod but got a ${kindOf(pod, 'Pod')}`);
-  const podProblem = wrongKind(pod, 'Pod');
+  const podProblem = describeWrongKind(pod, 'Pod');
   if (podProblem !== undefined) return badRequest(podProblem);
 
   const nodeName = stringOrEmpty(pod.spec?.nodeName);
@@ -47,7 +47,7 @@ export function admitPodUpdate(
   if (!isBound) return allowed;
 
   if (!isPod(oldPod)) return badRequest(`expected an old pod but got a ${kindOf(oldPod, 'Pod')}`);
-  const oldPodProblem = wrongKind(oldPod, 'Pod');
+  const oldPodProblem = describeWrongKind(oldPod, 'Pod');
   if (oldPodProblem !== undefined) return badRequest(oldPodProblem);
 
   // The API server raises the generation whenever the spec changes.
@@ -60,7 +60,7 @@ export function admitPodUpdate(
 /** Whether the plugin checks updates of this subresource. An empty one means the pod itself. */
 function isCheckedSubresource(
   subresource: AdmissionRequest['subresource'],
-  server: Settled,
+  server: ResolvedComponent,
 ): boolean {
   if (subresource === 'dynamic') return isSince(server.release, '1.38');
   return !subresource || subresource === 'resize';
@@ -70,7 +70,7 @@ function isCheckedSubresource(
 function checkNodeFeatures(
   { oldPod, pod, nodeName }: BoundPodUpdate,
   nodes: ClusterNodes<Input<Node>>,
-  server: Settled,
+  server: ResolvedComponent,
 ): AdmissionVerdict {
   const required = inferForUpdate(oldPod, pod, server);
   if (!required.ok) {
@@ -81,7 +81,7 @@ function checkNodeFeatures(
   const node = nodes.get(nodeName);
   if (!node) return forbid(pod, `node "${nodeName}" not found`);
 
-  const result = match(required.value, featuresOrWarn(node));
+  const result = match(required.value, declaredFeaturesOrWarn(node));
   if (result.isMatch) return allowed;
   return forbid(
     pod,

@@ -1,3 +1,4 @@
+// Defines the inputs of `admit`: the request, and the cached nodes that it is checked against.
 import type { Node } from '@gardener-inplace/api';
 
 /** The part of an AdmissionReview's request that the plugin reads. */

@@ -1,14 +1,16 @@
+// Admits or rejects a ResourceSlice. A device that hands out a node's own CPU or memory may be
+// offered only on nodes that declare the feature for such devices.
 import type { Input, Node } from '@gardener-inplace/api';
 import { warnOfDroppedFields } from '@gardener-inplace/api/helpers';
 import {
   draExtraNodeAllocatableResources,
   draNodeAllocatableResources,
 } from '../features/dra-node-allocatable-resources.js';
-import { featuresOrWarn, nameOf, wrongKind } from '../reading.js';
+import { declaredFeaturesOrWarn, nameOf, describeWrongKind } from '../reading.js';
 import { isSince, type Release } from '../registry/releases.js';
 import { stringOrEmpty } from '../text.js';
 import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
-import { problemWith, selects, type NodeSelector } from './node-selector.js';
+import { findSelectorProblem, selectsNode, type NodeSelector } from './node-selector.js';
 import {
   allowed,
   badRequest,
@@ -18,7 +20,7 @@ import {
   type AdmissionVerdict,
 } from './verdict.js';
 
-/** Where devices are: the first of the three that is set. */
+/** The nodes on which a device is available. The first field that is set counts. */
 interface DeviceLocation {
   readonly nodeName?: string | null;
   readonly nodeSelector?: NodeSelector | null;
@@ -40,84 +42,109 @@ export interface ResourceSlice {
   };
 }
 
-const isResourceSlice = (object: unknown): object is ResourceSlice =>
-  kindOf(object, 'ResourceSlice') === 'ResourceSlice';
-
-const isNonEmpty = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && Object.keys(value).length > 0;
+/** What the checks of a slice's devices have in common. */
+interface SliceCheck {
+  readonly sliceName: string | undefined;
+  /** The feature that every node of a device must declare. */
+  readonly feature: string;
+  readonly nodes: ClusterNodes<Input<Node>>;
+}
 
 /**
- * Devices that hand out a node's own resources may only be offered where every node in question
- * declares that it can. Nodes that join or lose the feature later are not looked at again.
+ * Decides a request for the resource `resourceslices`. Nodes that join the cluster or lose the
+ * feature later are not checked again.
  *
  * @internal
  */
-export const admitResourceSlice = (
+export function admitResourceSlice(
   request: AdmissionRequest,
   { nodes, isReady = true }: AdmissionState<Input<Node>>,
   release: Release,
-): AdmissionVerdict => {
-  if ((request.operation !== 'CREATE' && request.operation !== 'UPDATE') || request.subresource) {
-    return allowed;
-  }
-  if (!isResourceSlice(request.object)) {
-    return badRequest(
-      `expected a ResourceSlice but got a ${kindOf(request.object, 'ResourceSlice')}`,
-    );
-  }
-  const mistake = wrongKind(request.object, 'ResourceSlice');
-  if (mistake !== undefined) return badRequest(mistake);
-  warnOfDroppedFields(request.object, [['spec', 'devices', 'nodeAllocatableResources']]);
-  const { metadata, spec } = request.object;
-  const { name: feature } = isSince(release, '1.38')
-    ? draExtraNodeAllocatableResources
-    : draNodeAllocatableResources;
+): AdmissionVerdict {
+  const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE';
+  if (!isWrite || request.subresource) return allowed;
 
-  const refuse = (message: string): AdmissionVerdict =>
-    forbidden('resourceslices.resource.k8s.io', metadata?.name, message);
-  for (const device of Array.isArray(spec?.devices) ? spec.devices : []) {
-    if (!isNonEmpty(device?.nodeAllocatableResources)) continue;
-    if (!isReady) return refuse(notReady);
-    const verdict = admitDevice(
-      stringOrEmpty(device.name),
-      spec?.perDeviceNodeSelection === true ? device : (spec ?? {}),
-      feature,
-      nodes,
-      refuse,
-    );
+  const slice = request.object;
+  if (!isResourceSlice(slice)) {
+    return badRequest(`expected a ResourceSlice but got a ${kindOf(slice, 'ResourceSlice')}`);
+  }
+  const kindError = describeWrongKind(slice, 'ResourceSlice');
+  if (kindError !== undefined) return badRequest(kindError);
+  warnOfDroppedFields(slice, [['spec', 'devices', 'nodeAllocatableResources']]);
+
+  const { metadata, spec } = slice;
+  const check = { sliceName: metadata?.name, feature: requiredFeatureIn(release), nodes };
+  const devices: readonly Device[] = Array.isArray(spec?.devices) ? spec.devices : [];
+  for (const device of devices) {
+    if (!isNonEmptyObject(device?.nodeAllocatableResources)) continue;
+    if (!isReady) return forbid(check, notReady);
+
+    const location = spec?.perDeviceNodeSelection === true ? device : (spec ?? {});
+    const verdict = admitDevice(stringOrEmpty(device.name), location, check);
     if (!verdict.allowed) return verdict;
   }
   return allowed;
-};
+}
 
-const admitDevice = (
-  device: string,
-  place: DeviceLocation,
-  feature: string,
-  nodes: ClusterNodes<Input<Node>>,
-  refuse: (message: string) => AdmissionVerdict,
-): AdmissionVerdict => {
-  const declares = (node: Input<Node>): boolean => featuresOrWarn(node).includes(feature);
-  const lacks = (name: string): AdmissionVerdict =>
-    refuse(`node "${name}" does not support ${feature} feature`);
-  const nodeName = stringOrEmpty(place.nodeName);
-  const { nodeSelector, allNodes } = place;
-  if (nodeName) {
-    const node = nodes.get(nodeName);
-    if (!node) return refuse(`node "${nodeName}" not found for device "${device}"`);
-    return declares(node) ? allowed : lacks(nodeName);
+/** Returns the name of the feature, which Kubernetes 1.38 has changed. */
+function requiredFeatureIn(release: Release): string {
+  if (isSince(release, '1.38')) return draExtraNodeAllocatableResources.name;
+  return draNodeAllocatableResources.name;
+}
+
+/** Allows a device if every node on which it is available declares the feature. */
+function admitDevice(
+  deviceName: string,
+  location: DeviceLocation,
+  check: SliceCheck,
+): AdmissionVerdict {
+  const nodeName = stringOrEmpty(location.nodeName);
+  if (nodeName !== '') {
+    const node = check.nodes.get(nodeName);
+    if (!node) return forbid(check, `node "${nodeName}" not found for device "${deviceName}"`);
+    return declaresFeature(node, check) ? allowed : forbidNode(check, nodeName);
   }
-  if (!nodeSelector && allNodes !== true) {
-    return refuse(
-      `device "${device}" in ResourceSlice has NodeAllocatableResources but does not map to any nodes`,
-    );
+
+  const { nodeSelector, allNodes } = location;
+  if (nodeSelector) {
+    const problem = findSelectorProblem(nodeSelector);
+    if (problem !== undefined) {
+      return badRequest(`node selector of device "${deviceName}" can't be used: ${problem}`);
+    }
+    return admitOnNodes(check, (node) => selectsNode(nodeSelector, node));
   }
-  const problem = nodeSelector ? problemWith(nodeSelector) : undefined;
-  if (problem) return badRequest(`node selector of device "${device}" can't be used: ${problem}`);
-  for (const node of nodes.values()) {
-    if ((!nodeSelector || selects(nodeSelector, node)) && !declares(node)) {
-      return lacks(nameOf(node) ?? '');
+
+  if (allNodes === true) return admitOnNodes(check, () => true);
+  return forbid(
+    check,
+    `device "${deviceName}" in ResourceSlice has NodeAllocatableResources but does not map to any nodes`,
+  );
+}
+
+/** Rejects the slice for the first selected node that does not declare the feature. */
+function admitOnNodes(
+  check: SliceCheck,
+  isSelected: (node: Input<Node>) => boolean,
+): AdmissionVerdict {
+  for (const node of check.nodes.values()) {
+    if (isSelected(node) && !declaresFeature(node, check)) {
+      return forbidNode(check, nameOf(node) ?? '');
     }
   }
   return allowed;
-};
+}
+
+const declaresFeature = (node: Input<Node>, { feature }: SliceCheck): boolean =>
+  declaredFeaturesOrWarn(node).includes(feature);
+
+const forbidNode = (check: SliceCheck, nodeName: string): AdmissionVerdict =>
+  forbid(check, `node "${nodeName}" does not support ${check.feature} feature`);
+
+const forbid = ({ sliceName }: SliceCheck, message: string): AdmissionVerdict =>
+  forbidden('resourceslices.resource.k8s.io', sliceName, message);
+
+const isResourceSlice = (object: unknown): object is ResourceSlice =>
+  kindOf(object, 'ResourceSlice') === 'ResourceSlice';
+
+const isNonEmptyObject = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && Object.keys(value).length > 0;

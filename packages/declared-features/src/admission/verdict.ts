@@ -1,3 +1,4 @@
+// Builds the verdicts of the admission plugin, with the messages that the API server would send.
 import { stringOrEmpty } from '../text.js';
 
 /** The admission plugin's verdict, with the code, reason and message of the API server's Status. */
@@ -16,10 +17,10 @@ export type AdmissionVerdict =
       readonly message: string;
     };
 
-/** @internal */
+/** The verdict that lets a request proceed. @internal */
 export const allowed: AdmissionVerdict = { allowed: true };
 
-/** @internal */
+/** Rejects a request whose object is malformed. @internal */
 export const badRequest = (message: string): AdmissionVerdict => ({
   allowed: false,
   code: 400,
@@ -27,7 +28,7 @@ export const badRequest = (message: string): AdmissionVerdict => ({
   message,
 });
 
-/** @internal */
+/** Rejects a request for the named object of a resource, such as `pods`. @internal */
 export const forbidden = (resource: string, name: unknown, message: string): AdmissionVerdict => ({
   allowed: false,
   code: 403,
@@ -36,14 +37,17 @@ export const forbidden = (resource: string, name: unknown, message: string): Adm
 });
 
 /**
- * What an object of a request says it is; objects of a known resource may leave it out. @internal
+ * Returns the kind of a request's object, in a form that fits into "expected a pod but got a …". An
+ * object without `kind` is taken to be of the expected kind, because the request names its
+ * resource.
+ *
+ * @internal
  */
-export const kindOf = (object: unknown, usual: string): string => {
+export const kindOf = (object: unknown, expectedKind: string): string => {
   if (typeof object !== 'object' || object === null) return 'null';
-  return 'kind' in object && object.kind !== undefined
-    ? stringOrEmpty(object.kind) || 'something else'
-    : usual;
+  if (!('kind' in object) || object.kind === undefined) return expectedKind;
+  return stringOrEmpty(object.kind) || 'something else';
 };
 
-/** @internal */
+/** The message for a request that arrives before the node cache has synced. @internal */
 export const notReady = 'not yet ready to handle request';

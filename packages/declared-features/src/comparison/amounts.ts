@@ -1,3 +1,4 @@
+// Compares resource quantities, either by their value or by how they are written.
 import { compareQuantities } from '@gardener-inplace/api';
 
 type Amount = string | number | null | undefined;
@@ -6,8 +7,8 @@ const normalizeAmount = (amount: Amount): string | number =>
   typeof amount === 'string' ? amount.trim() : (amount ?? 0);
 
 /**
- * Whether two quantities are the same amount, however written (`1` and `1000m`); none at all is
- * zero. Text that is not a quantity equals only itself, so a change of it counts as a change.
+ * Whether two quantities have the same value, as `1` and `1000m` do. A missing quantity is zero. A
+ * string that is not a quantity equals only itself.
  */
 export const areAmountsEqual = (a: Amount, b: Amount): boolean => {
   if (a === b) return true;
@@ -16,8 +17,8 @@ export const areAmountsEqual = (a: Amount, b: Amount): boolean => {
 };
 
 /**
- * Whether two quantities are written alike; `1` and `"1"` are. A server keeps the text as it came
- * until the object was stored.
+ * Whether two quantities are written the same way. The number `1` and the string `"1"` are. An API
+ * server keeps the spelling of a request until it stores the object.
  */
 export const areAmountsIdentical = (a: Amount, b: Amount): boolean =>
   a === b || String(a ?? '').trim() === String(b ?? '').trim();

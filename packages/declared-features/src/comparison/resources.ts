@@ -1,3 +1,4 @@
+// Compares the resource requirements of an old and a new pod, to detect a resize.
 import type { ResourceRequirements } from '@gardener-inplace/api';
 import { entriesOf } from '../features/entries.js';
 import { areAmountsEqual, areAmountsIdentical } from './amounts.js';
@@ -6,7 +7,27 @@ type Resources = ResourceRequirements | null | undefined;
 type Amounts = ResourceRequirements['requests'] | null;
 type Claims = ResourceRequirements['claims'] | null;
 
-const isRecord = (value: unknown): value is object => typeof value === 'object' && value !== null;
+/**
+ * Whether requests, limits and claims ask for the same amounts. A missing map equals an empty one,
+ * but a missing resource differs from an amount of zero.
+ */
+export const areResourcesEqual = (a: Resources, b: Resources): boolean =>
+  areMapsEqual(a?.requests, b?.requests, areAmountsEqual) &&
+  areMapsEqual(a?.limits, b?.limits, areAmountsEqual) &&
+  areClaimsEqual(a?.claims, b?.claims);
+
+/**
+ * Whether requests, limits and claims are written the same way. Another spelling of an amount is a
+ * difference, and so is a missing map against an empty one. An API server normalizes what it
+ * stores, so this differs from `areResourcesEqual` only for an object that a client has just sent.
+ */
+export const areResourcesIdentical = (a: Resources, b: Resources): boolean =>
+  isAbsentInBothOrNeither(a?.requests, b?.requests) &&
+  isAbsentInBothOrNeither(a?.limits, b?.limits) &&
+  isAbsentInBothOrNeither(a?.claims, b?.claims) &&
+  areMapsEqual(a?.requests, b?.requests, areAmountsIdentical) &&
+  areMapsEqual(a?.limits, b?.limits, areAmountsIdentical) &&
+  areClaimsEqual(a?.claims, b?.claims);
 
 const areMapsEqual = (a: Amounts, b: Amounts, isSame: typeof areAmountsEqual): boolean => {
   const before = isRecord(a) ? a : {};
@@ -33,26 +54,6 @@ const areClaimsEqual = (a: Claims, b: Claims): boolean => {
   );
 };
 
-/**
- * Semantic comparison: requests, limits and claims ask for the same. Absent and empty are one, but
- * a missing name differs from an amount of zero.
- */
-export const areResourcesEqual = (a: Resources, b: Resources): boolean =>
-  areMapsEqual(a?.requests, b?.requests, areAmountsEqual) &&
-  areMapsEqual(a?.limits, b?.limits, areAmountsEqual) &&
-  areClaimsEqual(a?.claims, b?.claims);
-
 const isAbsentInBothOrNeither = (a: unknown, b: unknown): boolean => isRecord(a) === isRecord(b);
 
-/**
- * Structural comparison: the same objects in memory. Another spelling of an amount differs, and so
- * does an absent map from an empty one. Objects read back from an API server are spelled in one
- * way, so this bites only on what a client just sent.
- */
-export const areResourcesIdentical = (a: Resources, b: Resources): boolean =>
-  isAbsentInBothOrNeither(a?.requests, b?.requests) &&
-  isAbsentInBothOrNeither(a?.limits, b?.limits) &&
-  isAbsentInBothOrNeither(a?.claims, b?.claims) &&
-  areMapsEqual(a?.requests, b?.requests, areAmountsIdentical) &&
-  areMapsEqual(a?.limits, b?.limits, areAmountsIdentical) &&
-  areClaimsEqual(a?.claims, b?.claims);
+const isRecord = (value: unknown): value is object => typeof value === 'object' && value !== null;

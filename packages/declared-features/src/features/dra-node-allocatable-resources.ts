@@ -1,6 +1,7 @@
+// Defines the features for DRA devices that hand out a node's own CPU or memory.
 import type { Feature } from '../feature.js';
 import { entriesOf } from './entries.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
 /** The gate kept its name when the feature was renamed. */
 export const nodeAllocatableGate = 'DRANodeAllocatableResources';
@@ -12,17 +13,18 @@ export const nodeAllocatableGate = 'DRANodeAllocatableResources';
  * @source KEP-5517
  * @since Kubernetes 1.37, renamed in 1.38
  */
-export const draNodeAllocatableResources: Feature = gated(nodeAllocatableGate);
+export const draNodeAllocatableResources: Feature = gatedFeature(nodeAllocatableGate);
 
 /**
- * The same devices, with another field in the pod's status. A kubelet of 1.37 does not read that
- * field, so the old name is no substitute. This is the only feature that a pod needs because of its
- * status, which the scheduler writes once it has chosen the devices.
+ * The successor of `DRANodeAllocatableResources`, which uses another field in the pod's status. A
+ * kubelet of 1.37 does not read that field, so the old name is no substitute. This is the only
+ * feature that a pod needs because of its status, which the scheduler writes once it has chosen the
+ * devices.
  *
  * @source KEP-5517
  * @since Kubernetes 1.38
  */
 export const draExtraNodeAllocatableResources: Feature = {
-  ...gated('DRAExtraNodeAllocatableResources', [], [nodeAllocatableGate]),
+  ...gatedFeature('DRAExtraNodeAllocatableResources', { gates: [nodeAllocatableGate] }),
   isNeededToRun: ({ status }) => entriesOf(status?.extraNodeAllocatableResources).length > 0,
 };

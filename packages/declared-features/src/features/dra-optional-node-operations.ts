@@ -1,5 +1,6 @@
+// Defines the feature for DRA devices that the kubelet does not have to prepare.
 import type { Feature } from '../feature.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
 /**
  * Devices that need no preparation on the node. No pod ever needs it by inference: which device a
@@ -8,4 +9,4 @@ import { gated } from './gated.js';
  * @source KEP-5945
  * @since Kubernetes 1.37
  */
-export const draOptionalNodeOperations: Feature = gated('DRAOptionalNodeOperations');
+export const draOptionalNodeOperations: Feature = gatedFeature('DRAOptionalNodeOperations');

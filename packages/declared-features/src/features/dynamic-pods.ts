@@ -1,16 +1,17 @@
-// Changes through the subresource `pods/dynamic`.
+// Defines the features for changes to a running pod through the subresource `pods/dynamic`.
 import type { Feature } from '../feature.js';
 import { entriesOf } from './entries.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
-type Members = readonly { readonly name: string }[] | undefined;
+type NamedItems = readonly { readonly name: string }[] | undefined;
 
-const haveSameNames = (a: Members, b: Members): boolean => {
+/** Whether two lists have the same names in the same order. */
+const haveSameNames = (a: NamedItems, b: NamedItems): boolean => {
   const before = entriesOf(a);
   const after = entriesOf(b);
   return (
     before.length === after.length &&
-    before.every((member, position) => (member?.name ?? '') === (after[position]?.name ?? ''))
+    before.every((item, position) => (item?.name ?? '') === (after[position]?.name ?? ''))
   );
 };
 
@@ -22,7 +23,7 @@ const haveSameNames = (a: Members, b: Members): boolean => {
  * @since Kubernetes 1.38
  */
 export const dynamicContainers: Feature = {
-  ...gated('DynamicContainers'),
+  ...gatedFeature('DynamicContainers'),
   isNeededToUpdate: (oldPod, newPod) =>
     !haveSameNames(oldPod.spec?.containers, newPod.spec?.containers),
 };
@@ -34,6 +35,6 @@ export const dynamicContainers: Feature = {
  * @since Kubernetes 1.38
  */
 export const dynamicVolumes: Feature = {
-  ...gated('DynamicNodeLocalEphemeralVolumes'),
+  ...gatedFeature('DynamicNodeLocalEphemeralVolumes'),
   isNeededToUpdate: (oldPod, newPod) => !haveSameNames(oldPod.spec?.volumes, newPod.spec?.volumes),
 };

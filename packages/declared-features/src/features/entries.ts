@@ -1,11 +1,12 @@
+// Reads the lists in a pod that has not been validated, for the predicates of features.
 import type { Container, PodSpec } from '@gardener-inplace/api';
 
-const none: readonly never[] = [];
+const noEntries: readonly never[] = [];
 
-/** The entries of a list, or none if the value is not a list. Null entries keep their position. */
+/** Returns the entries of a list, or none if the value is not a list. Null entries are kept. */
 export const entriesOf = <T>(
   list: readonly T[] | null | undefined,
-): readonly (T | null | undefined)[] => (Array.isArray(list) ? list : none);
+): readonly (T | null | undefined)[] => (Array.isArray(list) ? list : noEntries);
 
 /** Whether any container, init container or ephemeral container passes the test. */
 export const hasContainer = (

@@ -1,5 +1,6 @@
+// Defines the feature for WebSocket streams between the API server and the kubelet.
 import type { Feature } from '../feature.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
 /**
  * The kubelet speaks WebSocket for exec, attach and port-forward. No pod ever needs it: the API
@@ -7,4 +8,4 @@ import { gated } from './gated.js';
  *
  * @since Kubernetes 1.36
  */
-export const extendWebSocketsToKubelet: Feature = gated('ExtendWebSocketsToKubelet');
+export const extendWebSocketsToKubelet: Feature = gatedFeature('ExtendWebSocketsToKubelet');

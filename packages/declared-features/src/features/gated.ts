@@ -1,13 +1,18 @@
+// Builds the part of a feature that says when a node declares it.
 import type { Feature } from '../feature.js';
 
-/**
- * A feature that a node declares when its gates (by default, the one of the same name) are on and
- * the runtime has every flag listed.
- */
-export const gated = (
+/** What a node needs in order to declare a feature. */
+interface Prerequisites {
+  /** The kubelet gates that must be on. Default: the gate that has the feature's name. */
+  readonly gates?: readonly string[];
+  /** The flags that the container runtime must report. Default: none. */
+  readonly runtimeFlags?: readonly string[];
+}
+
+/** Creates a feature that a node declares if all its gates are on and all its flags are set. */
+export const gatedFeature = (
   name: string,
-  runtimeFlags: readonly string[] = [],
-  gates: readonly string[] = [name],
+  { gates = [name], runtimeFlags = [] }: Prerequisites = {},
 ): Pick<Feature, 'name' | 'requirements' | 'isDeclaredBy'> => ({
   name,
   requirements: {

@@ -1,3 +1,4 @@
+// Defines the feature for resizing the CPU of a Guaranteed pod, which only Kubernetes 1.35 has.
 import { areAmountsEqual } from '../comparison/amounts.js';
 import type { Feature } from '../feature.js';
 import { entriesOf } from './entries.js';
@@ -6,12 +7,12 @@ const name = 'GuaranteedQoSPodCPUResize';
 const gate = 'InPlacePodVerticalScalingExclusiveCPUs';
 
 /**
- * Resizing the CPU of a Guaranteed pod. Only 1.35 has it: a node with CPU manager policy `none`
- * could always do this, so nodes that declare nothing were refused without reason. The rule "a
- * feature's gate must decide" comes from this one.
+ * Resizing the CPU of a Guaranteed pod. A node with the CPU manager policy `none` could always do
+ * this, so Kubernetes 1.35 refused such resizes without reason on nodes that declare nothing. The
+ * rule that a feature must depend on its gate comes from this case.
  *
- * Containers are paired by position; one that is gone counts as asking for no CPU (upstream reads
- * past the end).
+ * Containers are paired by position. A container that the new pod lacks counts as requesting no
+ * CPU, where upstream reads past the end of the list.
  *
  * @source kubernetes issue 135329
  * @since Kubernetes 1.35, removed in 1.36
@@ -27,12 +28,12 @@ export const guaranteedCpuResize: Feature = {
       oldPod.status !== null &&
       oldPod.status.qosClass !== 'Guaranteed';
     if (isKnownNotGuaranteed) return false;
-    const after = entriesOf(newPod.spec?.containers);
+    const newContainers = entriesOf(newPod.spec?.containers);
     return entriesOf(oldPod.spec?.containers).some(
       (container, position) =>
         !areAmountsEqual(
           container?.resources?.requests?.['cpu'],
-          after[position]?.resources?.requests?.['cpu'],
+          newContainers[position]?.resources?.requests?.['cpu'],
         ),
     );
   },

@@ -1,9 +1,9 @@
-// Settings that isolate a pod from its node. A kubelet or runtime without the feature would ignore
-// them silently.
+// Defines the features for settings that isolate a pod from its node. A kubelet or runtime without
+// the feature would ignore such a setting silently.
 import type { Container, PodSpec } from '@gardener-inplace/api';
 import type { Feature } from '../feature.js';
 import { entriesOf, hasContainer } from './entries.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
 const isSet = (value: unknown): boolean => value !== undefined && value !== null;
 
@@ -23,7 +23,7 @@ const pullsSeccompProfile = (owner: Container | PodSpec | null | undefined): boo
  * @since Kubernetes 1.38
  */
 export const cgroupNamespaces: Feature = {
-  ...gated('CgroupNamespacesSupport', ['cgroupNamespaces']),
+  ...gatedFeature('CgroupNamespacesSupport', { runtimeFlags: ['cgroupNamespaces'] }),
   isNeededToRun: ({ spec }) =>
     entriesOf(spec?.containers).some(choosesCgroupNamespace) ||
     entriesOf(spec?.initContainers).some(choosesCgroupNamespace),
@@ -35,7 +35,7 @@ export const cgroupNamespaces: Feature = {
  * @since Kubernetes 1.38
  */
 export const cgroupOptions: Feature = {
-  ...gated('CgroupOptions', ['cgroupMountMode']),
+  ...gatedFeature('CgroupOptions', { runtimeFlags: ['cgroupMountMode'] }),
   isNeededToRun: ({ spec }) => hasContainer(spec, choosesCgroupMountMode),
 };
 
@@ -46,7 +46,7 @@ export const cgroupOptions: Feature = {
  * @since Kubernetes 1.38
  */
 export const networkIsolatedPods: Feature = {
-  ...gated('NetworkIsolatedPods', ['podNetworkIsolated']),
+  ...gatedFeature('NetworkIsolatedPods', { runtimeFlags: ['podNetworkIsolated'] }),
   isNeededToRun: ({ spec }) => spec?.podNetwork === 'Isolated',
 };
 
@@ -56,7 +56,7 @@ export const networkIsolatedPods: Feature = {
  * @since Kubernetes 1.38
  */
 export const perPodPidLimit: Feature = {
-  ...gated('PerPodPIDLimit'),
+  ...gatedFeature('PerPodPIDLimit'),
   isNeededToRun: ({ spec }) => spec?.resources?.limits?.['pids'] !== undefined,
 };
 
@@ -66,6 +66,6 @@ export const perPodPidLimit: Feature = {
  * @since Kubernetes 1.38
  */
 export const securityProfileOci: Feature = {
-  ...gated('SecurityProfileOCI', ['seccompProfileOCI']),
+  ...gatedFeature('SecurityProfileOCI', { runtimeFlags: ['seccompProfileOCI'] }),
   isNeededToRun: ({ spec }) => pullsSeccompProfile(spec) || hasContainer(spec, pullsSeccompProfile),
 };

@@ -1,9 +1,11 @@
+// Defines the feature for resizing a memory-backed volume in place. Kubernetes 1.37 and 1.38 differ
+// in which updates need it.
 import { areAmountsEqual } from '../comparison/amounts.js';
 import type { Feature } from '../feature.js';
 import { entriesOf } from './entries.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
-const declaration = gated('InPlacePodVerticalScalingMemoryBackedVolumes');
+const declaration = gatedFeature('InPlacePodVerticalScalingMemoryBackedVolumes');
 
 /**
  * Resizing an `emptyDir` that lives in memory, which includes adding or removing its size limit.
@@ -15,15 +17,19 @@ const declaration = gated('InPlacePodVerticalScalingMemoryBackedVolumes');
 export const memoryBackedVolumesResize: Feature = {
   ...declaration,
   isNeededToUpdate: (oldPod, newPod) => {
-    const before = entriesOf(oldPod.spec?.volumes);
+    const oldVolumes = entriesOf(oldPod.spec?.volumes);
     return entriesOf(newPod.spec?.volumes).some((volume, position) => {
       if (volume?.emptyDir?.medium !== 'Memory') return false;
-      const old =
-        before[position]?.name === volume.name
-          ? before[position]
-          : before.find((other) => other?.name === volume.name);
-      if (old?.emptyDir?.medium !== 'Memory') return false;
-      const oldLimit = old.emptyDir.sizeLimit ?? undefined;
+
+      // The same position is tried first, which usually saves a search of the list.
+      const oldVolume =
+        oldVolumes[position]?.name === volume.name
+          ? oldVolumes[position]
+          : oldVolumes.find((other) => other?.name === volume.name);
+      if (oldVolume?.emptyDir?.medium !== 'Memory') return false;
+
+      // A limit of null means no limit, as a missing one does.
+      const oldLimit = oldVolume.emptyDir.sizeLimit ?? undefined;
       const newLimit = volume.emptyDir.sizeLimit ?? undefined;
       return oldLimit === undefined || newLimit === undefined
         ? oldLimit !== newLimit
@@ -37,8 +43,8 @@ export const memoryBackedVolumesResize: Feature = {
  * paired by position and must keep their name; a pod whose number of volumes changes is not a
  * resize.
  *
- * Upstream crashes when the old volume was no `emptyDir` at all; here that pair is skipped like any
- * other without two size limits.
+ * Upstream crashes when the old volume is not an `emptyDir`. Here that pair is skipped, like any
+ * other pair that does not have two size limits.
  *
  * @source KEP-1287
  * @since Kubernetes 1.37
@@ -46,13 +52,13 @@ export const memoryBackedVolumesResize: Feature = {
 export const memoryBackedVolumesResize137: Feature = {
   ...declaration,
   isNeededToUpdate: (oldPod, newPod) => {
-    const before = entriesOf(oldPod.spec?.volumes);
-    const after = entriesOf(newPod.spec?.volumes);
-    if (before.length !== after.length) return false;
-    return after.some((volume, position) => {
-      const old = before[position];
-      if (volume?.emptyDir?.medium !== 'Memory' || volume.name !== old?.name) return false;
-      const oldLimit = old?.emptyDir?.sizeLimit ?? undefined;
+    const oldVolumes = entriesOf(oldPod.spec?.volumes);
+    const newVolumes = entriesOf(newPod.spec?.volumes);
+    if (oldVolumes.length !== newVolumes.length) return false;
+    return newVolumes.some((volume, position) => {
+      const oldVolume = oldVolumes[position];
+      if (volume?.emptyDir?.medium !== 'Memory' || volume.name !== oldVolume?.name) return false;
+      const oldLimit = oldVolume?.emptyDir?.sizeLimit ?? undefined;
       const newLimit = volume.emptyDir.sizeLimit ?? undefined;
       return (
         oldLimit !== undefined && newLimit !== undefined && !areAmountsEqual(oldLimit, newLimit)

@@ -1,18 +1,19 @@
+// Defines the feature for pod certificates with ML-DSA keys.
 import type { PodVolume } from '@gardener-inplace/api';
 import type { Feature } from '../feature.js';
 import { entriesOf } from './entries.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
-/** `PodVolume` leaves most sources untyped. */
-interface Projected {
+/** The fields of a projected volume that this feature reads. `PodVolume` does not type them. */
+interface ProjectedVolume {
   readonly sources?: readonly { readonly podCertificate?: { readonly keyType?: string } }[];
 }
 
-const keyTypes: ReadonlySet<unknown> = new Set(['MLDSA44', 'MLDSA65', 'MLDSA87']);
+const mldsaKeyTypes: ReadonlySet<unknown> = new Set(['MLDSA44', 'MLDSA65', 'MLDSA87']);
 
-const projectsSuchKey = (volume: PodVolume | null | undefined): boolean =>
-  entriesOf((volume?.['projected'] as Projected | undefined)?.sources).some((source) =>
-    keyTypes.has(source?.podCertificate?.keyType),
+const projectsMldsaKey = (volume: PodVolume | null | undefined): boolean =>
+  entriesOf((volume?.['projected'] as ProjectedVolume | undefined)?.sources).some((source) =>
+    mldsaKeyTypes.has(source?.podCertificate?.keyType),
   );
 
 /**
@@ -21,6 +22,6 @@ const projectsSuchKey = (volume: PodVolume | null | undefined): boolean =>
  * @since Kubernetes 1.38
  */
 export const podCertificateMldsa: Feature = {
-  ...gated('PodCertificateMLDSA'),
-  isNeededToRun: ({ spec }) => entriesOf(spec?.volumes).some(projectsSuchKey),
+  ...gatedFeature('PodCertificateMLDSA'),
+  isNeededToRun: ({ spec }) => entriesOf(spec?.volumes).some(projectsMldsaKey),
 };

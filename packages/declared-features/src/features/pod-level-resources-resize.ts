@@ -1,21 +1,13 @@
+// Defines the feature for resizing `spec.resources` in place. Kubernetes 1.35 compares the
+// resources differently from later releases.
 import type { Pod } from '@gardener-inplace/api';
 import { areResourcesEqual, areResourcesIdentical } from '../comparison/resources.js';
 import type { Feature } from '../feature.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
 type Comparison = typeof areResourcesEqual;
 
-/** Resources that appear or disappear count as a change, an empty object included. */
-const changesPodResources =
-  (isSame: Comparison) =>
-  (oldPod: Pod, newPod: Pod): boolean => {
-    const before = oldPod.spec?.resources ?? undefined;
-    const after = newPod.spec?.resources ?? undefined;
-    if (before === undefined || after === undefined) return before !== after;
-    return !isSame(before, after);
-  };
-
-const declaration = gated('InPlacePodLevelResourcesVerticalScaling');
+const declaration = gatedFeature('InPlacePodLevelResourcesVerticalScaling');
 
 /**
  * Resizing the resources of a pod as a whole while it runs. Amounts count, not their spelling.
@@ -25,7 +17,7 @@ const declaration = gated('InPlacePodLevelResourcesVerticalScaling');
  */
 export const podLevelResourcesResize: Feature = {
   ...declaration,
-  isNeededToUpdate: changesPodResources(areResourcesEqual),
+  isNeededToUpdate: (oldPod, newPod) => changesPodResources(oldPod, newPod, areResourcesEqual),
 };
 
 /**
@@ -36,5 +28,13 @@ export const podLevelResourcesResize: Feature = {
  */
 export const podLevelResourcesResize135: Feature = {
   ...declaration,
-  isNeededToUpdate: changesPodResources(areResourcesIdentical),
+  isNeededToUpdate: (oldPod, newPod) => changesPodResources(oldPod, newPod, areResourcesIdentical),
 };
+
+/** Whether `spec.resources` changes. Adding or removing it is a change, even if it is empty. */
+function changesPodResources(oldPod: Pod, newPod: Pod, isSame: Comparison): boolean {
+  const before = oldPod.spec?.resources ?? undefined;
+  const after = newPod.spec?.resources ?? undefined;
+  if (before === undefined || after === undefined) return before !== after;
+  return !isSame(before, after);
+}

@@ -1,7 +1,8 @@
+// Defines the feature for the restart rule `RestartAllContainers`.
 import type { Container } from '@gardener-inplace/api';
 import type { Feature } from '../feature.js';
 import { entriesOf } from './entries.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
 const restartsAllContainers = (container: Container | null | undefined): boolean =>
   entriesOf(container?.restartPolicyRules).some((rule) => rule?.action === 'RestartAllContainers');
@@ -14,7 +15,7 @@ const restartsAllContainers = (container: Container | null | undefined): boolean
  * @since Kubernetes 1.35
  */
 export const restartAllContainers: Feature = {
-  ...gated('RestartAllContainersOnContainerExits'),
+  ...gatedFeature('RestartAllContainersOnContainerExits'),
   isNeededToRun: ({ spec }) =>
     entriesOf(spec?.containers).some(restartsAllContainers) ||
     entriesOf(spec?.initContainers).some(restartsAllContainers),

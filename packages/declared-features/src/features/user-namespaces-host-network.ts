@@ -1,5 +1,6 @@
+// Defines the feature for pods that combine the host network with a user namespace.
 import type { Feature } from '../feature.js';
-import { gated } from './gated.js';
+import { gatedFeature } from './gated.js';
 
 /**
  * A pod in the host's network with a user namespace of its own. Only an explicit `hostUsers: false`
@@ -9,6 +10,8 @@ import { gated } from './gated.js';
  * @since Kubernetes 1.36
  */
 export const userNamespacesHostNetwork: Feature = {
-  ...gated('UserNamespacesHostNetworkSupport', ['userNamespacesHostNetwork']),
+  ...gatedFeature('UserNamespacesHostNetworkSupport', {
+    runtimeFlags: ['userNamespacesHostNetwork'],
+  }),
   isNeededToRun: ({ spec }) => spec?.hostNetwork === true && spec.hostUsers === false,
 };

@@ -1,8 +1,9 @@
+// Checks new and updated pods against the declared features, as the kubelet does.
 import { requireOptions, type Input, type Pod } from '@gardener-inplace/api';
-import { settle, type Component } from '../component.js';
-import { inferForUpdate, notAPod, requiredForScheduling } from '../inference.js';
+import { resolveComponent, type Component } from '../component.js';
+import { inferForUpdate, errorIfNotPod, requiredForScheduling } from '../inference.js';
 import { match } from '../match.js';
-import { isOrWarn, readable } from '../reading.js';
+import { checkKindOrWarn, tryRead } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 
 /** A running kubelet. Its features are discovered once, at startup. */
@@ -31,9 +32,6 @@ export type PodAdmission =
 
 const admitted: PodAdmission = { admit: true };
 
-const unavailable = (names: readonly string[]): string =>
-  `Pod requires node features that are not available: ${names.join(', ')}`;
-
 /**
  * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods
  * after a restart. For the API server's decision, use `admit`.
@@ -46,14 +44,16 @@ const unavailable = (names: readonly string[]): string =>
  */
 export function admitPod(pod: Input<Pod>, kubelet: Kubelet): PodAdmission {
   requireOptions('admitPod', kubelet, [], ['declaredFeatures']);
-  const { isOn, version, registry } = settle(kubelet);
-  const required = isOn ? requiredForScheduling(pod, version, registry) : notAPod(pod);
+  const { isEnabled, version, registry } = resolveComponent(kubelet);
+  // With the gate off nothing is inferred, but a value that is not a pod is still rejected.
+  const required = isEnabled ? requiredForScheduling(pod, version, registry) : errorIfNotPod(pod);
   if (required === undefined) return admitted;
   if (!required.ok) {
     return rejected(`Failed to infer pod's feature requirements: ${required.error.detail}`);
   }
-  const answer = match(required.value, kubelet.declaredFeatures);
-  return answer.isMatch ? admitted : rejected(unavailable(answer.unsatisfied));
+
+  const result = match(required.value, kubelet.declaredFeatures);
+  return result.isMatch ? admitted : rejected(describeUnavailable(result.unsatisfied));
 }
 
 const rejected = (message: string): PodAdmission => ({
@@ -100,32 +100,41 @@ export function updatePod(
   kubelet: Kubelet,
 ): PodUpdate {
   requireOptions('updatePod', kubelet, [], ['declaredFeatures']);
-  const settled = settle(kubelet);
-  const arePods = isOrWarn(oldPod, 'Pod') && isOrWarn(newPod, 'Pod');
-  if (!arePods || !settled.isOn || !oldPod) return { event: undefined, isDispatched: true };
+  const resolved = resolveComponent(kubelet);
+  const arePods = checkKindOrWarn(oldPod, 'Pod') && checkKindOrWarn(newPod, 'Pod');
+  if (!arePods || !resolved.isEnabled || !oldPod) return { event: undefined, isDispatched: true };
+
   const describeMissingFeatures = (before: Input<Pod>, after: Input<Pod>): string | undefined => {
-    const required = inferForUpdate(before, after, settled);
-    const answer = match(required.ok ? required.value : [], kubelet.declaredFeatures);
-    return answer.isMatch ? undefined : unavailable(answer.unsatisfied);
+    const required = inferForUpdate(before, after, resolved);
+    // An update whose requirements cannot be inferred is applied without a warning.
+    const result = match(required.ok ? required.value : [], kubelet.declaredFeatures);
+    return result.isMatch ? undefined : describeUnavailable(result.unsatisfied);
   };
-  const allocated = isSince(settled.release, '1.38')
-    ? readable(() => beforeAllocation(oldPod, newPod))
+
+  // From 1.38 on, an update has two stages: some fields take effect at once, and the others only
+  // if the kubelet can allocate them.
+  const partlyUpdatedPod = isSince(resolved.release, '1.38')
+    ? tryRead(() => applyImmediateFields(oldPod, newPod))
     : undefined;
-  const message = describeMissingFeatures(oldPod, allocated ?? newPod);
-  const infeasible = allocated && describeMissingFeatures(allocated, newPod);
+  if (partlyUpdatedPod === undefined) return dispatched(describeMissingFeatures(oldPod, newPod));
+
+  const update = dispatched(describeMissingFeatures(oldPod, partlyUpdatedPod));
+  const infeasible = describeMissingFeatures(partlyUpdatedPod, newPod);
+  return infeasible === undefined ? update : { ...update, infeasible };
+}
+
+/** Builds the response for a pod that is synced, with a Warning event if there is a message. */
+function dispatched(message: string | undefined): PodUpdate {
+  if (message === undefined) return { event: undefined, isDispatched: true };
   return {
-    event:
-      message === undefined
-        ? undefined
-        : { type: 'Warning', reason: 'FailedNodeDeclaredFeaturesCheck', message },
+    event: { type: 'Warning', reason: 'FailedNodeDeclaredFeaturesCheck', message },
     isDispatched: true,
-    ...(infeasible !== undefined && { infeasible }),
   };
 }
 
 /**
- * The fields that need no allocation. Images are left out: no built-in feature reads them. Kubelet,
- * `copyPassthroughFields`.
+ * The fields that take effect without an allocation, as in the kubelet's `copyPassthroughFields`.
+ * Images are left out, because no built-in feature reads them.
  */
 const immediateFields = [
   'activeDeadlineSeconds',
@@ -134,14 +143,17 @@ const immediateFields = [
   'tolerations',
 ];
 
-/** The new pod with only those changes to its spec that take effect at once. */
-function beforeAllocation(oldPod: Input<Pod>, newPod: Input<Pod>): Input<Pod> {
-  const desired: Readonly<Record<string, unknown>> = { ...newPod.spec };
+/** Returns the new pod with only those changes to its spec that take effect at once. */
+function applyImmediateFields(oldPod: Input<Pod>, newPod: Input<Pod>): Input<Pod> {
+  const newSpec: Readonly<Record<string, unknown>> = { ...newPod.spec };
   return {
     ...newPod,
     spec: {
       ...oldPod.spec,
-      ...Object.fromEntries(immediateFields.map((field) => [field, desired[field]])),
+      ...Object.fromEntries(immediateFields.map((field) => [field, newSpec[field]])),
     },
   };
 }
+
+const describeUnavailable = (names: readonly string[]): string =>
+  `Pod requires node features that are not available: ${names.join(', ')}`;

@@ -1,4 +1,5 @@
-import { settle, type Component } from '../component.js';
+// Determines which features a kubelet writes to its Node, and which ones there are stale.
+import { resolveComponent, type Component } from '../component.js';
 
 /**
  * Returns the Node's list after a kubelet status sync, which overwrites it with the discovered
@@ -19,9 +20,9 @@ export function reportedFeatures(
   previous: readonly string[] | null | undefined,
   kubelet: Component,
 ): readonly string[] | undefined {
-  return [settle(kubelet).isOn ? discovered : undefined, previous].find((list) =>
-    Array.isArray(list),
-  );
+  const { isEnabled } = resolveComponent(kubelet);
+  if (isEnabled && Array.isArray(discovered)) return discovered;
+  return Array.isArray(previous) ? previous : undefined;
 }
 
 /**
@@ -34,6 +35,6 @@ export const staleFeatures = (
   declared: readonly string[] | null | undefined,
   discovered: readonly string[],
 ): readonly string[] => {
-  const kept = new Set(discovered);
-  return Array.isArray(declared) ? declared.filter((name) => !kept.has(name)) : [];
+  const current = new Set(discovered);
+  return Array.isArray(declared) ? declared.filter((name) => !current.has(name)) : [];
 };

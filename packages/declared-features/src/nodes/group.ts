@@ -1,63 +1,74 @@
+// Stores the nodes of an index that declare the same features.
+
 /**
  * Nodes that declare exactly the same features. Removal leaves an empty slot until the array is
  * compacted, so adding and removing take constant time and preserve the order.
  *
  * @internal
  */
-export interface Group<N> {
+export interface NodeGroup<N> {
+  /** The declared features as JSON, which is the group's key in the index. */
   readonly signature: string;
-  /** Declared names. */
+  /** The features that every node of the group declares. */
   readonly names: ReadonlySet<string>;
+  /** The nodes in the order of their addition, with undefined where a node was removed. */
   slots: (N | undefined)[];
-  /** The occupant of each slot. */
-  places: (GroupPlace<N> | undefined)[];
+  /** For each slot, the position object that the index holds. Compaction updates these objects. */
+  positions: (NodePosition<N> | undefined)[];
   /** How many slots hold a node. */
   size: number;
 }
 
 /** A node's group and slot. @internal */
-export interface GroupPlace<N> {
-  group: Group<N>;
+export interface NodePosition<N> {
+  group: NodeGroup<N>;
   slot: number;
 }
 
-/** @internal */
-export const createGroup = <N>(signature: string, names: readonly string[]): Group<N> => ({
+/** Creates an empty group. @internal */
+export const createGroup = <N>(signature: string, names: readonly string[]): NodeGroup<N> => ({
   signature,
   names: new Set(names),
   slots: [],
-  places: [],
+  positions: [],
   size: 0,
 });
 
-/** @internal */
-export const put = <N>(group: Group<N>, node: N): GroupPlace<N> => {
-  const place = { group, slot: group.slots.push(node) - 1 };
-  group.places.push(place);
+/** Appends a node, and returns the position by which it can be removed. @internal */
+export const addToGroup = <N>(group: NodeGroup<N>, node: N): NodePosition<N> => {
+  const position = { group, slot: group.slots.push(node) - 1 };
+  group.positions.push(position);
   group.size += 1;
-  return place;
+  return position;
 };
 
-const minimumForMovingUp = 32;
+/** A group with fewer slots than this is never compacted. */
+const minSlotsToCompact = 32;
 
 /**
- * Empties a slot. Compaction creates a new array, so running iterations are not affected.
+ * Empties a node's slot, and compacts the group once at least half of its slots are empty.
+ * Compaction creates a new array, so it does not disturb an iteration that is in progress.
  *
  * @internal
  */
-export const take = <N>({ group, slot }: GroupPlace<N>): void => {
+export const removeFromGroup = <N>({ group, slot }: NodePosition<N>): void => {
   group.slots[slot] = undefined;
-  group.places[slot] = undefined;
+  group.positions[slot] = undefined;
   group.size -= 1;
-  if (group.slots.length < minimumForMovingUp || group.size * 2 > group.slots.length) return;
-  const remaining = group.places.filter((place) => place !== undefined);
-  group.slots = remaining.map((place) => group.slots[place.slot]);
-  for (const [position, place] of remaining.entries()) place.slot = position;
-  group.places = remaining;
+
+  if (group.slots.length < minSlotsToCompact || group.size * 2 > group.slots.length) return;
+  const remaining = group.positions.filter((position) => position !== undefined);
+  group.slots = remaining.map((position) => group.slots[position.slot]);
+  for (const [slot, position] of remaining.entries()) position.slot = slot;
+  group.positions = remaining;
 };
 
-/** @internal */
-export function* iterateNodes<N>(groups: Iterable<Group<N>>): Generator<N, void, undefined> {
+/**
+ * Yields the nodes of the groups, except those added to a group while it is being read.
+ *
+ * @internal
+ */
+export function* iterateNodes<N>(groups: Iterable<NodeGroup<N>>): Generator<N, void, undefined> {
   for (const { slots } of groups) {
     const end = slots.length;
     for (let slot = 0; slot < end; slot += 1) {

@@ -1,10 +1,18 @@
+// Keeps nodes grouped by their declared features, to answer many scheduling queries quickly.
 import type { Input, Node } from '@gardener-inplace/api';
 import { sortedNames } from '../byte-order.js';
-import { declaredFeaturesOf, isOrWarn, nameOf, filterByKind } from '../reading.js';
+import { declaredFeaturesOf, checkKindOrWarn, nameOf, filterByKind } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import { explain, type Explanation } from './explain.js';
 import { createGroupFinder, createFeasibleNodes, type FeasibleNodes } from './feasible.js';
-import { createGroup, iterateNodes, put, take, type Group, type GroupPlace } from './group.js';
+import {
+  createGroup,
+  iterateNodes,
+  addToGroup,
+  removeFromGroup,
+  type NodeGroup,
+  type NodePosition,
+} from './group.js';
 
 /**
  * Nodes grouped by their declared features, so that a query costs one check per distinct list
@@ -61,64 +69,66 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
   nodes: Iterable<N> = [],
   { registry }: NodeFeatureIndexOptions = {},
 ): NodeFeatureIndex<N> {
-  const groups = new Map<string, Group<N>>();
+  const groups = new Map<string, NodeGroup<N>>();
   const finder = createGroupFinder(groups);
-  const places = new Map<string, GroupPlace<N>>();
+  const positions = new Map<string, NodePosition<N>>();
 
-  const groupFor = (declared: readonly string[]): Group<N> => {
-    const all = sortedNames(declared);
-    const names = registry ? all.filter((name) => registry.positions.has(name)) : all;
+  const findOrCreateGroup = (declared: readonly string[]): NodeGroup<N> => {
+    const allNames = sortedNames(declared);
+    const names = registry ? allNames.filter((name) => registry.positions.has(name)) : allNames;
     const signature = JSON.stringify(names);
-    const known = groups.get(signature);
-    if (known) return known;
+    const existing = groups.get(signature);
+    if (existing) return existing;
     const group = createGroup<N>(signature, names);
     groups.set(signature, group);
-    finder.forget();
+    finder.clearCache();
     return group;
   };
 
-  const leave = (place: GroupPlace<N>): void => {
-    take(place);
-    if (place.group.size > 0) return;
-    groups.delete(place.group.signature);
-    finder.forget();
+  /** Removes a node from its group, and the group from the index if it is then empty. */
+  const vacate = (position: NodePosition<N>): void => {
+    removeFromGroup(position);
+    if (position.group.size > 0) return;
+    groups.delete(position.group.signature);
+    finder.clearCache();
   };
 
-  const accept = (node: N): boolean => {
-    const name = isOrWarn(node, 'Node') ? nameOf(node) : undefined;
+  /** Adds a node or replaces it. A node whose features are unchanged keeps its position. */
+  const upsert = (node: N): boolean => {
+    const name = checkKindOrWarn(node, 'Node') ? nameOf(node) : undefined;
     if (name === undefined) return false;
-    const group = groupFor(declaredFeaturesOf(node));
-    const place = places.get(name);
-    if (place?.group === group) {
-      group.slots[place.slot] = node;
+    const group = findOrCreateGroup(declaredFeaturesOf(node));
+    const position = positions.get(name);
+    if (position?.group === group) {
+      group.slots[position.slot] = node;
       return true;
     }
-    places.set(name, put(group, node));
-    if (place) leave(place);
+    positions.set(name, addToGroup(group, node));
+    if (position) vacate(position);
     return true;
   };
 
-  for (const node of filterByKind('Node', nodes)) accept(node);
+  for (const node of filterByKind('Node', nodes)) upsert(node);
 
   return {
     get size() {
-      return places.size;
+      return positions.size;
     },
     get signatures() {
       return groups.size;
     },
-    add: accept,
-    update: accept,
+    add: upsert,
+    update: upsert,
     remove: (name) => {
-      const place = places.get(name);
-      if (!place) return false;
-      places.delete(name);
-      leave(place);
+      const position = positions.get(name);
+      if (!position) return false;
+      positions.delete(name);
+      vacate(position);
       return true;
     },
     get: (name) => {
-      const place = places.get(name);
-      return place?.group.slots[place.slot];
+      const position = positions.get(name);
+      return position?.group.slots[position.slot];
     },
     values: () => ({ [Symbol.iterator]: () => iterateNodes([...groups.values()]) }),
     feasible: (required) => createFeasibleNodes(finder.find(required)),

@@ -36,8 +36,8 @@ interface NodeSchedule {
 }
 
 /**
- * Orders the changing nodes. A node is blocked if its kubelet would reject a pod that is tied to it,
- * or if its update would leave a displaced pod without a feasible node.
+ * Orders the changing nodes. A node is blocked if its kubelet would reject a pod that is tied to
+ * it, or if its update would leave a displaced pod without a feasible node.
  *
  * @internal
  */

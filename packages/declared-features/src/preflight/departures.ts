@@ -1,6 +1,6 @@
 // Finds the running pods that need a feature which their node will lack after the change.
 import type { Input, Pod } from '@gardener-inplace/api';
-import { filterByKind, readable } from '../reading.js';
+import { filterByKind, tryRead } from '../reading.js';
 import type { NodePlan } from './node-plan.js';
 import {
   missingForKubelet,
@@ -45,7 +45,7 @@ export function findAffectedPods(
 ): PodImpact {
   const impact: PodImpact = { refused: [], ignored: [], displaced: [], unreadable: [] };
   for (const pod of filterByKind('Pod', pods)) {
-    const nodeName = readable(() => pod.spec?.nodeName);
+    const nodeName = tryRead(() => pod.spec?.nodeName);
     const node = nodeName === undefined ? undefined : plans.get(nodeName);
     if (!node?.isChanging || isTerminal(pod)) continue;
 

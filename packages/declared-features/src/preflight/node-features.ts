@@ -3,7 +3,7 @@ import type { Input, Node } from '@gardener-inplace/api';
 import { sortedNames } from '../byte-order.js';
 import { discover } from '../discover.js';
 import type { Feature } from '../feature.js';
-import { declaredFeaturesOf, readable } from '../reading.js';
+import { declaredFeaturesOf, tryRead } from '../reading.js';
 import { defaultGates, isMechanismOn } from '../registry/gates.js';
 import { isPastMaxVersion, type Registry } from '../registry/registry.js';
 import { registryFor, releaseOf } from '../registry/releases.js';
@@ -40,7 +40,7 @@ interface InferredSettings {
 
 /** Reads the kubelet's version and the declared features from a Node. @internal */
 export function readReportedStatus(node: Input<Node>): ReportedStatus {
-  const version: unknown = readable(() => node.status?.nodeInfo?.kubeletVersion);
+  const version: unknown = tryRead(() => node.status?.nodeInfo?.kubeletVersion);
   return {
     version: typeof version === 'string' && readVersion(version) ? version : undefined,
     declaredFeatures: sortedNames(declaredFeaturesOf(node)),

@@ -1,6 +1,6 @@
 // Applies the planned changes to a cluster's nodes, to find each node's features before and after.
 import type { Input, Node } from '@gardener-inplace/api';
-import { nameOf, filterByKind, readable } from '../reading.js';
+import { nameOf, filterByKind, tryRead } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import {
   currentFeatures,
@@ -63,7 +63,7 @@ export function planNodes(
       name,
       features: cachedDiff(readReportedStatus(node), change),
       isChanging: change !== undefined,
-      isSchedulable: readable(() => node.spec?.unschedulable) !== true,
+      isSchedulable: tryRead(() => node.spec?.unschedulable) !== true,
     });
   }
   return plans;

@@ -19,7 +19,7 @@ export type PodClass = readonly (readonly string[])[];
 
 /** Finds the class of a pod, and the version group of a kubelet. */
 export interface PodClassifier {
-  /** Returns undefined as the value if the pod needs no feature, and an error if inference fails. */
+  /** The value is undefined if the pod needs no feature. Returns an error if inference fails. */
   classify(pod: Input<Pod>): Result<PodClass | undefined>;
   /** Returns an index into a `PodClass`. A kubelet of unknown version gets the scheduler's. */
   versionGroupOf(kubeletVersion: string | undefined): number;

@@ -1,6 +1,6 @@
 // Reads what the preflight needs to know about a pod, apart from the features that it requires.
 import type { Input, Pod } from '@gardener-inplace/api';
-import { nameOf, readable } from '../reading.js';
+import { nameOf, tryRead } from '../reading.js';
 import { stringOrEmpty } from '../text.js';
 
 /** Identifies a pod. */
@@ -11,7 +11,7 @@ export interface PodReference {
 
 /** Returns a pod's namespace and name. A missing one is an empty string. @internal */
 export const referenceTo = (pod: Input<Pod>): PodReference => ({
-  namespace: stringOrEmpty(readable(() => pod.metadata?.namespace)),
+  namespace: stringOrEmpty(tryRead(() => pod.metadata?.namespace)),
   name: nameOf(pod) ?? '',
 });
 
@@ -21,7 +21,7 @@ export const referenceTo = (pod: Input<Pod>): PodReference => ({
  * @internal
  */
 export const isTerminal = (pod: Input<Pod>): boolean => {
-  const phase = readable(() => pod.status?.phase);
+  const phase = tryRead(() => pod.status?.phase);
   return phase === 'Succeeded' || phase === 'Failed';
 };
 
@@ -32,7 +32,7 @@ export const isTerminal = (pod: Input<Pod>): boolean => {
  * @internal
  */
 export const isTiedToNode = (pod: Input<Pod>): boolean =>
-  readable(() => isOwnedByDaemonSetOrNode(pod) || hasMirrorAnnotation(pod)) === true;
+  tryRead(() => isOwnedByDaemonSetOrNode(pod) || hasMirrorAnnotation(pod)) === true;
 
 function isOwnedByDaemonSetOrNode(pod: Input<Pod>): boolean {
   const owners: unknown = pod.metadata?.ownerReferences;

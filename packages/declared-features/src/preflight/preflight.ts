@@ -2,7 +2,7 @@
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import type { Registry } from '../registry/registry.js';
 import { newestMinor } from '../registry/releases.js';
-import { warnOfUnknownChange } from '../slips.js';
+import { warnOfUnknownChange } from '../warnings.js';
 import { isLater, readVersion } from '../version.js';
 import { orderOrBlockNodes, type BlockedNode, type ClusterAnalysis } from './blocked.js';
 import { findAffectedPods, type AffectedPod } from './departures.js';
@@ -126,7 +126,7 @@ function collectKubeletVersions(plans: readonly NodePlan[]): ReadonlySet<string>
   return new Set(versions.filter((version) => version !== undefined));
 }
 
-/** Returns the newest valid version. Without one, it assumes the newest minor that is known here. */
+/** Returns the newest valid version, or else the newest minor that this package knows. */
 function findNewestVersion(versions: Iterable<string>): string {
   let newest: string | undefined;
   for (const version of versions) {

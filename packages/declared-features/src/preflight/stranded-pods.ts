@@ -3,7 +3,7 @@
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '../inference.js';
 import { createNodeFeatureIndex, type NodeFeatureIndex } from '../nodes/node-feature-index.js';
-import { nameOf, filterByKind, readable } from '../reading.js';
+import { nameOf, filterByKind, tryRead } from '../reading.js';
 import { referenceTo } from './pods.js';
 
 /**
@@ -73,7 +73,7 @@ function formatPodName(pod: Input<Pod>): string {
 
 /** Whether a node is ready and not cordoned. A node that cannot be read takes no pods. */
 const canTakePods = (node: Input<Node>): boolean =>
-  readable(() => node.spec?.unschedulable !== true && isReady(node)) === true;
+  tryRead(() => node.spec?.unschedulable !== true && isReady(node)) === true;
 
 const isReady = (node: Input<Node>): boolean =>
   node.status?.conditions?.some(

@@ -1,9 +1,10 @@
+// Knows the default feature gates of each release, and whether a component uses declared features.
 import { type Minor, minors } from './minors.generated.js';
 import { byRelease, releaseOf, type Release } from './releases.js';
 
 type Gates = Readonly<Record<string, boolean>>;
 
-const defaults = byRelease<Gates>({}, (minor) =>
+const defaultsByRelease = byRelease<Gates>({}, (minor) =>
   Object.fromEntries(minors[minor].gatesOn.map((gate) => [gate, true])),
 );
 
@@ -16,7 +17,7 @@ const defaults = byRelease<Gates>({}, (minor) =>
  * ```
  */
 export const defaultGates = (release: Release | Minor): Gates =>
-  defaults[Object.hasOwn(defaults, release) ? release : releaseOf(release)];
+  defaultsByRelease[Object.hasOwn(defaultsByRelease, release) ? release : releaseOf(release)];
 
 /**
  * Whether declared features are enabled. They don't exist before 1.35. The gate is off by default
@@ -27,6 +28,8 @@ export const defaultGates = (release: Release | Minor): Gates =>
 export function isMechanismOn(release: Release | Minor, featureGates: Gates = {}): boolean {
   if (release === 'none') return false;
   if (release !== '1.35' && release !== '1.36') return true;
-  const explicit: unknown = featureGates?.['NodeDeclaredFeatures'];
-  return typeof explicit === 'boolean' ? explicit : release === '1.36';
+
+  const isOnByDefault = release === '1.36';
+  const gate: unknown = featureGates?.['NodeDeclaredFeatures'];
+  return typeof gate === 'boolean' ? gate : isOnByDefault;
 }

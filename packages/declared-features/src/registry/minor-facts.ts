@@ -1,3 +1,5 @@
+// Defines the shape of the data in minors.generated.ts.
+
 /** What `npm run upkeep -- kubernetes` reads about a feature from upstream's sources. */
 interface FeatureFacts {
   readonly name: string;
@@ -8,6 +10,7 @@ interface FeatureFacts {
   readonly maxVersion?: string;
 }
 
+/** The features of one Kubernetes minor. */
 export interface MinorFacts {
   /** The features' gates that are on by default. */
   readonly gatesOn: readonly string[];

@@ -1,4 +1,5 @@
-import { byBytes } from '../byte-order.js';
+// Defines the registry, which holds the features that a component knows.
+import { compareBytes } from '../byte-order.js';
 import type { Feature } from '../feature.js';
 import { isLater, readVersion, type ComponentVersion } from '../version.js';
 
@@ -26,7 +27,7 @@ export interface Registry {
 export function createRegistry<P = unknown>(features: Iterable<Feature<P>>): Registry {
   const byName = new Map<string, Feature>();
   for (const feature of features) byName.set(feature.name, feature);
-  const sorted = [...byName.values()].sort((a, b) => byBytes(a.name, b.name));
+  const sorted = [...byName.values()].sort((a, b) => compareBytes(a.name, b.name));
   const names = sorted.map(({ name }) => name);
   return {
     features: sorted,
@@ -36,8 +37,8 @@ export function createRegistry<P = unknown>(features: Iterable<Feature<P>>): Reg
 }
 
 /**
- * Whether a feature no longer matters at a version: it is later than the feature's `maxVersion`. A
- * patch release is later than a bound that ends in `.0`.
+ * Whether a feature is retired in a version, because that version is later than the feature's
+ * `maxVersion`. Patch numbers count, so 1.40.1 is past a `maxVersion` of 1.40.0.
  *
  * @internal
  */

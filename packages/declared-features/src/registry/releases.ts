@@ -1,3 +1,4 @@
+// Builds the registry of each Kubernetes release, and finds the release that a version belongs to.
 import type { Feature } from '../feature.js';
 import {
   draExtraNodeAllocatableResources,
@@ -6,7 +7,7 @@ import {
 import { draOptionalNodeOperations } from '../features/dra-optional-node-operations.js';
 import { dynamicContainers, dynamicVolumes } from '../features/dynamic-pods.js';
 import { extendWebSocketsToKubelet } from '../features/extend-websockets-to-kubelet.js';
-import { gated } from '../features/gated.js';
+import { gatedFeature } from '../features/gated.js';
 import { guaranteedCpuResize } from '../features/guaranteed-cpu-resize.js';
 import { initContainersResize } from '../features/init-containers-resize.js';
 import {
@@ -70,23 +71,30 @@ const variants: Readonly<Partial<Record<Minor, readonly Feature[]>>> = {
   '1.37': [memoryBackedVolumesResize137],
 };
 
-/** A feature that no pod ever needs takes no code: its gates and runtime flags say it all. */
+/** Builds the registry of a minor from the generated list of its features. */
 const buildReleaseRegistry = (minor: Minor): Registry =>
   createRegistry(
     minors[minor].features.map(({ name, gates, runtimeFlags, maxVersion }) => {
+      // A minor's variant comes first, so that it wins over the newest implementation.
+      const candidates = [...(variants[minor] ?? []), ...implementations];
+      // A feature that no pod ever needs requires no implementation: its gates and flags define it.
       const feature =
-        [...(variants[minor] ?? []), ...implementations].find((each) => each.name === name) ??
-        gated(name, runtimeFlags, gates);
+        candidates.find((each) => each.name === name) ??
+        gatedFeature(name, { gates, runtimeFlags });
       return maxVersion === undefined ? feature : { ...feature, maxVersion };
     }),
   );
 
-/** Oldest first. @internal */
+/** The minors that have declared features, oldest first. @internal */
 const knownMinors = Object.keys(minors) as readonly Minor[];
 
-/** @internal */
+/** The newest minor that this package knows. @internal */
 export const newestMinor = knownMinors.at(-1)!;
 
+/** The minor number of `knownMinors[0]`: declared features began with Kubernetes 1.35. */
+const firstMinorNumber = 35;
+
+/** The minors that are a `Release` of their own. The newest one is `latest`. */
 const olderMinors = knownMinors.slice(0, -1) as readonly Release[];
 
 /** Whether a release is this minor or a later one. @internal */
@@ -94,16 +102,20 @@ export const isSince = (release: Release | Minor, minor: Minor): boolean =>
   release === 'latest' ||
   (release !== 'none' && knownMinors.indexOf(release) >= knownMinors.indexOf(minor));
 
-/** One value for each release; `latest` shares that of the newest minor. @internal */
+/**
+ * Builds a table with a value for each release. `latest` has the value of the newest minor.
+ *
+ * @internal
+ */
 export function byRelease<T>(
-  none: T,
+  valueForNone: T,
   valueOf: (minor: Minor) => T,
 ): Readonly<Record<Release | Minor, T>> {
   const values = Object.fromEntries(knownMinors.map((minor) => [minor, valueOf(minor)])) as Record<
     Minor,
     T
   >;
-  return { none, ...values, latest: values[newestMinor] };
+  return { none: valueForNone, ...values, latest: values[newestMinor] };
 }
 
 const registries = byRelease(createRegistry([]), buildReleaseRegistry);
@@ -125,22 +137,25 @@ export const forVersion = (minor: Release | Minor): Registry =>
  * version, a development build (`0.0.0-…`), and an invalid or missing version.
  */
 export function releaseOf(version: string | null | undefined): Release {
-  const read = typeof version === 'string' ? readVersion(version) : undefined;
-  if (read === undefined) return 'latest';
-  const known = knownReleases.get(read);
-  if (known !== undefined) return known;
-  const release = resolveReleaseNumbers(read);
-  knownReleases.set(read, release);
+  const parsedVersion = typeof version === 'string' ? readVersion(version) : undefined;
+  if (parsedVersion === undefined) return 'latest';
+  const cached = releaseCache.get(parsedVersion);
+  if (cached !== undefined) return cached;
+  const release = computeRelease(parsedVersion);
+  releaseCache.set(parsedVersion, release);
   return release;
 }
 
-/** Each pod asks, and arithmetic on BigInts is slow. */
-const knownReleases = new WeakMap<ComponentVersion, Release>();
+/** Inference asks for the release once per pod, and arithmetic on BigInts is slow. */
+const releaseCache = new WeakMap<ComponentVersion, Release>();
 
-function resolveReleaseNumbers({ numbers: [major, minor] }: ComponentVersion): Release {
-  if (major === undefined || minor === undefined || (major === 0n && minor === 0n)) return 'latest';
-  if (major < 1n || (major === 1n && minor < 35n)) return 'none';
-  return major > 1n ? 'latest' : (olderMinors[Number(minor) - 35] ?? 'latest');
+function computeRelease({ numbers: [major, minor] }: ComponentVersion): Release {
+  if (major === undefined || minor === undefined) return 'latest';
+
+  const isDevelopmentBuild = major === 0n && minor === 0n;
+  if (isDevelopmentBuild || major > 1n) return 'latest';
+  if (major < 1n || minor < firstMinorNumber) return 'none';
+  return olderMinors[Number(minor) - firstMinorNumber] ?? 'latest';
 }
 
 /**
@@ -154,7 +169,7 @@ export const registryFor = (version: string | null | undefined): Registry =>
   forVersion(releaseOf(version));
 
 /** The registries of all Kubernetes releases. @internal */
-export const builtIn = Object.values(registries);
+export const builtInRegistries = Object.values(registries);
 
 /** Whether a registry is that of a Kubernetes release. */
-export const isBuiltIn = (registry: Registry): boolean => builtIn.includes(registry);
+export const isBuiltIn = (registry: Registry): boolean => builtInRegistries.includes(registry);

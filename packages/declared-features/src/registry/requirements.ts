@@ -1,3 +1,4 @@
+// Looks up what a node needs in order to declare a feature.
 import type { Result } from '@gardener-inplace/api';
 import type { FeatureRequirements } from '../feature.js';
 import type { Registry } from './registry.js';
@@ -16,7 +17,8 @@ import type { Registry } from './registry.js';
  * @since Kubernetes 1.36
  */
 export function requirementsOf(registry: Registry, name: string): Result<FeatureRequirements> {
-  const feature = registry.features[registry.positions.get(name) ?? -1];
+  const position = registry.positions.get(name);
+  const feature = position === undefined ? undefined : registry.features[position];
   return feature
     ? { ok: true, value: feature.requirements }
     : {

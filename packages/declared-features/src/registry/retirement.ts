@@ -1,3 +1,5 @@
+// Handles retired features. Once every supported kubelet has a feature, nodes stop declaring it and
+// pods stop requiring it.
 import { sortedNames } from '../byte-order.js';
 import { readVersion } from '../version.js';
 import { isPastMaxVersion, type Registry } from './registry.js';
@@ -13,10 +15,11 @@ export function retiredFeatures(
   version: string,
   registry: Registry = registryFor(version),
 ): readonly string[] {
-  const read = readVersion(version);
-  return read
-    ? registry.features.filter((feature) => isPastMaxVersion(feature, read)).map(({ name }) => name)
-    : [];
+  const parsedVersion = readVersion(version);
+  if (parsedVersion === undefined) return [];
+  return registry.features
+    .filter((feature) => isPastMaxVersion(feature, parsedVersion))
+    .map(({ name }) => name);
 }
 
 /**
@@ -50,5 +53,7 @@ export function leftovers(
  */
 export function recommendedMaxVersion(lockedIn: string): string | undefined {
   const [major, minor] = readVersion(lockedIn)?.numbers ?? [];
-  return major === undefined || minor === undefined ? undefined : `${major}.${minor + 2n}`;
+  if (major === undefined || minor === undefined) return undefined;
+  // Two minors after the lock, the oldest supported kubelet is still one minor older than the lock.
+  return `${major}.${minor + 2n}`;
 }

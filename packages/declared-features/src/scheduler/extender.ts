@@ -1,9 +1,11 @@
+// Answers kube-scheduler's filter requests to an extender, with the decisions of the plugin
+// `NodeDeclaredFeatures`.
 import { type Input, isRecord, type Node, type Pod } from '@gardener-inplace/api';
 import { kindProblem } from '@gardener-inplace/api/helpers';
-import { nameOf, describeThrown, withoutDates, wrongKind } from '../reading.js';
+import { nameOf, describeThrown, withoutDates, describeWrongKind } from '../reading.js';
 import { stringOrEmpty } from '../text.js';
 import { filter } from './filter.js';
-import { preFilter } from './pre-filter.js';
+import { preFilter, type PreFilterResult } from './pre-filter.js';
 import type { Scheduler } from './scheduler.js';
 
 /** Body that kube-scheduler posts to an extender's filter verb. Its API has capital field names. */
@@ -44,6 +46,12 @@ interface InputLookup {
   get(name: string): Input<Node> | undefined;
 }
 
+/** What is needed to decide whether the pod of a request fits a node. */
+interface FilterContext {
+  readonly preFiltered: Exclude<PreFilterResult, { readonly status: 'Error' }>;
+  readonly scheduler: Scheduler;
+}
+
 /**
  * Implements the filter verb of a scheduler extender, for a kube-scheduler without the plugin.
  * Decides as the plugin does, and names the missing features. Not used for preemption.
@@ -61,59 +69,94 @@ export function extenderFilter(
   known?: InputLookup,
 ): ExtenderFilterResult {
   try {
-    return answer(args, scheduler, known);
+    return filterNodes(args, scheduler, known);
   } catch (error) {
     return failure(`the request could not be answered: ${describeThrown(error)}`);
   }
 }
 
-const answer = (
+function filterNodes(
   args: Input<ExtenderArgs>,
   scheduler: Scheduler,
-  known: InputLookup | undefined,
-): ExtenderFilterResult => {
-  const pod = field(args, 'Pod');
+  nodeCache: InputLookup | undefined,
+): ExtenderFilterResult {
+  const pod = readField(args, 'Pod');
   if (typeof pod !== 'object' || pod === null) return failure('the request has no Pod');
-  const before = preFilter(pod, scheduler);
-  if (before.status === 'Error') return failure(before.detail);
 
-  const unfit: [string, string][] = [];
-  const fits = (name: string, node: Input<Node> | undefined): boolean => {
-    const mistake = wrongKind(node, 'Node');
-    if (mistake !== undefined) throw new TypeError(mistake);
-    if (before.status === 'Skip') return true;
-    const result = node && filter(before.required, node, scheduler);
-    if (result?.status === 'Success') return true;
-    unfit.push([
-      name,
-      result?.status === 'UnschedulableAndUnresolvable'
-        ? reason(result.missing)
-        : 'node is not known to the extender',
-    ]);
-    return false;
+  const preFiltered = preFilter(pod, scheduler);
+  if (preFiltered.status === 'Error') return failure(preFiltered.detail);
+
+  const context = { preFiltered, scheduler };
+  const nodeNames = readField(args, 'NodeNames');
+  if (Array.isArray(nodeNames)) return filterNodeNames(nodeNames, nodeCache, context);
+  return filterNodeList(readField(args, 'Nodes'), context);
+}
+
+/** Answers a request to a `nodeCacheCapable` extender, which has only the names of the nodes. */
+function filterNodeNames(
+  nodeNames: readonly unknown[],
+  nodeCache: InputLookup | undefined,
+  context: FilterContext,
+): ExtenderFilterResult {
+  const feasible: string[] = [];
+  const rejected: [name: string, reason: string][] = [];
+  nodeNames.forEach((entry) => {
+    const name = stringOrEmpty(entry);
+    const reason = whyRejected(nodeCache?.get(name), context);
+    if (reason === undefined) feasible.push(name);
+    else rejected.push([name, reason]);
+  });
+  return {
+    ...noFailure,
+    NodeNames: feasible,
+    FailedAndUnresolvableNodes: Object.fromEntries(rejected),
   };
+}
 
-  const names = field(args, 'NodeNames');
-  if (Array.isArray(names)) {
-    const fitting = names.map(stringOrEmpty).filter((name) => fits(name, known?.get(name)));
-    return {
-      ...noFailure,
-      NodeNames: fitting,
-      FailedAndUnresolvableNodes: Object.fromEntries(unfit),
-    };
-  }
-  const list = field(args, 'Nodes');
+/** Answers a request that has the Node objects. The list's other fields are sent back unchanged. */
+function filterNodeList(
+  list: Input<ExtenderArgs>['Nodes'],
+  context: FilterContext,
+): ExtenderFilterResult {
   if (!Array.isArray(list?.items) && kindProblem(list, 'NodeList') !== undefined) {
     return failure('Nodes must be an object with items');
   }
-  const items = Array.isArray(list?.items) ? list.items : [];
-  const fitting = items.filter((node) => fits(nameOf(node) ?? '', node ?? {}));
+
+  const nodes: readonly Input<Node>[] = Array.isArray(list?.items) ? list.items : [];
+  const feasible: Input<Node>[] = [];
+  const rejected: [name: string, reason: string][] = [];
+  nodes.forEach((node) => {
+    // A null entry counts as a node that declares nothing.
+    const reason = whyRejected(node ?? {}, context);
+    if (reason === undefined) feasible.push(node);
+    else rejected.push([nameOf(node) ?? '', reason]);
+  });
   return {
     ...noFailure,
-    Nodes: { ...(isRecord(list) && list), items: fitting.map(withoutDates<Node>) },
-    FailedAndUnresolvableNodes: Object.fromEntries(unfit),
+    Nodes: { ...(isRecord(list) && list), items: feasible.map(withoutDates<Node>) },
+    FailedAndUnresolvableNodes: Object.fromEntries(rejected),
   };
-};
+}
+
+/**
+ * Says why the pod does not fit a node, or returns undefined if it fits. Throws for a value that is
+ * not a Node, which fails the whole request.
+ */
+function whyRejected(
+  node: Input<Node> | undefined,
+  { preFiltered, scheduler }: FilterContext,
+): string | undefined {
+  const kindError = describeWrongKind(node, 'Node');
+  if (kindError !== undefined) throw new TypeError(kindError);
+  if (preFiltered.status === 'Skip') return undefined;
+
+  const result = node ? filter(preFiltered.required, node, scheduler) : undefined;
+  if (result?.status === 'Success') return undefined;
+  if (result?.status === 'UnschedulableAndUnresolvable') {
+    return `node does not declare ${result.missing.join(', ')}`;
+  }
+  return 'node is not known to the extender';
+}
 
 const noFailure = { FailedNodes: {}, FailedAndUnresolvableNodes: {}, Error: '' };
 
@@ -122,16 +165,13 @@ const failure = (detail: string): ExtenderFilterResult => ({
   Error: `node declared features: ${detail}`,
 });
 
-const reason = (missing: readonly string[]): string =>
-  `node does not declare ${missing.join(', ')}`;
-
-/** Go reads field names in any case, so a caller may write `pod` or `nodenames`. */
-const field = <K extends keyof ExtenderArgs>(
+/** Reads a field regardless of its case, as Go does, so a caller may write `pod` or `nodenames`. */
+const readField = <K extends keyof ExtenderArgs>(
   args: Input<ExtenderArgs>,
   name: K,
 ): Input<ExtenderArgs>[K] => {
-  const match = Object.entries(args ?? {}).find(
+  const entry = Object.entries(args ?? {}).find(
     ([key]) => key.toLowerCase() === name.toLowerCase(),
   );
-  return match?.[1] as Input<ExtenderArgs>[K];
+  return entry?.[1] as Input<ExtenderArgs>[K];
 };

@@ -1,11 +1,18 @@
+// Implements the Filter extension point of kube-scheduler's plugin `NodeDeclaredFeatures`, and a
+// function that runs PreFilter and Filter over a list of nodes.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { knownNames } from '../known-names.js';
 import { match } from '../match.js';
-import { declaredFeaturesOf, featuresOrWarn, filterByKind, wrongKind } from '../reading.js';
+import {
+  declaredFeaturesOf,
+  declaredFeaturesOrWarn,
+  filterByKind,
+  describeWrongKind,
+} from '../reading.js';
 import { isSince } from '../registry/releases.js';
-import { warnOfSlip } from '../slips.js';
+import { warnOfMistake } from '../warnings.js';
 import { preFilter } from './pre-filter.js';
-import { settleScheduler, type Scheduler } from './scheduler.js';
+import { resolveScheduler, type Scheduler } from './scheduler.js';
 
 /** Whether a pod fits a node, as a status of the scheduler framework. */
 export type FilterResult =
@@ -22,8 +29,8 @@ const success: FilterResult = { status: 'Success' };
 
 /** The node's features that the scheduler knows. Empty while the gate is off. */
 export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly string[] => {
-  const { isOn, registry } = settleScheduler(scheduler);
-  return isOn ? knownNames(registry, featuresOrWarn(node)) : [];
+  const { isEnabled, registry } = resolveScheduler(scheduler);
+  return isEnabled ? knownNames(registry, declaredFeaturesOrWarn(node)) : [];
 };
 
 /**
@@ -43,19 +50,21 @@ export function filter(
   node: Input<Node>,
   scheduler: Scheduler,
 ): FilterResult {
-  const { isOn, release, registry } = settleScheduler(scheduler);
-  const mistake = wrongKind(node, 'Node');
-  if (mistake !== undefined) return { status: 'Error', reasons: [mistake] };
-  if (!isOn) return success;
+  const { isEnabled, release, registry } = resolveScheduler(scheduler);
+  const kindError = describeWrongKind(node, 'Node');
+  if (kindError !== undefined) return { status: 'Error', reasons: [kindError] };
+  if (!isEnabled) return success;
   if (!required) {
     return { status: 'Error', reasons: ['PreFilter left no requirement for this pod'] };
   }
-  const answer = match(required, knownNames(registry, declaredFeaturesOf(node)));
-  if (answer.isMatch) return success;
+
+  const result = match(required, knownNames(registry, declaredFeaturesOf(node)));
+  if (result.isMatch) return success;
+
   const reason = isSince(release, '1.36')
     ? "node(s) didn't match Pod's required features"
-    : `node declared features check failed - unsatisfied requirements: ${answer.unsatisfied.join(', ')}`;
-  return { status: 'UnschedulableAndUnresolvable', reasons: [reason], missing: answer.unsatisfied };
+    : `node declared features check failed - unsatisfied requirements: ${result.unsatisfied.join(', ')}`;
+  return { status: 'UnschedulableAndUnresolvable', reasons: [reason], missing: result.unsatisfied };
 }
 
 /**
@@ -72,13 +81,13 @@ export function feasibleNodes<N extends Input<Node>>(
   nodes: Iterable<N>,
   scheduler: Scheduler,
 ): readonly N[] {
-  const before = preFilter(pod, scheduler);
-  if (before.status === 'Skip') return filterByKind('Node', nodes);
-  if (before.status === 'Error') {
-    warnOfSlip(`feasibleNodes(pod, nodes, { version }) finds no node: ${before.detail}`);
+  const preFiltered = preFilter(pod, scheduler);
+  if (preFiltered.status === 'Skip') return filterByKind('Node', nodes);
+  if (preFiltered.status === 'Error') {
+    warnOfMistake(`feasibleNodes(pod, nodes, { version }) finds no node: ${preFiltered.detail}`);
     return [];
   }
   return filterByKind('Node', nodes).filter(
-    (node) => filter(before.required, node, scheduler).status === 'Success',
+    (node) => filter(preFiltered.required, node, scheduler).status === 'Success',
   );
 }

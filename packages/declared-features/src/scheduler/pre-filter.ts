@@ -1,6 +1,7 @@
+// Implements the PreFilter extension point of kube-scheduler's plugin `NodeDeclaredFeatures`.
 import type { Input, Pod } from '@gardener-inplace/api';
-import { readable, wrongKind } from '../reading.js';
-import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
+import { tryRead, describeWrongKind } from '../reading.js';
+import { requiredByPlugin, resolveScheduler, type Scheduler } from './scheduler.js';
 
 /** `Skip` means that Filter has nothing to do for this pod. */
 export type PreFilterResult =
@@ -26,21 +27,23 @@ export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function preFilter(pod: Input<Pod>, scheduler: Scheduler): PreFilterResult {
-  const mistake = wrongKind(pod, 'Pod');
-  if (mistake !== undefined) return { status: 'Error', detail: mistake };
-  const settled = settleScheduler(scheduler);
-  const preempts =
-    settled.release === '1.37' &&
+  const kindError = describeWrongKind(pod, 'Pod');
+  if (kindError !== undefined) return { status: 'Error', detail: kindError };
+
+  const resolved = resolveScheduler(scheduler);
+  const skipsDeferredResizes =
+    resolved.release === '1.37' &&
     scheduler.featureGates?.['InPlacePodVerticalScalingSchedulerPreemption'] === true;
-  if ((preempts && isResizeDeferred(pod)) || !settled.isOn) return skip;
-  const required = requiredByPlugin(pod, settled);
+  if ((skipsDeferredResizes && isResizeDeferred(pod)) || !resolved.isEnabled) return skip;
+
+  const required = requiredByPlugin(pod, resolved);
   if (!required.ok) return { status: 'Error', detail: required.error.detail };
   return required.value.length === 0 ? skip : { status: 'Success', required: required.value };
 }
 
-/** A pod that already runs and only waits for room: its node was chosen long ago. */
+/** Whether the pod already runs on a node, and only waits there for room to be resized. */
 const isResizeDeferred = (pod: Input<Pod>): boolean =>
-  readable(
+  tryRead(
     () =>
       pod.status?.conditions?.find((condition) => condition?.type === 'PodResizePending')?.reason,
   ) === 'Deferred';

@@ -1,8 +1,10 @@
+// Decides which cluster events make the scheduler retry a pod that the plugin
+// `NodeDeclaredFeatures` has rejected.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { match } from '../match.js';
-import { featuresOrWarn, readable, wrongKind } from '../reading.js';
+import { declaredFeaturesOrWarn, tryRead, describeWrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
-import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
+import { requiredByPlugin, resolveScheduler, type Scheduler } from './scheduler.js';
 
 /**
  * Whether to retry a rejected pod after an event. If that cannot be determined, `error` is set and
@@ -18,8 +20,8 @@ const queueSkip: QueueingHint = { hint: 'QueueSkip' };
 
 /** The events that the plugin registers for, as `Resource/Action`. Empty if it is off. */
 export function registeredEvents(scheduler: Scheduler): readonly string[] {
-  const { isOn, release } = settleScheduler(scheduler);
-  if (!isOn) return [];
+  const { isEnabled, release } = resolveScheduler(scheduler);
+  if (!isEnabled) return [];
   return [
     'Node/Add',
     'Node/UpdateNodeDeclaredFeature',
@@ -27,13 +29,13 @@ export function registeredEvents(scheduler: Scheduler): readonly string[] {
   ];
 }
 
-/** Element by element: another order is a change. */
-const haveSameList = (
+/** Whether two nodes list the same features in the same order. */
+const haveSameFeatureList = (
   a: Input<Node> | null | undefined,
   b: Input<Node> | null | undefined,
 ): boolean => {
-  const before = featuresOrWarn(a);
-  const after = featuresOrWarn(b);
+  const before = declaredFeaturesOrWarn(a);
+  const after = declaredFeaturesOrWarn(b);
   return (
     before.length === after.length && before.every((name, position) => name === after[position])
   );
@@ -48,7 +50,7 @@ export const classifyNodeUpdate = (
   newNode: Input<Node>,
   scheduler: Scheduler,
 ): 'UpdateNodeDeclaredFeature' | undefined =>
-  settleScheduler(scheduler).isOn && !haveSameList(oldNode, newNode)
+  resolveScheduler(scheduler).isEnabled && !haveSameFeatureList(oldNode, newNode)
     ? 'UpdateNodeDeclaredFeature'
     : undefined;
 
@@ -61,7 +63,7 @@ export const classifyNodeUpdate = (
 export const nodeQueueingHint = (
   oldNode: Input<Node> | null | undefined,
   newNode: Input<Node>,
-): QueueingHint => (oldNode && haveSameList(oldNode, newNode) ? queueSkip : queue);
+): QueueingHint => (oldNode && haveSameFeatureList(oldNode, newNode) ? queueSkip : queue);
 
 /**
  * Whether an event made a node feasible for the pod. Use it instead of the queueing hint to avoid
@@ -72,10 +74,10 @@ export const isHelpful = (
   oldNode: Input<Node> | null | undefined,
   newNode: Input<Node>,
 ): boolean =>
-  match(required, featuresOrWarn(newNode)).isMatch &&
-  !(oldNode && match(required, featuresOrWarn(oldNode)).isMatch);
+  match(required, declaredFeaturesOrWarn(newNode)).isMatch &&
+  !(oldNode && match(required, declaredFeaturesOrWarn(oldNode)).isMatch);
 
-const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
+const uidOf = (pod: Input<Pod>): unknown => tryRead(() => pod.metadata?.uid);
 
 /**
  * The queueing hint for a changed pod: queues it if its requirements changed. Up to 1.36, updates
@@ -89,14 +91,17 @@ export function podQueueingHint(
   newPod: Input<Pod>,
   scheduler: Scheduler,
 ): QueueingHint {
-  const mistake = wrongKind(pod, 'Pod') ?? wrongKind(newPod, 'Pod');
-  if (mistake !== undefined) return { ...queue, error: mistake };
-  const settled = settleScheduler(scheduler);
-  if (!isSince(settled.release, '1.37') && uidOf(pod) !== uidOf(newPod)) return queueSkip;
-  const before = requiredByPlugin(oldPod, settled);
-  const after = requiredByPlugin(newPod, settled);
+  const kindError = describeWrongKind(pod, 'Pod') ?? describeWrongKind(newPod, 'Pod');
+  if (kindError !== undefined) return { ...queue, error: kindError };
+
+  const resolved = resolveScheduler(scheduler);
+  if (!isSince(resolved.release, '1.37') && uidOf(pod) !== uidOf(newPod)) return queueSkip;
+
+  const before = requiredByPlugin(oldPod, resolved);
+  const after = requiredByPlugin(newPod, resolved);
   if (!before.ok) return { ...queue, error: before.error.detail };
   if (!after.ok) return { ...queue, error: after.error.detail };
+
   const isSame =
     before.value.length === after.value.length &&
     before.value.every((name, position) => name === after.value[position]);

@@ -1,7 +1,9 @@
+// Holds what the plugin's extension points share: the scheduler's settings, and the inference of a
+// pod's requirements.
 import type { Input, Pod } from '@gardener-inplace/api';
-import { settle, type Component, type Settled } from '../component.js';
-import { notAPod, requiredForScheduling, type Requirement } from '../inference.js';
-import { readable } from '../reading.js';
+import { resolveComponent, type Component, type ResolvedComponent } from '../component.js';
+import { errorIfNotPod, requiredForScheduling, type Requirement } from '../inference.js';
+import { tryRead } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 
 /** A scheduler that runs the plugin. */
@@ -10,23 +12,30 @@ export interface Scheduler extends Component {
   readonly isInProfile?: boolean;
 }
 
-/** Gate and profile together decide whether the plugin does anything. @internal */
-export const settleScheduler = (scheduler: Scheduler): Settled => {
-  const settled = settle(scheduler);
-  return { ...settled, isOn: settled.isOn && scheduler.isInProfile !== false };
+/**
+ * Fills in a scheduler's defaults. The plugin is enabled only if its gate is on and it is in the
+ * profile.
+ *
+ * @internal
+ */
+export const resolveScheduler = (scheduler: Scheduler): ResolvedComponent => {
+  const resolved = resolveComponent(scheduler);
+  return { ...resolved, isEnabled: resolved.isEnabled && scheduler.isInProfile !== false };
 };
 
 /**
- * What the plugin infers. It does not pass the pod's status, which a built-in feature reads from
- * 1.38 on. @internal
+ * Infers a pod's requirements as the plugin does. The plugin does not pass the pod's status to the
+ * inference, so the status is removed from 1.38 on, where a built-in feature would read it.
+ *
+ * @internal
  */
 export const requiredByPlugin = (
   pod: Input<Pod>,
-  { version, release, registry }: Settled,
+  { version, release, registry }: ResolvedComponent,
 ): Requirement => {
   const withoutStatus = isSince(release, '1.38')
-    ? readable(() => ({ ...pod, status: undefined }))
+    ? tryRead(() => ({ ...pod, status: undefined }))
     : undefined;
-  // The copy of a promise or a list would pass for an empty pod.
-  return notAPod(pod) ?? requiredForScheduling(withoutStatus ?? pod, version, registry);
+  // The kind is checked on the original, because a copy of a promise or a list looks like a pod.
+  return errorIfNotPod(pod) ?? requiredForScheduling(withoutStatus ?? pod, version, registry);
 };

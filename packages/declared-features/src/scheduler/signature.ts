@@ -1,7 +1,8 @@
+// Computes the plugin's part of the signature by which kube-scheduler batches similar pods.
 import type { Input, Pod, Result } from '@gardener-inplace/api';
 import { featureSetOf, formatFeatureSet } from '../feature-set.js';
 import { isSince } from '../registry/releases.js';
-import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
+import { requiredByPlugin, resolveScheduler, type Scheduler } from './scheduler.js';
 
 /**
  * Returns the plugin's part of a pod's signature. Pods with the same signature fit the same nodes
@@ -19,9 +20,9 @@ export function podSignature(
   pod: Input<Pod>,
   scheduler: Scheduler,
 ): Result<string | readonly string[]> {
-  const settled = settleScheduler(scheduler);
-  const { release, registry } = settled;
-  const required = requiredByPlugin(pod, settled);
+  const resolved = resolveScheduler(scheduler);
+  const { release, registry } = resolved;
+  const required = requiredByPlugin(pod, resolved);
   if (!required.ok) return required;
   return {
     ok: true,

@@ -1,4 +1,5 @@
-import { settle, type Component } from '../component.js';
+// Determines which list of declared features an API server stores when a Node is written.
+import { resolveComponent, type Component } from '../component.js';
 
 type List = readonly string[] | null | undefined;
 
@@ -18,10 +19,13 @@ export function storedFeatures(
   lists: { readonly old?: List; readonly new?: List },
   server: Component,
 ): readonly string[] | undefined {
-  const { isOn, release } = settle(server);
+  const { isEnabled, release } = resolveComponent(server);
   if (release === 'none') return undefined;
+
   const isUpdate = operation === 'update' || operation === 'updateStatus';
-  if (!isUpdate && !isOn) return undefined;
+  if (!isUpdate && !isEnabled) return undefined;
+
+  // An update of the Node itself cannot change its status, so the old list stays.
   const stored = operation === 'update' ? lists.old : lists.new;
   return Array.isArray(stored) && stored.length > 0 ? stored : undefined;
 }

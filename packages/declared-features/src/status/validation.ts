@@ -1,5 +1,6 @@
-import { byBytes } from '../byte-order.js';
-import { readable } from '../reading.js';
+// Validates a Node's `status.declaredFeatures`, with the errors that the API server reports.
+import { compareBytes } from '../byte-order.js';
+import { tryRead } from '../reading.js';
 
 /** What is wrong with an entry of `status.declaredFeatures`. */
 export interface DeclaredFeaturesError {
@@ -12,8 +13,10 @@ export interface DeclaredFeaturesError {
   readonly message: string;
 }
 
-const maximumBytes = 253;
-const featureName = /^[A-Z][a-zA-Z0-9]*(?:\/[a-zA-Z][a-zA-Z0-9]*)*$/;
+const maxNameBytes = 253;
+const featureNamePattern = /^[A-Z][a-zA-Z0-9]*(?:\/[a-zA-Z][a-zA-Z0-9]*)*$/;
+const listPath = 'status.declaredFeatures';
+const invalidNameDetail = `invalid feature name: must be CamelCase segments separated by '/', such as Feature or Feature/SubFeature, of at most ${maxNameBytes} bytes`;
 
 /**
  * Whether a string may be the name of a declared feature: segments of ASCII letters and digits
@@ -21,7 +24,7 @@ const featureName = /^[A-Z][a-zA-Z0-9]*(?:\/[a-zA-Z][a-zA-Z0-9]*)*$/;
  * bytes. It need not be registered anywhere.
  */
 export const isFeatureName = (name: unknown): name is string =>
-  typeof name === 'string' && name.length <= maximumBytes && featureName.test(name);
+  typeof name === 'string' && name.length <= maxNameBytes && featureNamePattern.test(name);
 
 /**
  * Validates `status.declaredFeatures` as the API server does: names must be well-formed, sorted and
@@ -37,52 +40,43 @@ export function validateDeclaredFeatures(
   list: readonly string[] | null | undefined,
 ): readonly DeclaredFeaturesError[] {
   if (list === null || list === undefined) return [];
-  if (!Array.isArray(list)) return [invalid(path, list, 'must be a list of feature names')];
+  if (!Array.isArray(list)) return [invalid(listPath, list, 'must be a list of feature names')];
   const entries: readonly unknown[] = list;
   return entries.flatMap((name, position) => {
-    const field = `${path}[${position}]`;
-    const form = isFeatureName(name) ? [] : [invalid(field, name, formDetail)];
-    return [
-      ...form,
-      ...problemWithOrder(field, position > 0 ? entries[position - 1] : undefined, name),
-    ];
+    const field = `${listPath}[${position}]`;
+    const previous = position > 0 ? entries[position - 1] : undefined;
+    return [...validateName(field, name), ...validateOrder(field, name, previous)];
   });
 }
 
-const path = 'status.declaredFeatures';
-const formDetail = `invalid feature name: must be CamelCase segments separated by '/', such as Feature or Feature/SubFeature, of at most ${maximumBytes} bytes`;
+function validateName(field: string, name: unknown): readonly DeclaredFeaturesError[] {
+  return isFeatureName(name) ? [] : [invalid(field, name, invalidNameDetail)];
+}
 
-const problemWithOrder = (
+/** Checks that a name sorts after the previous one. Entries that are not strings have no order. */
+function validateOrder(
   field: string,
-  previous: unknown,
   name: unknown,
-): readonly DeclaredFeaturesError[] => {
+  previous: unknown,
+): readonly DeclaredFeaturesError[] {
   if (typeof previous !== 'string' || typeof name !== 'string') return [];
-  const order = byBytes(previous, name);
-  if (order === 0) {
-    return [
-      error('Duplicate', field, name, 'is listed twice', `Duplicate value: ${written(name)}`),
-    ];
-  }
-  return order > 0 ? [invalid(field, name, 'list must be sorted alphabetically')] : [];
-};
 
-/** A value as JSON, or its type if it cannot be serialized. */
-const written = (value: unknown): string => readable(() => JSON.stringify(value)) ?? typeof value;
+  const order = compareBytes(previous, name);
+  if (order === 0) return [duplicate(field, name)];
+  if (order > 0) return [invalid(field, name, 'list must be sorted alphabetically')];
+  return [];
+}
 
-const invalid = (field: string, value: unknown, detail: string): DeclaredFeaturesError =>
-  error('Invalid', field, value, detail, `Invalid value: ${written(value)}: ${detail}`);
+function invalid(field: string, value: unknown, detail: string): DeclaredFeaturesError {
+  const message = `${field}: Invalid value: ${formatValue(value)}: ${detail}`;
+  return { type: 'Invalid', field, value, detail, message };
+}
 
-const error = (
-  type: DeclaredFeaturesError['type'],
-  field: string,
-  value: unknown,
-  detail: string,
-  text: string,
-): DeclaredFeaturesError => ({
-  type,
-  field,
-  value,
-  detail,
-  message: `${field}: ${text}`,
-});
+function duplicate(field: string, value: string): DeclaredFeaturesError {
+  const message = `${field}: Duplicate value: ${formatValue(value)}`;
+  return { type: 'Duplicate', field, value, detail: 'is listed twice', message };
+}
+
+/** Formats a value as JSON, or as the name of its type if it cannot be serialized. */
+const formatValue = (value: unknown): string =>
+  tryRead(() => JSON.stringify(value)) ?? typeof value;

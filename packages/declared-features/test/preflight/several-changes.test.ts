@@ -1,0 +1,35 @@
+import { describe, expect, it } from '@jest/globals';
+import { preflight } from '../../src/index.js';
+import { node } from '../pods.js';
+
+const forAll = (feature: string) => ({ declaredFeatures: [feature] });
+const forNode = (name: string, feature: string) => ({ nodes: [name], declaredFeatures: [feature] });
+
+describe('several changes for one node', () => {
+  it.each([
+    { rule: 'the last change for all nodes wins', change: [forAll('A'), forAll('B')], gained: 'B' },
+    {
+      rule: 'the last change by name wins',
+      change: [forNode('n', 'A'), forNode('n', 'B')],
+      gained: 'B',
+    },
+    {
+      rule: 'a later change by name overrides one for all nodes',
+      change: [forAll('A'), forNode('n', 'B')],
+      gained: 'B',
+    },
+    {
+      rule: 'a later change for all nodes overrides one by name',
+      change: [forNode('n', 'A'), forAll('B')],
+      gained: 'B',
+    },
+    {
+      rule: 'a change for another node has no effect',
+      change: [forAll('A'), forNode('other', 'B')],
+      gained: 'A',
+    },
+  ])('$rule', ({ change, gained }) => {
+    const { changes } = preflight({ nodes: [node('n', [], '1.37.0')], pods: [], change });
+    expect(changes).toEqual([{ node: 'n', gained: [gained], lost: [] }]);
+  });
+});
