@@ -42,8 +42,8 @@ export {
   type StrandedPod,
 } from './preflight/preflight.js';
 export type { BlockedNode } from './preflight/blocked.js';
-export type { AffectedPod } from './preflight/departures.js';
-export type { NodeChange } from './preflight/outlook.js';
+export type { AffectedPod } from './preflight/affected-pods.js';
+export type { NodeChange } from './preflight/node-change.js';
 export type { PodReference } from './preflight/pods.js';
 export { strandedPods, type StrandedPodsInput } from './preflight/stranded-pods.js';
 

@@ -2,7 +2,7 @@
 // and features block each of them.
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { sortedNames } from '../byte-order.js';
-import type { DisplacedPod } from './departures.js';
+import type { DisplacedPod } from './affected-pods.js';
 import type { NodePlan } from './node-plan.js';
 import { orderUpdates } from './order.js';
 import type { Placement } from './placement.js';

@@ -8,7 +8,7 @@ import { defaultGates, isMechanismOn } from '../registry/gates.js';
 import { isPastMaxVersion, type Registry } from '../registry/registry.js';
 import { registryFor, releaseOf } from '../registry/releases.js';
 import { readVersion } from '../version.js';
-import type { NodeChange } from './outlook.js';
+import type { NodeChange } from './node-change.js';
 
 /** The parts of a Node's status from which its features are predicted. */
 export interface ReportedStatus {

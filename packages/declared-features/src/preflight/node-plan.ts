@@ -9,7 +9,7 @@ import {
   type NodeFeatures,
   type ReportedStatus,
 } from './node-features.js';
-import { createChangeLookup, type NodeChange } from './outlook.js';
+import { createChangeLookup, type NodeChange } from './node-change.js';
 
 /** A node with its features before and after the change. @internal */
 export interface NodePlan {

@@ -1,7 +1,7 @@
 // Determines where displaced pods can run, and how the update of each node changes that. A pod
 // class is identified here by its index in `Placement.classes`.
 import { createClassFilter, type AcceptedClasses } from './class-filter.js';
-import type { DisplacedPod } from './departures.js';
+import type { DisplacedPod } from './affected-pods.js';
 import type { FeatureDiff, NodePlan } from './node-plan.js';
 import type { NodeUpdate } from './order.js';
 import type { PodClass, PodClassifier } from './pod-classes.js';
