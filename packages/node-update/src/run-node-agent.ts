@@ -1,6 +1,7 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { createNotifier } from './agent/notifier.js';
-import { type Agent, reconcile, type Reconciliation } from './agent/reconcile.js';
+import type { Agent } from './agent/agent.js';
+import { reconcile, type Reconciliation } from './agent/reconcile.js';
 import { createCredentialManager } from './credentials/manager.js';
 import { withIdleReads } from './idle-reads.js';
 import { linkedSignal } from './linked-signal.js';

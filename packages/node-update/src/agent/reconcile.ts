@@ -48,8 +48,6 @@ export interface Reconciliation {
   readonly requeueAfter?: number;
 }
 
-export type { Agent };
-
 /** Reads the journal, the Node and the Secret, and takes the next action. */
 export async function reconcile(agent: Agent): Promise<Reconciliation> {
   const { ports, settings } = agent;

@@ -22,13 +22,9 @@ import {
 } from './facts.js';
 import { journalFor, type PoolJournal, type PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';
-import {
-  continuePoolRun,
-  followCommand,
-  isFirstTryOnRequest,
-  hasUnfinishedWork,
-  type PoolFailure,
-} from './run.js';
+import { followCommand } from './run-commands.js';
+import type { PoolFailure } from './run-steps.js';
+import { continuePoolRun, hasUnfinishedWork, isFirstTryOnRequest } from './run.js';
 import { hour, minute, poolOf, type Work } from './work.js';
 
 /**

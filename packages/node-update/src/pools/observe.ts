@@ -7,7 +7,8 @@ import type { CommandResult, CommandRunner, Ports } from '../ports.js';
 import { type Problem, ProblemError } from '../problems/problem.js';
 import { type KubeletSigns, looksAtNode, needsNode, type PoolFacts } from './facts.js';
 import type { Command, PoolJournal } from './journal.js';
-import { isJudged, wasKilled } from './run.js';
+import { wasKilled } from './run-commands.js';
+import { hasDoneItsWork } from './run.js';
 import { minute, buildWork } from './work.js';
 
 export interface PoolList {
@@ -71,7 +72,8 @@ export async function observeForPools(
     ...(read ?? tried),
     command: journal.command && (await lookAt(journal.command, memory.ended, bootID, ports)),
     isRebootRequired: journal.run?.work.reboot === 'IfRequired' && (await isRebootRequired(ports)),
-    isGoingDown: journal.run !== undefined && isJudged(journal.run) && (await isGoingDown(ports)),
+    isGoingDown:
+      journal.run !== undefined && hasDoneItsWork(journal.run) && (await isGoingDown(ports)),
     answers: memory.answers,
     rebootRequest: memory.rebootRequest,
     hasAsked: memory.hasAsked,

@@ -12,7 +12,7 @@ import { type Command, type OpenJournal, openPoolJournal, type PoolJournal } fro
 import { decidePoolAction } from './next.js';
 import { observeForPools, type PoolAgent, type PoolMemory, type PoolPorts } from './observe.js';
 import { isRebootRequestUnanswered } from './run-reboot.js';
-import { buildCommandRequest, buildHostReport, poolOf, quoted, type Work } from './work.js';
+import { buildCommandRequest, buildHostReport, poolOf, describeOutput, type Work } from './work.js';
 
 /** What one pass of the loop acts with. */
 interface ActionContext {
@@ -210,7 +210,7 @@ async function runUpToDate(work: Work, { agent, memory }: ActionContext): Promis
   const previousState = memory.answers.get(pool)?.report.state;
   if (report.state !== previousState) logger.info({ ...report }, 'asked the host');
 
-  const answer = { report, output: quoted(result), since: monotonic(clock) };
+  const answer = { report, output: describeOutput(result), since: monotonic(clock) };
   memory.answers = new Map(memory.answers).set(pool, answer);
 }
 

@@ -19,9 +19,6 @@ import { reportResult } from './run-report.js';
 import { failRun, goToStep, type PoolFailure } from './run-steps.js';
 import { poolOf } from './work.js';
 
-export { followCommand, wasKilled } from './run-commands.js';
-export type { PoolFailure };
-
 /** Times in units of `timeouts.poll`, which is a second by default. */
 const polls = {
   /** The pause between two runs of `upToDate`. */
@@ -57,13 +54,13 @@ export function continuePoolRun(facts: PoolFacts, run: PoolRun): PoolAction {
 }
 
 /** Whether the run has done its work and has not failed, so that only its outcome is left open. */
-export function isJudged({ step, failure }: PoolRun): boolean {
+export function hasDoneItsWork({ step, failure }: PoolRun): boolean {
   return failure === undefined && ['resume', 'verify', 'report'].includes(step);
 }
 
 /** Whether the run is heading for a success that it has yet to write to the Node. */
 function isSuccessPending(run: PoolRun, node: Node | undefined): boolean {
-  if (!isJudged(run)) return false;
+  if (!hasDoneItsWork(run)) return false;
   if (run.step !== 'report') return true;
   return node !== undefined && orderView(node, run.order).due === 'result';
 }

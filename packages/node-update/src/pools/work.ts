@@ -129,12 +129,12 @@ const toSingleLine = (text: string): string =>
     .trim();
 
 /**
- * The end of a message. URLs are redacted before the output is cut. Events leave out what follows
- * these words.
+ * Formats the end of a command's output as the last part of a message. URLs are redacted before the
+ * output is cut. Events leave out everything after `, output:`.
  */
-export const quoted = ({ output }: CommandResult): string =>
+export const describeOutput = ({ output }: CommandResult): string =>
   toSingleLine(output) === '' ? '' : `, output: ${toSingleLine(output).slice(-longestOutput)}`;
 
 /** One bounded line for the Node. */
 export const describeEnd = (name: string, result: CommandResult): string =>
-  `${name}: ${toSingleLine(result.problem ?? `exit status ${result.exitCode}`).slice(0, 200)}${quoted(result)}`;
+  `${name}: ${toSingleLine(result.problem ?? `exit status ${result.exitCode}`).slice(0, 200)}${describeOutput(result)}`;
