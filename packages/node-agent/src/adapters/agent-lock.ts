@@ -1,3 +1,5 @@
+// A lock file that keeps two agents from running on one node. It has to work after a kill or a
+// power cut, so it names its holder, and is stale as soon as that process is dead.
 import { link, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { paths } from '@gardener-inplace/node-update';
@@ -6,10 +8,13 @@ import { makeDirectory, temporarySuffix, unlessCode } from './rooted-files.js';
 
 export type AgentLock =
   | { readonly isHeld: true; readonly release: () => Promise<void> }
-  /** Another live process has it. */
+  /** Another live process holds the lock. */
   | { readonly isHeld: false; readonly pid: number };
 
-const attempts = 5;
+const maximumAttempts = 5;
+
+/** The position of `starttime` among the fields that follow the state in /proc/PID/stat. */
+const startTimeField = 18;
 
 /**
  * Ensures one agent per node, and removes the temporary files that killed agents left in the state
@@ -20,27 +25,29 @@ const attempts = 5;
  */
 export async function acquireAgentLock(root: string): Promise<AgentLock> {
   const path = await belowRoot(root, paths.lock, 'itself');
-  const own = `${process.pid} ${await readProcessIdentity(process.pid)}`;
-  const lock = await take(path, own);
+  const ownContent = `${process.pid} ${await readProcessIdentity(process.pid)}`;
+  const lock = await takeLock(path, ownContent);
   if (lock.isHeld) await removeLeftovers(path);
   return lock;
 }
 
-async function take(path: string, own: string): Promise<AgentLock> {
+async function takeLock(path: string, ownContent: string): Promise<AgentLock> {
   await makeDirectory(dirname(path));
   const draft = `${path}.${process.pid}`;
   await rm(draft, { force: true });
   try {
-    await writeFile(draft, own, { flag: 'wx', mode: 0o600 });
-    for (let attempt = 1; attempt <= attempts; attempt += 1) {
-      // A link appears with its content, or not at all.
+    await writeFile(draft, ownContent, { flag: 'wx', mode: 0o600 });
+    for (let attempt = 1; attempt <= maximumAttempts; attempt += 1) {
+      // The lock is written as a draft and then linked, so that no process ever sees it half
+      // written.
       if (await link(draft, path).then(() => true, unlessCode('EEXIST'))) {
-        return { isHeld: true, release: () => release(path, own) };
+        return { isHeld: true, release: () => release(path, ownContent) };
       }
-      const other = await readOrEmpty(path);
-      const pid = await findLiveHolder(other);
+
+      const heldContent = await readOrEmpty(path);
+      const pid = await findLiveHolder(heldContent);
       if (pid !== undefined) return { isHeld: false, pid };
-      await removeStale(path, other);
+      await removeStale(path, heldContent);
     }
     throw new Error(`${path} cannot be taken`);
   } finally {
@@ -48,13 +55,17 @@ async function take(path: string, own: string): Promise<AgentLock> {
   }
 }
 
+/** Returns the ID of the process that a lock's content names, if that process is still alive. */
 async function findLiveHolder(content: string): Promise<number | undefined> {
   const pid = Number(content.split(' ')[0]);
   const identity = await readProcessIdentity(pid);
   return identity !== undefined && content === `${pid} ${identity}` ? pid : undefined;
 }
 
-/** Drafts of a live process stay: it is trying to take the lock right now. */
+/**
+ * Removes what killed agents left in the lock's directory. The draft of a live process stays,
+ * because that process is trying to take the lock right now.
+ */
 async function removeLeftovers(lock: string): Promise<void> {
   for (const name of await readdir(dirname(lock))) {
     const isDeadDraft =
@@ -66,33 +77,40 @@ async function removeLeftovers(lock: string): Promise<void> {
   }
 }
 
-/** Moves the lock aside first. If another agent replaced it since it was read, it is put back. */
-async function removeStale(path: string, stale: string): Promise<void> {
+/**
+ * Removes a stale lock. Another agent may have replaced the lock since it was read, so it is first
+ * moved aside, and put back if its content has changed.
+ */
+async function removeStale(path: string, staleContent: string): Promise<void> {
   const aside = `${path}.stale.${process.pid}`;
   if (!(await succeeds(rename(path, aside)))) return;
-  if ((await readOrEmpty(aside)) !== stale) await succeeds(link(aside, path));
+  if ((await readOrEmpty(aside)) !== staleContent) await succeeds(link(aside, path));
   await rm(aside, { force: true });
 }
 
-async function release(path: string, own: string): Promise<void> {
-  if ((await readOrEmpty(path)) === own) await rm(path, { force: true }).catch(unlessCode('EROFS'));
+async function release(path: string, ownContent: string): Promise<void> {
+  if ((await readOrEmpty(path)) !== ownContent) return;
+  await rm(path, { force: true }).catch(unlessCode('EROFS'));
 }
 
-/** Boot id and start time of a process. Undefined if it is dead or a zombie. */
+/** Returns the boot ID and start time of a process, or undefined if it is dead or a zombie. */
 async function readProcessIdentity(pid: number): Promise<string | undefined> {
+  // The state follows the process's name, which is in parentheses and may contain spaces.
   const [state, ...fields] = (await readOrEmpty(`/proc/${pid}/stat`))
     .replace(/^.*\) /s, '')
     .split(' ');
-  const started = fields[18];
-  // Without /proc, as for a simulated machine on macOS, the id alone has to do.
-  if (started === undefined) return exists(pid) ? 'running' : undefined;
-  return state === 'Z'
-    ? undefined
-    : `${(await readOrEmpty('/proc/sys/kernel/random/boot_id')).trim()} ${started}`;
+  const startTime = fields[startTimeField];
+  // Without /proc, as on macOS, a process can be identified only by its ID.
+  if (startTime === undefined) return processExists(pid) ? 'running' : undefined;
+  if (state === 'Z') return undefined;
+
+  const bootId = (await readOrEmpty('/proc/sys/kernel/random/boot_id')).trim();
+  return `${bootId} ${startTime}`;
 }
 
-function exists(pid: number): boolean {
+function processExists(pid: number): boolean {
   try {
+    // The signal 0 only tests whether the process exists.
     return pid > 0 && process.kill(pid, 0);
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'EPERM';

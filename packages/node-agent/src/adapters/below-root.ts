@@ -1,43 +1,45 @@
+// Resolves the node's paths for an agent that sees the node's files below a directory, its `root`.
 import { readlink } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 
-/** As many as Linux follows. */
-const mostLinks = 40;
+/** Linux follows at most this many symbolic links in one path. */
+const maximumLinks = 40;
 
 /**
- * Where an absolute path of the node is, when `root` is the node's `/`. Symbolic links are followed
- * as the node itself would: an absolute one begins at `root` again, and none leads out of it.
+ * Converts an absolute path on the node to the path under which this process finds the file.
+ * Symbolic links are followed as in a chroot: an absolute link begins at `root` again, and no link
+ * leads out of `root`.
  *
- * @param last whether the last part is what a link names, or the link itself (which a rename
- *   replaces and a removal removes)
+ * @param lastPart what to do if the last part of the path is a link. Reading needs the link
+ * `followed`; renaming and removing need the link `itself`.
  */
 export async function belowRoot(
   root: string,
   path: string,
-  last: 'followed' | 'itself',
+  lastPart: 'followed' | 'itself',
 ): Promise<string> {
-  const pending = resolve('/', path).split('/').filter(isName);
+  const pendingParts = resolve('/', path).split('/').filter(isName);
   const resolvedParts: string[] = [];
+
   for (let links = 0; ;) {
-    const name = pending.shift();
+    const name = pendingParts.shift();
     if (name === undefined) return join(root, ...resolvedParts);
     if (name === '..') {
       resolvedParts.pop();
       continue;
     }
-    const isLast = pending.length === 0;
-    const target =
-      isLast && last === 'itself'
-        ? undefined
-        : await readLinkTarget(join(root, ...resolvedParts, name));
+
+    const keepsLink = pendingParts.length === 0 && lastPart === 'itself';
+    const target = keepsLink ? undefined : await readLinkTarget(join(root, ...resolvedParts, name));
     if (target === undefined) {
       resolvedParts.push(name);
       continue;
     }
+
     links += 1;
-    if (links > mostLinks) throw new Error(`${path}: too many symbolic links`);
+    if (links > maximumLinks) throw new Error(`${path}: too many symbolic links`);
     if (target.startsWith('/')) resolvedParts.length = 0;
-    pending.unshift(...target.split('/').filter(isName));
+    pendingParts.unshift(...target.split('/').filter(isName));
   }
 }
 

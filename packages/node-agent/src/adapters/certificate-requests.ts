@@ -1,3 +1,4 @@
+// Gets the agent a new client certificate through a CertificateSigningRequest.
 import { resources } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import type {
@@ -16,8 +17,8 @@ interface SigningRequest extends KubeObject {
   };
 }
 
-const poll = 2_000;
-const deadline = 15 * 60_000;
+const pollMilliseconds = 2_000;
+const deadlineMilliseconds = 15 * 60_000;
 const lifetimeSeconds = 720 * 3600;
 
 /**
@@ -31,7 +32,7 @@ export const createCertificateRequester = (
   clock: Clock,
 ): CertificateRequester => ({
   request: async (subject, signal) => {
-    const { request, key } = await newRequest(subject);
+    const { request, key } = await generateKeyAndRequest(subject);
     const { metadata } = await client.create<SigningRequest>(
       resources.certificateSigningRequests,
       {
@@ -46,64 +47,67 @@ export const createCertificateRequester = (
       { signal },
     );
     const name = metadata?.name ?? '';
-    return { certificate: await signedCertificate(client, clock, name, signal), key };
+    return { certificate: await waitForCertificate(client, clock, name, signal), key };
   },
 });
 
 /**
- * The certificate may be signed late, and the API server may be unavailable meanwhile. Only a
- * refusal or the deadline ends the wait.
+ * Polls until the request is signed, and returns the certificate. It keeps waiting while the API
+ * server is unavailable, and gives up if the request is refused or the deadline passes.
  */
-async function signedCertificate(
+async function waitForCertificate(
   client: KubeClient,
   clock: Clock,
   name: string,
   signal: AbortSignal,
 ): Promise<string> {
-  const end = monotonic(clock) + deadline;
+  const end = monotonic(clock) + deadlineMilliseconds;
   for (;;) {
     const request = await client
       .get<SigningRequest>(resources.certificateSigningRequests, { name }, { signal })
-      .catch(unlessGone);
+      .catch(ignoreTemporaryFailure);
     const { certificate, conditions } = request?.status ?? {};
     if (certificate !== undefined) return Buffer.from(certificate, 'base64').toString('utf8');
+
     const refusal = conditions?.find(({ type }) => type === 'Denied' || type === 'Failed');
     if (refusal !== undefined) {
       throw new Error(
         `CertificateSigningRequest ${name} was ${refusal.type.toLowerCase()}: ${refusal.message ?? 'no message'}`,
       );
     }
+
     if (monotonic(clock) >= end) {
       throw new Error(
-        `CertificateSigningRequest ${name} was not signed within ${deadline / 1000} s; "kubectl certificate approve ${name}" does it by hand`,
+        `CertificateSigningRequest ${name} was not signed within ${deadlineMilliseconds / 1000} s; "kubectl certificate approve ${name}" does it by hand`,
       );
     }
-    await clock.sleep(poll, signal);
+    await clock.sleep(pollMilliseconds, signal);
   }
 }
 
 /**
- * An answer about the request itself is final; no answer, or one about the server's health, is
- * none.
+ * Ignores a failure that may pass: no response (code 0), throttling, or a server error. Any other
+ * error is about the request itself, or means that the caller has aborted.
  */
-function unlessGone(error: unknown): undefined {
-  if (
-    isKubeError(error) &&
-    (error.code === 0 || error.code === 429 || error.code >= 500) &&
-    error.reason !== 'ClientAborted'
-  ) {
-    return undefined;
-  }
-  throw error;
+function ignoreTemporaryFailure(error: unknown): undefined {
+  if (!isKubeError(error) || error.reason === 'ClientAborted') throw error;
+
+  const isTemporary = error.code === 0 || error.code === 429 || error.code >= 500;
+  if (!isTemporary) throw error;
+  return undefined;
 }
 
-/** Loaded only when credentials are rotated: the library is large. */
-async function newRequest({
+/**
+ * Generates a private key and a signing request, both as PEM. The X.509 library is large, so it is
+ * loaded only here, when credentials are rotated.
+ */
+async function generateKeyAndRequest({
   commonName,
   organization,
 }: CertificateSubject): Promise<{ readonly request: string; readonly key: string }> {
   await import('reflect-metadata');
   const { PemConverter, Pkcs10CertificateRequestGenerator } = await import('@peculiar/x509');
+
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
   const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   const request = await Pkcs10CertificateRequestGenerator.create({

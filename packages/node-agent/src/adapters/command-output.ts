@@ -1,15 +1,18 @@
-// The file with a command's output.
+// Reads the file with a command's output, keeps it small, and passes its lines on to the log.
 import { type FileHandle, open } from 'node:fs/promises';
 import { outputBytes } from './command-trace.js';
 
+interface OutputTail {
+  readonly bytes: Buffer;
+  /** The offset in the file at which `bytes` end. */
+  readonly end: number;
+}
+
 /**
- * At most the last 64 KiB from `offset` on, and where they end. A file that has been cut back is
- * read from its start.
+ * Reads the output from `offset` on, but at most its last 64 KiB. If the file has been cut back to
+ * less than `offset`, the offset is ignored.
  */
-export async function readEndOfOutput(
-  path: string,
-  offset = 0,
-): Promise<{ readonly bytes: Buffer; readonly end: number }> {
+export async function readEndOfOutput(path: string, offset = 0): Promise<OutputTail> {
   const file = await open(path, 'r').catch(() => undefined);
   if (file === undefined) return { bytes: Buffer.alloc(0), end: 0 };
   try {
@@ -23,39 +26,49 @@ export async function readEndOfOutput(
 }
 
 /**
- * For a command without a supervisor. It writes to the file itself, so the bound holds only at the
- * moments of these calls.
+ * Cuts an oversized output file back to its end. This is needed for a command without a supervisor,
+ * which writes to the file directly. Between two calls, the file can exceed the limit.
  */
 export async function cutBack(path: string, file: FileHandle): Promise<void> {
-  if ((await file.stat()).size <= outputBytes.most) return;
+  if ((await file.stat()).size <= outputBytes.maximum) return;
   const { bytes } = await readEndOfOutput(path);
   await file.truncate();
   await file.write(bytes);
 }
 
-/** For each call. */
-const mostLines = 2000;
+const maximumLinesPerCall = 2000;
 
 /**
- * Returns a function that passes on the lines which are new since its last call. Until `isOver`, it
- * keeps an unfinished line back.
+ * Passes on the lines of the file that are new since the last call for this attempt. An unfinished
+ * last line is kept back until the command `hasEnded`. Never rejects.
  */
-export function createRelay(onLine: (line: string) => void) {
+export type OutputRelay = (
+  path: string,
+  attempt: string,
+  command: { readonly hasEnded: boolean },
+) => Promise<void>;
+
+/** Creates a relay to `onLine`. Its calls run one after another, so that no line is sent twice. */
+export function createRelay(onLine: (line: string) => void): OutputRelay {
   let position = { attempt: '', offset: 0 };
-  let last = Promise.resolve();
-  async function relay(path: string, attempt: string, isOver: boolean): Promise<void> {
+  let lastCall = Promise.resolve();
+
+  async function relay(path: string, attempt: string, hasEnded: boolean): Promise<void> {
     const offset = position.attempt === attempt ? position.offset : 0;
     const { bytes, end } = await readEndOfOutput(path, offset);
-    const length = isOver ? bytes.length : bytes.lastIndexOf('\n') + 1;
+    const length = hasEnded ? bytes.length : bytes.lastIndexOf('\n') + 1;
     position = { attempt, offset: end - bytes.length + length };
+
     const lines = bytes.toString('utf8', 0, length).split(/[\r\n]+/);
-    if (end - bytes.length > offset || lines.length > mostLines) {
+    const hasSkippedBytes = end - bytes.length > offset;
+    if (hasSkippedBytes || lines.length > maximumLinesPerCall) {
       onLine('[some output is left out]');
     }
-    for (const line of lines.slice(-mostLines)) if (line.trim() !== '') onLine(line);
+    for (const line of lines.slice(-maximumLinesPerCall)) if (line.trim() !== '') onLine(line);
   }
-  return (...args: Parameters<typeof relay>): Promise<void> => {
-    last = last.then(() => relay(...args)).catch(() => undefined);
-    return last;
+
+  return (path, attempt, { hasEnded }) => {
+    lastCall = lastCall.then(() => relay(path, attempt, hasEnded)).catch(() => undefined);
+    return lastCall;
   };
 }

@@ -1,30 +1,39 @@
-// The processes of a command, which a restarted agent has to find too. A daemon has left both its
-// parent and the command's session.
+// Finds and stops the processes of a command. They are looked up in /proc, so that a restarted
+// agent finds them too. A daemon that the command has started is not among them, because it has
+// left both its parent and the command's session.
 import { readdir, readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Between SIGTERM and SIGKILL. */
+/** The time between SIGTERM and SIGKILL. */
 const graceMilliseconds = 10_000;
 const pollMilliseconds = 50;
+
+/** A process that waits for a dead disk survives SIGKILL, so the attempts are limited. */
+const maximumKills = 10;
+
+/** The position of `starttime` among the fields that follow the session in /proc/PID/stat. */
+const startTimeField = 15;
 
 interface Process {
   readonly pid: number;
   readonly parent: number;
   readonly session: number;
-  /** Tells it from a later process with the same id. */
+  /** The ID and start time, which tell this process from a later one with the same ID. */
   readonly identity: string;
+  /** Whether `INPLACE_ATTEMPT` in its environment names the attempt that is looked for. */
   readonly hasAttempt: boolean;
 }
 
 const readProcFile = (pid: string, file: string): Promise<string> =>
   readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
 
-async function liveProcesses(attempt: string): Promise<readonly Process[]> {
+async function listLiveProcesses(attempt: string): Promise<readonly Process[]> {
   const pids = (await readdir('/proc').catch(() => [])).filter(
     (name) => /^\d+$/.test(name) && Number(name) !== process.pid,
   );
   const processes: Process[] = [];
-  // One at a time: a node has more processes than the agent may open files.
+  // The files are read one at a time, because a node may have more processes than the agent may
+  // open files.
   for (const pid of pids) {
     const stat = await readProcFile(pid, 'stat');
     const [state, parent, , session, ...more] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -36,7 +45,7 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
       pid: Number(pid),
       parent: Number(parent),
       session: Number(session),
-      identity: `${pid} ${more[15]}`,
+      identity: `${pid} ${more[startTimeField]}`,
       hasAttempt,
     });
   }
@@ -44,56 +53,62 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
 }
 
 /**
- * The command's session and its descendants. Ids are reused, so the session counts only while one
- * of its processes has the attempt.
+ * Finds the processes in the command's session, and their descendants. Session IDs are reused, so
+ * the session counts only while one of its processes has the attempt in its environment.
  *
- * @param session undefined if it was not recorded; then every process with the attempt in its
- *   environment counts
- * @param known the identities of earlier members, which may have lost their parent since
+ * @param session undefined if it was not recorded; then every process with the attempt counts
+ *
+ * @param knownIdentities processes that were found earlier, and may have lost their parent since
  */
 export async function findCommandProcesses(
   attempt: string,
   session: number | undefined,
-  known?: ReadonlySet<string>,
+  knownIdentities?: ReadonlySet<string>,
 ): Promise<readonly Process[]> {
-  const all = await liveProcesses(attempt);
-  const isOurs = all.some((each) => each.session === session && each.hasAttempt);
+  const processes = await listLiveProcesses(attempt);
+  const isCommandSession = processes.some((each) => each.session === session && each.hasAttempt);
   const isMember = (candidate: Process): boolean =>
-    session === undefined ? candidate.hasAttempt : isOurs && candidate.session === session;
-  const members = new Set(all.filter((each) => isMember(each) || known?.has(each.identity)));
+    session === undefined
+      ? candidate.hasAttempt
+      : isCommandSession && candidate.session === session;
+  const members = new Set(
+    processes.filter((each) => isMember(each) || knownIdentities?.has(each.identity)),
+  );
+
+  // The loop also visits the members that it adds, so it reaches all descendants.
   for (const { pid } of members) {
-    for (const candidate of all) if (candidate.parent === pid) members.add(candidate);
+    for (const candidate of processes) if (candidate.parent === pid) members.add(candidate);
   }
   return [...members];
 }
 
 /**
- * Sends SIGTERM once, and SIGKILL to what is left after the grace period. What a trap starts to
- * tidy up gets that time too.
+ * Sends SIGTERM once, and SIGKILL to the processes that are left after the grace period. So a
+ * process that a shell's trap starts for cleaning up can use the rest of that period.
  */
 export async function stopProcesses(attempt: string, session: number | undefined): Promise<void> {
-  const known = new Set<string>();
+  const knownIdentities = new Set<string>();
   const end = performance.now() + graceMilliseconds;
-  let isFirst = true;
+  let isFirstRound = true;
   let kills = 0;
-  // A process that waits for a dead disk outlasts SIGKILL.
-  while (kills < 10) {
-    const remaining = await findCommandProcesses(attempt, session, known);
+
+  while (kills < maximumKills) {
+    const remaining = await findCommandProcesses(attempt, session, knownIdentities);
     if (remaining.length === 0) return;
-    for (const { identity } of remaining) known.add(identity);
+    for (const { identity } of remaining) knownIdentities.add(identity);
     if (performance.now() >= end) kills += 1;
-    if (isFirst || kills > 0) {
-      for (const { pid } of remaining) send(pid, isFirst ? 'SIGTERM' : 'SIGKILL');
+    if (isFirstRound || kills > 0) {
+      for (const { pid } of remaining) sendSignal(pid, isFirstRound ? 'SIGTERM' : 'SIGKILL');
     }
     await sleep(pollMilliseconds);
-    isFirst = false;
+    isFirstRound = false;
   }
 }
 
-function send(pid: number, signal: NodeJS.Signals): void {
+function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // Already gone, which is what was wanted.
+    // The process has already exited.
   }
 }

@@ -1,22 +1,30 @@
+// Runs long commands, such as the OS update, so that they survive a restart of the agent and the
+// next agent process can find out how they ended.
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdir, open, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { type CommandResult, type CommandRunner, paths } from '@gardener-inplace/node-update';
+import {
+  type CommandRequest,
+  type CommandResult,
+  type CommandTrace,
+  type CommandRunner,
+  paths,
+} from '@gardener-inplace/node-update';
 import { longestTimer } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
-import { createRelay, cutBack, readEndOfOutput } from './command-output.js';
+import { createRelay, cutBack, type OutputRelay, readEndOfOutput } from './command-output.js';
 import { findCommandProcesses, stopProcesses } from './command-processes.js';
 import {
   canSupervise,
-  notSynced,
+  notSyncedProblem,
   outputBytes,
+  prepareSupervisor,
   readTrace,
   recordKill,
+  recordStart,
   removeTraceDraft,
-  supervised,
   syncArguments,
   systemPath,
-  unsupervised,
 } from './command-trace.js';
 import { execute } from './execute.js';
 import { makeDirectory } from './rooted-files.js';
@@ -59,145 +67,237 @@ type RunnerFiles = Readonly<Record<'commandOutput' | 'commandTrace' | 'commandSu
 interface RunnerOptions extends Required<CommandRunnerOptions> {
   /** The command changes nothing, so it needs no sync. */
   readonly isQuestion?: boolean;
-  /** Gets the output, about once a second. Of a flood it gets only the end. */
+  /** Receives the output about once a second. If there is too much, only its end is passed on. */
   readonly onLine?: (line: string) => void;
 }
 
-type End = Omit<CommandResult, 'output'>;
+interface Runner extends RunnerOptions {
+  readonly files: RunnerFiles;
+  readonly relay: OutputRelay | undefined;
+}
+
+/** One call of `run`, with the paths under which this process finds its files. */
+interface Invocation {
+  readonly request: CommandRequest;
+  readonly signal: AbortSignal;
+  readonly commandPath: string;
+  readonly outputFile: string;
+  readonly output: FileHandle;
+  /** The intervals to clear when the call ends. */
+  readonly timers: NodeJS.Timeout[];
+}
+
+type CommandEnd = Omit<CommandResult, 'output'>;
+
+const relayIntervalMilliseconds = 1000;
+const cutBackIntervalMilliseconds = 20;
+const syncDeadlineMilliseconds = 600_000;
 
 /**
- * The end of a long output may begin in the middle of a signed URL, which could then not be
- * recognized and redacted.
+ * Matches the first word of an output whose beginning was cut off. That word is dropped, because it
+ * may be the rest of a signed URL, which could not be recognized and redacted.
  */
 const cutOffWord = /^\S{1,8192}\s/;
 
 /**
- * A runner keeps the output and the end of one command, so each kind of command needs files of its
- * own.
+ * Creates a runner that uses the given files. They hold the output and the trace of one command, so
+ * each kind of command needs files of its own.
  */
-export function createRunnerWith(
-  files: RunnerFiles,
-  { root, prefix, supervise, isQuestion, onLine }: RunnerOptions,
-): CommandRunner {
-  const relay = onLine && createRelay(onLine);
-  const pathBelowRoot = (file: string): Promise<string> => belowRoot(root, file, 'itself');
-  const sessionFile = `/run/gardener-inplace-node-agent/${basename(files.commandOutput, '.log')}.session`;
-  async function noteSession(pid: number | undefined, attempt: string): Promise<void> {
-    if (pid === undefined) return;
-    await mkdir(dirname(await pathBelowRoot(sessionFile)), { recursive: true });
-    await writeFile(await pathBelowRoot(sessionFile), `${pid} ${attempt}`, { mode: 0o600 });
-  }
-  async function readSession(attempt: string): Promise<number | undefined> {
-    const [, session, owner] =
-      /^(\d+) (.*)$/s.exec(
-        await readFile(await pathBelowRoot(sessionFile), 'utf8').catch(() => ''),
-      ) ?? [];
-    return owner === attempt ? Number(session) : undefined;
-  }
-  const isRunning = async (attempt: string): Promise<boolean> =>
-    (await findCommandProcesses(attempt, await readSession(attempt))).length > 0;
-  async function collectOutput(attempt: string): Promise<string> {
-    const file = await pathBelowRoot(files.commandOutput);
-    await relay?.(file, attempt, true);
-    const { bytes } = await readEndOfOutput(file);
-    return bytes.length < outputBytes.kept
-      ? bytes.toString()
-      : bytes.toString().replace(cutOffWord, '');
-  }
-  const sync = (): Promise<End> =>
-    execute(['sync'], syncArguments(root), {
-      deadlineMilliseconds: 600_000,
-      environment: { PATH: `${process.env['PATH']}:${systemPath}` },
-    }).then(
-      () => ({ exitCode: 0 }),
-      () => ({ exitCode: undefined, problem: notSynced }),
-    );
-
+export function createRunnerWith(files: RunnerFiles, options: RunnerOptions): CommandRunner {
+  const runner = { ...options, files, relay: options.onLine && createRelay(options.onLine) };
   return {
-    run: async ({ command, args, deadlineMilliseconds, attempt, environment }, signal) => {
-      signal.throwIfAborted();
-      const outputFile = await pathBelowRoot(files.commandOutput);
-      const traceFile = await pathBelowRoot(files.commandTrace);
-      const located = await locate(root, command);
-      await makeDirectory(dirname(outputFile));
-      await rm(outputFile, { force: true });
-      const output = await open(outputFile, 'ax', 0o600);
-      const timers = [
-        setInterval(() => {
-          void relay?.(outputFile, attempt, false);
-        }, 1000),
-      ];
-      async function runBehind(supervisor: readonly string[]): Promise<End> {
-        if (supervisor.length === 0) {
-          timers.push(
-            setInterval(() => {
-              void cutBack(outputFile, output).catch(() => undefined);
-            }, 20),
-          );
-        }
-        const [program = '', ...rest] = [...prefix, ...supervisor, located, ...args];
-        const child = spawn(program, rest, {
-          detached: true,
-          stdio: ['ignore', output.fd, output.fd],
-          env: { ...process.env, ...environment, INPLACE_ROOT: root, INPLACE_ATTEMPT: attempt },
-        });
-        const ending = waitForExit(child, deadlineMilliseconds, signal);
-        await Promise.allSettled([ending, noteSession(child.pid, attempt)]);
-        const end = await ending;
-        if (end !== undefined) {
-          return end.exitCode === 0 && supervisor.length === 0 && !isQuestion ? sync() : end;
-        }
-        await stopProcesses(attempt, child.pid);
-        // One that has cleared its environment is not found.
-        child.kill('SIGKILL');
-        return { exitCode: undefined, problem: `stopped after ${deadlineMilliseconds / 1000} s` };
-      }
-      try {
-        let end = await runBehind(
-          supervise
-            ? await supervised(await pathBelowRoot(files.commandSupervisor), traceFile)
-            : await unsupervised(traceFile, attempt),
-        );
-        // The prefix may enter a namespace without this Node.js. If there is no trace, the command
-        // never started.
-        if (supervise && isNotFound(end) && (await readTrace(traceFile, attempt)) === undefined) {
-          await output.truncate();
-          end = await runBehind(await unsupervised(traceFile, attempt));
-        }
-        const tracedResult = end.problem?.startsWith('stopped')
-          ? undefined
-          : (await readTrace(traceFile, attempt))?.result;
-        return { ...(tracedResult ?? end), output: await collectOutput(attempt) };
-      } finally {
-        for (const timer of timers) clearInterval(timer);
-        await output.close();
-      }
-    },
-    isRunning,
-    stop: async (attempt) => {
-      await stopProcesses(attempt, await readSession(attempt));
-      await recordKill(await pathBelowRoot(files.commandTrace), attempt);
-    },
-    traceOf: async (attempt) => {
-      const traceFile = await pathBelowRoot(files.commandTrace);
-      const isAlive = await isRunning(attempt);
-      if (!isAlive) await removeTraceDraft(traceFile);
-      const trace = await readTrace(traceFile, attempt);
-      if (trace?.result !== undefined) {
-        return { result: { ...trace.result, output: await collectOutput(attempt) } };
-      }
-      if (trace !== undefined) {
-        await relay?.(await pathBelowRoot(files.commandOutput), attempt, !isAlive);
-      }
-      return trace;
-    },
+    run: (request, signal) => runCommand(runner, request, signal),
+    isRunning: (attempt) => isRunning(runner, attempt),
+    stop: (attempt) => stopCommand(runner, attempt),
+    traceOf: (attempt) => readTraceWithOutput(runner, attempt),
   };
 }
 
-/** The exit codes with which a launcher reports that it could not start its program. */
-const isNotFound = ({ exitCode }: End): boolean => exitCode === 126 || exitCode === 127;
+async function runCommand(
+  runner: Runner,
+  request: CommandRequest,
+  signal: AbortSignal,
+): Promise<CommandResult> {
+  const { files, relay } = runner;
+  const { attempt } = request;
+  signal.throwIfAborted();
 
-const locate = async (root: string, command: string): Promise<string> => {
+  const outputFile = await locateFile(runner, files.commandOutput);
+  const traceFile = await locateFile(runner, files.commandTrace);
+  const commandPath = await locateCommand(runner.root, request.command);
+
+  await makeDirectory(dirname(outputFile));
+  await rm(outputFile, { force: true });
+  const output = await open(outputFile, 'ax', 0o600);
+  const timers = [
+    setInterval(() => {
+      void relay?.(outputFile, attempt, { hasEnded: false });
+    }, relayIntervalMilliseconds),
+  ];
+
+  try {
+    const invocation = { request, signal, commandPath, outputFile, output, timers };
+    const end = await runWithTrace(runner, invocation, traceFile);
+
+    // The trace knows how the command itself ended, whereas `end` may describe its supervisor.
+    // After a stop at the deadline, the deadline is what has to be reported.
+    const wasStopped = end.problem?.startsWith('stopped') === true;
+    const tracedResult = wasStopped ? undefined : (await readTrace(traceFile, attempt))?.result;
+    return { ...(tracedResult ?? end), output: await collectOutput(runner, attempt) };
+  } finally {
+    for (const timer of timers) clearInterval(timer);
+    await output.close();
+  }
+}
+
+/** Runs the command under the supervisor if that is wanted and possible, or else directly. */
+async function runWithTrace(
+  runner: Runner,
+  invocation: Invocation,
+  traceFile: string,
+): Promise<CommandEnd> {
+  const { attempt } = invocation.request;
+
+  if (runner.supervise) {
+    const scriptFile = await locateFile(runner, runner.files.commandSupervisor);
+    const supervisor = await prepareSupervisor(scriptFile, traceFile);
+    const end = await spawnAndWait(runner, invocation, supervisor);
+
+    // The prefix may enter a namespace that lacks this Node.js. The supervisor has then written no
+    // trace, which shows that the command never started and can safely be run without it.
+    const isSupervisorMissing =
+      isNotFound(end) && (await readTrace(traceFile, attempt)) === undefined;
+    if (!isSupervisorMissing) return end;
+    await invocation.output.truncate();
+  }
+
+  await recordStart(traceFile, attempt);
+  return spawnAndWait(runner, invocation);
+}
+
+/**
+ * Starts the command in a session of its own, and waits for its end or its deadline. Without a
+ * supervisor, this function takes over two of its jobs: limiting the output, and syncing the disk.
+ */
+async function spawnAndWait(
+  runner: Runner,
+  { request, signal, commandPath, outputFile, output, timers }: Invocation,
+  supervisor: readonly string[] = [],
+): Promise<CommandEnd> {
+  const { root, prefix, isQuestion } = runner;
+  const { args, deadlineMilliseconds, attempt, environment } = request;
+  const isSupervised = supervisor.length > 0;
+  if (!isSupervised) {
+    timers.push(
+      setInterval(() => {
+        void cutBack(outputFile, output).catch(() => undefined);
+      }, cutBackIntervalMilliseconds),
+    );
+  }
+
+  const [program = '', ...programArgs] = [...prefix, ...supervisor, commandPath, ...args];
+  const child = spawn(program, programArgs, {
+    detached: true,
+    stdio: ['ignore', output.fd, output.fd],
+    env: { ...process.env, ...environment, INPLACE_ROOT: root, INPLACE_ATTEMPT: attempt },
+  });
+  const ending = waitForExit(child, deadlineMilliseconds, signal);
+  // A failure to record the session is ignored. The processes can still be found by their attempt.
+  await Promise.allSettled([ending, recordSession(runner, child.pid, attempt)]);
+  const end = await ending;
+
+  if (end === 'deadline') {
+    await stopProcesses(attempt, child.pid);
+    // `stopProcesses` does not find a child that has cleared its environment.
+    child.kill('SIGKILL');
+    return { exitCode: undefined, problem: `stopped after ${deadlineMilliseconds / 1000} s` };
+  }
+
+  const needsSync = end.exitCode === 0 && !isSupervised && !isQuestion;
+  return needsSync ? syncDisk(root) : end;
+}
+
+/** Syncs what a successful command wrote. If that fails, the command counts as failed. */
+function syncDisk(root: string): Promise<CommandEnd> {
+  return execute(['sync'], syncArguments(root), {
+    deadlineMilliseconds: syncDeadlineMilliseconds,
+    environment: { PATH: `${process.env['PATH']}:${systemPath}` },
+  }).then(
+    () => ({ exitCode: 0 }),
+    () => ({ exitCode: undefined, problem: notSyncedProblem }),
+  );
+}
+
+async function isRunning(runner: Runner, attempt: string): Promise<boolean> {
+  const processes = await findCommandProcesses(attempt, await readSession(runner, attempt));
+  return processes.length > 0;
+}
+
+async function stopCommand(runner: Runner, attempt: string): Promise<void> {
+  await stopProcesses(attempt, await readSession(runner, attempt));
+  await recordKill(await locateFile(runner, runner.files.commandTrace), attempt);
+}
+
+/** Reads the trace of an attempt, with the output if it has ended, and relays any new output. */
+async function readTraceWithOutput(
+  runner: Runner,
+  attempt: string,
+): Promise<CommandTrace | undefined> {
+  const { files, relay } = runner;
+  const traceFile = await locateFile(runner, files.commandTrace);
+  const isAlive = await isRunning(runner, attempt);
+  if (!isAlive) await removeTraceDraft(traceFile);
+
+  const trace = await readTrace(traceFile, attempt);
+  if (trace?.result !== undefined) {
+    return { result: { ...trace.result, output: await collectOutput(runner, attempt) } };
+  }
+  if (trace !== undefined) {
+    await relay?.(await locateFile(runner, files.commandOutput), attempt, { hasEnded: !isAlive });
+  }
+  return trace;
+}
+
+/** Relays the last lines of a command that has ended, and returns the end of its output. */
+async function collectOutput(runner: Runner, attempt: string): Promise<string> {
+  const file = await locateFile(runner, runner.files.commandOutput);
+  await runner.relay?.(file, attempt, { hasEnded: true });
+
+  const { bytes } = await readEndOfOutput(file);
+  const isComplete = bytes.length < outputBytes.kept;
+  return isComplete ? bytes.toString() : bytes.toString().replace(cutOffWord, '');
+}
+
+/** Writes `SESSION ATTEMPT` to a file. The ID of the session is that of its first process. */
+async function recordSession(
+  runner: Runner,
+  pid: number | undefined,
+  attempt: string,
+): Promise<void> {
+  if (pid === undefined) return;
+  await mkdir(dirname(await locateSessionFile(runner)), { recursive: true });
+  await writeFile(await locateSessionFile(runner), `${pid} ${attempt}`, { mode: 0o600 });
+}
+
+async function readSession(runner: Runner, attempt: string): Promise<number | undefined> {
+  const content = await readFile(await locateSessionFile(runner), 'utf8').catch(() => '');
+  const [, session, recordedAttempt] = /^(\d+) (.*)$/s.exec(content) ?? [];
+  return recordedAttempt === attempt ? Number(session) : undefined;
+}
+
+function locateSessionFile(runner: Runner): Promise<string> {
+  const name = basename(runner.files.commandOutput, '.log');
+  return locateFile(runner, `/run/gardener-inplace-node-agent/${name}.session`);
+}
+
+const locateFile = ({ root }: Runner, path: string): Promise<string> =>
+  belowRoot(root, path, 'itself');
+
+/** Whether the exit code is one with which a launcher reports that it cannot start its program. */
+const isNotFound = ({ exitCode }: CommandEnd): boolean => exitCode === 126 || exitCode === 127;
+
+/** Returns the command's path below `root` if it exists there, or else the command unchanged. */
+const locateCommand = async (root: string, command: string): Promise<string> => {
   if (!command.startsWith('/') || root === '/') return command;
   const candidate = await belowRoot(root, command, 'followed');
   return stat(candidate).then(
@@ -206,29 +306,32 @@ const locate = async (root: string, command: string): Promise<string> => {
   );
 };
 
-/** Resolves to undefined at the deadline. */
+/**
+ * Waits until the child exits or the deadline passes. If the signal aborts, it rejects and leaves
+ * the child running, for the next agent process to find.
+ */
 function waitForExit(
   child: ChildProcess,
   deadlineMilliseconds: number,
   signal: AbortSignal,
-): Promise<End | undefined> {
+): Promise<CommandEnd | 'deadline'> {
   return new Promise((resolve, reject) => {
     const deadline = setTimeout(
-      () => settle(() => resolve(undefined)),
+      () => settle(() => resolve('deadline')),
       Math.min(deadlineMilliseconds, longestTimer),
     );
     const settle = (action: () => void): void => {
       clearTimeout(deadline);
-      signal.removeEventListener('abort', leave);
+      signal.removeEventListener('abort', stopWaiting);
       action();
     };
-    const leave = (): void =>
+    const stopWaiting = (): void =>
       settle(() => {
         child.unref();
         reject(signal.reason as Error);
       });
-    signal.addEventListener('abort', leave, { once: true });
-    if (signal.aborted) leave();
+    signal.addEventListener('abort', stopWaiting, { once: true });
+    if (signal.aborted) stopWaiting();
     child.once('error', (error) =>
       settle(() => resolve({ exitCode: undefined, problem: error.message })),
     );

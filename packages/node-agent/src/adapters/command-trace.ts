@@ -1,3 +1,5 @@
+// Records on disk that a command has started and how it has ended, so that a restarted agent does
+// not run it again. This record is the trace. A small supervisor process writes it.
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -7,17 +9,20 @@ import { parseJson } from '@gardener-inplace/api/helpers';
 import type { CommandTrace } from '@gardener-inplace/node-update';
 import { replaceFile } from './rooted-files.js';
 
-/** The file with a command's output grows to this size, and is then cut back to its end. */
-export const outputBytes = { most: 1024 * 1024, kept: 64 * 1024 } as const;
+/** When a command's output file exceeds `maximum`, it is cut back to its last `kept` bytes. */
+export const outputBytes = { maximum: 1024 * 1024, kept: 64 * 1024 } as const;
 
 /** Where `sync`, `mkfifo` and `cat` are looked for after the command's own PATH. */
 export const systemPath = '/usr/bin:/bin';
 
-/** A directory that stands in for a node has one file system. Only Linux can sync that alone. */
+/**
+ * Returns the arguments of `sync`. A root other than `/` is on one file system, so only that one is
+ * synced. This needs `sync -f`, which only Linux has.
+ */
 export const syncArguments = (root: string): readonly string[] =>
   root !== '/' && existsSync('/proc/sys') ? ['-f', root] : [];
 
-export const notSynced = 'what it wrote could not be synced to the disk';
+export const notSyncedProblem = 'what it wrote could not be synced to the disk';
 
 /**
  * Runs the command and records on disk that it started and how it ended, in case the agent dies
@@ -53,7 +58,7 @@ const keep = (chunk) => {
   tail = Buffer.concat([tail, chunk]).subarray(-${outputBytes.kept});
   try {
     size += chunk.length;
-    const isFull = size > ${outputBytes.most};
+    const isFull = size > ${outputBytes.maximum};
     if (isFull) {
       ftruncateSync(1);
       size = tail.length;
@@ -61,7 +66,7 @@ const keep = (chunk) => {
     writeSync(1, isFull ? tail : chunk);
   } catch {
     // On a full disk, the journal needs the space more.
-    size = ${outputBytes.most};
+    size = ${outputBytes.maximum};
   }
 };
 const pipe = file + '.pipe';
@@ -93,7 +98,7 @@ const sync = (tries) => {
 const end = (what, status) => {
   if (stream && !stream.destroyed) finishOutput();
   if (!sync(3) && status === 0) {
-    what = { problem: '${notSynced}' };
+    what = { problem: '${notSyncedProblem}' };
     status = 74;
   }
   try {
@@ -122,7 +127,10 @@ child.once('exit', (code, signal) => {
 const supervisorCommand = 'supervise-os-update';
 let hasSupervisorCommand = false;
 
-/** A single executable cannot run a script file. Node.js has the module since 20.12. */
+/**
+ * Whether this is a single executable, which cannot run a script file. Older versions of Node.js
+ * lack `getBuiltinModule`.
+ */
 const isSingleExecutable = (): boolean => process.getBuiltinModule?.('node:sea').isSea() ?? false;
 
 export const canSupervise = (): boolean => hasSupervisorCommand || !isSingleExecutable();
@@ -140,10 +148,10 @@ export function actAsSupervisor(args: readonly string[]): boolean {
 }
 
 /**
- * The program and first arguments that run a command under supervision. The script is a file, so
- * that process lists stay readable.
+ * Returns the program and first arguments that run a command under the supervisor. The script is
+ * written to a file instead of passed as an argument, so that process lists stay readable.
  */
-export async function supervised(
+export async function prepareSupervisor(
   scriptFile: string,
   traceFile: string,
 ): Promise<readonly string[]> {
@@ -156,10 +164,9 @@ export async function supervised(
 export const removeTraceDraft = (traceFile: string): Promise<void> =>
   rm(`${traceFile}.new`, { force: true }).catch(() => undefined);
 
-/** Records only that the command starts. */
-export async function unsupervised(traceFile: string, attempt: string): Promise<readonly string[]> {
+/** Records that a command without a supervisor starts. Its end will not be recorded. */
+export async function recordStart(traceFile: string, attempt: string): Promise<void> {
   await replaceFile(traceFile, 0o600, (file) => file.writeFile(JSON.stringify({ attempt })));
-  return [];
 }
 
 /**
@@ -174,15 +181,18 @@ export async function recordKill(traceFile: string, attempt: string): Promise<vo
   await replaceFile(traceFile, 0o600, (file) => file.writeFile(end)).catch(() => undefined);
 }
 
-/** What was recorded for that attempt; undefined if it never started. */
+/**
+ * Reads the trace of an attempt. Returns undefined if the attempt never started, and a trace
+ * without `result` if its end was not recorded.
+ */
 export async function readTrace(file: string, attempt: string): Promise<CommandTrace | undefined> {
   const note = parseJson(await readFile(file, 'utf8').catch(() => ''));
   if (!isRecord(note) || note['attempt'] !== attempt) return undefined;
+
   const { exitCode, problem, wasSignalled } = note;
   if (typeof exitCode === 'number') {
     return { result: { exitCode, output: '', ...(wasSignalled === true && { wasSignalled }) } };
   }
-  return typeof problem === 'string'
-    ? { result: { exitCode: undefined, output: '', problem } }
-    : {};
+  if (typeof problem === 'string') return { result: { exitCode: undefined, output: '', problem } };
+  return {};
 }

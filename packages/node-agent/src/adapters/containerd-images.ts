@@ -1,3 +1,4 @@
+// Pulls container images with containerd's `ctr`, and copies files such as the kubelet out of them.
 import { createHash } from 'node:crypto';
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -29,23 +30,25 @@ const briefMilliseconds = 30_000;
 
 /** Extracts files from container images with `ctr`, one at a time. */
 export function createContainerdImages(options: ContainerdImagesOptions = {}): ImageExtractor {
-  let last: Promise<void> = Promise.resolve();
+  let lastExtraction: Promise<void> = Promise.resolve();
   return {
     extract: (file, signal) => {
-      const next = last.then(() => extract(file, options, signal));
-      last = next.catch(() => undefined);
-      return next;
+      const extraction = lastExtraction.then(() => extract(file, options, signal));
+      lastExtraction = extraction.catch(() => undefined);
+      return extraction;
     },
     pull: (image, signal) => pullImage(image, options, signal),
     has: async (image, signal) => {
       const brief = { ...options, deadlineMilliseconds: briefMilliseconds };
-      return (
-        (await ctr(['list', '--quiet', `name==${JSON.stringify(image)}`], brief, signal)).trim() !==
-        ''
+      const names = await runCtr(
+        ['list', '--quiet', `name==${JSON.stringify(image)}`],
+        brief,
+        signal,
       );
+      return names.trim() !== '';
     },
     remove: async (image) => {
-      await ctr(['remove', '--sync', image], {
+      await runCtr(['remove', '--sync', image], {
         ...options,
         deadlineMilliseconds: briefMilliseconds,
       });
@@ -59,7 +62,7 @@ export function createContainerdImages(options: ContainerdImagesOptions = {}): I
  * the mount point.
  */
 export async function removeImageMounts(options: ContainerdImagesOptions): Promise<void> {
-  const directory = await stateDirectory(options);
+  const directory = await locateStateDirectory(options);
   const names = (await readdir(directory).catch(unlessCode('ENOENT'))) ?? [];
   for (const name of names) {
     if (name.startsWith(mountPrefix)) await unmount(join(directory, name), options);
@@ -75,16 +78,15 @@ async function extract(
   // A mount that is still busy must not block the update. The next extraction or start tries again.
   await removeImageMounts(options).catch(() => undefined);
   await pullImage(file.image, options, signal);
-  // One mount point per image: ctr reuses a snapshot of the same name, whichever image it was made
-  // from.
-  const view = join(
-    await stateDirectory(options),
-    mountPrefix + createHash('sha256').update(file.image).digest('hex').slice(0, 16),
-  );
-  await makeDirectory(view);
+
+  // Each image gets its own mount point, because ctr reuses a snapshot of the same name, whichever
+  // image it was made from.
+  const imageHash = createHash('sha256').update(file.image).digest('hex').slice(0, 16);
+  const mountPoint = join(await locateStateDirectory(options), mountPrefix + imageHash);
+  await makeDirectory(mountPoint);
   try {
-    await ctr(['mount', file.image, view], options, signal);
-    const from = await belowRoot(view, file.filePathInImage, 'followed');
+    await runCtr(['mount', file.image, mountPoint], options, signal);
+    const from = await belowRoot(mountPoint, file.filePathInImage, 'followed');
     const destination = await belowRoot(root, file.destination, 'itself');
     await replaceFile(destination, file.mode, (target) => copyInto(target, from));
     // A killed agent may have created these directories without syncing them. Read-only ones cannot
@@ -93,15 +95,16 @@ async function extract(
       await syncDirectory(parent).catch(() => undefined);
     }
   } catch (error) {
-    await unmount(view, options).catch(() => undefined);
+    await unmount(mountPoint, options).catch(() => undefined);
     throw error;
   }
-  await unmount(view, options);
+  await unmount(mountPoint, options);
 }
 
 /**
- * ctr 2 fetches the manifests of all platforms unless told not to, and a mirror may lack them. ctr
- * 1 neither does so nor has the flag.
+ * Pulls an image. ctr 2 needs `--skip-metadata`, or it fetches the manifests of all platforms,
+ * which a mirror may lack. ctr 1 does not fetch them and rejects the flag, so the pull is then
+ * repeated without it.
  */
 async function pullImage(
   image: string,
@@ -110,27 +113,30 @@ async function pullImage(
 ): Promise<void> {
   const args = ['--hosts-dir', '/etc/containerd/certs.d', image];
   try {
-    await ctr(['pull', '--skip-metadata', ...args], options, signal);
+    await runCtr(['pull', '--skip-metadata', ...args], options, signal);
   } catch (error) {
     if (!String(error).includes('not defined: -skip-metadata')) throw error;
-    await ctr(['pull', ...args], options, signal);
+    await runCtr(['pull', ...args], options, signal);
   }
 }
 
 /**
- * Takes no signal, so that an agent that is stopping still unmounts. ctr succeeds if nothing is
- * mounted.
+ * Unmounts an image and removes its mount point. It takes no signal, so that an agent that is
+ * stopping still unmounts. ctr succeeds if nothing is mounted.
  */
-async function unmount(view: string, options: ContainerdImagesOptions): Promise<void> {
-  await ctr(['unmount', '--rm', view], { ...options, deadlineMilliseconds: briefMilliseconds });
-  await rm(view, { recursive: true, force: true });
-  await syncDirectory(dirname(view));
+async function unmount(mountPoint: string, options: ContainerdImagesOptions): Promise<void> {
+  await runCtr(['unmount', '--rm', mountPoint], {
+    ...options,
+    deadlineMilliseconds: briefMilliseconds,
+  });
+  await rm(mountPoint, { recursive: true, force: true });
+  await syncDirectory(dirname(mountPoint));
 }
 
-const stateDirectory = ({ root = '/' }: ContainerdImagesOptions): Promise<string> =>
+const locateStateDirectory = ({ root = '/' }: ContainerdImagesOptions): Promise<string> =>
   belowRoot(resolve(root), dirname(paths.journal), 'followed');
 
-const ctr = (
+const runCtr = (
   args: readonly string[],
   { root = '/', program = ['ctr'], deadlineMilliseconds = 300_000 }: ContainerdImagesOptions,
   signal?: AbortSignal,

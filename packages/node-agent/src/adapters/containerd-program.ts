@@ -1,3 +1,4 @@
+// Queries containerd: its binary for the version and default config, and its daemon for its health.
 import type { ContainerdProgram, KubeletProbe } from '@gardener-inplace/node-update';
 import { messageOf } from '@gardener-inplace/node-update/internal';
 import { execute } from './execute.js';
@@ -14,7 +15,7 @@ const run = (
     signal,
   });
 
-/** Asks containerd's binary, which works while the daemon is down. */
+/** Creates the port that runs containerd's binary, which works even while the daemon is down. */
 export const createContainerdProgram = (
   root: string,
   program: readonly string[] = ['containerd'],
@@ -24,8 +25,8 @@ export const createContainerdProgram = (
 });
 
 /**
- * Asks the daemon for its version. Rejects if `ctr` cannot be started, which says nothing about
- * containerd.
+ * Creates a health probe that asks the daemon for its version. The probe rejects if `ctr` cannot be
+ * started, because that says nothing about containerd.
  */
 export const createContainerdProbe = (
   root: string,
@@ -36,7 +37,9 @@ export const createContainerdProbe = (
       await run(ctr, ['version'], root, signal);
       return { healthy: true, detail: 'containerd answered' };
     } catch (error) {
-      if (signal.aborted || /: exit E[A-Z]+\b/u.test(messageOf(error))) throw error;
+      // If a program cannot be started, `execute` reports a code such as ENOENT as its exit status.
+      const couldNotStart = /: exit E[A-Z]+\b/u.test(messageOf(error));
+      if (signal.aborted || couldNotStart) throw error;
       return { healthy: false, detail: messageOf(error) };
     }
   },

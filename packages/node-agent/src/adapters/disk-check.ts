@@ -1,3 +1,4 @@
+// Detects a full or read-only disk without writing to it.
 import type { StatsFs } from 'node:fs';
 import { access, constants, statfs } from 'node:fs/promises';
 import { belowRoot } from './below-root.js';

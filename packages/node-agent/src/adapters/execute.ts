@@ -1,7 +1,8 @@
-import { execFile } from 'node:child_process';
+// Runs short-lived programs such as systemctl and ctr. command-runner.ts runs the long ones.
+import { execFile, type ExecFileException } from 'node:child_process';
 import { errorDetail } from '@gardener-inplace/node-update/internal';
 
-export interface Execution {
+export interface ExecuteOptions {
   readonly deadlineMilliseconds: number;
   readonly environment?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
@@ -12,7 +13,8 @@ export interface Execution {
   readonly discardsOutput?: boolean;
 }
 
-const outputLimit = 1024 * 1024;
+const maximumOutputBytes = 1024 * 1024;
+const maximumQuotedLength = 2000;
 
 /**
  * Runs a short-lived program without a shell and resolves to its output. Rejects, with the end of
@@ -21,37 +23,42 @@ const outputLimit = 1024 * 1024;
 export const execute = (
   program: readonly string[],
   args: readonly string[],
-  options: Execution,
+  options: ExecuteOptions,
 ): Promise<string> =>
   new Promise((resolve, reject) => {
     const [command = '', ...prefix] = program;
     const settings = {
       timeout: options.deadlineMilliseconds,
       killSignal: 'SIGKILL',
-      maxBuffer: outputLimit,
+      maxBuffer: maximumOutputBytes,
       env: { ...process.env, ...options.environment },
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     } as const;
-    let discarded = '';
+
+    let discardedOutput = '';
     const child = execFile(
       command,
       [...prefix, ...args],
       settings,
       (error, output, errorOutput) => {
         if (error === null) return resolve(output);
-        // Redacted before it is cut, since a URL without its beginning is not recognized.
-        const said = errorDetail(`${output}${errorOutput || discarded}`)
-          .trim()
-          .slice(-2000);
-        reject(
-          new Error(
-            `${[command, ...prefix, ...args].join(' ')}: ${error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`}${said === '' ? '' : `: ${said}`}`,
-          ),
-        );
+        const commandLine = [command, ...prefix, ...args].join(' ');
+        const allOutput = `${output}${errorOutput || discardedOutput}`;
+        reject(new Error(`${commandLine}: ${describeFailure(error, allOutput)}`));
       },
     );
+
+    // Without its own listener, `execFile` does not collect the output or apply `maxBuffer` to it.
     if (options.discardsOutput !== true) return;
     child.stdout?.removeAllListeners('data').on('data', (text: string) => {
-      discarded = (discarded + text).slice(-outputLimit);
+      discardedOutput = (discardedOutput + text).slice(-maximumOutputBytes);
     });
   });
+
+/** Says how the program ended, followed by the end of its output. */
+function describeFailure(error: ExecFileException, output: string): string {
+  const ending = error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`;
+  // The output is redacted before it is cut, because a URL without its beginning is not recognized.
+  const quotedOutput = errorDetail(output).trim().slice(-maximumQuotedLength);
+  return quotedOutput === '' ? ending : `${ending}: ${quotedOutput}`;
+}

@@ -1,4 +1,4 @@
-// What gardenlet reads to judge the node's health: the agent's Lease, and a condition of the Node.
+// Writes what gardenlet reads to judge the node's health: the agent's Lease, and a Node condition.
 import { resources } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, microTime } from '@gardener-inplace/kube-runtime';
 import {
@@ -23,6 +23,7 @@ export const heartbeat =
   async () => {
     const { name, uid } = (await currentNode(ports))?.metadata ?? {};
     if (name === undefined || uid === undefined) return;
+
     const reference = { namespace: 'kube-system', name: `${leasePrefix}${name}` };
     const owner = { apiVersion: 'v1', kind: 'Node', name, uid, controller: true };
     const lease = {
@@ -33,7 +34,9 @@ export const heartbeat =
         renewTime: microTime(ports.clock.now()),
       },
     };
-    // One request that hangs must not cost the Lease.
+
+    // A request that hangs is given up in time for the next renewal, so that the Lease does not
+    // expire.
     const options = { signal, timeoutMilliseconds: heartbeatInterval };
     try {
       await client.patch(resources.leases, reference, { type: 'merge', body: lease }, options);
@@ -43,6 +46,7 @@ export const heartbeat =
     }
   };
 
+/** Returns a function that sets one condition of a Node. */
 export const conditionWriter =
   (client: KubeClient, signal: AbortSignal): SetCondition =>
   async (name, condition) => {

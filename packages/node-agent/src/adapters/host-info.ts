@@ -1,3 +1,4 @@
+// Reads the facts that identify a host and its current boot.
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -16,7 +17,7 @@ export interface HostInfoOptions {
   readonly nodeName: string;
 }
 
-const kernelBootId = '/proc/sys/kernel/random/boot_id';
+const kernelBootIdPath = '/proc/sys/kernel/random/boot_id';
 
 /**
  * Reads the host name, the boot ID and os-release of a Linux machine, or of a directory that stands
@@ -26,17 +27,17 @@ export function createHostInfo(
   files: FileSystem,
   { root = '/', bootIdPath, nodeName }: HostInfoOptions,
 ): HostInfo {
-  const bootId = bootIdPath ?? (root === '/' ? kernelBootId : join(root, 'run/boot-id'));
-  const text = async (path: string): Promise<string | undefined> => {
+  const defaultBootIdPath = root === '/' ? kernelBootIdPath : join(root, 'run/boot-id');
+  const readText = async (path: string): Promise<string | undefined> => {
     const bytes = await files.read(path);
     return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
   };
   return {
     // os-release(5) names the second file for systems without the first.
-    osRelease: async () => (await text('/etc/os-release')) ?? text('/usr/lib/os-release'),
+    osRelease: async () => (await readText('/etc/os-release')) ?? readText('/usr/lib/os-release'),
     hostname: async () =>
-      root === '/' ? hostname() : ((await text('/etc/hostname'))?.trim() ?? nodeName),
+      root === '/' ? hostname() : ((await readText('/etc/hostname'))?.trim() ?? nodeName),
     searchPath: () => process.env['PATH'],
-    bootID: async () => (await readFile(bootId, 'utf8')).trim(),
+    bootID: async () => (await readFile(bootIdPath ?? defaultBootIdPath, 'utf8')).trim(),
   };
 }

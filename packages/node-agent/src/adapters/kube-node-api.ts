@@ -1,3 +1,4 @@
+// Implements the agent's requests to the API server: for its Node, the Node's pods, and Secrets.
 import { type Node, type Pod, resources, type Secret } from '@gardener-inplace/api';
 import {
   isKubeError,
@@ -33,15 +34,21 @@ export interface NodeApiOptions {
 
 /** One node's view of an API server. */
 export function createNodeApi(client: KubeClient, options: NodeApiOptions): NodeApi {
-  const { namespace = 'kube-system', signal: stop } = options;
+  const { namespace = 'kube-system', signal: requestSignal } = options;
+  // If the Node is looked up by its host name, the first successful list replaces these two, and
+  // later requests use the Node's name.
   let { nodeName, findByHostName = false } = options;
   let watchedNode: Node | undefined;
   const watchedSecrets = new Map<string, Secret | undefined>();
 
   const selectNode = () =>
     findByHostName ? { labelSelector: `kubernetes.io/hostname=${nodeName}` } : byName(nodeName);
+
   const listNode = async (): Promise<Node | undefined> => {
-    const { items } = await client.list<Node>(resources.nodes, { ...selectNode(), signal: stop });
+    const { items } = await client.list<Node>(resources.nodes, {
+      ...selectNode(),
+      signal: requestSignal,
+    });
     if (items.length > 1) {
       throw new Error(
         `${items.length} Nodes have the host name ${nodeName}; set nodeName in the agent's config`,
@@ -54,12 +61,13 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
     }
     return items[0];
   };
+
   const getNode = async (): Promise<Node | undefined> => {
     if (findByHostName) return listNode();
     try {
       return await client
-        .get<Node>(resources.nodes, { name: nodeName }, { signal: stop })
-        .catch(whenReason('NotFound'));
+        .get<Node>(resources.nodes, { name: nodeName }, { signal: requestSignal })
+        .catch(ignoreReasons('NotFound'));
     } catch (error) {
       // Gardener's authorizer refuses, or fails, a get of a Node that does not exist yet. It always
       // allows a list.
@@ -67,11 +75,13 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
       return listNode().catch(() => Promise.reject(error));
     }
   };
+
   const getSecret = (name: string): Promise<Secret | undefined> =>
     client
-      .get<Secret>(resources.secrets, { namespace, name }, { signal: stop })
-      .catch(whenReason('NotFound'));
-  const knownName = async (): Promise<string> => {
+      .get<Secret>(resources.secrets, { namespace, name }, { signal: requestSignal })
+      .catch(ignoreReasons('NotFound'));
+
+  const resolveNodeName = async (): Promise<string> => {
     if (findByHostName && (await listNode()) === undefined) {
       throw new Error(`no Node has the host name ${nodeName}`);
     }
@@ -84,49 +94,56 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
       client
         .patch<Node>(
           resources.nodes,
-          { name: await knownName() },
+          { name: await resolveNodeName() },
           { type: 'merge', body },
-          { signal: stop },
+          { signal: requestSignal },
         )
-        .catch(whenReason('Conflict')),
+        .catch(ignoreReasons('Conflict')),
     getSecret,
     getLeaseRenewal: async () => {
       const lease = client.get<Lease>(
         resources.leases,
         { namespace: 'kube-node-lease', name: nodeName },
-        { signal: stop },
+        { signal: requestSignal },
       );
-      return (await lease.catch(whenReason('NotFound', 'Forbidden')))?.spec?.renewTime;
+      return (await lease.catch(ignoreReasons('NotFound', 'Forbidden')))?.spec?.renewTime;
     },
-    listPods: async () =>
-      (
-        await listAll<Pod>(client, resources.pods, {
-          fieldSelector: `spec.nodeName=${await knownName()}`,
-          signal: stop,
-        })
-      ).items,
+    listPods: async () => {
+      const fieldSelector = `spec.nodeName=${await resolveNodeName()}`;
+      const { items } = await listAll<Pod>(client, resources.pods, {
+        fieldSelector,
+        signal: requestSignal,
+      });
+      return items;
+    },
     deletePod: async ({ namespace: podNamespace, name, uid }) => {
+      // An empty UID means that the UID is unknown, so the pod is deleted by name alone.
       const preconditions = uid === '' ? undefined : { uid };
       // A conflict means that the pod of that uid is gone and another one has its name.
       await client
-        .delete(resources.pods, { namespace: podNamespace, name }, { preconditions, signal: stop })
-        .catch(whenReason('NotFound', 'Conflict'));
+        .delete(
+          resources.pods,
+          { namespace: podNamespace, name },
+          { preconditions, signal: requestSignal },
+        )
+        .catch(ignoreReasons('NotFound', 'Conflict'));
     },
     watchNode: (changed, signal) =>
       startWatch<Node>(`Node ${nodeName}`, options, signal, {
-        open: (from) => watchOrList(client, resources.nodes, { ...from, ...selectNode() }),
+        open: (watchOptions) =>
+          watchOrList(client, resources.nodes, { ...watchOptions, ...selectNode() }),
         read: getNode,
-        seen: (node) => {
+        onObject: (node) => {
           watchedNode = node;
         },
         changed,
       }),
     watchSecret: (name, changed, signal) =>
       startWatch<Secret>(`Secret ${name}`, options, signal, {
-        open: (from) =>
-          watchOrList(client, resources.secrets, { ...from, namespace, ...byName(name) }),
+        open: (watchOptions) =>
+          watchOrList(client, resources.secrets, { ...watchOptions, namespace, ...byName(name) }),
         read: () => getSecret(name),
-        seen: (secret) => {
+        onObject: (secret) => {
           watchedSecrets.set(name, secret);
         },
         changed,
@@ -141,16 +158,24 @@ type Lease = KubeObject & { readonly spec?: { readonly renewTime?: string } };
 
 const byName = (name: string) => ({ fieldSelector: `metadata.name=${name}` });
 
+/**
+ * Watches an object in the background until the signal aborts. While the watch keeps failing, that
+ * is reported as a problem, and logged once.
+ */
 function startWatch<T extends KubeObject>(
   place: string,
   { clock, problems, logger }: NodeApiOptions,
   signal: AbortSignal,
-  watch: Pick<ObjectWatch<T>, 'open' | 'read' | 'seen' | 'changed'>,
+  watch: Pick<ObjectWatch<T>, 'open' | 'read' | 'onObject' | 'changed'>,
 ): void {
   const source = `watch of ${place}`;
   let isLogged = false;
-  const failing = (error: unknown): void => {
-    const help = `${isForbidden(error) ? 'allow the agent to watch it' : 'check the API server and any proxy in front of it'}; until then the agent polls`;
+
+  const onFailing = (error: unknown): void => {
+    const remedy = isForbidden(error)
+      ? 'allow the agent to watch it'
+      : 'check the API server and any proxy in front of it';
+    const help = `${remedy}; until then the agent polls`;
     const problem = { code: 'WATCH_REFUSED', place, detail: messageOf(error), help } as const;
     if (!isLogged) {
       logger?.error(problem, isForbidden(error) ? 'a watch was refused' : 'a watch keeps failing');
@@ -158,17 +183,19 @@ function startWatch<T extends KubeObject>(
     isLogged = true;
     problems?.report(source, new ProblemError(problem));
   };
-  const working = (): void => {
+  const onWorking = (): void => {
     isLogged = false;
     problems?.clear(source);
   };
-  void keepWatching({ ...watch, failing, working }, clock, signal).then(() => {
-    watch.seen(undefined);
+
+  void keepWatching({ ...watch, onFailing, onWorking }, clock, signal).then(() => {
+    watch.onObject(undefined);
     problems?.clear(source);
   });
 }
 
-const whenReason =
+/** Returns a handler for `catch` that turns API errors with these reasons into undefined. */
+const ignoreReasons =
   (...reasons: readonly string[]) =>
   (error: unknown): undefined => {
     if (isKubeError(error) && reasons.includes(error.reason)) return undefined;

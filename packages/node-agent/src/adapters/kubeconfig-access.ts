@@ -1,3 +1,5 @@
+// Connects to the API server with a kubeconfig other than the one in use, to test its credentials
+// or to request a certificate with them.
 import {
   type ClosableKubeClient,
   createKubeClient,
@@ -48,7 +50,7 @@ export const createKubeconfigAccess = ({
         return undefined;
       } catch (error) {
         signal.throwIfAborted();
-        // A client that is forbidden something has been authenticated.
+        // A 403 shows that the server has accepted the credentials, which is all that is tested.
         if (isKubeError(error) && error.code === 403) return undefined;
         return error instanceof Error ? error.message : String(error);
       }
@@ -64,10 +66,11 @@ export async function openKubeconfig(
   kubeconfig: { readonly path: string } | { readonly text: string },
   options: KubeClientOptions = { userAgent: program, fieldManager: program },
 ): Promise<ClosableKubeClient> {
-  // The line break marks it as text, also where it is none of a kubeconfig: what is taken for a
-  // path is quoted in errors.
+  // The client takes a string without a line break for a path, and quotes it in errors. The added
+  // line break keeps a malformed kubeconfig, which may hold credentials, out of those errors.
   const source = 'path' in kubeconfig ? kubeconfig.path : `${kubeconfig.text}\n`;
   return createKubeClient({ ...options, kubeconfig: source });
 }
 
+/** The name under which the agent appears as user agent and field manager. */
 export const program = 'gardener-inplace-node-agent';

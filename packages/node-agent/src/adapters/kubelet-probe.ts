@@ -1,3 +1,4 @@
+// Checks whether the kubelet is healthy.
 import { get } from 'node:http';
 import type { KubeletProbe } from '@gardener-inplace/node-update';
 

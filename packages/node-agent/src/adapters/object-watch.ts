@@ -1,3 +1,5 @@
+// Keeps a watch on one object open. It notices a watch that is refused, hangs or keeps ending, and
+// makes the agent poll until the watch works again.
 import {
   createBackoff,
   isKubeError,
@@ -10,29 +12,32 @@ import {
 import type { Clock } from '@gardener-inplace/node-update';
 import { isApiUnavailable, linkedSignal, monotonic } from '@gardener-inplace/node-update/internal';
 
+/** How to watch and read one object, and the callbacks that `keepWatching` calls. */
 export interface ObjectWatch<T> {
   readonly open: (options: WatchOptions) => AsyncIterable<WatchEvent<T>>;
   /** Reads the object, to tell a broken watch from an unavailable API server. */
   readonly read: () => Promise<T | undefined>;
-  /** The object as it is now; `undefined` if it is gone or the watch is broken. */
-  readonly seen: (object: T | undefined) => void;
+  /** Receives the current object, or `undefined` if it is gone or the watch is broken. */
+  readonly onObject: (object: T | undefined) => void;
+  /** Called when the object may have changed. */
   readonly changed: () => void;
-  /** The watch is refused, or keeps failing while reads work. */
-  readonly failing: (error: unknown) => void;
-  readonly working: () => void;
+  /** Called when the watch is refused, or keeps failing while reads work. */
+  readonly onFailing: (error: unknown) => void;
+  readonly onWorking: () => void;
 }
 
-const pollEvery = 20_000;
+const pollMilliseconds = 20_000;
 /** A watch that ends sooner has failed, whatever it delivered. */
-const provenAfter = 5000;
+const provenAfterMilliseconds = 5000;
 /**
  * How long reads must work before a watch is reported. An API server that has just started refuses
  * watches for some seconds.
  */
-const reportAfter = 10_000;
-/** Longer than the client waits for the head of an answer. */
-const answerLimit = 35_000;
+const reportAfterMilliseconds = 10_000;
+/** How long a new watch may stay silent. The client's own wait for response headers is shorter. */
+const answerLimitMilliseconds = 35_000;
 
+/** Whether the API server is available and rejects the watch. 410 only means an expired version. */
 const isRefusal = (error: unknown): boolean =>
   isKubeError(error) && error.code >= 400 && error.code !== 410 && !isApiUnavailable(error);
 
@@ -76,15 +81,20 @@ export async function keepWatching<T extends KubeObject>(
   clock: Clock,
   signal: AbortSignal,
 ): Promise<void> {
-  const backoff = createBackoff({ maximumMilliseconds: pollEvery });
+  const backoff = createBackoff({ maximumMilliseconds: pollMilliseconds });
+
+  // The version from which the next watch resumes. Undefined makes it begin with the whole object.
   let resourceVersion: string | undefined;
-  let lastDelivered: string | undefined;
+  let lastDeliveredVersion: string | undefined;
+  // Whether an event has arrived since the last failure.
   let hasAnswered = false;
+  // The number of failures since a watch last proved to work.
   let failures = 0;
+  // Since when reads have worked although the watch fails.
   let readableSince: number | undefined;
   let isReported = false;
 
-  const exists = async (): Promise<boolean> => {
+  const readAndCheckExistence = async (): Promise<boolean> => {
     try {
       const object = await watch.read();
       readableSince ??= monotonic(clock);
@@ -95,55 +105,66 @@ export async function keepWatching<T extends KubeObject>(
     }
   };
 
+  const haveReadsWorkedLongEnough = (): boolean =>
+    readableSince !== undefined && monotonic(clock) - readableSince >= reportAfterMilliseconds;
+
   const noteSuccess = (): void => {
     failures = 0;
     readableSince = undefined;
     isReported = false;
-    watch.working();
+    watch.onWorking();
   };
 
   const noteFailure = async (error: unknown): Promise<void> => {
     resourceVersion = undefined;
     hasAnswered = false;
     failures += 1;
-    watch.seen(undefined);
-    // One failure is normal. A read is also how the agent learns that its certificate is no longer
-    // accepted.
-    if (failures === (isRefusal(error) || (isKubeError(error) && error.code === 401) ? 1 : 2)) {
-      watch.changed();
-    }
-    if (failures > 1 && !isReported && !isRefusal(error)) await exists();
-    isReported ||=
-      isRefusal(error) || monotonic(clock) - (readableSince ?? Infinity) >= reportAfter;
-    if (isReported) watch.failing(error);
+    watch.onObject(undefined);
+
+    // A single failure is normal, so the agent is told to read the object only after the second.
+    // After a refusal or a 401 it reads at once, because a read is how the agent learns that its
+    // certificate is no longer accepted.
+    const isRefused = isRefusal(error);
+    const isUnauthorized = isKubeError(error) && error.code === 401;
+    const failuresBeforeRead = isRefused || isUnauthorized ? 1 : 2;
+    if (failures === failuresBeforeRead) watch.changed();
+
+    // The read updates `readableSince`, which tells a broken watch from an unavailable API server.
+    if (failures > 1 && !isReported && !isRefused) await readAndCheckExistence();
+    isReported ||= isRefused || haveReadsWorkedLongEnough();
+    if (isReported) watch.onFailing(error);
   };
 
   /**
-   * A new watch begins with the object, so silence means that the object is absent or the watch
-   * hangs. Resolves to whether it works.
+   * Resolves to whether a new watch works. Such a watch begins with the object, so silence means
+   * that either the object is absent or the watch hangs. A read tells the two apart.
    */
-  const probation = async (attempt: AbortSignal): Promise<boolean> => {
-    for (let waited = provenAfter; ; waited += provenAfter) {
-      await clock.sleep(provenAfter, attempt);
-      // A slow API server gets the full time once the problem is known.
-      const isOverdue = waited === answerLimit || (waited === reportAfter && !isReported);
-      if (isOverdue && !hasAnswered && (await exists())) return hasAnswered;
-      if (hasAnswered || waited === answerLimit) return true;
+  const waitForProof = async (attempt: AbortSignal): Promise<boolean> => {
+    for (let waited = provenAfterMilliseconds; ; waited += provenAfterMilliseconds) {
+      await clock.sleep(provenAfterMilliseconds, attempt);
+      // Silence is first checked early, to report it soon. Once the problem is reported, the watch
+      // gets the full time, in case the API server is only slow.
+      const isOverdue =
+        waited === answerLimitMilliseconds || (waited === reportAfterMilliseconds && !isReported);
+      if (isOverdue && !hasAnswered && (await readAndCheckExistence())) return hasAnswered;
+      if (hasAnswered || waited === answerLimitMilliseconds) return true;
     }
   };
 
   const watchOnce = async (): Promise<void> => {
     const attempt = linkedSignal(signal);
-    const opened = monotonic(clock);
-    let silence: Error | undefined;
-    const judge = (works: boolean): void => {
+    const openedAt = monotonic(clock);
+    let silenceError: Error | undefined;
+    const onProof = (works: boolean): void => {
       if (attempt.signal.aborted) return;
       if (works) return noteSuccess();
-      silence = new Error('the watch does not answer');
+      silenceError = new Error('the watch does not answer');
       attempt.end();
     };
-    probation(attempt.signal).then(judge, () => undefined);
-    // An idle agent relies on its watches, so a connection that died silently has to be noticed.
+    waitForProof(attempt.signal).then(onProof, () => undefined);
+
+    // An idle agent relies on its watches, so it has to notice a connection that died silently. The
+    // server ends a watch after five to nine minutes, and the client gives up 30 seconds later.
     const timeoutSeconds = 300 + Math.floor(Math.random() * 240);
     const options = {
       resourceVersion,
@@ -159,18 +180,20 @@ export async function keepWatching<T extends KubeObject>(
             ? event.resourceVersion
             : event.object.metadata?.resourceVersion;
         if (event.type === 'BOOKMARK') continue;
-        watch.seen(event.type === 'DELETED' ? undefined : event.object);
-        // A watch that keeps ending delivers the same object each time.
-        if (failures < 2 || resourceVersion !== lastDelivered) watch.changed();
-        lastDelivered = resourceVersion;
+        watch.onObject(event.type === 'DELETED' ? undefined : event.object);
+        // A watch that keeps ending delivers the same object each time, which is not a change.
+        if (failures < 2 || resourceVersion !== lastDeliveredVersion) watch.changed();
+        lastDeliveredVersion = resourceVersion;
       }
     } catch (error) {
-      throw silence ?? error;
+      throw silenceError ?? error;
     } finally {
       attempt.end();
     }
-    if (silence !== undefined || monotonic(clock) - opened < provenAfter) {
-      throw silence ?? new Error('the watch ended at once');
+
+    if (silenceError !== undefined) throw silenceError;
+    if (monotonic(clock) - openedAt < provenAfterMilliseconds) {
+      throw new Error('the watch ended at once');
     }
     backoff.reset();
   };
@@ -178,10 +201,13 @@ export async function keepWatching<T extends KubeObject>(
   const pause = (milliseconds: number): Promise<void> =>
     clock.sleep(milliseconds, signal).catch(() => undefined);
   const poll = async (): Promise<void> => {
-    for (await pause(pollEvery); !signal.aborted; await pause(pollEvery)) {
+    await pause(pollMilliseconds);
+    while (!signal.aborted) {
       if (failures > 0 || !hasAnswered) watch.changed();
+      await pause(pollMilliseconds);
     }
   };
+
   void poll();
   while (!signal.aborted) {
     let retryAfterSeconds = 0;

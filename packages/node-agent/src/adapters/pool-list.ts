@@ -1,7 +1,11 @@
+// Lists the cluster's InPlacePools cheaply, and checks each against its schema.
 import { type InPlacePool, isRecord, resources } from '@gardener-inplace/api';
 import { check } from '@gardener-inplace/api/check';
 import { isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import type { PoolList, PoolPorts } from '@gardener-inplace/node-update/internal';
+
+/** In a list request, this version lets the server answer with whatever its cache has. */
+const anyResourceVersion = '0';
 
 /**
  * Lists the InPlacePools. A list from the server's cache is never older than the one before, even
@@ -15,12 +19,12 @@ export function createPoolList(
   client: Pick<KubeClient, 'list'>,
   signal: AbortSignal,
 ): PoolPorts['listPools'] {
-  let lastResourceVersion = '0';
-  let last: { readonly pools: PoolList; readonly generations: string } | undefined;
+  let lastResourceVersion = anyResourceVersion;
+  let lastList: { readonly pools: PoolList; readonly generations: string } | undefined;
 
   async function list(
     from: 'cache' | 'consistent',
-    metadataOnly: boolean,
+    { metadataOnly }: { readonly metadataOnly: boolean },
   ): Promise<readonly KubeObject[]> {
     const version =
       from === 'cache'
@@ -31,30 +35,28 @@ export function createPoolList(
       metadataOnly,
       signal,
     });
-    lastResourceVersion = resourceVersion || '0';
+    lastResourceVersion = resourceVersion || anyResourceVersion;
     return items;
   }
 
   return async (from) => {
     try {
-      if (
-        from === 'cache' &&
-        last !== undefined &&
-        fingerprintGenerations(await list(from, true)) === last.generations
-      ) {
-        return last.pools;
+      if (from === 'cache' && lastList !== undefined) {
+        const metadata = await list(from, { metadataOnly: true });
+        if (fingerprintGenerations(metadata) === lastList.generations) return lastList.pools;
       }
-      const items = await list(from, false);
+
+      const items = await list(from, { metadataOnly: false });
       const pools = readPools(items);
       const generations = fingerprintGenerations(items);
-      last = generations === undefined ? undefined : { pools, generations };
+      lastList = generations === undefined ? undefined : { pools, generations };
       return pools;
     } catch (error) {
-      // After a restore of etcd the version may never be reached again, and a generation may come
-      // again with another spec.
-      lastResourceVersion = '0';
-      last = undefined;
-      // Without the definition there are no pools.
+      // The error may come from a restore of etcd. The last version may then never be reached
+      // again, and a known generation may return with another spec, so both are forgotten.
+      lastResourceVersion = anyResourceVersion;
+      lastList = undefined;
+      // A 404 means that the CustomResourceDefinition is not installed, so there are no pools.
       if (isKubeError(error) && error.code === 404) return readPools([]);
       throw error;
     }
@@ -62,15 +64,15 @@ export function createPoolList(
 }
 
 /**
- * Changes when a pool is created, deleted or gets another spec. Undefined if a pool lacks its UID
- * or generation.
+ * Returns a string that changes when a pool is created, deleted or gets another spec. Returns
+ * undefined if a pool lacks its UID or generation.
  */
 function fingerprintGenerations(items: readonly KubeObject[]): string | undefined {
-  const marks = items.map(({ metadata }) => [metadata?.uid, metadata?.generation]);
-  return marks.flat().includes(undefined) ? undefined : JSON.stringify(marks);
+  const generations = items.map(({ metadata }) => [metadata?.uid, metadata?.generation]);
+  return generations.flat().includes(undefined) ? undefined : JSON.stringify(generations);
 }
 
-const poolWith = (name: string, spec: unknown): InPlacePool =>
+const buildPool = (name: string, spec: unknown): InPlacePool =>
   ({
     apiVersion: 'inplace.gardener.cloud/v1alpha1',
     kind: 'InPlacePool',
@@ -79,22 +81,23 @@ const poolWith = (name: string, spec: unknown): InPlacePool =>
   }) as InPlacePool;
 
 /**
- * An unreadable pool still counts for the nodes that it selects, and for all nodes if its selector
- * is unreadable too.
+ * Checks the pools against the schema. An invalid pool stays in the list with only its name and
+ * selector, so that it still counts for its nodes. If the selector is invalid too, it selects all
+ * nodes.
  */
 export function readPools(items: readonly KubeObject[]): PoolList {
   const unreadable = new Map<string, string>();
   const pools = items.map((item) => {
     const name = item.metadata?.name ?? '';
     const spec = Reflect.get(item, 'spec') as unknown;
-    const problems = check('InPlacePool', poolWith(name, spec), 'ignore');
-    if (problems.length === 0) return poolWith(name, spec);
-    unreadable.set(
-      name,
-      `${problems[0]!.path.filter((part) => typeof part !== 'object').join('.')} does not fit the schema`,
-    );
+    const problems = check('InPlacePool', buildPool(name, spec), 'ignore');
+    const [firstProblem] = problems;
+    if (firstProblem === undefined) return buildPool(name, spec);
+
+    const field = firstProblem.path.filter((part) => typeof part !== 'object').join('.');
+    unreadable.set(name, `${field} does not fit the schema`);
     const hasSelector = isRecord(spec) && problems.every(({ path }) => path[1] !== 'nodeSelector');
-    return poolWith(name, { nodeSelector: hasSelector ? spec['nodeSelector'] : {}, upToDate: [] });
+    return buildPool(name, { nodeSelector: hasSelector ? spec['nodeSelector'] : {}, upToDate: [] });
   });
   return { pools, unreadable };
 }

@@ -1,3 +1,4 @@
+// Checks whether a registry mirror can be reached.
 import { get as getPlain } from 'node:http';
 import { get as getSecure } from 'node:https';
 import { createHttpAgent } from '@gardener-inplace/kube-runtime';
@@ -16,8 +17,8 @@ const trustStores = [
 ];
 
 /**
- * Without CAs of its own, a mirror is verified against the host's, as containerd does. They are
- * read each time: a config may add one.
+ * Creates the probe. A mirror without CAs of its own is verified against the host's CAs, as
+ * containerd does. Those are read for each probe, because a config may add one.
  */
 export const createRegistryProbe = (
   files: Pick<FileSystem, 'read'>,
@@ -28,7 +29,7 @@ export const createRegistryProbe = (
       authorities.length > 0
         ? authorities
         : await Promise.all(trustStores.map((path) => files.read(path)));
-    return probe(
+    return requestOnce(
       url,
       trusted.filter((pem) => pem !== undefined),
       signal,
@@ -38,10 +39,10 @@ export const createRegistryProbe = (
 });
 
 /**
- * One GET without credentials, through the environment's proxy. Redirects are not followed, and the
- * body is not read.
+ * Sends one GET without credentials, through the environment's proxy. Resolves to undefined for any
+ * response, or else to the error message. Redirects are not followed, and the body is not read.
  */
-const probe = (
+const requestOnce = (
   url: string,
   authorities: readonly Uint8Array[],
   signal: AbortSignal,
@@ -50,13 +51,15 @@ const probe = (
   new Promise<undefined>((resolve, reject) => {
     signal.throwIfAborted();
     const get = new URL(url).protocol === 'http:' ? getPlain : getSecure;
-    const trust = authorities.length > 0 && { ca: authorities.map((pem) => Buffer.from(pem)) };
+    const trust = authorities.length > 0 ? { ca: authorities.map((pem) => Buffer.from(pem)) } : {};
     const agent = createHttpAgent(url, env);
     const request = get(url, { agent, ...trust }, (response) => {
       resolve(undefined);
       response.destroy();
     });
-    // Destroying the request would not end its wait for a proxy.
+
+    // The HTTP agent is destroyed, because destroying the request would not end its wait for a
+    // proxy.
     const stop = (): void => {
       reject(new Error(`no answer within ${probeTimeoutMilliseconds / 1000} s`));
       agent.destroy();

@@ -1,3 +1,5 @@
+// Reads and writes the node's files so that a kill or a power cut never leaves a partial file. A
+// write goes to a temporary file, which is synced and renamed, and then the directory is synced.
 import { constants } from 'node:fs';
 import {
   type FileHandle,
@@ -21,40 +23,49 @@ import { belowRoot } from './below-root.js';
  * when its call resolves.
  */
 export const createRootedFiles = (root: string): FileSystem => {
-  const settled = new Set<string>();
+  const syncedDirectories = new Set<string>();
   /**
-   * A killed agent may have left changes that are visible but not on disk. They are synced before
-   * this process relies on them.
+   * Syncs the directories above a path, once per process, and returns the path. A killed agent may
+   * have left changes that are visible but not yet on disk, and this process must not rely on
+   * those.
    */
-  const settle = async (place: string): Promise<string> => {
-    for (const directory of directoriesAbove(place, root).filter((name) => !settled.has(name))) {
+  const syncParentsOnce = async (localPath: string): Promise<string> => {
+    const parents = directoriesAbove(localPath, root);
+    for (const directory of parents.filter((name) => !syncedDirectories.has(name))) {
       // The directory may be absent or read-only. The operation that follows reports any real
       // problem.
       await syncDirectory(directory).catch(() => undefined);
-      settled.add(directory);
+      syncedDirectories.add(directory);
     }
-    return place;
+    return localPath;
   };
+
   const locateFile = async (path: string): Promise<string> => {
-    const place = await belowRoot(root, path, 'itself');
-    if (place === join(root)) throw new Error(`${JSON.stringify(path)} names no file`);
-    return settle(place);
+    const localPath = await belowRoot(root, path, 'itself');
+    if (localPath === join(root)) throw new Error(`${JSON.stringify(path)} names no file`);
+    return syncParentsOnce(localPath);
   };
-  const removeWith = (remove: (place: string) => Promise<void>) => async (path: string) => {
-    const place = await locateFile(path);
-    await remove(place);
-    // EINVAL: a read-only file system that cannot sync, where nothing was removed either.
-    await syncDirectory(dirname(place)).catch(unlessCode('ENOENT', 'ENOTDIR', 'EINVAL'));
+
+  const removeAndSync = async (
+    path: string,
+    remove: (localPath: string) => Promise<void>,
+  ): Promise<void> => {
+    const localPath = await locateFile(path);
+    await remove(localPath);
+    // EINVAL comes from a read-only file system that cannot sync. Nothing was removed there.
+    await syncDirectory(dirname(localPath)).catch(unlessCode('ENOENT', 'ENOTDIR', 'EINVAL'));
   };
+
   const modeOf = async (path: string): Promise<number | undefined> => {
-    const facts = await stat(await settle(await belowRoot(root, path, 'followed'))).catch(
+    const stats = await stat(await syncParentsOnce(await belowRoot(root, path, 'followed'))).catch(
       unlessCode('ENOENT', 'ENOTDIR'),
     );
-    return facts && facts.mode & 0o7777;
+    // The mask drops the file type, and keeps the permission bits.
+    return stats && stats.mode & 0o7777;
   };
   return {
     read: async (path) =>
-      readFile(await settle(await belowRoot(root, path, 'followed'))).catch(
+      readFile(await syncParentsOnce(await belowRoot(root, path, 'followed'))).catch(
         unlessCode('ENOENT', 'ENOTDIR'),
       ),
     exists: async (path) => (await modeOf(path)) !== undefined,
@@ -65,7 +76,7 @@ export const createRootedFiles = (root: string): FileSystem => {
       )) ?? [],
     locate: (path) => belowRoot(root, path, 'itself'),
     makeDirectory: async (path) =>
-      makeDirectory(await settle(await belowRoot(root, path, 'followed'))),
+      makeDirectory(await syncParentsOnce(await belowRoot(root, path, 'followed'))),
     write: async (path, content, mode) =>
       replaceFile(await locateFile(path), mode, (file) => file.writeFile(content)),
     copy: async (from, to, mode) => {
@@ -78,39 +89,43 @@ export const createRootedFiles = (root: string): FileSystem => {
       );
       return usage && { free: usage.bavail * usage.bsize, total: usage.blocks * usage.bsize };
     },
-    remove: removeWith(async (place) => {
-      await rm(temporaryPathFor(place), { force: true }).catch(
-        unlessCode('ENAMETOOLONG', 'ENOTDIR'),
-      );
-      await rm(place, { force: true }).catch(
-        unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'),
-      );
-    }),
-    removeTree: removeWith((place) => rm(place, { force: true, recursive: true })),
-    removeEmptyDirectory: removeWith((place) =>
-      rmdir(place).catch(unlessCode('ENOENT', 'ENOTDIR', 'ENOTEMPTY', 'EEXIST')),
-    ),
+    remove: (path) =>
+      removeAndSync(path, async (localPath) => {
+        await rm(temporaryPathFor(localPath), { force: true }).catch(
+          unlessCode('ENAMETOOLONG', 'ENOTDIR'),
+        );
+        await rm(localPath, { force: true }).catch(
+          unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'),
+        );
+      }),
+    removeTree: (path) =>
+      removeAndSync(path, (localPath) => rm(localPath, { force: true, recursive: true })),
+    removeEmptyDirectory: (path) =>
+      removeAndSync(path, (localPath) =>
+        rmdir(localPath).catch(unlessCode('ENOENT', 'ENOTDIR', 'ENOTEMPTY', 'EEXIST')),
+      ),
   };
 };
 
 /**
- * The files as the agent that holds the lock uses them. The first read of a file also removes the
- * temporary file of a killed write, because the agent may find the file up to date and never write
- * it again.
+ * Like `createRootedFiles`, for the agent that holds the lock. The first read of a file also
+ * removes the temporary file of a killed write, because the agent may find the file up to date and
+ * never write it again.
  */
 export function createAgentFiles(root: string): FileSystem {
   const files = createRootedFiles(root);
-  const cleaned = new Map<string, Promise<void>>();
-  const clean = async (path: string): Promise<void> => {
+  const cleanups = new Map<string, Promise<void>>();
+  const removeTemporaryFile = async (path: string): Promise<void> => {
     if ((await files.exists?.(temporaryPathFor(path))) === true) {
       await files.remove(temporaryPathFor(path));
     }
   };
-  // Writes wait for it too, so it never removes a temporary file that is in use.
+
+  // Writes also wait for the cleanup, so that it never removes a temporary file that is in use.
   const cleanOnce = (path: string): Promise<void> => {
-    const done = cleaned.get(path) ?? clean(path).catch(() => undefined);
-    cleaned.set(path, done);
-    return done;
+    const cleanup = cleanups.get(path) ?? removeTemporaryFile(path).catch(() => undefined);
+    cleanups.set(path, cleanup);
+    return cleanup;
   };
   return {
     ...files,
@@ -136,9 +151,9 @@ export function directoriesAbove(path: string, top: string): readonly string[] {
 
 /** Creates a directory and its missing parents so that they survive a power failure. */
 export async function makeDirectory(path: string): Promise<void> {
-  const first = await mkdir(path, { recursive: true, mode: 0o755 });
-  if (first === undefined) return;
-  for (const parent of directoriesAbove(path, dirname(first))) await syncDirectory(parent);
+  const firstCreated = await mkdir(path, { recursive: true, mode: 0o755 });
+  if (firstCreated === undefined) return;
+  for (const parent of directoriesAbove(path, dirname(firstCreated))) await syncDirectory(parent);
 }
 
 /**
@@ -156,7 +171,7 @@ export async function replaceFile(
   // Removed rather than truncated, in case it is a symbolic link.
   await rm(temporary, { force: true });
   try {
-    await writeWhole(temporary, mode, fill);
+    await writeAndSync(temporary, mode, fill);
     await rename(temporary, path);
   } catch (error) {
     await rm(temporary, { force: true });
@@ -165,7 +180,7 @@ export async function replaceFile(
   await syncDirectory(directory);
 }
 
-async function writeWhole(
+async function writeAndSync(
   path: string,
   mode: number,
   fill: (file: FileHandle) => Promise<void>,
@@ -182,7 +197,9 @@ async function writeWhole(
   }
 }
 
-/** Never follows a link, which could lead out of an image. */
+/**
+ * Copies the content of `from` into the file. It refuses a link, which could lead out of an image.
+ */
 export async function copyInto(file: FileHandle, from: string): Promise<void> {
   const source = await open(from, constants.O_RDONLY | constants.O_NOFOLLOW);
   await writeFile(file, source.createReadStream());
@@ -197,17 +214,11 @@ export async function syncDirectory(path: string): Promise<void> {
   }
 }
 
-/** For `catch`: ignores errors with one of these codes. */
+/** Returns a handler for `catch` that turns errors with one of these codes into undefined. */
 export const unlessCode =
   (...codes: readonly string[]) =>
   (error: unknown): undefined => {
-    if (
-      typeof error === 'object' &&
-      error !== null &&
-      'code' in error &&
-      codes.includes(String(error.code))
-    ) {
-      return undefined;
-    }
+    const hasCode = typeof error === 'object' && error !== null && 'code' in error;
+    if (hasCode && codes.includes(String(error.code))) return undefined;
     throw error;
   };

@@ -1,3 +1,4 @@
+// Implements the agent's clock with the real time.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from '@gardener-inplace/node-update';
 import { longestTimer } from '@gardener-inplace/node-update/internal';
@@ -8,8 +9,8 @@ import { longestTimer } from '@gardener-inplace/node-update/internal';
  */
 export const systemClock: Clock = {
   now: () => Date.now(),
-  // Counts from the boot, so another process of the same boot can compare it. `performance.now`
-  // begins again with each process.
+  // `hrtime` counts from the boot, so a restarted agent can compare its values with stored ones.
+  // `performance.now` would begin again with each process.
   monotonic: () => Number(process.hrtime.bigint() / 1_000_000n),
   sleep: async (milliseconds, signal) => {
     try {

@@ -1,3 +1,4 @@
+// Controls the node's systemd units by running `systemctl`.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServiceManager, UnitState } from '@gardener-inplace/node-update';
 import {
@@ -25,8 +26,8 @@ export interface SystemctlOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Milliseconds after which a job counts as slow. */
-const slowAfter = 5000;
+/** The time after which a job counts as slow. */
+const slowAfterMilliseconds = 5000;
 
 /**
  * Controls systemd with `systemctl`, which waits for each job and reports whether it succeeded. If
@@ -39,69 +40,73 @@ export function createSystemctl({
   deadlineMilliseconds = 90_000,
   signal = new AbortController().signal,
 }: SystemctlOptions = {}): ServiceManager {
-  const ask = (args: readonly string[], until = signal): Promise<string> =>
+  const runSystemctl = (args: readonly string[], callSignal = signal): Promise<string> =>
     execute(program, args, {
       deadlineMilliseconds,
       environment: { INPLACE_ROOT: root },
-      signal: until,
+      signal: callSignal,
     });
+
   const states = async (units: readonly string[]): Promise<readonly UnitState[] | undefined> =>
     units.length === 0
       ? []
       : unitStatesFrom(
           units,
-          await ask(['show', `--property=${stateProperties.join(',')}`, '--', ...units]),
+          await runSystemctl(['show', `--property=${stateProperties.join(',')}`, '--', ...units]),
         );
-  const busyState = async (unit: string): Promise<UnitState | undefined> =>
+
+  const readStateIfBusy = async (unit: string): Promise<UnitState | undefined> =>
     (await states([unit]).catch(() => undefined))?.find(isBusy);
-  const failure = (unit: string, error: unknown): unknown =>
+  const toUnitError = (unit: string, error: unknown): unknown =>
     signal.aborted ? signal.reason : unitProblem('UNIT_FAILED', unit, messageOf(error));
 
-  const change = (verb: string) => async (unit: string) => {
-    await ask([verb, '--', unit]).catch((error: unknown) => {
-      throw failure(unit, error);
+  const setEnablement = async (verb: 'enable' | 'disable', unit: string): Promise<void> => {
+    await runSystemctl([verb, '--', unit]).catch((error: unknown) => {
+      throw toUnitError(unit, error);
     });
   };
-  const job = (verb: string) => async (unit: string) => {
+
+  /** Waits for the job. Rejects with `UnitBusy` if it is slow or systemctl loses track of it. */
+  const runJob = async (verb: 'stop' | 'restart', unit: string): Promise<void> => {
     const waiting = linkedSignal(signal);
     let busy: UnitState | undefined;
     const endIfSlow = async (): Promise<void> => {
       while (busy === undefined) {
-        await sleep(Math.min(slowAfter, deadlineMilliseconds / 2), undefined, {
+        await sleep(Math.min(slowAfterMilliseconds, deadlineMilliseconds / 2), undefined, {
           signal: waiting.signal,
         });
-        busy = await busyState(unit);
+        busy = await readStateIfBusy(unit);
       }
       waiting.end();
     };
     endIfSlow().catch(() => undefined);
+
     try {
-      await ask([verb, '--', unit], waiting.signal);
+      await runSystemctl([verb, '--', unit], waiting.signal);
     } catch (error) {
       let state = waiting.signal.aborted ? busy : undefined;
-      if (lostItsJob.test(messageOf(error))) state = await busyState(unit);
-      throw state === undefined || signal.aborted
-        ? failure(unit, error)
-        : new UnitBusy(state, verb);
+      if (lostJobMessage.test(messageOf(error))) state = await readStateIfBusy(unit);
+      if (state === undefined || signal.aborted) throw toUnitError(unit, error);
+      throw new UnitBusy(state, verb);
     } finally {
       waiting.end();
     }
   };
   return {
     daemonReload: async () => {
-      await ask(['daemon-reload']);
+      await runSystemctl(['daemon-reload']);
     },
-    enable: change('enable'),
-    disable: change('disable'),
-    stop: job('stop'),
-    restart: job('restart'),
-    process: async (unit) => unitProcessFrom(await ask(['show', '--', unit])),
+    enable: (unit) => setEnablement('enable', unit),
+    disable: (unit) => setEnablement('disable', unit),
+    stop: (unit) => runJob('stop', unit),
+    restart: (unit) => runJob('restart', unit),
+    process: async (unit) => unitProcessFrom(await runSystemctl(['show', '--', unit])),
     states,
   };
 }
 
 /**
- * systemctl was killed, or systemd was executed again, as an upgrade of its package does. Neither
- * ends the job.
+ * Matches the errors after which the job is still going on: systemctl was killed, or systemd was
+ * executed again, as happens when its package is upgraded.
  */
-const lostItsJob = /: (?:timed out|exit SIG)|Failed to wait for response/u;
+const lostJobMessage = /: (?:timed out|exit SIG)|Failed to wait for response/u;

@@ -66,14 +66,14 @@ function startWatch(
   const watch = {
     open,
     read: () => server.read(),
-    seen: (now: unknown) => {
+    onObject: (now: unknown) => {
       observed.object = now;
     },
     changed: () => {
       observed.changes += 1;
     },
-    failing: () => note('failing'),
-    working: () => note('working'),
+    onFailing: () => note('failing'),
+    onWorking: () => note('working'),
   };
   void keepWatching(watch, clock, new AbortController().signal);
   const wakesWithin = async (seconds: number): Promise<boolean> => {
@@ -81,7 +81,7 @@ function startWatch(
     await advance(seconds);
     return observed.changes > 0;
   };
-  return { server, seen: observed, advance, wakesWithin };
+  return { server, observed, advance, wakesWithin };
 }
 
 describe('a watch that', () => {
@@ -96,7 +96,7 @@ describe('a watch that', () => {
     ['ends after the object', answer(true, 0)],
     ['never answers', answer(false, 600)],
   ])('%s is replaced by reads and reported once, until it works', async (_, broken) => {
-    const { server, seen: observed, advance, wakesWithin } = startWatch(broken);
+    const { server, observed, advance, wakesWithin } = startWatch(broken);
     for (let round = 0; round < 10; round += 1) expect(await wakesWithin(30)).toBe(true);
     expect(observed.reports).toEqual(['failing']);
     server.answer = healthy;
@@ -112,7 +112,7 @@ describe('a watch that', () => {
     ['times out is resumed', answer(true, 60), '5'],
     ['has expired starts again', answer(true, 60, 410), undefined],
   ])('%s, without a report', async (_, first, version) => {
-    const { seen: observed, advance } = startWatch(first);
+    const { observed, advance } = startWatch(first);
     await advance(100);
     expect([observed.openedAt, observed.reports]).toEqual([[undefined, version], []]);
   });
@@ -122,14 +122,14 @@ describe('a watch that', () => {
     ['is answered 403', answer(false, 0, 403)],
     ['ends after the object', answer(true, 0)],
   ])('%s wakes the agent only every 20 seconds', async (_, broken) => {
-    const { seen: observed, advance, wakesWithin } = startWatch(broken);
+    const { observed, advance, wakesWithin } = startWatch(broken);
     await advance(30);
     await wakesWithin(200);
     expect(observed.changes).toBe(10);
   });
 
   it('is answered with Retry-After is not opened again sooner', async () => {
-    const { seen: observed, advance } = startWatch(async function* () {
+    const { observed, advance } = startWatch(async function* () {
       yield* [];
       throw new KubeError({
         code: 429,
@@ -149,11 +149,9 @@ describe('a watch that', () => {
   });
 
   it('fails while the API server restarts is not reported', async () => {
-    const {
-      server,
-      seen: observed,
-      advance,
-    } = startWatch(answer(false, 0, 0), () => Promise.reject(error(0)));
+    const { server, observed, advance } = startWatch(answer(false, 0, 0), () =>
+      Promise.reject(error(0)),
+    );
     await advance(120);
     Object.assign(server, { answer: answer(false, 0, 429), read: async () => object });
     await advance(8);
@@ -163,11 +161,7 @@ describe('a watch that', () => {
   });
 
   it('is silent because its object is absent counts as working', async () => {
-    const {
-      server,
-      seen: observed,
-      advance,
-    } = startWatch(answer(false, 0, 403), async () => undefined);
+    const { server, observed, advance } = startWatch(answer(false, 0, 403), async () => undefined);
     server.answer = answer(false, 300);
     await advance(200);
     expect([observed.reports, observed.openedAt.length]).toEqual([['failing', 'working'], 2]);

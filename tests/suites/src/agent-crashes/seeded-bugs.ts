@@ -20,8 +20,8 @@ export const seededBugs: readonly SeededBug[] = [
   {
     name: 'no-fsync-after-removal',
     file: 'adapters/rooted-files.ts',
-    replace: 'await remove(place);',
-    by: 'return remove(place);',
+    replace: 'await remove(localPath);',
+    by: 'return remove(localPath);',
     caughtBy: 'reverted/kill/after:run:systemctl:restart:second.service:1',
     problem: /^\/etc\/second.conf is not synced/,
   },
