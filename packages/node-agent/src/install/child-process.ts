@@ -1,11 +1,16 @@
+// Finds out from /proc whether a process is running a command.
 import { readdir, readFile } from 'node:fs/promises';
 
-/** The name of a live child of that process, if it has one. */
+/**
+ * Returns the name of a child of the process, or undefined if it has none. Zombies do not count.
+ */
 export async function findChildName(parent: number): Promise<string | undefined> {
-  for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name))) {
+  const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name));
+  for (const pid of pids) {
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
-    const [, name, state, itsParent] = /^\d+ \((.*)\) (\S) (\d+) /s.exec(stat) ?? [];
-    if (Number(itsParent) === parent && state !== 'Z') return name;
+    // The file begins with `PID (NAME) STATE PARENT_PID`. It is gone if the process has exited.
+    const [, name, state, parentPid] = /^\d+ \((.*)\) (\S) (\d+) /s.exec(stat) ?? [];
+    if (Number(parentPid) === parent && state !== 'Z') return name;
   }
   return undefined;
 }

@@ -22,8 +22,13 @@ import { createDisk, type Disk } from './disk.js';
 import { install, notInstalled, type Release, uninstall, update } from './installer.js';
 import { layout, poolService, unitName } from './layout.js';
 import { leaveNode } from './leave-node.js';
-import { installForPools, otherMode, TryLater, uninstallForPools } from './pool-installer.js';
-import type { Target } from './switch-over.js';
+import {
+  installForPools,
+  otherModeInstalled,
+  TryLater,
+  uninstallForPools,
+} from './pool-installer.js';
+import type { InstallTarget } from './switch-over.js';
 
 const commands = ['install', 'update', 'uninstall'] as const;
 type Command = (typeof commands)[number];
@@ -64,7 +69,7 @@ interface Invocation {
   readonly command: Command;
   readonly force: boolean;
   readonly config: AgentConfig | undefined;
-  readonly target: Target;
+  readonly target: InstallTarget;
   readonly release: Release;
 }
 
@@ -150,7 +155,7 @@ async function chooseMode({ command, config, target }: Invocation): Promise<Mode
 
   // An agent for InPlacePools is installed, but the config is missing, broken or not for pools.
   if (command === 'uninstall') return 'pools';
-  throw otherMode('obeys InPlacePools');
+  throw otherModeInstalled('obeys InPlacePools');
 }
 
 function runForGardener({ command, force, target, release }: Invocation): Promise<string> {
@@ -241,7 +246,11 @@ function explainSystemError(error: unknown, root: string): unknown {
  * Connects the installer to the machine below `root`. For any root but `/`, it never uses this
  * machine's systemd and containerd, only the replacements that a config for that root names.
  */
-function createInstallTarget(root: string, disk: Disk, config: AgentConfig | undefined): Target {
+function createInstallTarget(
+  root: string,
+  disk: Disk,
+  config: AgentConfig | undefined,
+): InstallTarget {
   const configuredRoot = resolve(config?.root ?? '/');
   if (configuredRoot !== '/' && configuredRoot !== root) {
     throw badArguments(

@@ -1,3 +1,4 @@
+// Gives the installer file operations that survive being killed and losing power.
 import { createReadStream } from 'node:fs';
 import { link, lstat, readdir, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
@@ -14,14 +15,14 @@ import {
  * disk when it resolves.
  */
 export interface Disk {
-  /** Where the file is for this process. */
+  /** Converts a path on the node to the path under which this process finds the file. */
   readonly locate: (path: string) => Promise<string>;
   readonly has: (path: string) => Promise<boolean>;
   readonly text: (path: string) => Promise<string | undefined>;
   readonly list: (directory: string) => Promise<readonly string[]>;
   readonly linkTarget: (path: string) => Promise<string | undefined>;
   readonly write: (path: string, content: string, mode: number) => Promise<void>;
-  /** @param source a path of this process, not of the node */
+  /** Copies a program to the node. `source` is a path of this process, not a path on the node. */
   readonly copyExecutable: (source: string, path: string) => Promise<void>;
   /**
    * Gives a file a second name in the same directory. That needs no space, so a rollback works on a
@@ -34,8 +35,8 @@ export interface Disk {
 }
 
 /**
- * A hidden name in the same directory. It is always the same, so that the next run cleans up after
- * an interrupted one.
+ * Returns the path of a hidden temporary file next to `path`. The name is the same in every run, so
+ * that the next run cleans up after an interrupted one.
  */
 export const beside = (path: string, purpose: 'staged' | 'previous' | 'inplace-new'): string =>
   join(dirname(path), `.${basename(path)}.${purpose}`);
@@ -67,13 +68,14 @@ export function createDisk(root: string): Disk {
   };
 }
 
+/** Replaces `path` atomically with the link that `create` makes under a temporary name. */
 async function replaceLink(path: string, create: (draft: string) => Promise<void>): Promise<void> {
   const draft = beside(path, 'inplace-new');
   await makeDirectory(dirname(path));
   await rm(draft, { force: true });
   await create(draft);
   await rename(draft, path);
-  // rename(2) does nothing if both names belong to the same file.
+  // rename(2) leaves the draft in place if both names already belong to the same file.
   await rm(draft, { force: true });
   await syncDirectory(dirname(path));
 }

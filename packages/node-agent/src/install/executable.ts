@@ -1,3 +1,5 @@
+// The entry point of the single executable. Depending on its arguments, the executable acts as the
+// agent, as its installer, or as the supervisor of a command.
 import { relative, resolve } from 'node:path';
 import { describeStartFailure, runProgram } from '@gardener-inplace/kube-runtime';
 import { actAsSupervisor } from '../adapters/command-trace.js';
@@ -8,45 +10,55 @@ import { layout, ownScope } from './layout.js';
 import { exitCodeOf } from './pool-installer.js';
 
 /**
- * The main function of the single executable: the agent and its installer. Called by the bundle of
- * `npm run agent-binary`.
+ * Runs what the command line asks for. The bundle of `npm run agent-binary` calls this function.
  */
 export async function runExecutable(version: string, licenses: () => string): Promise<void> {
-  const [first = '', ...rest] = process.argv.slice(2);
-  if (actAsSupervisor([first, ...rest])) return;
-  if (first === 'licenses') return console.log(licenses());
-  // Not `process.execPath`: started from a pod in the host's mount namespace, the executable has no
-  // path there.
-  if (isInstallerCommand(first)) {
-    return runInstaller(first, rest, '/proc/self/exe').then(console.log, fail);
+  const [firstArgument = '', ...otherArguments] = process.argv.slice(2);
+  if (actAsSupervisor([firstArgument, ...otherArguments])) return;
+  if (firstArgument === 'licenses') return console.log(licenses());
+
+  // The installer copies /proc/self/exe, not `process.execPath`. When a pod starts the executable
+  // in the host's mount namespace, the executable has no path in that namespace.
+  if (isInstallerCommand(firstArgument)) {
+    return runInstaller(firstArgument, otherArguments, '/proc/self/exe').then(console.log, fail);
   }
-  if (/^[^-]/.test(first)) {
+
+  const isUnknownCommand = firstArgument !== '' && !firstArgument.startsWith('-');
+  if (isUnknownCommand) {
     return fail(
       badArguments(
-        `unknown command ${JSON.stringify(first)}`,
+        `unknown command ${JSON.stringify(firstArgument)}`,
         'use install, update, uninstall or licenses',
       ),
     );
   }
+
   const program = agentProgram(version);
-  const directory = first === '--config-dir' ? rest[0] : /^--config-dir=(.+)$/.exec(first)?.[1];
+  const directory = readConfigDirectory(firstArgument, otherArguments[0]);
   if (directory === undefined) {
     return runProgram({ ...program, summary: `${program.summary}\n\n${commandsHelp}\n\nOptions:` });
   }
-  // Started by gardenlet's unit, after /etc was reset. Any further arguments are meant for
-  // gardener-node-agent.
-  process.argv.splice(
-    2,
-    Infinity,
-    '--config',
-    resolve(directory, relative(layout.originalState, layout.config)),
-  );
+
+  // Only gardenlet's unit passes --config-dir. That unit starts this executable after /etc was
+  // reset. Its arguments are meant for gardener-node-agent, so they are all replaced.
+  const configFile = resolve(directory, relative(layout.originalState, layout.config));
+  process.argv.splice(2, Infinity, '--config', configFile);
   return runProgram({
     ...program,
     readConfig: async (file) => withOwnScope(await program.readConfig(file)),
   });
 }
 
+/** Reads the value of `--config-dir DIR` or `--config-dir=DIR`. */
+function readConfigDirectory(
+  argument: string,
+  nextArgument: string | undefined,
+): string | undefined {
+  if (argument === '--config-dir') return nextArgument;
+  return /^--config-dir=(.+)$/.exec(argument)?.[1];
+}
+
+/** Makes `ownScope` the default `commandPrefix` on a real node. */
 const withOwnScope = (config: AgentConfig): AgentConfig =>
   config.root === '/' ? { ...config, commandPrefix: config.commandPrefix ?? ownScope } : config;
 

@@ -1,15 +1,23 @@
+// Installs, updates and uninstalls the agent on a Gardener node, where it replaces
+// gardener-node-agent. Each command resolves to a message for the user.
 import { basename } from 'node:path';
 import { StartError } from '@gardener-inplace/kube-runtime';
 import { type Journal, paths } from '@gardener-inplace/node-update';
 import { defaultSettings } from '@gardener-inplace/node-update/internal';
 import { beside, type Disk } from './disk.js';
 import { isOurUnit, layout, ownScope, unitContent, unitName } from './layout.js';
-import { isEntryOurs, originalConfigs, prepareOriginal, saveOriginal } from './original.js';
-import { mirror, removeTemporaries, removeUnit, switchOver, type Target } from './switch-over.js';
+import { isEntryOurs, listOriginalConfigs, prepareRestore, saveOriginal } from './original.js';
+import {
+  mirrorFile,
+  removeTemporaries,
+  removeUnit,
+  switchOver,
+  type InstallTarget,
+} from './switch-over.js';
 
 /** What to install. */
 export interface Release {
-  /** A path of this process. */
+  /** The path under which this process finds the executable, not a path on the node. */
   readonly executable: string;
   /**
    * Content of the config file. Default: the installed one, or else the settings of
@@ -29,10 +37,10 @@ commandPrefix: [${ownScope.join(', ')}]
 `;
 
 /**
- * After each step the unit starts a complete agent, the old or the new one. Like the other
- * commands, resolves to a line for the user.
+ * Takes the node over from gardener-node-agent, or replaces an installed agent. It may be
+ * interrupted at any point: after each step, the unit starts either the old or the new agent.
  */
-export async function install(target: Target, release: Release): Promise<string> {
+export async function install(target: InstallTarget, release: Release): Promise<string> {
   const { disk } = target;
   try {
     await stage(target, release);
@@ -45,6 +53,7 @@ export async function install(target: Target, release: Release): Promise<string>
     });
   } finally {
     await removeTemporaries(disk);
+    // If a first installation has failed, there is nothing for `uninstall` to restore.
     if (!(await disk.has(layout.executable)) && !(await isInCharge(disk))) {
       await forgetOriginal(disk);
     }
@@ -53,7 +62,7 @@ export async function install(target: Target, release: Release): Promise<string>
 }
 
 /** Like `install`, but never takes a node over, so it is safe to run on a whole fleet. */
-export async function update(target: Target, release: Release): Promise<string> {
+export async function update(target: InstallTarget, release: Release): Promise<string> {
   if (!(await isInCharge(target.disk))) throw notInstalled(unitName);
   await install(target, release);
   return `Updated ${layout.executable}. ${describeUnitState(target)}`;
@@ -70,30 +79,34 @@ export const notInstalled = (unit: string): StartError =>
  * Hands the node back to gardener-node-agent if it has one. Credentials and everything that a
  * config put on the node stay.
  */
-export async function uninstall(target: Target, force: boolean): Promise<string> {
+export async function uninstall(target: InstallTarget, force: boolean): Promise<string> {
   const { disk } = target;
   await removeTemporaries(disk);
-  const isActive = await isInCharge(disk);
-  if (!isActive && !(await disk.has(layout.executable))) {
+  const wasInCharge = await isInCharge(disk);
+  if (!wasInCharge && !(await disk.has(layout.executable))) {
     await forgetOriginal(disk);
     return 'The agent is not installed.';
   }
-  if (isActive && !force) await requireIdle(disk);
-  if (isActive || (await disk.has(layout.record))) {
-    const restore = await prepareOriginal(target, force);
-    // A pull can take minutes.
-    if (isActive && !force) await requireIdle(disk);
+
+  if (wasInCharge && !force) await requireIdle(disk);
+  if (wasInCharge || (await disk.has(layout.record))) {
+    const restore = await prepareRestore(target, force);
+    // Pulling the image can take minutes, in which the agent may have begun to apply a config.
+    if (wasInCharge && !force) await requireIdle(disk);
     await (restore === undefined ? removeUnit(target) : switchOver(target, restore));
   }
-  // gardener-node-agent may have had no unit to return to. Its executable is still not ours to
-  // delete.
-  if (await isEntryOurs(disk)) await mirror(disk, layout.savedOriginal, layout.entry);
+
+  // The entry still points to our executable if gardener-node-agent had no unit to restore. Its
+  // executable is put back anyway, because we must not delete it.
+  if (await isEntryOurs(disk)) await mirrorFile(disk, layout.savedOriginal, layout.entry);
   await forgetOriginal(disk);
+
   const warning = await target.leaveNode?.();
   await target.images?.removeMounts();
   await disk.remove(layout.state);
-  // Last, so that an interrupted run can be repeated.
+  // The executable is removed last, so that an interrupted run can be repeated.
   await disk.remove(layout.executable);
+
   const result = (await disk.has(layout.unit))
     ? `Handed the node back to gardener-node-agent. ${describeUnitState(target)}`
     : 'Removed the agent.';
@@ -101,10 +114,11 @@ export async function uninstall(target: Target, force: boolean): Promise<string>
 }
 
 /**
- * An older executable may not know all keys of the installed config, and a newer config may have
- * keys that are new.
+ * Moves the staged executable and config into place, in an order that leaves a working pair after
+ * each step. The executable goes first if it accepts the installed config, because the installed
+ * executable may not know all keys of the new config.
  */
-export async function switchFiles({ disk, check }: Target): Promise<void> {
+export async function switchFiles({ disk, check }: InstallTarget): Promise<void> {
   const isConfigFirst =
     !(await disk.has(layout.config)) ||
     (await check(staged.executable, layout.config)) !== undefined;
@@ -114,22 +128,25 @@ export async function switchFiles({ disk, check }: Target): Promise<void> {
   for (const file of order) await disk.hardLink(staged[file], layout[file]);
 }
 
-export async function stage({ disk, check }: Target, release: Release): Promise<void> {
+/** Writes the new executable and config under temporary names, and checks that they work. */
+export async function stage({ disk, check }: InstallTarget, release: Release): Promise<void> {
   const config = release.config ?? (await disk.text(layout.config));
-  if (config === undefined && (await originalConfigs(disk)).length === 0) {
+  if (config === undefined && (await listOriginalConfigs(disk)).length === 0) {
     throw new StartError('CONFIG_MISSING', {
       where: layout.originalState,
       detail: 'no gardener-node-agent configuration was found',
       help: 'name a config file with --config',
     });
   }
+
   await disk.write(staged.config, config ?? takeoverConfig, 0o600);
   await disk.copyExecutable(release.executable, staged.executable);
-  const complaint = await check(staged.executable, staged.config);
-  if (complaint !== undefined) {
+
+  const checkFailure = await check(staged.executable, staged.config);
+  if (checkFailure !== undefined) {
     throw new StartError('CHECK_FAILED', {
       where: layout.executable,
-      detail: `the new executable failed its check, so nothing was changed: ${complaint}`,
+      detail: `the new executable failed its check, so nothing was changed: ${checkFailure}`,
       help: 'check the config, and that programs may run from this directory',
     });
   }
@@ -140,16 +157,24 @@ async function forgetOriginal(disk: Disk): Promise<void> {
   await disk.remove(layout.savedOriginal);
 }
 
+/** Whether the unit of gardener-node-agent starts our agent, directly or through the link. */
 export const isInCharge = async (disk: Disk): Promise<boolean> =>
   (await isEntryOurs(disk)) || isOurUnit(await disk.text(layout.unit));
 
-export const describeUnitState = ({ services, service }: Target): string =>
-  `${service?.name ?? unitName} ${services === undefined ? 'starts at the next boot' : 'is running'}.`;
+export function describeUnitState({ services, service }: InstallTarget): string {
+  const state = services === undefined ? 'starts at the next boot' : 'is running';
+  return `${service?.name ?? unitName} ${state}.`;
+}
 
 /**
- * gardener-node-agent runs the OS update command as its child, and leaves no sign of that on disk.
+ * Throws if gardener-node-agent has a child process, which may be the OS update command. Nothing on
+ * disk shows whether that command is running.
  */
-async function requireOriginalIdle({ disk, services, findChildName }: Target): Promise<void> {
+async function requireOriginalIdle({
+  disk,
+  services,
+  findChildName,
+}: InstallTarget): Promise<void> {
   if (!(await disk.has(layout.entry)) || (await isInCharge(disk))) return;
   const pid = (await services?.process?.(unitName))?.mainPID;
   const command = pid ? await findChildName?.(pid) : undefined;
@@ -162,8 +187,9 @@ async function requireOriginalIdle({ disk, services, findChildName }: Target): P
   }
 }
 
+/** Throws if our own agent is in the middle of applying a config. */
 async function requireIdle(disk: Disk): Promise<void> {
-  if (isBusy(await disk.text(paths.journal))) {
+  if (hasUnfinishedRun(await disk.text(paths.journal))) {
     throw new StartError('UPDATE_IN_PROGRESS', {
       where: paths.journal,
       detail: 'the agent is in the middle of applying a config',
@@ -172,7 +198,7 @@ async function requireIdle(disk: Disk): Promise<void> {
   }
 }
 
-function isBusy(journal = '{}'): boolean {
+function hasUnfinishedRun(journal = '{}'): boolean {
   try {
     return (JSON.parse(journal) as Journal).run?.finished === false;
   } catch {

@@ -1,9 +1,10 @@
+// Defines where an installed agent keeps its files, and the systemd units that run it.
 import { dirname } from 'node:path';
 import { paths } from '@gardener-inplace/node-update';
 
 /**
- * The name of gardener-node-agent's unit, because that is the one that an operating system restores
- * after resetting /etc.
+ * On a Gardener node, our agent runs under the name of gardener-node-agent's unit, because that is
+ * the unit which the operating system restores after resetting /etc.
  */
 export const unitName = 'gardener-node-agent.service';
 
@@ -15,14 +16,17 @@ export const layout = {
   state,
   config: `${state}/agent.yaml`,
   unit: `${paths.units}/${unitName}`,
+  /** The link that makes systemd start the unit at boot. */
   enabled: `${paths.units}/multi-user.target.wants/${unitName}`,
   /**
-   * What gardenlet's unit starts; a link to our executable while it is installed. Garden Linux
-   * restores the unit with gardenlet's content, not with ours (gardener-extension-os-gardenlinux,
-   * etc-setup-hook.tpl.sh).
+   * The path that gardenlet's unit starts. While our agent is installed, it is a link to our
+   * executable, because Garden Linux restores the unit with gardenlet's content, not with ours
+   * (gardener-extension-os-gardenlinux, etc-setup-hook.tpl.sh).
    */
   entry: '/opt/bin/gardener-node-agent',
+  /** The directory with the config files of gardener-node-agent, "the original". */
   originalState: '/var/lib/gardener-node-agent',
+  /** Where `install` keeps the executable of gardener-node-agent for `uninstall`. */
   savedOriginal: '/opt/bin/gardener-node-agent.original',
   /**
    * Describes the saved original. Written first by `install` and removed once `uninstall` has
@@ -38,11 +42,13 @@ export const layout = {
 /** A unit that runs the agent. */
 export interface Service {
   readonly name: string;
+  /** The path of the unit file. */
   readonly unit: string;
+  /** The path of the link that makes systemd start the unit at boot. */
   readonly enabled: string;
   /**
-   * What an installation changes, in the order of a rollback: first what starts the executable,
-   * then the executable.
+   * The files that an installation changes, in the order in which a rollback restores them: the
+   * files that start the executable come before the executable.
    */
   readonly switched: readonly string[];
 }
@@ -84,7 +90,7 @@ export const isOurUnit = (content: string | undefined): boolean =>
   content?.includes(`\nExecStart=${layout.executable} `) === true;
 
 /**
- * Runs the OS update command outside the agent's unit. gardenlet's unit would kill it when the
- * agent restarts.
+ * The command prefix that runs the OS update command outside the agent's unit. Without it,
+ * gardenlet's unit would kill the command when the agent restarts.
  */
 export const ownScope = ['systemd-run', '--scope', '--quiet'] as const;

@@ -1,3 +1,4 @@
+// Removes the agent's annotations from its Node when the agent is uninstalled.
 import { marks } from '@gardener-inplace/api';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { messageOf } from '@gardener-inplace/node-update/internal';
@@ -8,7 +9,10 @@ import type { AgentConfig } from '../config/agent-config.js';
 import { withKubeconfig } from '../config/kubelet-kubeconfig.js';
 import { isFoundByLabel, openClient } from '../config/ports-from-config.js';
 
-const notes = [
+const deadlineMilliseconds = 15_000;
+
+/** The annotations that would go stale without the agent. */
+const agentAnnotations = [
   marks.agentProblems,
   marks.heldBack,
   marks.staging,
@@ -17,19 +21,25 @@ const notes = [
 ];
 
 /**
- * Removes the annotations that only this agent keeps current. The way back must not depend on the
- * API server, so a failure resolves to a warning for the user.
+ * Removes the annotations that only this agent keeps current. Uninstalling must work without the
+ * API server, so a failure resolves to a warning for the user. Success resolves to undefined.
  */
-export const leaveNode = (config: AgentConfig | undefined): Promise<string | undefined> =>
-  removeAnnotations(config).then(
-    () => undefined,
-    (error: unknown) =>
+export async function leaveNode(config: AgentConfig | undefined): Promise<string | undefined> {
+  try {
+    await removeAnnotations(config);
+    return undefined;
+  } catch (error) {
+    const removals = [...agentAnnotations, marks.attempt].map((key) => `${key}-`).join(' ');
+    return (
       `The agent's annotations may still be on the Node: ${messageOf(error)}\n` +
-      `  help: kubectl annotate node NAME ${[...notes, marks.attempt].map((key) => `${key}-`).join(' ')}`,
-  );
+      `  help: kubectl annotate node NAME ${removals}`
+    );
+  }
+}
 
 async function removeAnnotations(config: AgentConfig | undefined): Promise<void> {
   if (config === undefined) throw new Error('its config cannot be read');
+
   const nodeName = config.nodeName;
   const findByHostName = isFoundByLabel(config);
   const client = await openClient((await withKubeconfig(config)) ?? config, {
@@ -41,14 +51,21 @@ async function removeAnnotations(config: AgentConfig | undefined): Promise<void>
       nodeName,
       findByHostName,
       clock: systemClock,
-      signal: AbortSignal.timeout(15_000),
+      signal: AbortSignal.timeout(deadlineMilliseconds),
     });
     const node = (await api.getNode()) ?? {};
     const { labels, annotations } = node.metadata ?? {};
-    // A failed attempt tells the controller that the node may be half updated.
+
+    // The annotation of a failed attempt stays, because it tells the controller that the node may
+    // be half updated.
     const hasFailed =
       labels?.[marks.updateResult] === 'failed' || labels?.[marks.updateFailed] !== undefined;
-    const keys = [...notes, ...poolView(node, '').keys, ...(hasFailed ? [] : [marks.attempt])];
+    const keys = [
+      ...agentAnnotations,
+      ...poolView(node, '').keys,
+      ...(hasFailed ? [] : [marks.attempt]),
+    ];
+
     if (keys.some((key) => annotations?.[key] !== undefined)) {
       await api.patchNode({
         metadata: { annotations: Object.fromEntries(keys.map((key) => [key, null])) },

@@ -1,3 +1,5 @@
+// Saves gardener-node-agent, "the original", when our agent takes a node over, and restores it when
+// our agent is uninstalled.
 import { basename } from 'node:path';
 import type { Unit } from '@gardener-inplace/api';
 import { defineConfig, StartError } from '@gardener-inplace/kube-runtime';
@@ -6,21 +8,26 @@ import { messageOf, readConfig } from '@gardener-inplace/node-update/internal';
 import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
 import type { Disk } from './disk.js';
 import { isOurUnit, layout, unitName } from './layout.js';
-import type { Target } from './switch-over.js';
+import type { InstallTarget } from './switch-over.js';
 
-/** gardener-node-agent as `install` found it. */
-interface Saved {
+/** The content of `layout.record`: gardener-node-agent as `install` found it. */
+interface InstallationRecord {
   readonly format: 1;
   /** The image that its executable came from. */
   readonly image?: string | undefined;
+  /** The content of its unit file. */
   readonly unit?: string | undefined;
   readonly dropIns?: readonly string[] | undefined;
-  /** By file name. It reads `config-VERSION.yaml`, which the next Gardener version removes. */
+  /**
+   * The contents of its config files, by file name. They are saved because it reads
+   * `config-VERSION.yaml`, which the next Gardener version removes.
+   */
   readonly configs?: Readonly<Record<string, string>>;
 }
 
+/** Matches a name without a slash that does not begin with a dot. */
 const fileName = { type: 'string', pattern: '^[^/.][^/]*$' };
-const savedFormat = defineConfig<Saved>({
+const recordFormat = defineConfig<InstallationRecord>({
   type: 'object',
   required: ['format'],
   properties: {
@@ -33,62 +40,80 @@ const savedFormat = defineConfig<Saved>({
 });
 
 /** gardener-node-agent as the last applied OperatingSystemConfig describes it. */
-interface Described {
-  readonly source?: { readonly image: string; readonly filePathInImage: string } | undefined;
+interface ConfiguredOriginal {
+  readonly source?: ImageSource | undefined;
   readonly unit?: Unit | undefined;
 }
 
+interface ImageSource {
+  readonly image: string;
+  readonly filePathInImage: string;
+}
+
+/** Whether the path that gardenlet's unit starts is a link to our executable. */
 export const isEntryOurs = async (disk: Disk): Promise<boolean> =>
   (await disk.linkTarget(layout.entry)) === basename(layout.executable);
 
-export const originalConfigs = async (disk: Disk): Promise<readonly string[]> =>
+export const listOriginalConfigs = async (disk: Disk): Promise<readonly string[]> =>
   (await disk.list(layout.originalState)).filter((name) => /^config.*\.yaml$/.test(name));
 
-/** Keeps what `uninstall` needs. A later run never saves our own files in its place. */
+/**
+ * Saves the executable, unit and config files that `uninstall` needs. A repeated run never saves
+ * our own files in their place.
+ */
 export async function saveOriginal(disk: Disk): Promise<void> {
   const unit = await disk.text(layout.unit);
-  const isPresent =
+  const isOriginalInstalled =
     (await disk.has(layout.entry)) && !(await isEntryOurs(disk)) && !isOurUnit(unit);
-  if (!isPresent) {
-    return (await disk.has(layout.record)) ? undefined : writeSaved(disk, { format: 1 });
+  if (!isOriginalInstalled) {
+    if (!(await disk.has(layout.record))) await writeRecord(disk, { format: 1 });
+    return;
   }
-  const described = await describedOriginal(disk);
+
+  const configured = await readConfiguredOriginal(disk);
   const configs: Record<string, string> = {};
-  for (const name of await originalConfigs(disk)) {
+  for (const name of await listOriginalConfigs(disk)) {
     configs[name] = (await disk.text(`${layout.originalState}/${name}`)) ?? '';
   }
+
   await disk.hardLink(layout.entry, layout.savedOriginal);
-  await writeSaved(disk, {
+  await writeRecord(disk, {
     format: 1,
-    image: described.source?.image,
+    image: configured.source?.image,
     unit,
-    dropIns: described.unit?.dropIns?.map(({ name }) => name),
+    dropIns: configured.unit?.dropIns?.map(({ name }) => name),
     configs,
   });
 }
 
 /**
- * Gets the version of gardener-node-agent that the node should have by now. It would not update
- * itself, because it finds the current config applied. Resolves to the change that puts it in
- * place, or to undefined if this node has no such agent.
+ * Gets the version of gardener-node-agent that the node should have by now. An older version would
+ * not update itself, because it would find the current config already applied. Resolves to a
+ * function that puts gardener-node-agent in place, or to undefined if the node has none.
  *
  * @param force fall back to the saved version if the image cannot be pulled
  */
-export async function prepareOriginal(
-  target: Target,
+export async function prepareRestore(
+  target: InstallTarget,
   force: boolean,
 ): Promise<(() => Promise<void>) | undefined> {
   const { disk } = target;
-  const saved = await readSaved(disk);
-  const { source, unit } = await describedOriginal(disk);
-  const isCurrent =
+  const saved = await readRecord(disk);
+  const { source, unit } = await readConfiguredOriginal(disk);
+
+  const isSavedCurrent =
     source === undefined ||
     (source.image === saved.image && (await disk.has(layout.savedOriginal)));
-  const isPulled = !isCurrent && (await extractOriginalAgent(target, source, force));
-  if (isPulled) await writeSaved(disk, { ...saved, image: source.image, configs: {} });
-  const content = (isCurrent || isPulled ? unit?.content : undefined) ?? saved.unit;
+  const isPulled = !isSavedCurrent && (await extractOriginalAgent(target, source, force));
+  if (isPulled) await writeRecord(disk, { ...saved, image: source.image, configs: {} });
+
+  // The unit has to match the executable, so an outdated executable keeps its saved unit.
+  const hasConfiguredVersion = isSavedCurrent || isPulled;
+  const configuredUnitFile = hasConfiguredVersion ? unit?.content : undefined;
+  const unitFile = configuredUnitFile ?? saved.unit;
+
   if (!(await disk.has(layout.savedOriginal))) return undefined;
-  if (content === undefined && !force && !(await disk.has(layout.record))) {
+  if (unitFile === undefined && !force && !(await disk.has(layout.record))) {
     throw new StartError('RECORD_UNREADABLE', {
       where: layout.record,
       detail:
@@ -96,21 +121,28 @@ export async function prepareOriginal(
       help: 'let the agent apply a config first, or add --force to leave the node without any agent',
     });
   }
-  if (content === undefined) return undefined;
+  if (unitFile === undefined) return undefined;
+
+  // The saved config files belong to the saved version, not to a newly pulled one.
+  const configsToRestore = isPulled ? {} : (saved.configs ?? {});
   return async () => {
-    for (const [name, text] of Object.entries(isPulled ? {} : (saved.configs ?? {}))) {
+    for (const [name, text] of Object.entries(configsToRestore)) {
       const path = `${layout.originalState}/${name}`;
       if (!(await disk.has(path))) await disk.write(path, text, 0o600);
     }
     if (unit !== undefined) await writeDropIns(disk, unit, saved);
     await disk.hardLink(layout.savedOriginal, layout.entry);
-    await disk.write(layout.unit, content, 0o600);
+    await disk.write(layout.unit, unitFile, 0o600);
   };
 }
 
+/**
+ * Replaces the saved executable with the one from the image, and resolves to whether that worked.
+ * Without `force`, a failure is thrown instead.
+ */
 async function extractOriginalAgent(
-  { images }: Target,
-  source: NonNullable<Described['source']>,
+  { images }: InstallTarget,
+  source: ImageSource,
   force: boolean,
 ): Promise<boolean> {
   try {
@@ -130,16 +162,26 @@ async function extractOriginalAgent(
   }
 }
 
-async function writeDropIns(disk: Disk, { dropIns = [] }: Unit, saved: Saved): Promise<void> {
+/** Writes the unit's drop-ins, and removes the saved ones that the unit no longer has. */
+async function writeDropIns(
+  disk: Disk,
+  { dropIns = [] }: Unit,
+  saved: InstallationRecord,
+): Promise<void> {
   for (const { name, content } of dropIns) {
     await disk.write(`${layout.unit}.d/${name}`, content, 0o600);
   }
-  for (const old of saved.dropIns ?? []) {
-    if (!dropIns.some(({ name }) => name === old)) await disk.remove(`${layout.unit}.d/${old}`);
+  for (const savedName of saved.dropIns ?? []) {
+    if (!dropIns.some(({ name }) => name === savedName)) {
+      await disk.remove(`${layout.unit}.d/${savedName}`);
+    }
   }
 }
 
-async function describedOriginal(disk: Disk): Promise<Described> {
+/**
+ * Reads the last applied OperatingSystemConfig. The result is empty if it is missing or invalid.
+ */
+async function readConfiguredOriginal(disk: Disk): Promise<ConfiguredOriginal> {
   const text = (await disk.text(paths.foreignLastApplied)) ?? (await disk.text(paths.lastApplied));
   const config = text === undefined ? undefined : await readConfig(new TextEncoder().encode(text));
   if (config === undefined || 'code' in config) return {};
@@ -149,12 +191,12 @@ async function describedOriginal(disk: Disk): Promise<Described> {
   };
 }
 
-const writeSaved = (disk: Disk, saved: Saved): Promise<void> =>
+const writeRecord = (disk: Disk, saved: InstallationRecord): Promise<void> =>
   disk.write(layout.record, `${JSON.stringify(saved, undefined, 1)}\n`, 0o600);
 
-async function readSaved(disk: Disk): Promise<Saved> {
+async function readRecord(disk: Disk): Promise<InstallationRecord> {
   try {
-    return savedFormat.check(
+    return recordFormat.check(
       JSON.parse((await disk.text(layout.record)) ?? '{"format":1}'),
       layout.record,
     );

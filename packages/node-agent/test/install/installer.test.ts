@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { unitStatesFrom } from '../../src/adapters/unit-properties.js';
 import { readAgentConfig } from '../../src/index.js';
 import { install, uninstall, update } from '../../src/install/installer.js';
-import type { Target } from '../../src/install/switch-over.js';
+import type { InstallTarget } from '../../src/install/switch-over.js';
 import {
   agentConfig,
   applied,
@@ -205,26 +205,26 @@ describe('uninstall', () => {
 });
 
 describe('interrupted before any one of its changes', () => {
-  it.each<[string, () => Promise<Machine>, (target: Target, machine: Machine) => Promise<unknown>]>(
+  it.each<
+    [string, () => Promise<Machine>, (target: InstallTarget, machine: Machine) => Promise<unknown>]
+  >([
     [
-      [
-        'install',
-        async () => createMachine(shootNode('v1')),
-        (target, { release }) => install(target, release('ours 2')),
-      ],
-      [
-        'an upgrade',
-        () => installed('needs ours 2'),
-        (target, { release }) => update(target, release('ours 3', 'needs ours 3')),
-      ],
-      [
-        'a downgrade',
-        () => installed('needs ours 2'),
-        (target, { release }) => update(target, release('ours 1', 'needs ours 1')),
-      ],
-      ['uninstall', afterGardenerUpgrade, (target) => uninstall(target, false)],
+      'install',
+      async () => createMachine(shootNode('v1')),
+      (target, { release }) => install(target, release('ours 2')),
     ],
-  )(
+    [
+      'an upgrade',
+      () => installed('needs ours 2'),
+      (target, { release }) => update(target, release('ours 3', 'needs ours 3')),
+    ],
+    [
+      'a downgrade',
+      () => installed('needs ours 2'),
+      (target, { release }) => update(target, release('ours 1', 'needs ours 1')),
+    ],
+    ['uninstall', afterGardenerUpgrade, (target) => uninstall(target, false)],
+  ])(
     '%s leaves an agent that can start, and a second run completes it',
     async (_, prepare, command) => {
       const reference = await prepare();

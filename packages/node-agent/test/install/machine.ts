@@ -1,7 +1,7 @@
 import { basename, dirname, resolve } from 'node:path';
 import type { Disk } from '../../src/install/disk.js';
 import type { Release } from '../../src/install/installer.js';
-import type { Target } from '../../src/install/switch-over.js';
+import type { InstallTarget } from '../../src/install/switch-over.js';
 
 export const unit = '/etc/systemd/system/gardener-node-agent.service';
 export const entry = '/opt/bin/gardener-node-agent';
@@ -78,7 +78,7 @@ export function createMachine(initial: Record<string, string> = {}) {
   const started = (): string => read(/ExecStart=(\S+)/.exec(read(unit))![1]!);
   const state = { running: initial[entry], crashing: 'nothing', pid: 1, isRegistryUp: true };
   const idle = async (): Promise<void> => undefined;
-  const target: Target = {
+  const target: InstallTarget = {
     disk,
     sleep: idle,
     // Each version reads the configs of earlier ones.
@@ -121,9 +121,9 @@ export type Machine = ReturnType<typeof createMachine>;
  * if the command has fewer changes.
  */
 export function interrupt(
-  target: Target,
+  target: InstallTarget,
   at: number,
-  command: (target: Target) => Promise<unknown>,
+  command: (target: InstallTarget) => Promise<unknown>,
 ): Promise<boolean> {
   let changes = 0;
   return new Promise((resolve, reject) => {

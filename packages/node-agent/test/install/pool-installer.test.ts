@@ -7,7 +7,7 @@ import type { PoolJournal, PoolRun } from '@gardener-inplace/node-update/interna
 import type { Disk } from '../../src/install/disk.js';
 import { layout, poolService, unitContent } from '../../src/install/layout.js';
 import { installForPools, TryLater, uninstallForPools } from '../../src/install/pool-installer.js';
-import type { Target } from '../../src/install/switch-over.js';
+import type { InstallTarget } from '../../src/install/switch-over.js';
 import { usualWork } from '../../../node-update/test/pools/fixture.js';
 import { createMachine, interrupt, shootNode } from './machine.js';
 
@@ -34,7 +34,7 @@ function createPoolMachine(initial: Record<string, string> = {}) {
     crashing: 'nothing',
     jobs: [] as string[],
   };
-  const target: Target = {
+  const target: InstallTarget = {
     disk,
     service: poolService,
     images: undefined,
