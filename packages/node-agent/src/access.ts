@@ -1,3 +1,4 @@
+// Lists the RBAC rules that an agent on a Gardener node needs.
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
 
 /**
@@ -39,5 +40,5 @@ export const agentSecretAccess: readonly AccessRule[] = [
  * @example agentSecretAccessTo(['gardener-node-agent-pool-a', 'gardener-valitail']);
  */
 export const agentSecretAccessTo = (names: readonly string[]): readonly AccessRule[] =>
-  // Rules that list no name are rules about every Secret.
+  // RBAC treats a rule with empty `resourceNames` as a rule about every Secret.
   names.length === 0 ? [] : agentSecretAccess.map((rule) => ({ ...rule, resourceNames: names }));

@@ -1,3 +1,4 @@
+// Builds the Kubernetes objects that a cluster needs for its node agents.
 import {
   accessManifests,
   type ConfigProblem,
@@ -34,12 +35,7 @@ export interface AgentManifestOptions {
 
 const program = 'gardener-inplace-node-agent';
 
-const subject = { kind: 'Group', name: 'gardener.cloud:node-agents' } as const;
-
-const withoutEffect = (options: Readonly<Record<string, unknown>>): readonly ConfigProblem[] =>
-  Object.entries(options)
-    .filter(([, value]) => value !== undefined && [value].flat().length > 0)
-    .map(([path]) => ({ path, detail: 'does not apply to InPlacePools', help: 'leave it out' }));
+const agentGroup = { kind: 'Group', name: 'gardener.cloud:node-agents' } as const;
 
 const manifestOptionsFormat = defineConfig<AgentManifestOptions>(
   configTypes.object('Options of agentManifests.', {
@@ -48,19 +44,7 @@ const manifestOptionsFormat = defineConfig<AgentManifestOptions>(
     heartbeat: configTypes.boolean('Whether agents may write Leases in kube-system.'),
     inPlacePools: installerSchema,
   }),
-  ({ pools = [], secrets = [], heartbeat, inPlacePools }) => {
-    if (inPlacePools !== undefined) {
-      return [...installerProblems(inPlacePools), ...withoutEffect({ pools, secrets, heartbeat })];
-    }
-    if ([pools, secrets].flat().length > 0) return [];
-    return [
-      {
-        path: 'pools',
-        detail: 'is required',
-        help: 'list the worker pools that run this agent, so that it may read their Secrets',
-      },
-    ];
-  },
+  findOptionProblems,
 );
 
 /**
@@ -80,24 +64,62 @@ export function agentManifests(options: AgentManifestOptions): readonly Manifest
     inPlacePools,
   } = manifestOptionsFormat.check(options, 'agentManifests');
   if (inPlacePools !== undefined) return installerManifests(inPlacePools);
-  const names = [...pools.map((pool) => `gardener-node-agent-${pool}`), ...secrets];
+
+  const secretNames = [...pools.map((pool) => `gardener-node-agent-${pool}`), ...secrets];
   return [
-    ...accessManifests({ program, subject, rules: agentAccess }),
+    ...accessManifests({ program, subject: agentGroup, rules: agentAccess }),
     ...accessManifests({
       program,
-      subject,
+      subject: agentGroup,
       namespace: 'kube-system',
-      rules: [...agentSecretAccessTo(names), ...(heartbeat ? agentLeaseAccess : [])],
+      rules: [...agentSecretAccessTo(secretNames), ...(heartbeat ? agentLeaseAccess : [])],
     }),
-    ...(heartbeat ? leasePolicy() : []),
+    ...(heartbeat ? buildLeasePolicy() : []),
   ];
 }
 
+/** Checks the rules that the schema cannot express. The values may still have the wrong types. */
+function findOptionProblems({
+  pools = [],
+  secrets = [],
+  heartbeat,
+  inPlacePools,
+}: Readonly<Record<string, unknown>>): readonly ConfigProblem[] {
+  if (inPlacePools !== undefined) {
+    return [
+      ...installerProblems(inPlacePools),
+      ...refuseGardenerOptions({ pools, secrets, heartbeat }),
+    ];
+  }
+
+  if (isSet(pools) || isSet(secrets)) return [];
+  return [
+    {
+      path: 'pools',
+      detail: 'is required',
+      help: 'list the worker pools that run this agent, so that it may read their Secrets',
+    },
+  ];
+}
+
+function refuseGardenerOptions(
+  options: Readonly<Record<string, unknown>>,
+): readonly ConfigProblem[] {
+  return Object.entries(options)
+    .filter(([, value]) => isSet(value))
+    .map(([path]) => ({ path, detail: 'does not apply to InPlacePools', help: 'leave it out' }));
+}
+
+/** Whether an option has a value. An empty list counts as not set. */
+function isSet(value: unknown): boolean {
+  return Array.isArray(value) ? value.length > 0 : value !== undefined;
+}
+
 /**
- * RBAC has no patterns for names. Without this policy a node could take over every leader election
- * in `kube-system`.
+ * Builds the admission policy that limits agents to heartbeat Leases. RBAC cannot match names by
+ * prefix, so without the policy a node could take over every leader election in `kube-system`.
  */
-function leasePolicy(): readonly Manifest[] {
+function buildLeasePolicy(): readonly Manifest[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const metadata = () => ({
     name: `${program}-leases`,
@@ -115,7 +137,7 @@ function leasePolicy(): readonly Manifest[] {
     matchConditions: [
       {
         name: 'node-agents',
-        expression: `has(request.userInfo.groups) && '${subject.name}' in request.userInfo.groups`,
+        expression: `has(request.userInfo.groups) && '${agentGroup.name}' in request.userInfo.groups`,
       },
     ],
     validations: [
@@ -126,6 +148,7 @@ function leasePolicy(): readonly Manifest[] {
       },
     ],
   };
+
   const matchResources = {
     namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } },
   };

@@ -1,3 +1,4 @@
+// Describes the agent as a program for `runProgram`, which handles flags, logging and signals.
 import type { Program } from '@gardener-inplace/kube-runtime';
 import { program } from './adapters/kubeconfig-access.js';
 import type { AgentConfig } from './config/agent-config.js';
@@ -12,7 +13,8 @@ export const agentProgram = (version: string): Program<AgentConfig> => ({
     "Applies the pool's OperatingSystemConfig to this node, and updates the node in place once it is drained.",
   readConfig: readAgentConfigFile,
   logFields: ({ nodeName }) => ({ component: 'node-agent', node: nodeName }),
-  // As in gardener-node-agent. A systemd job may take longer; the next process picks up its result.
+  // gardener-node-agent has the same limit. If a systemd job takes longer, the next process picks
+  // up its result.
   shutdownMilliseconds: 5000,
   run: runFromConfig,
 });

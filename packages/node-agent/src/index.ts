@@ -88,10 +88,7 @@ export {
 } from './adapters/kubeconfig-access.js';
 export { systemClock } from './adapters/system-clock.js';
 export type { AgentConfig } from './config/agent-config.js';
-export {
-  agentConfigSchema,
-  readAgentConfig,
-  type ConfigReading,
-} from './config/read-agent-config.js';
+export { agentConfigSchema } from './config/config-schema.js';
+export { readAgentConfig, type ConfigReading } from './config/read-agent-config.js';
 export { agentManifests, type AgentManifestOptions } from './agent-manifests.js';
 export type { InstallerOptions } from './installer-manifests.js';

@@ -1,3 +1,5 @@
+// Builds the DaemonSet that installs the agent for InPlacePools on every node, and the agent's
+// role.
 import { isRecord, marks, resources } from '@gardener-inplace/api';
 import {
   accessManifests,
@@ -43,19 +45,25 @@ const buildConfigFile = (config: object = {}): object => ({
   inPlacePools: true,
 });
 
-/** The problems of `config`, so that a mistake shows before it reaches every node. */
+/**
+ * Checks the option `config` as the agent will, so that a mistake shows before it reaches every
+ * node.
+ */
 export function installerProblems(options: unknown): readonly ConfigProblem[] {
   const config = isRecord(options) && isRecord(options['config']) ? options['config'] : {};
   const reading = readAgentConfig(buildConfigFile(config));
-  return [
-    ...(reading.ok ? [] : reading.problems),
-    ...('nodeName' in config
-      ? [{ path: 'nodeName', detail: 'is set by the DaemonSet', help: 'leave it out' }]
-      : []),
-  ].map((problem) => ({ ...problem, path: `inPlacePools.config.${problem.path}` }));
+
+  const problems = reading.ok ? [] : [...reading.problems];
+  if ('nodeName' in config) {
+    problems.push({ path: 'nodeName', detail: 'is set by the DaemonSet', help: 'leave it out' });
+  }
+  return problems.map((problem) => ({ ...problem, path: `inPlacePools.config.${problem.path}` }));
 }
 
-/** The agent uses the kubelet's credentials, which lack only the right to read pools. */
+/**
+ * Builds the DaemonSet, and a role that lets kubelets read InPlacePools. The agent uses the
+ * kubelet's credentials, which have all other rights that it needs.
+ */
 export function installerManifests(options: InstallerOptions): readonly Manifest[] {
   const labels = { 'app.kubernetes.io/name': program };
   const { group, plural } = resources.inPlacePools;
@@ -83,8 +91,8 @@ export function installerManifests(options: InstallerOptions): readonly Manifest
 const outsideGardener = { matchExpressions: [{ key: marks.pool, operator: 'DoesNotExist' }] };
 
 /**
- * An init container installs, so the pod is ready only afterwards, and what keeps running has no
- * privileges.
+ * Builds the installer's pod. An init container does the work, so the pod becomes ready only after
+ * the installation, and the container that keeps running needs no privileges.
  */
 function buildPodSpec({ image, config, uninstall = false }: InstallerOptions): object {
   const installer = {
@@ -93,14 +101,14 @@ function buildPodSpec({ image, config, uninstall = false }: InstallerOptions): o
     command: ['node', '/app/install-agent.mjs', uninstall ? 'uninstall' : 'install'],
     env: [
       { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
-      // The kubelet would expand $(NAME) and $$.
       {
+        // Each `$` is written as a JSON escape, because the kubelet would expand $(NAME) and $$.
         name: 'AGENT_CONFIG',
         value: JSON.stringify(buildConfigFile(config)).replaceAll('$', '\\u0024'),
       },
     ],
-    // An init container's request counts for as long as the pod exists, so it is that of the idle
-    // one.
+    // The scheduler counts an init container's request for as long as the pod exists, so the
+    // installer requests no more than the idle container.
     resources: { requests: { cpu: '1m', memory: '8Mi' } },
     securityContext: {
       privileged: true,
@@ -111,6 +119,7 @@ function buildPodSpec({ image, config, uninstall = false }: InstallerOptions): o
     terminationMessagePolicy: 'FallbackToLogsOnError',
     volumeMounts: [{ name: 'work', mountPath: '/scratch' }],
   };
+
   const idle = {
     name: 'idle',
     image,
@@ -124,6 +133,7 @@ function buildPodSpec({ image, config, uninstall = false }: InstallerOptions): o
       seccompProfile: { type: 'RuntimeDefault' },
     },
   };
+
   return {
     automountServiceAccountToken: false,
     hostPID: true,

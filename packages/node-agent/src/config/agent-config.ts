@@ -1,3 +1,4 @@
+// Defines the agent's config after defaults are filled in, and the keys that `inPlacePools` allows.
 import { isRecord } from '@gardener-inplace/api';
 import type { ConfigProblem } from '@gardener-inplace/kube-runtime';
 import type { Timeouts, TokenFile } from '@gardener-inplace/node-update';
@@ -87,6 +88,7 @@ export const defaultHealth = {
   restartAfter: 60_000,
 };
 
+/** The keys that have an effect with `inPlacePools`. */
 const poolModeKeys = [
   'inPlacePools',
   'nodeName',
@@ -106,16 +108,21 @@ const poolModeKeys = [
 ];
 
 /**
- * With `inPlacePools`, the keys that concern an OperatingSystemConfig would be ignored, so they are
- * refused.
+ * Reports every key that an agent with `inPlacePools` would silently ignore, because the key
+ * concerns an OperatingSystemConfig.
  */
 export function poolModeProblems(
   file: Readonly<Record<string, unknown>>,
 ): readonly ConfigProblem[] {
   if (file['inPlacePools'] !== true) return [];
-  const keysOf = (section: unknown): string[] =>
-    isRecord(section) ? Object.keys(section).filter((key) => section[key] !== undefined) : [];
-  return [...keysOf(file), ...keysOf(file['timeouts']).map((key) => `timeouts.${key}`)]
+
+  const timeoutPaths = listDefinedKeys(file['timeouts']).map((key) => `timeouts.${key}`);
+  return [...listDefinedKeys(file), ...timeoutPaths]
     .filter((path) => !poolModeKeys.includes(path))
     .map((path) => ({ path, detail: 'has no effect with inPlacePools', help: 'remove it' }));
+}
+
+function listDefinedKeys(section: unknown): readonly string[] {
+  if (!isRecord(section)) return [];
+  return Object.keys(section).filter((key) => section[key] !== undefined);
 }

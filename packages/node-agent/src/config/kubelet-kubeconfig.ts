@@ -1,12 +1,15 @@
-// Where distributions keep the kubelet's kubeconfig, which an agent for InPlacePools uses.
+// Finds the kubelet's kubeconfig, which an agent for InPlacePools uses as its own. Each Kubernetes
+// distribution keeps that file in a different place.
 import { exists } from '@gardener-inplace/node-update/internal';
 import { createRootedFiles } from '../adapters/rooted-files.js';
 import type { AgentConfig } from './agent-config.js';
 
-/** The default of the manifests and the chart. */
+/**
+ * Where kubeadm puts the kubelet's kubeconfig. The manifests and the chart use it as the default.
+ */
 export const kubeadmKubeconfig = '/etc/kubernetes/kubelet.conf';
 
-const usual = [
+const kubeletKubeconfigs = [
   kubeadmKubeconfig,
   '/var/lib/rancher/k3s/agent/kubelet.kubeconfig',
   '/var/lib/rancher/rke2/agent/kubelet.kubeconfig',
@@ -16,20 +19,20 @@ const usual = [
 ];
 
 /**
- * With `inPlacePools`, the default path means any of the usual locations. Any other path is used as
- * it is.
+ * Lists the paths at which to look for the kubeconfig. With `inPlacePools`, kubeadm's path stands
+ * for the paths of all known distributions. Any other path is used as it is.
  */
 export const listKubeconfigPaths = ({
   kubeconfig,
   inPlacePools,
 }: AgentConfig): readonly string[] => {
-  if (inPlacePools === true && kubeconfig === kubeadmKubeconfig) return usual;
+  if (inPlacePools === true && kubeconfig === kubeadmKubeconfig) return kubeletKubeconfigs;
   return kubeconfig === undefined ? [] : [kubeconfig];
 };
 
 /**
- * The config with the path that exists on this host. Undefined if it has a `kubeconfig`, and none
- * does.
+ * Returns the config with `kubeconfig` set to the first of its possible paths that exists, or
+ * undefined if none exists. A config without `kubeconfig` is returned unchanged.
  */
 export async function withKubeconfig(config: AgentConfig): Promise<AgentConfig | undefined> {
   const files = createRootedFiles(config.root);

@@ -1,3 +1,5 @@
+// Runs the agent with `inPlacePools: true`. It then uses the kubelet's credentials and runs the
+// commands of InPlacePools, instead of applying an OperatingSystemConfig.
 import { dirname } from 'node:path';
 import {
   type ClosableKubeClient,
@@ -27,32 +29,41 @@ import { withKubeconfig } from './kubelet-kubeconfig.js';
 import { openClient } from './ports-from-config.js';
 import type { RunningProgram } from './start-periodic-tasks.js';
 
+/** An open client, and the config with everything that was found out while connecting. */
+export interface Connection {
+  readonly client: ClosableKubeClient;
+  readonly config: AgentConfig;
+}
+
+const maximumLoggedLineLength = 2000;
+
 /**
- * The kubelet writes its kubeconfig only when the node joins. Resolves to nothing after the signal.
+ * Opens a client with the kubelet's kubeconfig. It waits for that file, which the kubelet writes
+ * only when the node joins the cluster. Resolves to undefined if the signal aborts first.
  */
-export async function awaitClient(
+export async function awaitConnection(
   context: ProgramContext<AgentConfig>,
-): Promise<readonly [ClosableKubeClient, AgentConfig] | []> {
+): Promise<Connection | undefined> {
   const { clientOptions, log, signal, defer } = context;
-  let logged: string | undefined;
+  let lastLoggedError: string | undefined;
   while (!signal.aborted) {
     const config = (await withKubeconfig(context.config)) ?? context.config;
     try {
       const client = await openClient(config, clientOptions);
       defer('client', () => client.close());
-      return [client, config];
+      return { client, config };
     } catch (error) {
       if (!isKubeError(error) || config.server !== undefined) throw error;
-      if (error.message !== logged) {
+      if (error.message !== lastLoggedError) {
         log.info({ path: config.kubeconfig, detail: error.message }, 'waiting for the kubeconfig');
       }
-      logged = error.message;
+      lastLoggedError = error.message;
       await systemClock
         .sleep(2 * (config.timeouts.poll ?? defaultTimeouts.poll), signal)
         .catch(() => undefined);
     }
   }
-  return [];
+  return undefined;
 }
 
 /**
@@ -63,37 +74,46 @@ export async function obeyPools(program: RunningProgram, restart: () => void): P
   const { config, ports, signal } = program;
   const { root, nodeName, kubeconfig, findByHostName } = config;
   const timeouts = { ...defaultTimeouts, ...config.timeouts };
-  // The client follows certificate files by itself, but not a new server or an embedded
-  // certificate.
-  const access = async () => kubeconfig && readText(ports.files, kubeconfig);
-  const first = await access();
-  const identity = async (): Promise<void> => {
+
+  // The client reloads certificate files by itself. A new server or a new embedded certificate in
+  // the kubeconfig takes effect only after a restart.
+  const readKubeconfig = async () => kubeconfig && readText(ports.files, kubeconfig);
+  const initialKubeconfig = await readKubeconfig();
+  const restartIfIdentityChanged = async (): Promise<void> => {
     const isRenamed =
       findByHostName === true && (await ports.host.hostname()).toLowerCase() !== nodeName;
-    if (isRenamed || ((await access()) ?? first) !== first) restart();
+    if (isRenamed) return restart();
+
+    const currentKubeconfig = await readKubeconfig();
+    if (currentKubeconfig !== undefined && currentKubeconfig !== initialKubeconfig) restart();
   };
   await Promise.all([
     repeat('disk', () => checkDisk(root, dirname(paths.journal)), defaultHealth.interval, program),
-    repeat('identity', identity, defaultHealth.interval, program),
-    runPoolAgent({ ports: poolPorts(program), nodeName, timeouts, signal }),
+    repeat('identity', restartIfIdentityChanged, defaultHealth.interval, program),
+    runPoolAgent({ ports: createPoolPorts(program), nodeName, timeouts, signal }),
   ]);
 }
 
-function poolPorts({ config, client, ports, signal }: RunningProgram): PoolPorts {
+function createPoolPorts({ config, client, ports, signal }: RunningProgram): PoolPorts {
   const { root, systemctl = ['systemctl'], commandPrefix = [], kubeletHealthURL } = config;
-  const state = dirname(paths.journal);
-  const files = {
+  const stateDirectory = dirname(paths.journal);
+  const upToDateFiles = {
     ...paths,
-    commandOutput: `${state}/up-to-date.log`,
-    commandTrace: `${state}/start-of-up-to-date.log`,
+    commandOutput: `${stateDirectory}/up-to-date.log`,
+    commandTrace: `${stateDirectory}/start-of-up-to-date.log`,
   };
+
   const onLine = (line: string): void =>
-    ports.logger.info({ output: errorDetail(line).slice(0, 2000) }, 'output of the command');
-  const ask = (verb: string) =>
+    ports.logger.info(
+      { output: errorDetail(line).slice(0, maximumLoggedLineLength) },
+      'output of the command',
+    );
+  const runSystemctl = (verb: string) =>
     execute(systemctl, [verb], {
       deadlineMilliseconds: 60_000,
       environment: { INPLACE_ROOT: root },
     });
+
   return {
     ...ports,
     commands: createRunnerWith(paths, {
@@ -104,7 +124,7 @@ function poolPorts({ config, client, ports, signal }: RunningProgram): PoolPorts
     }),
     // Below another root, this machine's kubelet is not the node's.
     kubelet: root === '/' || kubeletHealthURL !== undefined ? ports.kubelet : undefined,
-    questions: createRunnerWith(files, {
+    questions: createRunnerWith(upToDateFiles, {
       root,
       prefix: commandPrefix,
       supervise: false,
@@ -112,11 +132,12 @@ function poolPorts({ config, client, ports, signal }: RunningProgram): PoolPorts
     }),
     listPools: createPoolList(client, signal),
     reboot: async () => {
-      await ask('reboot');
+      await runSystemctl('reboot');
     },
-    // It prints the state, and fails unless that is `running`.
+    // `is-system-running` exits with an error unless the state is `running`, so the state is read
+    // from the end of the error message.
     isStopping: async () =>
-      /\bstopping$/.test((await ask('is-system-running').catch(messageOf)).trim()),
+      /\bstopping$/.test((await runSystemctl('is-system-running').catch(messageOf)).trim()),
     unlessInstalling: async (work) => {
       const lock = await acquireAgentLock(await belowRoot(root, layout.runtime, 'itself'));
       if (!lock.isHeld) return false;

@@ -1,3 +1,4 @@
+// Creates the adapters and the API client that the agent's config describes.
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import {
@@ -32,6 +33,7 @@ import { createSystemctl } from '../adapters/systemctl.js';
 import type { AgentConfig } from './agent-config.js';
 import { gardenerAuthorities, readGardenerConfig } from './gardener-config.js';
 
+/** The agent's ports, with the list of problems that it publishes on its Node. */
 export interface ProgramPorts extends SharedPorts {
   readonly problems: ProblemList;
 }
@@ -55,6 +57,11 @@ export function portsFromConfig(
     problems,
     logger,
   });
+
+  // Below another root, this machine's containerd is not the node's.
+  const hasContainerd = root === '/' || config.containerd !== undefined;
+  const probesRegistries = config.probeRegistries ?? root === '/';
+
   return {
     files,
     api,
@@ -75,13 +82,13 @@ export function portsFromConfig(
       ...(bootIdPath !== undefined && { bootIdPath }),
     }),
     kubelet: createKubeletProbe(config.kubeletHealthURL),
-    images: namingTheImage(
+    images: withPullProblems(
       createContainerdImages({ root, ...(config.ctr && { program: config.ctr }) }),
     ),
-    ...((root === '/' || config.containerd !== undefined) && {
+    ...(hasContainerd && {
       containerd: createContainerdProgram(root, config.containerd),
     }),
-    ...((config.probeRegistries ?? root === '/') && { registries: createRegistryProbe(files) }),
+    ...(probesRegistries && { registries: createRegistryProbe(files) }),
     tokens: createTokenKeeper(config.tokens, () => readGardenerConfig(root), {
       api,
       files,
@@ -96,7 +103,7 @@ export function portsFromConfig(
   };
 }
 
-/** What a new machine needs to get its first kubeconfig. */
+/** Creates the ports that a new machine needs to get its first kubeconfig. */
 export const portsWithoutClient = ({ root, nodeName }: AgentConfig, logger: Logger) => ({
   files: createRootedFiles(root),
   access: createKubeconfigAccess({ root, nodeName, clock: systemClock }),
@@ -105,11 +112,15 @@ export const portsWithoutClient = ({ root, nodeName }: AgentConfig, logger: Logg
   logger,
 });
 
-/** A kubelet may read its Node only by name. */
+/**
+ * Whether the agent finds its Node by the label `kubernetes.io/hostname`. An agent for InPlacePools
+ * never does: it has the kubelet's credentials, which may read the Node only by name.
+ */
 export const isFoundByLabel = ({ findByHostName, inPlacePools }: AgentConfig): boolean =>
   findByHostName === true && inPlacePools !== true;
 
-const namingTheImage = (images: ImageExtractor): ImageExtractor => ({
+/** Wraps the extractor so that a failure becomes `IMAGE_PULL_FAILED` and names the image. */
+const withPullProblems = (images: ImageExtractor): ImageExtractor => ({
   ...images,
   extract: (file, signal) =>
     images.extract(file, signal).catch((cause: unknown) => {
@@ -122,18 +133,19 @@ const namingTheImage = (images: ImageExtractor): ImageExtractor => ({
     }),
 });
 
+/** Creates a client for the config's `server`, or else from its `kubeconfig`. */
 export async function openClient(
   { root, kubeconfig = '', server }: AgentConfig,
   options: KubeClientOptions,
 ): Promise<ClosableKubeClient> {
   if (server !== undefined) return createKubeClient({ server: { url: server }, ...options });
+
   const path = await belowRoot(root, kubeconfig, 'followed');
-  // By its path where that will do: the client's errors name it.
+  // The client gets the path instead of the content whenever possible, so that its errors name the
+  // file. Below another root, the paths inside the kubeconfig have to be rewritten first.
   const text = root === '/' ? undefined : await readFile(path, 'utf8').catch(() => undefined);
-  return openKubeconfig(
-    text === undefined
-      ? { path }
-      : { text: await kubeconfigBelowRoot(root, text, dirname(resolve('/', kubeconfig))) },
-    options,
-  );
+  if (text === undefined) return openKubeconfig({ path }, options);
+
+  const directory = dirname(resolve('/', kubeconfig));
+  return openKubeconfig({ text: await kubeconfigBelowRoot(root, text, directory) }, options);
 }

@@ -1,3 +1,5 @@
+// Runs the agent's process: connects to the API server, takes the node's lock, and then either
+// applies OperatingSystemConfigs or obeys InPlacePools.
 import { dirname } from 'node:path';
 import {
   type ClosableKubeClient,
@@ -22,21 +24,25 @@ import { removeImageMounts } from '../adapters/containerd-images.js';
 import { systemClock } from '../adapters/system-clock.js';
 import type { AgentConfig } from './agent-config.js';
 import { readGardenerConfig } from './gardener-config.js';
-import { awaitClient, obeyPools } from './pool-mode.js';
+import { awaitConnection, type Connection, obeyPools } from './pool-mode.js';
 import { openClient, portsFromConfig, portsWithoutClient } from './ports-from-config.js';
 import { buildSettings } from './build-settings.js';
 import { type RunningProgram, startPeriodicTasks, startReporting } from './start-periodic-tasks.js';
 
 /** Runs the agent until the signal aborts, or until it asks to be restarted. */
 export async function runFromConfig(context: ProgramContext<AgentConfig>): Promise<void> {
+  const connection =
+    context.config.inPlacePools === true
+      ? await awaitConnection(context)
+      : await bootstrapAndConnect(context);
+  if (connection !== undefined) await runConnected(context, connection);
+}
+
+async function runConnected(
+  context: ProgramContext<AgentConfig>,
+  { client, config }: Connection,
+): Promise<void> {
   const { log } = context;
-  const isForPools = context.config.inPlacePools === true;
-  const given = isForPools ? context.config : await bootstrap(context);
-  if (context.signal.aborted) return;
-  const [client, config = given] = isForPools
-    ? await awaitClient(context)
-    : [await connect(context)];
-  if (client === undefined) return;
   const { signal, end } = linkedSignal(context.signal);
   const changes = createNotifier();
   const ports = portsFromConfig(
@@ -47,24 +53,33 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
     createProblemList(systemClock, changes.notify),
   );
   const program = { config, client, ports, signal };
+
+  // Reporting starts after the lock is taken, or earlier if a disk problem prevents taking it.
   let reporting: Promise<unknown> | undefined;
-  const report = (): void => {
+  const ensureReporting = (): void => {
     reporting ??= startReporting(program, changes);
   };
+
   let periodicTasks: Promise<unknown> | undefined;
   let release: (() => Promise<void>) | undefined;
   try {
-    release = await takeLock(program, report);
+    release = await takeLock(program, ensureReporting);
     if (release === undefined) return;
     log.info({ root: config.root, probes: await context.serveProbes() }, 'node agent started');
-    report();
-    if (!isForPools) periodicTasks = startPeriodicTasks(program, end);
-    await (isForPools ? obeyPools(program, end) : applyConfigs(program));
+    ensureReporting();
+
+    if (config.inPlacePools === true) {
+      await obeyPools(program, end);
+    } else {
+      periodicTasks = startPeriodicTasks(program, end);
+      await applyConfigs(program);
+    }
     log.info({ end: context.signal.aborted ? 'stopped' : 'restart' }, 'node agent ended');
   } finally {
     end();
     await Promise.all([reporting, periodicTasks]);
-    // A lock that stays on a read-only disk names a dead process, and blocks no one.
+    // Failing to remove the lock, as on a read-only disk, is harmless. The lock then names a dead
+    // process, so the next agent can take it.
     await release?.().catch((error: unknown) =>
       log.error({ detail: messageOf(error) }, 'cannot remove the lock'),
     );
@@ -72,43 +87,57 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
 }
 
 async function applyConfigs({ config, ports, signal }: RunningProgram): Promise<void> {
-  await removeImageMounts({ root: config.root, ...(config.ctr && { program: config.ctr }) }).catch(
-    (error: unknown) =>
-      ports.logger.error(
-        { detail: messageOf(error) },
-        'cannot remove the image mounts of an earlier process',
-      ),
+  const imageOptions = { root: config.root, ...(config.ctr && { program: config.ctr }) };
+  await removeImageMounts(imageOptions).catch((error: unknown) =>
+    ports.logger.error(
+      { detail: messageOf(error) },
+      'cannot remove the image mounts of an earlier process',
+    ),
   );
   await runNodeAgent({ ports, ...buildSettings(config), timeouts: config.timeouts, signal });
 }
 
+/** Connects an agent on a Gardener node. Resolves to undefined if the signal aborts first. */
+async function bootstrapAndConnect(
+  context: ProgramContext<AgentConfig>,
+): Promise<Connection | undefined> {
+  const config = await bootstrap(context);
+  if (context.signal.aborted) return undefined;
+  return { client: await connect(context), config };
+}
+
 /**
- * Fills in what Gardener's config file says, and gets a new machine its kubeconfig. From then on
- * that kubeconfig names the API server.
+ * Completes the agent's config from Gardener's config file, and writes the first kubeconfig of a
+ * new machine. The result does not get Gardener's `apiServer`, because from then on the kubeconfig
+ * names the API server.
  */
 async function bootstrap({
-  config: own,
+  config: agentConfig,
   log,
   signal,
 }: ProgramContext<AgentConfig>): Promise<AgentConfig> {
-  const gardeners = await readGardenerConfig(own.root).catch((error: unknown): undefined => {
-    log.error({ detail: messageOf(error) }, "cannot read Gardener's config file");
-  });
+  const gardenerConfig = await readGardenerConfig(agentConfig.root).catch(
+    (error: unknown): undefined => {
+      log.error({ detail: messageOf(error) }, "cannot read Gardener's config file");
+    },
+  );
   const config = {
-    ...own,
-    secretName: own.secretName ?? gardeners?.secretName,
-    clusterCA: own.clusterCA ?? gardeners?.clusterCA,
+    ...agentConfig,
+    secretName: agentConfig.secretName ?? gardenerConfig?.secretName,
+    clusterCA: agentConfig.clusterCA ?? gardenerConfig?.clusterCA,
   };
   if (config.kubeconfig === undefined) return config;
+
   const settings = {
     ...defaultSettings,
-    ...buildSettings({ ...config, apiServer: own.apiServer ?? gardeners?.apiServer }),
+    ...buildSettings({ ...config, apiServer: agentConfig.apiServer ?? gardenerConfig?.apiServer }),
     timeouts: { ...defaultTimeouts, ...config.timeouts },
   };
   await writeFirstKubeconfig({ ports: portsWithoutClient(config, log), settings, signal });
   return config;
 }
 
+/** Opens the client. A kubeconfig or server that cannot be used is reported as a config error. */
 async function connect({
   config,
   configFile,
@@ -135,12 +164,12 @@ async function connect({
 }
 
 /**
- * Resolves to the lock's release, or to `undefined` after the signal. On a full or read-only disk
- * it reports that, and waits.
+ * Takes the agent's lock, and resolves to the function that releases it. If the disk is full or
+ * read-only, it reports that and keeps trying. Resolves to undefined if the signal aborts first.
  */
 async function takeLock(
   { config, ports, signal }: RunningProgram,
-  report: () => void,
+  ensureReporting: () => void,
 ): Promise<(() => Promise<void>) | undefined> {
   for (let tries = 0; !signal.aborted; tries += 1) {
     try {
@@ -155,9 +184,10 @@ async function takeLock(
     } catch (error) {
       const problem = diskProblem(error);
       if (problem === undefined) throw error;
+
       if (tries === 0) ports.logger.error({ ...problem }, 'waiting for a writable disk');
       ports.problems.report('lock', new ProblemError({ ...problem, place: dirname(paths.lock) }));
-      report();
+      ensureReporting();
       await ports.clock
         .sleep(config.timeouts.poll ?? defaultTimeouts.poll, signal)
         .catch(() => undefined);

@@ -1,3 +1,5 @@
+// Starts the tasks that repeat beside the agent's main loop, such as the heartbeat and the health
+// checks of the kubelet and containerd.
 import { dirname } from 'node:path';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import { paths } from '@gardener-inplace/node-update';
@@ -14,6 +16,7 @@ import { type AgentConfig, defaultHealth } from './agent-config.js';
 import type { ProgramPorts } from './ports-from-config.js';
 import { buildSettings } from './build-settings.js';
 
+/** What the parts of a connected agent share. The signal ends them all. */
 export interface RunningProgram {
   readonly config: AgentConfig;
   readonly client: KubeClient;
@@ -28,12 +31,12 @@ export interface RunningProgram {
 export function startReporting(program: RunningProgram, changes: Notifier): Promise<unknown> {
   const { config, client, ports } = program;
   const health = { ...defaultHealth, ...config.health };
-  return Promise.all([
-    publishProblems(ports.problems, changes, program),
-    ...(health.heartbeat && config.inPlacePools !== true
-      ? [repeat('heartbeat', heartbeat(client, program), heartbeatInterval, program)]
-      : []),
-  ]);
+
+  const tasks = [publishProblems(ports.problems, changes, program)];
+  if (health.heartbeat && config.inPlacePools !== true) {
+    tasks.push(repeat('heartbeat', heartbeat(client, program), heartbeatInterval, program));
+  }
+  return Promise.all(tasks);
 }
 
 /** Starts the periodic tasks on the host. Resolves once the signal has ended them. */
