@@ -1,3 +1,7 @@
+// The entry `@gardener-inplace/validation/rules`. It exports single rules, for callers that pass
+// only some of them to `runRules` and want to leave the others out of their bundle. These names are
+// public API: add to them, but do not rename or remove one.
+
 export {
   kubernetesOverrides,
   minimumWithinReach,

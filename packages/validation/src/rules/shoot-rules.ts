@@ -1,3 +1,7 @@
+// Lists the rules for Shoots in the order in which they run. Rules are grouped into blocks. When a
+// rule with `decisive: true` fails, the rest of its block is skipped, but the next block still
+// runs.
+
 import type { ProfileAdmission } from '../model/admission.js';
 import type { ShootState, ShootUpdate } from '../model/shoot-update.js';
 import type { Block } from '../rule.js';
@@ -143,7 +147,7 @@ const poolRules: Block<ShootState> = [
   nodeCABundle,
 ];
 
-/** Kubelet settings, and what the Shoot as a whole may set. */
+/** Rules for the kubelet settings and for fields that apply to the whole Shoot. */
 const settingRules: Block<ShootState> = [
   kubeletValues,
   kubeletSwap,
@@ -215,7 +219,10 @@ export const shootUpdateRules: readonly Block<ShootUpdate>[] = [
   pendingLockRules,
 ];
 
-/** A Shoot against the CloudProfile it chooses from. Gardener: plugin/pkg/shoot/validator. */
+/**
+ * The rules that check a Shoot against its CloudProfile. They follow Gardener's
+ * plugin/pkg/shoot/validator.
+ */
 export const admissionRules: readonly Block<ProfileAdmission>[] = [
   [readable, oneVocabulary],
   [

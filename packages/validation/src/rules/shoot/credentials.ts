@@ -1,3 +1,6 @@
+// Rules for the credentials of a Shoot: the binding to its cloud provider account, and the rotation
+// of its certificate authorities and keys.
+
 import { memberAt, textsOf } from '../../model/input.js';
 import {
   effectiveOperations,
@@ -10,7 +13,7 @@ import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
 import { isSelfHosted, type ShootView } from '../../model/shoot.js';
 import { isKnownBelow134 } from '../../model/versions.js';
 import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../rule.js';
-import { collect, parseSeconds, stringAt } from '../field-checks.js';
+import { collect, parseSeconds, stringAt, type Findings } from '../field-checks.js';
 
 const secretBindingPath = fieldPath('spec', 'secretBindingName');
 
@@ -21,13 +24,14 @@ export const oneBinding: Rule<ShootState> = {
   condition: 'Forbidden at secretBindingName when a hosted Shoot with workers sets both.',
   source: 'ValidateShootSpec',
   messages: { 'V-SHOOT-58': 'cannot be set together with credentialsBindingName: remove it' },
-  check: ({ shoot }) =>
-    stringAt(shoot.spec, 'secretBindingName') &&
-    stringAt(shoot.spec, 'credentialsBindingName') &&
-    shoot.pools.length > 0 &&
-    !isSelfHosted(shoot)
-      ? [forbidden(secretBindingPath)]
-      : [],
+  check: ({ shoot }) => {
+    const setsBoth =
+      stringAt(shoot.spec, 'secretBindingName') !== '' &&
+      stringAt(shoot.spec, 'credentialsBindingName') !== '';
+    if (!setsBoth) return [];
+    const isHostedWithWorkers = shoot.pools.length > 0 && !isSelfHosted(shoot);
+    return isHostedWithWorkers ? [forbidden(secretBindingPath)] : [];
+  },
 };
 
 /** The migration from a SecretBinding to a CredentialsBinding cannot be reversed. */
@@ -43,22 +47,22 @@ export const bindingStays: Rule<ShootUpdate> = {
     'V-SHOOT-59/removed': 'cannot be removed: restore the previous value',
   },
   check: ({ old, shoot }) => {
-    const from = memberAt(old.spec, 'secretBindingName');
-    const to = memberAt(shoot.spec, 'secretBindingName');
-    const hasCredentials = stringAt(shoot.spec, 'credentialsBindingName') !== '';
-    const isRemoved = !hasCredentials && memberAt(old.spec, 'credentialsBindingName') !== undefined;
-    return [
-      ...(isRemoved
-        ? [
-            forbidden(fieldPath('spec', 'credentialsBindingName'), undefined, {
-              problem: 'removed',
-            }),
-          ]
-        : []),
-      ...(from === to || (to === undefined && hasCredentials)
-        ? []
-        : [invalid(secretBindingPath, to, { problem: 'changed' })]),
-    ];
+    const findings: Finding[] = [];
+
+    const hadCredentialsBinding = memberAt(old.spec, 'credentialsBindingName') !== undefined;
+    const hasCredentialsBinding = stringAt(shoot.spec, 'credentialsBindingName') !== '';
+    if (hadCredentialsBinding && !hasCredentialsBinding) {
+      const path = fieldPath('spec', 'credentialsBindingName');
+      findings.push(forbidden(path, undefined, { problem: 'removed' }));
+    }
+
+    const oldSecretBinding = memberAt(old.spec, 'secretBindingName');
+    const newSecretBinding = memberAt(shoot.spec, 'secretBindingName');
+    const isMigrated = newSecretBinding === undefined && hasCredentialsBinding;
+    if (newSecretBinding !== oldSecretBinding && !isMigrated) {
+      findings.push(invalid(secretBindingPath, newSecretBinding, { problem: 'changed' }));
+    }
+    return findings;
   },
 };
 
@@ -72,36 +76,25 @@ export const rotationPeriods: Rule<ShootState> = {
     'V-SHOOT-60': 'must be a duration from 30m to 2160h (90 days), or 0s to turn the rotation off',
   },
   check: ({ shoot }) => {
-    const credentials = memberAt(shoot.spec, 'maintenance', 'autoRotation', 'credentials');
-    if (credentials === undefined) return [];
-    return collect(
-      ['observability', ...(shoot.pools.length > 0 ? ['sshKeypair'] : []), 'etcdEncryptionKey'],
-      (credential) => {
-        const period = memberAt(credentials, credential, 'rotationPeriod') ?? '0s';
-        const hours = parseSeconds(period) / 3600;
-        if (hours === 0 || (hours >= 0.5 && hours <= 2160)) return [];
-        return [
-          invalid(
-            fieldPath(
-              'spec',
-              'maintenance',
-              'autoRotation',
-              'credentials',
-              credential,
-              'rotationPeriod',
-            ),
-            period,
-          ),
-        ];
-      },
-    );
+    const rotations = memberAt(shoot.spec, 'maintenance', 'autoRotation', 'credentials');
+    if (rotations === undefined) return [];
+
+    const path = fieldPath('spec', 'maintenance', 'autoRotation', 'credentials');
+    return collect(['observability', 'sshKeypair', 'etcdEncryptionKey'], (credential) => {
+      // `workerlessFields` already refuses this rotation in a Shoot without workers.
+      if (credential === 'sshKeypair' && shoot.pools.length === 0) return [];
+      const period = memberAt(rotations, credential, 'rotationPeriod');
+      if (period === undefined || isValidRotationPeriod(period)) return [];
+      return [invalid(path.child(credential, 'rotationPeriod'), period)];
+    });
   },
 };
 
-const encryptionOf = ({ spec }: ShootView): unknown =>
-  memberAt(spec, 'kubernetes', 'kubeAPIServer', 'encryptionConfig');
-const joinEncryptedResources = (shoot: ShootView): string =>
-  [...new Set(textsOf(memberAt(encryptionOf(shoot), 'resources')))].sort().join();
+function isValidRotationPeriod(period: unknown): boolean {
+  const hours = parseSeconds(period) / 3600;
+  const isRotationOff = hours === 0;
+  return isRotationOff || (hours >= 0.5 && hours <= 90 * 24);
+}
 
 /**
  * Both a key rotation and a change of the encryption rewrite what is stored, so they take turns.
@@ -118,58 +111,33 @@ export const noEncryptionChangeInRotation: Rule<ShootUpdate> = {
   },
   check: ({ old, shoot }) => {
     const phase = rotationPhase(shoot, 'etcdEncryptionKey');
-    if (phase === '' || phase === 'Completed') return [];
-    const [from, to] = [old, shoot].map((each) => stringAt(encryptionOf(each), 'provider', 'type'));
-    const changed = [
-      ...(joinEncryptedResources(old) === joinEncryptedResources(shoot) ? [] : ['resources']),
-      ...(from && to && from !== to ? ['provider.type'] : []),
-    ];
-    return changed.map((field) =>
-      forbidden(
-        fieldPath('spec', 'kubernetes', 'kubeAPIServer', 'encryptionConfig', field),
-        undefined,
-        { phase },
-      ),
-    );
+    if (!isRotationRunning(phase)) return [];
+
+    const path = fieldPath('spec', 'kubernetes', 'kubeAPIServer', 'encryptionConfig');
+    const findings: Finding[] = [];
+    if (joinEncryptedResources(old) !== joinEncryptedResources(shoot)) {
+      findings.push(forbidden(path.child('resources'), undefined, { phase }));
+    }
+
+    const oldType = stringAt(encryptionConfigOf(old), 'provider', 'type');
+    const newType = stringAt(encryptionConfigOf(shoot), 'provider', 'type');
+    const areBothTypesSet = oldType !== '' && newType !== '';
+    if (areBothTypesSet && oldType !== newType) {
+      findings.push(forbidden(path.child('provider', 'type'), undefined, { phase }));
+    }
+    return findings;
   },
 };
 
-const isReady = ({ object }: ShootView): boolean => {
-  const type = memberAt(object, 'status', 'lastOperation', 'type');
-  const state = memberAt(object, 'status', 'lastOperation', 'state');
-  return (
-    type === 'Reconcile' || ((type === 'Create' || type === 'Restore') && state === 'Succeeded')
-  );
-};
+/** Whether a rotation is under way. The phase is empty if the credential was never rotated. */
+const isRotationRunning = (phase: string): boolean => phase !== '' && phase !== 'Completed';
 
-const startFindings = (
-  shoot: ShootView,
-  { name, path }: RequestedOperation,
-): readonly Finding[] => {
-  const start = rotationStarts.get(name);
-  if (!start) return [];
-  const about = { operation: name, what: start.what };
-  const running = start.credentials.filter(
-    (credential) => !['', 'Completed'].includes(rotationPhase(shoot, credential)),
-  );
-  const pending = start.concernsPools
-    ? Object.entries(shoot.pending ?? {}).filter(([, pools]) => pools.length > 0)
-    : [];
-  return [
-    ...(isReady(shoot) ? [] : [forbidden(path, name, { problem: 'not-ready', ...about })]),
-    ...running.map((credential) =>
-      forbidden(path, name, {
-        problem: 'running',
-        ...about,
-        credential,
-        phase: rotationPhase(shoot, credential),
-      }),
-    ),
-    ...pending.map(([kind, pools]) =>
-      forbidden(path, name, { problem: 'pending', ...about, kind, pools }),
-    ),
-  ];
-};
+const encryptionConfigOf = ({ spec }: ShootView): unknown =>
+  memberAt(spec, 'kubernetes', 'kubeAPIServer', 'encryptionConfig');
+
+/** Joins the names into a string that does not depend on their order or on repetitions. */
+const joinEncryptedResources = (shoot: ShootView): string =>
+  [...new Set(textsOf(memberAt(encryptionConfigOf(shoot), 'resources')))].sort().join();
 
 /**
  * A rotation changes what every node trusts. Starting one during an update would leave nodes in
@@ -194,14 +162,41 @@ export const rotationStart: Rule<ShootState> = {
       'cannot start to rotate {what}: pools are being updated in place ({kind}): {pools}; wait until they are done',
   },
   check: ({ shoot }) =>
-    effectiveOperations(shoot).flatMap((operation) => startFindings(shoot, operation)),
+    collect(effectiveOperations(shoot), (operation) => checkRotationStart(shoot, operation)),
 };
 
-/** From 1.34 on the etcd key is rotated in one go and is not completed with the others. */
-const mustBePrepared = ({ version }: ShootView, operation: string, credential: string): boolean =>
-  operation !== 'rotate-credentials-complete' ||
-  credential !== 'etcdEncryptionKey' ||
-  isKnownBelow134(version);
+function checkRotationStart(shoot: ShootView, { name, path }: RequestedOperation): Findings {
+  const rotation = rotationStarts.get(name);
+  if (!rotation) return [];
+  const params = { operation: name, what: rotation.what };
+  const findings: Finding[] = [];
+
+  if (!isReadyForRotation(shoot)) {
+    findings.push(forbidden(path, name, { problem: 'not-ready', ...params }));
+  }
+
+  for (const credential of rotation.credentials) {
+    const phase = rotationPhase(shoot, credential);
+    if (isRotationRunning(phase)) {
+      findings.push(forbidden(path, name, { problem: 'running', ...params, credential, phase }));
+    }
+  }
+
+  if (rotation.concernsPools && shoot.pending) {
+    for (const [kind, pools] of Object.entries(shoot.pending)) {
+      if (pools.length === 0) continue;
+      findings.push(forbidden(path, name, { problem: 'pending', ...params, kind, pools }));
+    }
+  }
+  return findings;
+}
+
+function isReadyForRotation({ object }: ShootView): boolean {
+  const type = memberAt(object, 'status', 'lastOperation', 'type');
+  const state = memberAt(object, 'status', 'lastOperation', 'state');
+  if (type === 'Create' || type === 'Restore') return state === 'Succeeded';
+  return type === 'Reconcile';
+}
 
 /** Completing removes the old credential, which locks out clients that lack the new one. */
 export const rotationCompletion: Rule<ShootState> = {
@@ -216,27 +211,29 @@ export const rotationCompletion: Rule<ShootState> = {
       'cannot complete: the rotation of {credential} is not Prepared; start it, or wait until it is',
   },
   check: ({ shoot }) =>
-    effectiveOperations(shoot).flatMap(({ name, path }) =>
-      (rotationCompletions.get(name) ?? [])
-        .filter(
-          (credential) =>
-            mustBePrepared(shoot, name, credential) &&
-            rotationPhase(shoot, credential) !== 'Prepared',
-        )
-        .map((credential) =>
-          forbidden(path, name, {
-            operation: name,
-            credential,
-            phase: rotationPhase(shoot, credential),
-          }),
-        ),
+    collect(effectiveOperations(shoot), ({ name, path }) =>
+      collect(rotationCompletions.get(name) ?? [], (credential) => {
+        const phase = rotationPhase(shoot, credential);
+        if (phase === 'Prepared' || !mustBePrepared(shoot, name, credential)) return [];
+        return [forbidden(path, name, { operation: name, credential, phase })];
+      }),
     ),
 };
+
+/**
+ * Whether the operation needs this credential in the phase Prepared. From Kubernetes 1.34 on, the
+ * etcd key is rotated in one step, so completing all credentials leaves it out.
+ */
+function mustBePrepared({ version }: ShootView, operation: string, credential: string): boolean {
+  const completesAll = operation === 'rotate-credentials-complete';
+  if (completesAll && credential === 'etcdEncryptionKey') return isKnownBelow134(version);
+  return true;
+}
 
 const isHibernationEnabled = ({ spec }: ShootView): boolean =>
   memberAt(spec, 'hibernation', 'enabled') === true;
 
-const busyPhases: Readonly<Record<string, readonly string[]>> = {
+const phasesThatBlockHibernation: Readonly<Record<string, readonly string[]>> = {
   etcdEncryptionKey: ['Preparing', 'Completing'],
   serviceAccountKey: ['Preparing', 'PreparingWithoutWorkersRollout', 'Completing'],
 };
@@ -254,15 +251,13 @@ export const noHibernationInRotation: Rule<ShootUpdate> = {
     'V-SHOOT-39':
       'cannot hibernate: the rotation of {credential} is {phase}; wait until that phase ends',
   },
-  check: ({ old, shoot }) =>
-    isHibernationEnabled(shoot) && !isHibernationEnabled(old)
-      ? Object.entries(busyPhases)
-          .filter(([credential, phases]) => phases.includes(rotationPhase(shoot, credential)))
-          .map(([credential]) =>
-            forbidden(fieldPath('spec', 'hibernation', 'enabled'), true, {
-              credential,
-              phase: rotationPhase(shoot, credential),
-            }),
-          )
-      : [],
+  check: ({ old, shoot }) => {
+    const startsHibernation = isHibernationEnabled(shoot) && !isHibernationEnabled(old);
+    if (!startsHibernation) return [];
+    return collect(Object.entries(phasesThatBlockHibernation), ([credential, phases]) => {
+      const phase = rotationPhase(shoot, credential);
+      if (!phases.includes(phase)) return [];
+      return [forbidden(fieldPath('spec', 'hibernation', 'enabled'), true, { credential, phase })];
+    });
+  },
 };

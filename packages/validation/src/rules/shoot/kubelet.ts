@@ -1,64 +1,66 @@
+// Rules for the kubelet settings of a Shoot and of its pools.
+
 import { newestMinor } from '../../model/feature-history.generated.js';
 import { entriesOf, memberAt, textOf, textsOf } from '../../model/input.js';
 import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
 import type { ShootView } from '../../model/shoot.js';
 import { parseKubernetesMinor } from '../../model/versions.js';
-import { fieldPath, forbidden, invalid, type FieldPath, type Rule } from '../../rule.js';
 import {
+  fieldPath,
+  forbidden,
+  invalid,
+  type FieldPath,
+  type Finding,
+  type Rule,
+} from '../../rule.js';
+import {
+  checkKubelets,
   collect,
-  inKubelets,
-  isAmount,
-  isImageName,
   numberAt,
   oneOf,
   parseSeconds,
-  spelledInErrors,
-  withinLimits,
   type Findings,
-  type Limit,
-  type Limits,
 } from '../field-checks.js';
+import { isImageName } from '../string-formats.js';
+import {
+  checkRanges,
+  isNonNegativeQuantity,
+  toErrorSpelling,
+  type Range,
+  type Ranges,
+} from './value-ranges.js';
 
-const limits: Limits = {
-  maxPods: [0],
-  podPidsLimit: [100],
-  evictionPressureTransitionPeriod: ['0s'],
-  evictionMaxPodGracePeriod: [0],
-  imageGCHighThresholdPercent: [0, 100],
-  imageGCLowThresholdPercent: [0, 100],
-  registryPullQPS: [0],
-  registryBurst: [0],
-  containerLogMaxFiles: [2],
+const kubeletRanges: Ranges = {
+  maxPods: { min: 0 },
+  podPidsLimit: { min: 100 },
+  evictionPressureTransitionPeriod: { min: '0s' },
+  evictionMaxPodGracePeriod: { min: 0 },
+  imageGCHighThresholdPercent: { min: 0, max: 100 },
+  imageGCLowThresholdPercent: { min: 0, max: 100 },
+  registryPullQPS: { min: 0 },
+  registryBurst: { min: 0 },
+  containerLogMaxFiles: { min: 2 },
   containerLogMaxSize: 'quantity',
-  streamingConnectionIdleTimeout: ['30s', '4h'],
-  maxParallelImagePulls: [1],
+  streamingConnectionIdleTimeout: { min: '30s', max: '4h' },
+  maxParallelImagePulls: { min: 1 },
 };
 
 /** Gardener does not check the fifth signal, nodeFSInodesFree. */
-const signals = ['memoryAvailable', 'imageFSAvailable', 'imageFSInodesFree', 'nodeFSAvailable'];
-const forAll = (fields: readonly string[], limit: Limit): Limits =>
-  Object.fromEntries(fields.map((field) => [field, limit]));
-
-const sections: readonly (readonly [string, Limits])[] = [
-  ['evictionMinimumReclaim', forAll(signals, 'quantity')],
-  ['evictionSoftGracePeriod', forAll(signals, ['0s'])],
-  ['kubeReserved', forAll(['cpu', 'memory', 'ephemeralStorage', 'pid'], 'quantity')],
+const evictionSignals = [
+  'memoryAvailable',
+  'imageFSAvailable',
+  'imageFSInodesFree',
+  'nodeFSAvailable',
 ];
 
-const thresholdFindings = (thresholds: unknown, path: FieldPath): Findings =>
-  collect(signals, (signal) => {
-    const value = textOf(memberAt(thresholds, signal));
-    if (value === undefined || /^0{0,1000}(?:\d?\d|100)%$/.test(value) || isAmount(value)) {
-      return [];
-    }
-    return [invalid(path.child(spelledInErrors(signal)), value, { problem: 'threshold' })];
-  });
+const sameRangeFor = (fields: readonly string[], range: Range): Ranges =>
+  Object.fromEntries(fields.map((field) => [field, range]));
 
-/** The server drops fractions of a second from these two before it looks at the sign. */
-const ageFindings = (kubelet: unknown, path: FieldPath): Findings =>
-  withinLimits(kubelet, path, { imageMinimumGCAge: ['0s'], imageMaximumGCAge: ['0s'] }).filter(
-    ({ value }) => !(parseSeconds(value) > -1),
-  );
+const rangesBySection: readonly (readonly [section: string, ranges: Ranges])[] = [
+  ['evictionMinimumReclaim', sameRangeFor(evictionSignals, 'quantity')],
+  ['evictionSoftGracePeriod', sameRangeFor(evictionSignals, { min: '0s' })],
+  ['kubeReserved', sameRangeFor(['cpu', 'memory', 'ephemeralStorage', 'pid'], 'quantity')],
+];
 
 /** A kubelet with a value out of range does not start. */
 export const kubeletValues: Rule<ShootState> = {
@@ -77,21 +79,45 @@ export const kubeletValues: Rule<ShootState> = {
     'V-SHOOT-49/unknown': '"{value}" is not supported: use one of {supported}',
   },
   check: ({ shoot }) =>
-    inKubelets(shoot, (kubelet, path) => [
+    checkKubelets(shoot, (kubelet, path) => [
       ...oneOf(memberAt(kubelet, 'cpuManagerPolicy'), path.child('cpuManagerPolicy'), [
         'none',
         'static',
       ]),
-      ...withinLimits(kubelet, path, limits),
-      ...ageFindings(kubelet, path),
-      ...collect(sections, ([name, ofSection]) =>
-        withinLimits(memberAt(kubelet, name), path.child(name), ofSection),
+      ...checkRanges(kubelet, path, kubeletRanges),
+      ...checkImageAges(kubelet, path),
+      ...collect(rangesBySection, ([name, ranges]) =>
+        checkRanges(memberAt(kubelet, name), path.child(name), ranges),
       ),
       ...collect(['evictionHard', 'evictionSoft'], (name) =>
-        thresholdFindings(memberAt(kubelet, name), path.child(name)),
+        checkEvictionThresholds(memberAt(kubelet, name), path.child(name)),
       ),
     ]),
 };
+
+/**
+ * Checks that the ages for image garbage collection are not negative. Gardener drops fractions of a
+ * second before it checks the sign, so it accepts `-500ms`.
+ */
+function checkImageAges(kubelet: unknown, path: FieldPath): Findings {
+  const ranges = { imageMinimumGCAge: { min: '0s' }, imageMaximumGCAge: { min: '0s' } };
+  return checkRanges(kubelet, path, ranges).filter(({ value }) => {
+    const seconds = parseSeconds(value);
+    return Number.isNaN(seconds) || seconds <= -1;
+  });
+}
+
+/** A whole percentage from 0% to 100%, with optional leading zeros. */
+const percentage = /^0{0,1000}(?:\d?\d|100)%$/;
+
+function checkEvictionThresholds(thresholds: unknown, path: FieldPath): Findings {
+  return collect(evictionSignals, (signal) => {
+    const value = textOf(memberAt(thresholds, signal));
+    if (value === undefined) return [];
+    if (percentage.test(value) || isNonNegativeQuantity(value)) return [];
+    return [invalid(path.child(toErrorSpelling(signal)), value, { problem: 'threshold' })];
+  });
+}
 
 /** Swap has to be allowed before it can be configured. */
 export const kubeletSwap: Rule<ShootState> = {
@@ -105,61 +131,28 @@ export const kubeletSwap: Rule<ShootState> = {
     'V-SHOOT-50/gate': 'swapBehavior needs a feature gate: set featureGates.NodeSwap: true',
     'V-SHOOT-50/unknown': '"{value}" is not supported: use one of {supported}',
   },
-  check: ({ shoot }) =>
-    inKubelets(shoot, (kubelet, parent, version) => {
-      if (memberAt(kubelet, 'memorySwap') === undefined) return [];
-      const behavior = memberAt(kubelet, 'memorySwap', 'swapBehavior');
-      const path = parent.child('memorySwap');
-      // The gate is locked, so a later minor may no longer have it.
-      const lacksGate =
-        behavior !== undefined &&
-        !(parseKubernetesMinor(version) > newestMinor) &&
-        memberAt(kubelet, 'featureGates', 'NodeSwap') !== true;
-      return [
-        ...(memberAt(kubelet, 'failSwapOn') === true
-          ? [forbidden(path, undefined, { problem: 'off' })]
-          : []),
-        ...(lacksGate ? [forbidden(path, undefined, { problem: 'gate' })] : []),
-        ...oneOf(behavior, path.child('swapBehavior'), ['NoSwap', 'LimitedSwap']),
-      ];
-    }),
+  check: ({ shoot }) => checkKubelets(shoot, checkSwap),
 };
 
-const policyField = 'imagePullCredentialsVerificationPolicy';
+function checkSwap(kubelet: unknown, kubeletPath: FieldPath, version: string): Findings {
+  if (memberAt(kubelet, 'memorySwap') === undefined) return [];
+  const path = kubeletPath.child('memorySwap');
+  const findings: Finding[] = [];
 
-const policyFindings = (kubelet: unknown, path: FieldPath, version: string): Findings => {
-  const policy = memberAt(kubelet, policyField);
-  if (policy === undefined) return [];
-  return [
-    ...(parseKubernetesMinor(version) < 35
-      ? [forbidden(path, policy, { problem: 'early', version })]
-      : []),
-    ...(memberAt(kubelet, 'featureGates', 'KubeletEnsureSecretPulledImages') === false
-      ? [forbidden(path, policy, { problem: 'gate' })]
-      : []),
-    ...oneOf(policy, path, [
-      'NeverVerify',
-      'NeverVerifyPreloadedImages',
-      'NeverVerifyAllowlistedImages',
-      'AlwaysVerify',
-    ]),
-  ];
-};
-
-const allowlistFindings = (kubelet: unknown, parent: FieldPath): Findings => {
-  const field = 'preloadedImagesVerificationAllowlist';
-  const allowlist = memberAt(kubelet, field);
-  const path = parent.child(field);
-  if (allowlist === undefined) return [];
-  if (memberAt(kubelet, policyField) !== 'NeverVerifyAllowlistedImages') {
-    return [forbidden(path, undefined, { problem: 'policy' })];
+  if (memberAt(kubelet, 'failSwapOn') === true) {
+    findings.push(forbidden(path, undefined, { problem: 'off' }));
   }
-  return collect(entriesOf(allowlist), (entry, index) =>
-    typeof entry !== 'string' || /^(?!\s)[^*]{1,1000}\/\*$/.test(entry) || isImageName(entry)
-      ? []
-      : [invalid(path.index(index), entry, { problem: 'pattern' })],
-  );
-};
+
+  const behavior = memberAt(kubelet, 'memorySwap', 'swapBehavior');
+  if (behavior === undefined) return findings;
+  // Kubernetes has locked the gate NodeSwap, and removes locked gates after a while. So the gate is
+  // not required in a minor that is newer than those we know.
+  const mayLackGate = parseKubernetesMinor(version) > newestMinor;
+  if (!mayLackGate && memberAt(kubelet, 'featureGates', 'NodeSwap') !== true) {
+    findings.push(forbidden(path, undefined, { problem: 'gate' }));
+  }
+  return [...findings, ...oneOf(behavior, path.child('swapBehavior'), ['NoSwap', 'LimitedSwap'])];
+}
 
 /** The kubelet rejects a configuration whose image settings contradict each other. */
 export const kubeletImages: Rule<ShootState> = {
@@ -185,34 +178,77 @@ export const kubeletImages: Rule<ShootState> = {
       'must be an image name without tag or digest, or a prefix such as example.com/*',
   },
   check: ({ shoot }) =>
-    inKubelets(shoot, (kubelet, path, version) => {
-      const low = numberAt(kubelet, 'imageGCLowThresholdPercent');
-      const high = numberAt(kubelet, 'imageGCHighThresholdPercent');
-      const pulls =
-        memberAt(kubelet, 'serializeImagePulls') === true
-          ? numberAt(kubelet, 'maxParallelImagePulls')
-          : 1;
-      return [
-        ...(low >= high
-          ? [
-              forbidden(path.child('imageGCLowThresholdPercent'), low, {
-                problem: 'thresholds',
-                low,
-                high,
-              }),
-            ]
-          : []),
-        ...(pulls > 1
-          ? [forbidden(path.child('maxParallelImagePulls'), pulls, { problem: 'serial' })]
-          : []),
-        ...policyFindings(kubelet, path.child(policyField), version),
-        ...allowlistFindings(kubelet, path),
-      ];
-    }),
+    checkKubelets(shoot, (kubelet, path, version) => [
+      ...checkImageGCThresholds(kubelet, path),
+      ...checkParallelPulls(kubelet, path),
+      ...checkVerificationPolicy(kubelet, path, version),
+      ...checkAllowlist(kubelet, path),
+    ]),
 };
 
-const maskOf = ({ spec }: ShootView): number =>
-  numberAt(memberAt(spec, 'kubernetes', 'kubeControllerManager'), 'nodeCIDRMaskSize');
+function checkImageGCThresholds(kubelet: unknown, kubeletPath: FieldPath): Findings {
+  const low = numberAt(kubelet, 'imageGCLowThresholdPercent');
+  const high = numberAt(kubelet, 'imageGCHighThresholdPercent');
+  if (low >= high) {
+    const path = kubeletPath.child('imageGCLowThresholdPercent');
+    return [forbidden(path, low, { problem: 'thresholds', low, high })];
+  }
+  return [];
+}
+
+function checkParallelPulls(kubelet: unknown, kubeletPath: FieldPath): Findings {
+  if (memberAt(kubelet, 'serializeImagePulls') !== true) return [];
+  const pulls = numberAt(kubelet, 'maxParallelImagePulls');
+  const path = kubeletPath.child('maxParallelImagePulls');
+  return pulls > 1 ? [forbidden(path, pulls, { problem: 'serial' })] : [];
+}
+
+const policyField = 'imagePullCredentialsVerificationPolicy';
+const firstMinorWithPolicy = 35;
+const policies = [
+  'NeverVerify',
+  'NeverVerifyPreloadedImages',
+  'NeverVerifyAllowlistedImages',
+  'AlwaysVerify',
+];
+
+function checkVerificationPolicy(
+  kubelet: unknown,
+  kubeletPath: FieldPath,
+  version: string,
+): Findings {
+  const policy = memberAt(kubelet, policyField);
+  if (policy === undefined) return [];
+  const path = kubeletPath.child(policyField);
+  const findings: Finding[] = [];
+
+  if (parseKubernetesMinor(version) < firstMinorWithPolicy) {
+    findings.push(forbidden(path, policy, { problem: 'early', version }));
+  }
+  if (memberAt(kubelet, 'featureGates', 'KubeletEnsureSecretPulledImages') === false) {
+    findings.push(forbidden(path, policy, { problem: 'gate' }));
+  }
+  return [...findings, ...oneOf(policy, path, policies)];
+}
+
+/** A prefix of image names, such as `example.com/*`. */
+const imagePrefix = /^(?!\s)[^*]{1,1000}\/\*$/;
+
+function checkAllowlist(kubelet: unknown, kubeletPath: FieldPath): Findings {
+  const field = 'preloadedImagesVerificationAllowlist';
+  const allowlist = memberAt(kubelet, field);
+  if (allowlist === undefined) return [];
+
+  const path = kubeletPath.child(field);
+  if (memberAt(kubelet, policyField) !== 'NeverVerifyAllowlistedImages') {
+    return [forbidden(path, undefined, { problem: 'policy' })];
+  }
+  return collect(entriesOf(allowlist), (entry, index) => {
+    if (typeof entry !== 'string') return [];
+    if (imagePrefix.test(entry) || isImageName(entry)) return [];
+    return [invalid(path.index(index), entry, { problem: 'pattern' })];
+  });
+}
 
 /**
  * Every pod takes an address from its node's subnet, whose first and last addresses are reserved.
@@ -230,30 +266,49 @@ export const addressesForPods: Rule<ShootState & Partial<ShootUpdate>> = {
       'cannot change from {from} to {to}: set it to {from}, since its default follows maxPods',
   },
   check: ({ old, shoot }) => {
-    const from = maskOf(old ?? shoot);
-    const to = maskOf(shoot);
-    if (Number.isNaN(to)) return [];
+    const maskSize = maskSizeOf(shoot);
+    if (Number.isNaN(maskSize)) return [];
     const path = fieldPath('spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
-    if (!Number.isNaN(from) && from !== to && !shoot.isInDeletion) {
-      return [invalid(path, to, { problem: 'changed', from, to })];
+
+    const oldMaskSize = old ? maskSizeOf(old) : maskSize;
+    const hasChanged = !Number.isNaN(oldMaskSize) && oldMaskSize !== maskSize;
+    if (hasChanged && !shoot.isInDeletion) {
+      return [invalid(path, maskSize, { problem: 'changed', from: oldMaskSize, to: maskSize })];
     }
+
     const networking = memberAt(shoot.spec, 'networking');
     if (networking === undefined) return [];
-    const shared =
-      shoot.pools.length === 0
-        ? 0
-        : numberAt(memberAt(shoot.spec, 'kubernetes', 'kubelet'), 'maxPods') || 0;
-    const maxPods =
-      shoot.pools
-        .map(({ kubelet }) => numberAt(kubelet, 'maxPods'))
-        .reduce((a, b) => (b > a ? b : a), shared) || 110;
-    const addresses =
-      2 **
-        Math.max(
-          0,
-          (textsOf(memberAt(networking, 'ipFamilies')).join() === 'IPv6' ? 128 : 32) - to,
-        ) -
-      2;
-    return addresses < maxPods ? [invalid(path, to, { problem: 'small', addresses, maxPods })] : [];
+    const maxPods = findHighestMaxPods(shoot);
+    const addresses = countPodAddresses(networking, maskSize);
+    return addresses < maxPods
+      ? [invalid(path, maskSize, { problem: 'small', addresses, maxPods })]
+      : [];
   },
 };
+
+/** Reads `nodeCIDRMaskSize`. Returns NaN if it is not set. */
+const maskSizeOf = ({ spec }: ShootView): number =>
+  numberAt(memberAt(spec, 'kubernetes', 'kubeControllerManager'), 'nodeCIDRMaskSize');
+
+const defaultMaxPods = 110;
+
+/**
+ * Finds the highest `maxPods` of the Shoot and its pools. As in Gardener, 0 counts as not set, and
+ * the kubelet's default applies only if no value is set at all.
+ */
+function findHighestMaxPods({ spec, pools }: ShootView): number {
+  if (pools.length === 0) return defaultMaxPods;
+  let highest = numberAt(memberAt(spec, 'kubernetes', 'kubelet'), 'maxPods') || 0;
+  for (const { kubelet } of pools) {
+    const maxPods = numberAt(kubelet, 'maxPods');
+    if (maxPods > highest) highest = maxPods;
+  }
+  return highest === 0 ? defaultMaxPods : highest;
+}
+
+/** Counts the addresses in the subnet of a node, without the first and the last. */
+function countPodAddresses(networking: unknown, maskSize: number): number {
+  const isIPv6Only = textsOf(memberAt(networking, 'ipFamilies')).join() === 'IPv6';
+  const addressBits = isIPv6Only ? 128 : 32;
+  return 2 ** Math.max(0, addressBits - maskSize) - 2;
+}

@@ -1,3 +1,6 @@
+// Rules that a Shoot uses only the fields, feature gates, admission plugins and APIs that its
+// Kubernetes minor has. A minor is written as a number here: 34 means Kubernetes 1.34.
+
 import {
   admissionPlugins,
   alwaysSupported,
@@ -5,6 +8,7 @@ import {
   featureGates,
   newestMinor,
   oldestMinor,
+  type History,
 } from '../../model/feature-history.generated.js';
 import { entriesOf, memberAt, membersOf } from '../../model/input.js';
 import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
@@ -18,77 +22,7 @@ import {
   type Finding,
   type Rule,
 } from '../../rule.js';
-import { collect, inKubelets, stringAt, type Findings } from '../field-checks.js';
-
-/**
- * The server drops a cloudProfileName that an update keeps and that only repeats `cloudProfile`.
- */
-const dropsProfileName = (
-  old: ShootView | undefined,
-  { spec, isInDeletion }: ShootView,
-): boolean => {
-  const name = stringAt(spec, 'cloudProfileName');
-  const repeats =
-    stringAt(spec, 'cloudProfile', 'name') === name &&
-    ['', 'CloudProfile'].includes(stringAt(spec, 'cloudProfile', 'kind'));
-  return repeats && !isInDeletion && stringAt(old?.spec, 'cloudProfileName') === name;
-};
-
-const gone = (field: string, minor: number, successor?: string): Finding =>
-  forbidden(fieldPath('spec', field), undefined, {
-    minor: `1.${minor}`,
-    ...(successor && { problem: 'replaced', successor }),
-  });
-
-const goneIn134 = (old: ShootView | undefined, shoot: ShootView): Findings => [
-  ...(stringAt(shoot.spec, 'cloudProfileName') === '' || dropsProfileName(old, shoot)
-    ? []
-    : [gone('cloudProfileName', 34, 'spec.cloudProfile.name')]),
-  ...(stringAt(shoot.spec, 'secretBindingName') === '' ||
-  shoot.pools.length === 0 ||
-  isSelfHosted(shoot)
-    ? []
-    : [gone('secretBindingName', 34, 'spec.credentialsBindingName')]),
-];
-
-const goneIn135 = ({ spec, pools }: ShootView): Findings => {
-  const ifSet = (names: readonly string[], successor?: string): Findings =>
-    memberAt(spec, ...names) === undefined ? [] : [gone(names.join('.'), 35, successor)];
-  return [
-    ...ifSet(
-      ['kubernetes', 'kubeAPIServer', 'enableAnonymousAuthentication'],
-      'structuredAuthentication',
-    ),
-    ...ifSet(['kubernetes', 'kubeAPIServer', 'watchCacheSizes', 'default']),
-    ...(pools.length === 0
-      ? []
-      : [...ifSet(['addons']), ...ifSet(['kubernetes', 'kubeScheduler', 'kubeMaxPDVols'])]),
-    ...collect(entriesOf(memberAt(spec, 'dns', 'providers')), (provider, index) =>
-      memberAt(provider, 'secretName') === undefined
-        ? []
-        : [gone(`dns.providers[${index}].secretName`, 35, 'credentialsRef')],
-    ),
-  ];
-};
-
-/** Gardener's errors repeat the name of these options, capitalized, at the end of the path. */
-const autoscalerTaints = ({ spec, pools }: ShootView, minor: number): Findings => {
-  const autoscaler = memberAt(spec, 'kubernetes', 'clusterAutoscaler');
-  if (autoscaler === undefined || pools.length === 0) return [];
-  return collect(
-    Object.entries({ ignoreTaints: 14, startupTaints: 29, statusTaints: 29 }),
-    ([option, added]) => {
-      if (memberAt(autoscaler, option) === undefined) return [];
-      const field = `kubernetes.clusterAutoscaler.${option}.${option.charAt(0).toUpperCase()}${option.slice(1)}`;
-      if (minor < added) {
-        return [
-          forbidden(fieldPath('spec', field), undefined, { problem: 'early', minor: `1.${added}` }),
-        ];
-      }
-      return option === 'ignoreTaints' && minor >= 32 ? [gone(field, 32, 'startupTaints')] : [];
-    },
-  );
-};
+import { collect, checkKubelets, stringAt, type Findings } from '../field-checks.js';
 
 /**
  * Gardener retires a field together with a Kubernetes minor, so an update can be refused for a
@@ -109,79 +43,107 @@ export const fieldsOfMinor: Rule<ShootState & Partial<ShootUpdate>> = {
   },
   check: ({ old, shoot }) => {
     const minor = parseKubernetesMinor(shoot.version);
-    return [
-      ...autoscalerTaints(shoot, minor),
-      ...(minor >= 34 ? goneIn134(old, shoot) : []),
-      ...(minor >= 35 ? goneIn135(shoot) : []),
-    ];
+    let findings = checkAutoscalerTaints(shoot, minor);
+    if (minor >= 34) findings = findings.concat(checkFieldsRemovedIn134(old, shoot));
+    if (minor >= 35) findings = findings.concat(checkFieldsRemovedIn135(shoot));
+    return findings;
   },
 };
 
-const histories = { featureGates, admissionPlugins, apis };
+/** Reports a field of the spec that is not supported from `minor` on. */
+function removedField(field: string, minor: number, successor?: string): Finding {
+  const path = fieldPath('spec', field);
+  if (successor === undefined) return forbidden(path, undefined, { minor: `1.${minor}` });
+  return forbidden(path, undefined, { minor: `1.${minor}`, problem: 'replaced', successor });
+}
+
+function checkAutoscalerTaints({ spec, pools }: ShootView, minor: number): Findings {
+  const autoscaler = memberAt(spec, 'kubernetes', 'clusterAutoscaler');
+  if (autoscaler === undefined || pools.length === 0) return [];
+
+  const firstMinorByOption = { ignoreTaints: 14, startupTaints: 29, statusTaints: 29 };
+  return collect(Object.entries(firstMinorByOption), ([option, firstMinor]) => {
+    if (memberAt(autoscaler, option) === undefined) return [];
+    // Gardener's errors repeat the name of the option, capitalized, at the end of the path.
+    const capitalized = option.charAt(0).toUpperCase() + option.slice(1);
+    const field = `kubernetes.clusterAutoscaler.${option}.${capitalized}`;
+
+    if (minor < firstMinor) {
+      const params = { problem: 'early', minor: `1.${firstMinor}` };
+      return [forbidden(fieldPath('spec', field), undefined, params)];
+    }
+    if (option === 'ignoreTaints' && minor >= 32) return [removedField(field, 32, 'startupTaints')];
+    return [];
+  });
+}
+
+function checkFieldsRemovedIn134(old: ShootView | undefined, shoot: ShootView): Findings {
+  const findings: Finding[] = [];
+  if (stringAt(shoot.spec, 'cloudProfileName') !== '' && !isProfileNameDropped(old, shoot)) {
+    findings.push(removedField('cloudProfileName', 34, 'spec.cloudProfile.name'));
+  }
+
+  const hasSecretBinding = stringAt(shoot.spec, 'secretBindingName') !== '';
+  const isHostedWithWorkers = shoot.pools.length > 0 && !isSelfHosted(shoot);
+  if (hasSecretBinding && isHostedWithWorkers) {
+    findings.push(removedField('secretBindingName', 34, 'spec.credentialsBindingName'));
+  }
+  return findings;
+}
 
 /**
- * A feature gate, admission plugin or API that a Shoot names, and the minor of the component that
- * gets it.
+ * Whether Gardener drops `cloudProfileName` before it validates the Shoot. It does so if an update
+ * leaves the field unchanged, and `cloudProfile` names the same CloudProfile.
  */
+function isProfileNameDropped(
+  old: ShootView | undefined,
+  { spec, isInDeletion }: ShootView,
+): boolean {
+  if (isInDeletion) return false;
+  const name = stringAt(spec, 'cloudProfileName');
+  const kind = stringAt(spec, 'cloudProfile', 'kind') || 'CloudProfile';
+  const namesSameProfile =
+    kind === 'CloudProfile' && stringAt(spec, 'cloudProfile', 'name') === name;
+  return namesSameProfile && stringAt(old?.spec, 'cloudProfileName') === name;
+}
+
+function checkFieldsRemovedIn135({ spec, pools }: ShootView): Findings {
+  const findings: Finding[] = [];
+  const reportIfSet = (field: readonly string[], successor?: string): void => {
+    if (memberAt(spec, ...field) === undefined) return;
+    findings.push(removedField(field.join('.'), 35, successor));
+  };
+
+  reportIfSet(
+    ['kubernetes', 'kubeAPIServer', 'enableAnonymousAuthentication'],
+    'structuredAuthentication',
+  );
+  reportIfSet(['kubernetes', 'kubeAPIServer', 'watchCacheSizes', 'default']);
+  // In a Shoot without workers, `workerlessFields` refuses these sections in every minor.
+  if (pools.length > 0) {
+    reportIfSet(['addons']);
+    reportIfSet(['kubernetes', 'kubeScheduler', 'kubeMaxPDVols']);
+  }
+
+  for (const [index, provider] of entriesOf(memberAt(spec, 'dns', 'providers')).entries()) {
+    if (memberAt(provider, 'secretName') === undefined) continue;
+    findings.push(removedField(`dns.providers[${index}].secretName`, 35, 'credentialsRef'));
+  }
+  return findings;
+}
+
+/** The generated tables that say in which minor a feature was added, removed or locked. */
+const histories = { featureGates, admissionPlugins, apis };
+
+/** A feature gate, admission plugin or API that a Shoot configures for one of its components. */
 interface Feature {
   readonly table: keyof typeof histories;
   readonly name: string;
   readonly value: unknown;
   readonly path: FieldPath;
+  /** The Kubernetes minor that the component runs. */
   readonly minor: number;
 }
-
-/** Checks the features of every component whose minor the table knows. */
-function inFeatures(shoot: ShootView, check: (feature: Feature) => Findings): Findings {
-  const inComponent = (component: unknown, path: FieldPath, version: string): Findings => {
-    const minor = parseKubernetesMinor(version);
-    if (!(minor >= oldestMinor && minor <= newestMinor)) return [];
-    const entries = (field: string) => Object.entries(membersOf(memberAt(component, field)));
-    const plugins = path.child('admissionPlugins');
-    return [
-      ...collect(entries('featureGates'), ([name, value]) =>
-        check({
-          table: 'featureGates',
-          name,
-          value,
-          path: path.child('featureGates', name),
-          minor,
-        }),
-      ),
-      ...collect(entriesOf(memberAt(component, 'admissionPlugins')), (plugin, index) => {
-        const name = stringAt(plugin, 'name');
-        return check({
-          table: 'admissionPlugins',
-          name,
-          value: name,
-          path: plugins.index(index).child('name'),
-          minor,
-        });
-      }),
-      ...collect(entries('runtimeConfig'), ([name, value]) =>
-        check({ table: 'apis', name, value, path: path.child('runtimeConfig').key(name), minor }),
-      ),
-    ];
-  };
-  const kubernetes = memberAt(shoot.spec, 'kubernetes');
-  const components = [
-    'kubeAPIServer',
-    'kubeControllerManager',
-    ...(shoot.pools.length > 0 ? ['kubeScheduler', 'kubeProxy'] : []),
-  ];
-  const ofComponents = collect(components, (name) => {
-    const component = memberAt(kubernetes, name);
-    return component === undefined
-      ? []
-      : inComponent(component, fieldPath('spec', 'kubernetes', name), shoot.version);
-  });
-  return [...ofComponents, ...inKubelets(shoot, inComponent)];
-}
-
-const lists = (names: string, name: string): boolean =>
-  names.includes(name) && names.split(' ').includes(name);
-const historyOf = ({ table, name }: Feature) =>
-  histories[table].find(([names]) => lists(names, name));
 
 /**
  * A component does not start with a setting that its version lacks. Unknown names pass, as they may
@@ -200,56 +162,28 @@ export const featuresOfMinor: Rule<ShootState> = {
     'V-SHOOT-54/removed': '{name} is not supported from Kubernetes {minor} on: remove it',
     'V-SHOOT-54/locked': '{name} is always {lockedTo} from Kubernetes {minor} on: remove it',
   },
-  check: ({ shoot }) =>
-    inFeatures(shoot, (feature) => {
-      const { name, value, path, minor } = feature;
-      const [, added = 0, removed = 0, locked = 0, lockedTo] = historyOf(feature) ?? [];
-      if (minor < added) {
-        return [forbidden(path, value, { problem: 'early', name, minor: `1.${added}` })];
-      }
-      if (removed > 0 && minor >= removed) {
-        return [forbidden(path, value, { problem: 'removed', name, minor: `1.${removed}` })];
-      }
-      return locked > 0 && minor >= locked && value === !lockedTo
-        ? [forbidden(path, value, { problem: 'locked', name, minor: `1.${locked}`, lockedTo })]
-        : [];
-    }),
+  check: ({ shoot }) => checkFeatures(shoot, checkFeatureHistory),
 };
 
-/**
- * Fields that only older Gardener releases know, each with the minor from which those refuse it
- * too.
- */
-const removedFields = [
-  ['kubeAPIServer', 'oidcConfig', 32, 'structuredAuthentication'],
-  [
-    'kubeControllerManager',
-    'podEvictionTimeout',
-    33,
-    "the API server's default toleration seconds",
-  ],
-  ['clusterAutoscaler', 'maxEmptyBulkDelete', 33, 'maxScaleDownParallelism'],
-] as const;
+function checkFeatureHistory(feature: Feature): Findings {
+  const history = findHistory(feature);
+  if (!history) return [];
 
-const removedSettings = (shoot: ShootView): Findings => [
-  ...collect(removedFields, ([component, name, minor, successor]) =>
-    parseKubernetesMinor(shoot.version) >= minor &&
-    memberAt(shoot.spec, 'kubernetes', component, name) !== undefined
-      ? [gone(`kubernetes.${component}.${name}`, minor, successor)]
-      : [],
-  ),
-  ...inKubelets(shoot, (kubelet, path, version) =>
-    parseKubernetesMinor(version) >= 31 && memberAt(kubelet, 'systemReserved') !== undefined
-      ? [
-          forbidden(path.child('systemReserved'), undefined, {
-            problem: 'replaced',
-            minor: '1.31',
-            successor: 'kubeReserved',
-          }),
-        ]
-      : [],
-  ),
-];
+  // The tables have 0 for a step that has not happened.
+  const [, addedIn, removedIn, lockedIn = 0, lockedTo] = history;
+  const { name, value, path, minor } = feature;
+  if (minor < addedIn) {
+    return [forbidden(path, value, { problem: 'early', name, minor: `1.${addedIn}` })];
+  }
+  if (removedIn > 0 && minor >= removedIn) {
+    return [forbidden(path, value, { problem: 'removed', name, minor: `1.${removedIn}` })];
+  }
+  const isLocked = lockedIn > 0 && minor >= lockedIn;
+  if (isLocked && value === !lockedTo) {
+    return [forbidden(path, value, { problem: 'locked', name, minor: `1.${lockedIn}`, lockedTo })];
+  }
+  return [];
+}
 
 /**
  * In a manifest, an unknown name is probably a typo. Webhooks skip this rule, as the name may come
@@ -268,13 +202,102 @@ export const knownFeatures: Rule<ShootState> = {
       '"{name}" is not known in Kubernetes {minor}: check its spelling and letter case, or remove it',
     'V-SHOOT-63/replaced': 'is not supported from Kubernetes {minor} on: use {successor}',
   },
-  check: ({ shoot }) => [
-    ...removedSettings(shoot),
-    ...inFeatures(shoot, (feature) => {
-      const { table, name, path, minor } = feature;
-      return historyOf(feature) || lists(alwaysSupported[table], name)
-        ? []
-        : [invalid(path, name, { name, minor: `1.${minor}` })];
-    }),
-  ],
+  check: ({ shoot }) => [...checkLegacyFields(shoot), ...checkFeatures(shoot, checkFeatureName)],
 };
+
+function checkFeatureName(feature: Feature): Findings {
+  const { table, name, path, minor } = feature;
+  if (findHistory(feature) || containsName(alwaysSupported[table], name)) return [];
+  return [invalid(path, name, { name, minor: `1.${minor}` })];
+}
+
+/**
+ * Fields that only older Gardener releases know. Those releases refuse a field too, from the minor
+ * `removedIn` on.
+ */
+const legacyFields = [
+  {
+    component: 'kubeAPIServer',
+    name: 'oidcConfig',
+    removedIn: 32,
+    successor: 'structuredAuthentication',
+  },
+  {
+    component: 'kubeControllerManager',
+    name: 'podEvictionTimeout',
+    removedIn: 33,
+    successor: "the API server's default toleration seconds",
+  },
+  {
+    component: 'clusterAutoscaler',
+    name: 'maxEmptyBulkDelete',
+    removedIn: 33,
+    successor: 'maxScaleDownParallelism',
+  },
+];
+
+function checkLegacyFields(shoot: ShootView): Findings {
+  const minor = parseKubernetesMinor(shoot.version);
+  const componentFindings = collect(legacyFields, ({ component, name, removedIn, successor }) => {
+    if (memberAt(shoot.spec, 'kubernetes', component, name) === undefined) return [];
+    const field = `kubernetes.${component}.${name}`;
+    return minor >= removedIn ? [removedField(field, removedIn, successor)] : [];
+  });
+  return [...componentFindings, ...checkKubelets(shoot, checkSystemReserved)];
+}
+
+function checkSystemReserved(kubelet: unknown, path: FieldPath, version: string): Findings {
+  const isRemoved = parseKubernetesMinor(version) >= 31;
+  if (!isRemoved || memberAt(kubelet, 'systemReserved') === undefined) return [];
+  const params = { problem: 'replaced', minor: '1.31', successor: 'kubeReserved' };
+  return [forbidden(path.child('systemReserved'), undefined, params)];
+}
+
+/** Applies a check to each feature of the Shoot's Kubernetes components, kubelets included. */
+function checkFeatures(shoot: ShootView, check: (feature: Feature) => Findings): Findings {
+  const checkComponent = (component: unknown, path: FieldPath, version: string): Findings =>
+    collect(listFeatures(component, path, version), check);
+
+  const names = ['kubeAPIServer', 'kubeControllerManager'];
+  if (shoot.pools.length > 0) names.push('kubeScheduler', 'kubeProxy');
+  const kubernetes = memberAt(shoot.spec, 'kubernetes');
+  const componentFindings = collect(names, (name) => {
+    const component = memberAt(kubernetes, name);
+    if (component === undefined) return [];
+    return checkComponent(component, fieldPath('spec', 'kubernetes', name), shoot.version);
+  });
+  return [...componentFindings, ...checkKubelets(shoot, checkComponent)];
+}
+
+/** Lists the features of one component. Lists none if the tables do not cover its minor. */
+function listFeatures(component: unknown, componentPath: FieldPath, version: string): Feature[] {
+  const minor = parseKubernetesMinor(version);
+  const isKnownMinor = minor >= oldestMinor && minor <= newestMinor;
+  if (!isKnownMinor) return [];
+
+  const features: Feature[] = [];
+  for (const [name, value] of Object.entries(membersOf(memberAt(component, 'featureGates')))) {
+    const path = componentPath.child('featureGates', name);
+    features.push({ table: 'featureGates', name, value, path, minor });
+  }
+  for (const [index, plugin] of entriesOf(memberAt(component, 'admissionPlugins')).entries()) {
+    const name = stringAt(plugin, 'name');
+    const path = componentPath.child('admissionPlugins').index(index).child('name');
+    features.push({ table: 'admissionPlugins', name, value: name, path, minor });
+  }
+  for (const [name, value] of Object.entries(membersOf(memberAt(component, 'runtimeConfig')))) {
+    const path = componentPath.child('runtimeConfig').key(name);
+    features.push({ table: 'apis', name, value, path, minor });
+  }
+  return features;
+}
+
+const findHistory = ({ table, name }: Feature): History[number] | undefined =>
+  histories[table].find(([names]) => containsName(names, name));
+
+/**
+ * Whether a list of names, separated by spaces, has this name. The search for a substring comes
+ * first because it rules out most lists without splitting them.
+ */
+const containsName = (names: string, name: string): boolean =>
+  names.includes(name) && names.split(' ').includes(name);

@@ -1,3 +1,6 @@
+// Rules for the Kubernetes versions of the control plane and the pools: how each may change in an
+// update, and how far a pool may lag behind the control plane.
+
 import { comparisonResult, parseVersion } from '@gardener-inplace/api';
 import {
   controlPlaneChange,
@@ -11,26 +14,15 @@ import {
   type ShootUpdate,
   type VersionChange,
 } from '../../model/shoot-update.js';
-import type { Pool, ShootView } from '../../model/shoot.js';
+import type { Pool } from '../../model/shoot.js';
 import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../rule.js';
-import { collect } from '../field-checks.js';
+import { collect, type Findings } from '../field-checks.js';
 
-const incomparable = (change: VersionChange): readonly Finding[] => {
-  if (change.to === '') {
-    return [invalid(change.path, change.to, { problem: 'unset', ...toMessageParams(change) })];
-  }
-  return isComparable(change)
-    ? []
-    : [invalid(change.path, change.to, { problem: 'unparsable', ...toMessageParams(change) })];
-};
-
-const controlPlane = (update: ShootUpdate): readonly Finding[] =>
-  incomparable(controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version')));
-const pools = (update: ShootUpdate): readonly Finding[] =>
-  collect(unusualPoolChanges(update), incomparable);
+// V-SHOOT-13 is exported as two rules, because Gardener checks the control plane and the pools at
+// different points of its validation.
 
 /** A version that cannot be parsed could hide a downgrade. */
-const ruleAbout = (check: Rule<ShootUpdate>['check']): Rule<ShootUpdate> => ({
+const comparableVersionRule = (check: Rule<ShootUpdate>['check']): Rule<ShootUpdate> => ({
   id: 'V-SHOOT-13',
   sentence: 'Kubernetes versions are set and can be compared with what they were.',
   condition:
@@ -46,10 +38,27 @@ const ruleAbout = (check: Rule<ShootUpdate>['check']): Rule<ShootUpdate> => ({
 });
 
 /** An unreadable version could hide a downgrade. The control plane is checked before the pools. */
-export const comparableControlPlaneVersion: Rule<ShootUpdate> = ruleAbout(controlPlane);
+export const comparableControlPlaneVersion: Rule<ShootUpdate> = comparableVersionRule(
+  checkControlPlaneComparable,
+);
 
 /** An unreadable pool version could hide a downgrade. */
-export const comparablePoolVersion: Rule<ShootUpdate> = ruleAbout(pools);
+export const comparablePoolVersion: Rule<ShootUpdate> = comparableVersionRule(checkPoolsComparable);
+
+function checkControlPlaneComparable(update: ShootUpdate): Findings {
+  return checkComparable(controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version')));
+}
+
+function checkPoolsComparable(update: ShootUpdate): Findings {
+  return collect(unusualPoolChanges(update), checkComparable);
+}
+
+function checkComparable(change: VersionChange): Findings {
+  const { path, to } = change;
+  if (to === '') return [invalid(path, to, { problem: 'unset', ...toMessageParams(change) })];
+  if (isComparable(change)) return [];
+  return [invalid(path, to, { problem: 'unparsable', ...toMessageParams(change) })];
+}
 
 /** Kubernetes supports neither downgrading an API server nor skipping a minor version. */
 export const controlPlaneVersion: Rule<ShootUpdate> = {
@@ -67,14 +76,12 @@ export const controlPlaneVersion: Rule<ShootUpdate> = {
   },
   check: (update) => {
     const change = controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version'));
-    return [
-      ...(isDowngrade(change)
-        ? [forbidden(change.path, change.to, { problem: 'downgrade', ...toMessageParams(change) })]
-        : []),
-      ...(isMinorSkip(change)
-        ? [forbidden(change.path, change.to, { problem: 'skip', ...toMessageParams(change) })]
-        : []),
-    ];
+    const problems: string[] = [];
+    if (isDowngrade(change)) problems.push('downgrade');
+    if (isMinorSkip(change)) problems.push('skip');
+    return problems.map((problem) =>
+      forbidden(change.path, change.to, { problem, ...toMessageParams(change) }),
+    );
   },
 };
 
@@ -118,40 +125,6 @@ export const noMinorVersionSkip: Rule<ShootUpdate> = {
       .map((change) => forbidden(change.path, change.to, toMessageParams(change))),
 };
 
-/** The first control plane version that is too new for a pool. */
-const tooNew = (version: string): string | undefined => {
-  const parsed = parseVersion(version);
-  return parsed.ok ? `${parsed.value.major}.${parsed.value.minor + 4}.0` : undefined;
-};
-
-const skewFindings = (
-  { version: controlPlane }: ShootView,
-  { path, name, pinnedVersion }: Pool,
-): readonly Finding[] => {
-  if (pinnedVersion === undefined) return [];
-  const field = path.child('kubernetes', 'version');
-  const about = { pool: name, version: pinnedVersion, controlPlane };
-  const limit = tooNew(pinnedVersion);
-  if (limit === undefined) {
-    return [invalid(field, pinnedVersion, { problem: 'unparsable', ...about })];
-  }
-  const ahead = comparisonResult(pinnedVersion, '>', controlPlane);
-  const behind = comparisonResult(controlPlane, '>=', limit);
-  // A control plane at `1.x` is a range that a pool can be above, and no version that could be
-  // ahead of the pool.
-  return [
-    ...(ahead.ok && ahead.value
-      ? [forbidden(field, pinnedVersion, { problem: 'ahead', ...about })]
-      : []),
-    ...(ahead.ok && behind.ok
-      ? []
-      : [invalid(field, pinnedVersion, { problem: 'incomparable', ...about })]),
-    ...(behind.ok && behind.value
-      ? [forbidden(field, pinnedVersion, { problem: 'behind', ...about })]
-      : []),
-  ];
-};
-
 /** A kubelet may be up to three minors older than its API server and never newer. */
 export const versionSkew: Rule<ShootState> = {
   id: 'V-SHOOT-34',
@@ -169,23 +142,36 @@ export const versionSkew: Rule<ShootState> = {
     'V-SHOOT-34/behind':
       'must be at most three minors older than the control plane, which is at {controlPlane}: update the pool first',
   },
-  check: ({ shoot }) => collect(shoot.pools, (pool) => skewFindings(shoot, pool)),
+  check: ({ shoot }) => collect(shoot.pools, (pool) => checkSkew(pool, shoot.version)),
 };
 
-const isBackToPreRelease = ({ from, to }: VersionChange): boolean => {
-  const old = parseVersion(from);
-  const now = parseVersion(to);
-  if (!old.ok || !now.ok) return false;
-  const a = old.value;
-  const b = now.value;
-  return (
-    a.major === b.major &&
-    a.minor === b.minor &&
-    a.patch === b.patch &&
-    a.prerelease === '' &&
-    b.prerelease !== ''
-  );
-};
+const maxMinorSkew = 3;
+
+function checkSkew({ path: poolPath, name, pinnedVersion }: Pool, controlPlane: string): Findings {
+  if (pinnedVersion === undefined) return [];
+  const path = poolPath.child('kubernetes', 'version');
+  const params = { pool: name, version: pinnedVersion, controlPlane };
+
+  const parsed = parseVersion(pinnedVersion);
+  if (!parsed.ok) return [invalid(path, pinnedVersion, { problem: 'unparsable', ...params })];
+  const firstTooNewVersion = `${parsed.value.major}.${parsed.value.minor + maxMinorSkew + 1}.0`;
+
+  // One comparison can succeed while the other fails, because only the right-hand side may be a
+  // range. If the control plane is at `1.x`, a pool can be both ahead and incomparable.
+  const ahead = comparisonResult(pinnedVersion, '>', controlPlane);
+  const behind = comparisonResult(controlPlane, '>=', firstTooNewVersion);
+  const findings: Finding[] = [];
+  if (ahead.ok && ahead.value) {
+    findings.push(forbidden(path, pinnedVersion, { problem: 'ahead', ...params }));
+  }
+  if (!ahead.ok || !behind.ok) {
+    findings.push(invalid(path, pinnedVersion, { problem: 'incomparable', ...params }));
+  }
+  if (behind.ok && behind.value) {
+    findings.push(forbidden(path, pinnedVersion, { problem: 'behind', ...params }));
+  }
+  return findings;
+}
 
 /**
  * Suffixes are dropped before versions are compared, so going from a release back to a pre-release
@@ -204,3 +190,15 @@ export const noStepBackToPreRelease: Rule<ShootUpdate> = {
       .filter(isBackToPreRelease)
       .map((change) => forbidden(change.path, change.to, toMessageParams(change))),
 };
+
+function isBackToPreRelease(change: VersionChange): boolean {
+  const parsedFrom = parseVersion(change.from);
+  const parsedTo = parseVersion(change.to);
+  if (!parsedFrom.ok || !parsedTo.ok) return false;
+
+  const from = parsedFrom.value;
+  const to = parsedTo.value;
+  const hasSameNumbers =
+    from.major === to.major && from.minor === to.minor && from.patch === to.patch;
+  return hasSameNumbers && from.prerelease === '' && to.prerelease !== '';
+}

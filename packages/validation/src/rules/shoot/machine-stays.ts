@@ -1,68 +1,27 @@
+// An in-place update keeps the machine. These rules refuse changes that would need a new machine,
+// and changes of the image version that do not go forward.
+
 import { comparisonResult } from '@gardener-inplace/api';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import { existingPairs, type ExistingPair, type ShootUpdate } from '../../model/shoot-update.js';
-import { isUnmanaged } from '../../model/shoot.js';
+import { isUnmanaged, type Pool } from '../../model/shoot.js';
 import { forbidden, invalid, type FieldPath, type Finding, type Rule } from '../../rule.js';
-import { collect } from '../field-checks.js';
+import { collect, type Findings } from '../field-checks.js';
 
 /**
- * Pools whose machine is frozen: updated in place before and after, by the very same strategy.
- * Upstream asks no more of a pool that switches between automatic and manual in the same update;
- * STRICT-01 closes that.
+ * Lists the pools that keep their in-place strategy in this update. Gardener compares the machines
+ * of only these pools. STRICT-01 covers those that switch between automatic and manual.
  */
-const frozenPairs = (update: ShootUpdate): readonly ExistingPair[] =>
+const poolsKeepingStrategy = (update: ShootUpdate): readonly ExistingPair[] =>
   existingPairs(update).filter(
     ({ pool, before }) => pool.isInPlace && pool.strategy === before.strategy,
   );
 
-/** Pools that switch between automatic and manual in this update. */
-const switchingPairs = (update: ShootUpdate): readonly ExistingPair[] =>
+/** Lists the pools that switch between automatic and manual in-place updates in this update. */
+const poolsSwitchingStrategy = (update: ShootUpdate): readonly ExistingPair[] =>
   existingPairs(update).filter(
     ({ pool, before }) => pool.isInPlace && before.isInPlace && pool.strategy !== before.strategy,
   );
-
-/** A change of something an in-place update cannot change, or nothing. */
-type FrozenField = (pair: ExistingPair) => readonly Finding[];
-
-const changed = (path: FieldPath, { pool }: ExistingPair, from: unknown, to: unknown): Finding =>
-  invalid(path, to ?? null, { pool: pool.name, from, to });
-
-/** The machine stays the machine it is. */
-const machineType: FrozenField = (pair) =>
-  pair.pool.machineType === pair.before.machineType
-    ? []
-    : [
-        changed(
-          pair.pool.path.child('machine', 'type'),
-          pair,
-          pair.before.machineType,
-          pair.pool.machineType,
-        ),
-      ];
-
-/** Compared only when both are known. */
-const imageName: FrozenField = (pair) => {
-  const from = pair.before.image?.name;
-  const to = pair.pool.image?.name;
-  return from === undefined || to === undefined || from === to
-    ? []
-    : [changed(pair.pool.path.child('machine', 'image', 'name'), pair, from, to)];
-};
-
-/** Compared only when both are known. */
-const containerRuntime: FrozenField = (pair) => {
-  const from = pair.before.cri;
-  const to = pair.pool.cri;
-  return from === undefined || to === undefined || from === to
-    ? []
-    : [changed(pair.pool.path.child('cri', 'name'), pair, from, to)];
-};
-
-/** Any member counts, and so does adding or removing the section. */
-const volume: FrozenField = (pair) =>
-  semanticallyEqual(pair.before.volume, pair.pool.volume)
-    ? []
-    : [changed(pair.pool.path.child('volume'), pair, pair.before.volume, pair.pool.volume)];
 
 /** An in-place update keeps the machine, so its type cannot change. */
 export const frozenMachineType: Rule<ShootUpdate> = {
@@ -77,7 +36,7 @@ export const frozenMachineType: Rule<ShootUpdate> = {
     'V-SHOOT-06':
       'cannot change from {from} to {to}: an in-place update keeps the machine; create another pool instead',
   },
-  check: (update) => collect(frozenPairs(update), machineType),
+  check: (update) => collect(poolsKeepingStrategy(update), checkMachineType),
 };
 
 /** An operating system updates itself to a newer version of itself, never to another one. */
@@ -93,7 +52,7 @@ export const frozenImageName: Rule<ShootUpdate> = {
     'V-SHOOT-07':
       'cannot change from {from} to {to}: an in-place update keeps the operating system; create another pool instead',
   },
-  check: (update) => collect(frozenPairs(update), imageName),
+  check: (update) => collect(poolsKeepingStrategy(update), checkImageName),
 };
 
 /** Containers of one runtime cannot be taken over by another. */
@@ -109,7 +68,7 @@ export const frozenContainerRuntime: Rule<ShootUpdate> = {
     'V-SHOOT-08':
       'cannot change from {from} to {to}: an in-place update keeps the container runtime; create another pool instead',
   },
-  check: (update) => collect(frozenPairs(update), containerRuntime),
+  check: (update) => collect(poolsKeepingStrategy(update), checkContainerRuntime),
 };
 
 /** A root disk is created with its machine, and the machine stays. */
@@ -125,7 +84,7 @@ export const frozenVolume: Rule<ShootUpdate> = {
     'V-SHOOT-09':
       'cannot change: an in-place update keeps the root volume; create another pool instead',
   },
-  check: (update) => collect(frozenPairs(update), volume),
+  check: (update) => collect(poolsKeepingStrategy(update), checkVolume),
 };
 
 /**
@@ -145,10 +104,48 @@ export const frozenAcrossSwitch: Rule<ShootUpdate> = {
       'cannot change from {from} to {to}, even while the pool switches between automatic and manual: an in-place update keeps the machine',
   },
   check: (update) =>
-    switchingPairs(update).flatMap((pair) =>
-      [machineType, imageName, containerRuntime, volume].flatMap((field) => field(pair)),
-    ),
+    collect(poolsSwitchingStrategy(update), (pair) => [
+      ...checkMachineType(pair),
+      ...checkImageName(pair),
+      ...checkContainerRuntime(pair),
+      ...checkVolume(pair),
+    ]),
 };
+
+function checkMachineType({ pool, before }: ExistingPair): Findings {
+  const from = before.machineType;
+  const to = pool.machineType;
+  return from === to ? [] : [changedField(pool, ['machine', 'type'], { from, to })];
+}
+
+function checkImageName({ pool, before }: ExistingPair): Findings {
+  if (!before.image || !pool.image) return [];
+  const from = before.image.name;
+  const to = pool.image.name;
+  return from === to ? [] : [changedField(pool, ['machine', 'image', 'name'], { from, to })];
+}
+
+function checkContainerRuntime({ pool, before }: ExistingPair): Findings {
+  const from = before.cri;
+  const to = pool.cri;
+  if (from === undefined || to === undefined) return [];
+  return from === to ? [] : [changedField(pool, ['cri', 'name'], { from, to })];
+}
+
+function checkVolume({ pool, before }: ExistingPair): Findings {
+  const from = before.volume;
+  const to = pool.volume;
+  return semanticallyEqual(from, to) ? [] : [changedField(pool, ['volume'], { from, to })];
+}
+
+/** Reports a changed field of a pool. A field that was removed has the value `null`. */
+function changedField(
+  pool: Pool,
+  field: readonly string[],
+  { from, to }: { readonly from: unknown; readonly to: unknown },
+): Finding {
+  return invalid(pool.path.child(...field), to ?? null, { pool: pool.name, from, to });
+}
 
 /**
  * Upstream compares the image name only when both images are present, so an image that was not
@@ -165,58 +162,13 @@ export const frozenWhenUnset: Rule<ShootUpdate> = {
       'cannot become {to}: an in-place update keeps the operating system, and this pool named none',
   },
   check: (update) =>
-    existingPairs(update)
-      .filter(
-        ({ pool, before }) =>
-          pool.isInPlace &&
-          before.isInPlace &&
-          (before.image?.name ?? '') === '' &&
-          (pool.image?.name ?? '') !== '',
-      )
-      .map(({ pool }) =>
-        invalid(pool.path.child('machine', 'image', 'name'), pool.image?.name, {
-          pool: pool.name,
-          to: pool.image?.name,
-        }),
-      ),
-};
-
-/** The machine image version of a pool that is updated in place, before and after. */
-interface ImageChange {
-  readonly path: FieldPath;
-  readonly pool: string;
-  /** Empty when absent. */
-  readonly from: string;
-  readonly to: string;
-}
-
-/**
- * The changes that are not clearly forward. A new pool is compared with itself. Gardener does not
- * update unmanaged machines' images.
- */
-function unusualImageChanges({ shoot, pairs }: ShootUpdate): readonly ImageChange[] {
-  const unusual: ImageChange[] = [];
-  let usual: ImageChange | undefined;
-  for (const { pool, before } of isUnmanaged(shoot) ? [] : pairs) {
-    const from = (before ?? pool).image?.version ?? '';
-    const to = pool.image?.version ?? '';
-    if (!pool.isInPlace || (usual?.from === from && usual.to === to)) continue;
-    const change = {
-      path: pool.path.child('machine', 'image', 'version'),
-      pool: pool.name,
-      from,
-      to,
-    };
-    if (isImageDowngrade(change) === false) usual = change;
-    else unusual.push(change);
-  }
-  return unusual;
-}
-
-/** Undefined: the two cannot be compared. */
-const isImageDowngrade = ({ from, to }: ImageChange): boolean | undefined => {
-  const lower = comparisonResult(to, '<', from);
-  return lower.ok ? lower.value : undefined;
+    collect(existingPairs(update), ({ pool, before }) => {
+      if (!pool.isInPlace || !before.isInPlace) return [];
+      const to = pool.image?.name;
+      const gainsImageName = !before.image?.name && Boolean(to);
+      if (!gainsImageName) return [];
+      return [invalid(pool.path.child('machine', 'image', 'name'), to, { pool: pool.name, to })];
+    }),
 };
 
 /** Without a version, an update cannot be told from a downgrade. */
@@ -232,7 +184,7 @@ export const imageVersionPresent: Rule<ShootUpdate> = {
       'must be set for a pool that is updated in place: use a version from the CloudProfile',
   },
   check: (update) =>
-    unusualImageChanges(update)
+    findSuspectImageChanges(update)
       .filter(({ to }) => to === '')
       .map(({ path, pool }) => invalid(path, '', { pool })),
 };
@@ -252,8 +204,8 @@ export const comparableImageVersion: Rule<ShootUpdate> = {
       'cannot be compared: "{from}" before, "{to}" now; use a version from the CloudProfile',
   },
   check: (update) =>
-    unusualImageChanges(update)
-      .filter((change) => change.to !== '' && isImageDowngrade(change) === undefined)
+    findSuspectImageChanges(update)
+      .filter((change) => change.to !== '' && change.direction === 'incomparable')
       .map(({ path, pool, from, to }) => invalid(path, to, { pool, from, to })),
 };
 
@@ -271,7 +223,47 @@ export const noImageDowngrade: Rule<ShootUpdate> = {
       'cannot go back from {from} to {to}: an operating system is only updated forward in place; use {from} or later',
   },
   check: (update) =>
-    unusualImageChanges(update)
-      .filter((change) => change.to !== '' && isImageDowngrade(change) === true)
+    findSuspectImageChanges(update)
+      .filter((change) => change.to !== '' && change.direction === 'down')
       .map(({ path, pool, from, to }) => forbidden(path, to, { pool, from, to })),
 };
+
+/** A change of the image version of a pool that is updated in place. */
+interface ImageChange {
+  readonly path: FieldPath;
+  readonly pool: string;
+  /** The old version, or an empty string if it is absent. */
+  readonly from: string;
+  /** The new version, or an empty string if it is absent. */
+  readonly to: string;
+  readonly direction: 'down' | 'incomparable';
+}
+
+/**
+ * Finds the in-place pools whose image version goes down or cannot be compared with the old one. A
+ * new pool is compared with itself, which shows whether its version can be read.
+ */
+function findSuspectImageChanges({ shoot, pairs }: ShootUpdate): readonly ImageChange[] {
+  // Gardener does not update the images of machines that it does not manage.
+  if (isUnmanaged(shoot)) return [];
+
+  const changes: ImageChange[] = [];
+  // Most pools take the same step. Remembering the last valid one saves parsing it again.
+  let lastValidStep: Pick<ImageChange, 'from' | 'to'> | undefined;
+  for (const { pool, before } of pairs) {
+    if (!pool.isInPlace) continue;
+    const from = (before ?? pool).image?.version ?? '';
+    const to = pool.image?.version ?? '';
+    if (lastValidStep?.from === from && lastValidStep.to === to) continue;
+
+    const downgrade = comparisonResult(to, '<', from);
+    if (downgrade.ok && !downgrade.value) {
+      lastValidStep = { from, to };
+    } else {
+      const path = pool.path.child('machine', 'image', 'version');
+      const direction = downgrade.ok ? 'down' : 'incomparable';
+      changes.push({ path, pool: pool.name, from, to, direction });
+    }
+  }
+  return changes;
+}

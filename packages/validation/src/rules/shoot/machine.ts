@@ -1,3 +1,6 @@
+// Rules for what a pool says about its machines: type, image, architecture, container runtime and
+// volumes. These rules need neither the old Shoot nor the CloudProfile.
+
 import { entriesOf, memberAt, membersOf, textOf } from '../../model/input.js';
 import type { ShootState } from '../../model/shoot-update.js';
 import { isUnmanaged, type Pool } from '../../model/shoot.js';
@@ -7,23 +10,11 @@ import {
   notSupported,
   required,
   type FieldPath,
+  type Finding,
   type Rule,
 } from '../../rule.js';
-import { collect, isDnsLabel, repeated, stringAt, type Findings } from '../field-checks.js';
-
-const missingFields = (
-  { path, name, machineType, image }: Pool,
-  needsVersion: boolean,
-): Findings => {
-  if (machineType !== '' && image?.name && image.version) return [];
-  const missing = [
-    ...(machineType === '' ? ['type'] : []),
-    ...(image ? [] : ['image']),
-    ...(image?.name === '' ? ['image.name'] : []),
-    ...(image?.version === '' && needsVersion ? ['image.version'] : []),
-  ];
-  return missing.map((field) => required(path.child('machine', field), undefined, { pool: name }));
-};
+import { collect, repeated, stringAt, type Findings } from '../field-checks.js';
+import { isShortName } from '../string-formats.js';
 
 /**
  * Machines cannot be created without these fields. The server, like `defaultMachineImages`, fills
@@ -38,8 +29,17 @@ export const machineFields: Rule<ShootState> = {
   source: 'ValidateWorker',
   messages: { 'V-SHOOT-35': 'must be set: choose one that the CloudProfile offers' },
   check: ({ shoot }) => {
-    const needsVersion = !isUnmanaged(shoot);
-    return collect(shoot.pools, (pool) => missingFields(pool, needsVersion));
+    const needsImageVersion = !isUnmanaged(shoot);
+    return collect(shoot.pools, ({ path, name, machineType, image }) => {
+      const missingFields: string[] = [];
+      if (machineType === '') missingFields.push('type');
+      if (!image) missingFields.push('image');
+      if (image?.name === '') missingFields.push('image.name');
+      if (image?.version === '' && needsImageVersion) missingFields.push('image.version');
+      return missingFields.map((field) =>
+        required(path.child('machine', field), undefined, { pool: name }),
+      );
+    });
   },
 };
 
@@ -65,36 +65,6 @@ export const knownArchitecture: Rule<ShootState> = {
       ),
 };
 
-const poolRuntimeFindings = ({ path, name: pool, cri, worker }: Pool): Findings => {
-  if (cri === undefined) return [];
-  const ofName =
-    cri === 'containerd'
-      ? []
-      : [
-          notSupported(path.child('cri', 'name'), cri, {
-            pool,
-            value: cri,
-            supported: ['containerd'],
-          }),
-        ];
-  if (membersOf(worker['cri'])['containerRuntimes'] === undefined) return ofName;
-  const types = Array.from(entriesOf(memberAt(worker, 'cri', 'containerRuntimes')), (runtime) =>
-    stringAt(runtime, 'type'),
-  );
-  // Lowercase, as in Gardener's errors.
-  const at = (index: number): FieldPath =>
-    path.child('cri', 'containerruntimes').index(index).child('type');
-  return [
-    ...ofName,
-    ...collect(types, (type, index) =>
-      type === '' ? [required(at(index), undefined, { problem: 'missing', pool })] : [],
-    ),
-    ...repeated(types, (name, index) =>
-      duplicate(at(index), name, { problem: 'repeated', pool, name }),
-    ),
-  ];
-};
-
 /** Other runtimes, such as gVisor, run under containerd. */
 export const knownContainerRuntime: Rule<ShootState> = {
   id: 'V-SHOOT-37',
@@ -108,58 +78,33 @@ export const knownContainerRuntime: Rule<ShootState> = {
     'V-SHOOT-37/missing': 'must name a runtime, such as gvisor',
     'V-SHOOT-37/repeated': '{name} is listed more than once: remove one',
   },
-  check: ({ shoot }) => collect(shoot.pools, poolRuntimeFindings),
+  check: ({ shoot }) => collect(shoot.pools, checkContainerRuntimes),
 };
 
-const volumeFindings = (
-  volume: unknown,
-  name: unknown,
-  path: FieldPath,
-  pool: string,
-): Findings => {
-  const size = memberAt(volume, 'size') ?? '';
-  const ofSize =
-    typeof size === 'string' && /^\d{1,1000}Gi$/.test(size)
-      ? []
-      : [invalid(path.child('size'), size, { problem: 'size', pool })];
-  if (typeof name !== 'string' || (name.length <= 15 && isDnsLabel(name))) return ofSize;
-  return [
-    (name === '' ? required : invalid)(path.child('name'), name, { problem: 'name', pool }),
-    ...ofSize,
-  ];
-};
+function checkContainerRuntimes({ path, name: pool, cri, worker }: Pool): Findings {
+  if (cri === undefined) return [];
+  const findings: Finding[] = [];
+  if (cri !== 'containerd') {
+    const params = { pool, value: cri, supported: ['containerd'] };
+    findings.push(notSupported(path.child('cri', 'name'), cri, params));
+  }
+  if (membersOf(worker['cri'])['containerRuntimes'] === undefined) return findings;
 
-const poolVolumeFindings = ({ path, name: pool, volume, dataVolumes, worker }: Pool): Findings => {
-  const ofRoot =
-    volume === undefined
-      ? []
-      : volumeFindings(volume, memberAt(volume, 'name'), path.child('volume'), pool);
-  if (dataVolumes.length === 0 && worker['kubeletDataVolumeName'] === undefined) return ofRoot;
-  const names = dataVolumes.map((each) => stringAt(each, 'name'));
-  const chosen = textOf(memberAt(worker, 'kubeletDataVolumeName'));
-  const list = path.child('dataVolumes');
-  return [
-    ...ofRoot,
-    ...(volume === undefined && names.length > 0
-      ? [required(path.child('volume'), undefined, { problem: 'missing', pool })]
-      : []),
-    ...collect(dataVolumes, (each, index) =>
-      volumeFindings(each, names[index], list.index(index), pool),
+  const runtimes = entriesOf(memberAt(worker, 'cri', 'containerRuntimes'));
+  const types = Array.from(runtimes, (runtime) => stringAt(runtime, 'type'));
+  // Gardener's errors spell `containerRuntimes` in lowercase.
+  const typePath = (index: number): FieldPath =>
+    path.child('cri', 'containerruntimes').index(index).child('type');
+  for (const [index, type] of types.entries()) {
+    if (type !== '') continue;
+    findings.push(required(typePath(index), undefined, { problem: 'missing', pool }));
+  }
+  return findings.concat(
+    repeated(types, (name, index) =>
+      duplicate(typePath(index), name, { problem: 'repeated', pool, name }),
     ),
-    ...repeated(names, (name, index) =>
-      duplicate(list.index(index).child('name'), name, { problem: 'repeated', pool, name }),
-    ),
-    ...(chosen === undefined || names.includes(chosen)
-      ? []
-      : [
-          invalid(path.child('kubeletDataVolumeName'), chosen, {
-            problem: 'unknown',
-            pool,
-            name: chosen,
-          }),
-        ]),
-  ];
-};
+  );
+}
 
 /**
  * The provider creates disks from these names and sizes, and the kubelet's volume is looked up by
@@ -180,5 +125,53 @@ export const volumes: Rule<ShootState> = {
     'V-SHOOT-38/repeated': '{name} is listed more than once: rename one',
     'V-SHOOT-38/unknown': 'there is no data volume "{name}": use a name from dataVolumes',
   },
-  check: ({ shoot }) => collect(shoot.pools, poolVolumeFindings),
+  check: ({ shoot }) =>
+    collect(shoot.pools, (pool) => [...checkRootVolume(pool), ...checkDataVolumes(pool)]),
 };
+
+function checkRootVolume({ path, name: pool, volume, dataVolumes }: Pool): Findings {
+  if (volume !== undefined) {
+    return checkVolume(volume, memberAt(volume, 'name'), path.child('volume'), pool);
+  }
+  if (dataVolumes.length === 0) return [];
+  return [required(path.child('volume'), undefined, { problem: 'missing', pool })];
+}
+
+function checkDataVolumes({ path, name: pool, dataVolumes, worker }: Pool): Findings {
+  if (dataVolumes.length === 0 && worker['kubeletDataVolumeName'] === undefined) return [];
+
+  // Unlike the root volume, a data volume needs a name, so an absent name is checked as empty.
+  const names = dataVolumes.map((volume) => stringAt(volume, 'name'));
+  const listPath = path.child('dataVolumes');
+  const findings = [
+    ...collect(dataVolumes, (volume, index) =>
+      checkVolume(volume, names[index], listPath.index(index), pool),
+    ),
+    ...repeated(names, (name, index) =>
+      duplicate(listPath.index(index).child('name'), name, { problem: 'repeated', pool, name }),
+    ),
+  ];
+
+  const kubeletVolume = textOf(memberAt(worker, 'kubeletDataVolumeName'));
+  if (kubeletVolume !== undefined && !names.includes(kubeletVolume)) {
+    const params = { problem: 'unknown', pool, name: kubeletVolume };
+    findings.push(invalid(path.child('kubeletDataVolumeName'), kubeletVolume, params));
+  }
+  return findings;
+}
+
+/** Checks the size of a volume, and its name if it has one. */
+function checkVolume(volume: unknown, name: unknown, path: FieldPath, pool: string): Findings {
+  const findings: Finding[] = [];
+  if (typeof name === 'string' && !isShortName(name)) {
+    const report = name === '' ? required : invalid;
+    findings.push(report(path.child('name'), name, { problem: 'name', pool }));
+  }
+
+  const size = memberAt(volume, 'size') ?? '';
+  const isWholeGibibytes = typeof size === 'string' && /^\d{1,1000}Gi$/.test(size);
+  if (!isWholeGibibytes) {
+    findings.push(invalid(path.child('size'), size, { problem: 'size', pool }));
+  }
+  return findings;
+}

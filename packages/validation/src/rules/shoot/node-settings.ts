@@ -1,3 +1,6 @@
+// Rules for the settings that a pool passes on to its nodes: labels, annotations, taints, sysctls
+// and the CA bundle.
+
 import { entriesOf, memberAt, membersOf } from '../../model/input.js';
 import type { ShootState } from '../../model/shoot-update.js';
 import {
@@ -7,49 +10,29 @@ import {
   invalid,
   required,
   type FieldPath,
+  type Finding,
   type Rule,
 } from '../../rule.js';
 import {
-  byteLength,
+  checkPoolField,
   collect,
-  inPools,
-  isLabelKey,
-  isLabelValue,
-  isPemCertificate,
-  isSysctlKey,
   oneOf,
   repeated,
   stringAt,
   type Findings,
 } from '../field-checks.js';
+import {
+  byteLength,
+  isLabelKey,
+  isLabelValue,
+  isPemCertificate,
+  isSysctlKey,
+} from '../string-formats.js';
 
 const keyMessage =
   '"{key}" is not a valid key: use up to 63 letters, digits, -, _ or ., with a letter or digit at both ends and an optional prefix such as example.com/';
 const valueMessage =
   '"{value}" is not a valid value: use up to 63 letters, digits, -, _ or ., with a letter or digit at both ends';
-
-const keyFindings = (key: string, path: FieldPath): Findings =>
-  isLabelKey(key) ? [] : [invalid(path, key, { problem: 'key', key })];
-const valueFindings = (value: string, path: FieldPath): Findings =>
-  isLabelValue(value) ? [] : [invalid(path, value, { problem: 'value', value })];
-
-const labelFindings = (labels: unknown, path: FieldPath): Findings =>
-  collect(Object.keys(membersOf(labels)), (key) => [
-    ...keyFindings(key, path),
-    ...valueFindings(stringAt(labels, key), path),
-  ]);
-
-const annotationFindings = (annotations: unknown, path: FieldPath): Findings => {
-  const keys = Object.keys(membersOf(annotations));
-  const bytes = keys.reduce(
-    (sum, key) => sum + byteLength(key) + byteLength(stringAt(annotations, key)),
-    0,
-  );
-  return [
-    ...collect(keys, (key) => (isLabelKey(key.toLowerCase()) ? [] : keyFindings(key, path))),
-    ...(bytes > 256 * 1024 ? [invalid(path, undefined, { problem: 'size', bytes })] : []),
-  ];
-};
 
 /** These values are copied to the nodes, so the Shoot's API server has to accept them. */
 export const nodeMetadata: Rule<ShootState> = {
@@ -64,27 +47,39 @@ export const nodeMetadata: Rule<ShootState> = {
     'V-SHOOT-44/size': 'the annotations take {bytes} bytes: shorten them to 256 KiB',
   },
   check: ({ shoot }) => [
-    ...inPools(shoot, 'labels', labelFindings),
-    ...inPools(shoot, 'annotations', annotationFindings),
+    ...checkPoolField(shoot, 'labels', checkLabels),
+    ...checkPoolField(shoot, 'annotations', checkAnnotations),
   ],
 };
 
-const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
+const checkLabels = (labels: unknown, path: FieldPath): Findings =>
+  collect(Object.keys(membersOf(labels)), (key) => [
+    ...checkLabelKey(key, path),
+    ...checkLabelValue(stringAt(labels, key), path),
+  ]);
 
-const taintFindings = (taint: unknown, path: FieldPath): Findings => {
-  const key = stringAt(taint, 'key');
-  const effect = stringAt(taint, 'effect');
-  return [
-    ...keyFindings(key, path.child('key')),
-    ...(key === 'node.gardener.cloud/critical-components-not-ready'
-      ? [forbidden(path.child('key'), key, { problem: 'reserved' })]
-      : []),
-    ...valueFindings(stringAt(taint, 'value'), path.child('value')),
-    ...(effect === ''
-      ? [required(path.child('effect'), undefined, { problem: 'missing', supported: effects })]
-      : oneOf(effect, path.child('effect'), effects)),
-  ];
+const checkAnnotations = (annotations: unknown, path: FieldPath): Findings => {
+  const keys = Object.keys(membersOf(annotations));
+  const bytes = keys.reduce(
+    (sum, key) => sum + byteLength(key) + byteLength(stringAt(annotations, key)),
+    0,
+  );
+
+  // Kubernetes ignores letter case when it checks the key of an annotation.
+  const findings = collect(keys, (key) =>
+    isLabelKey(key.toLowerCase()) ? [] : checkLabelKey(key, path),
+  );
+  if (bytes <= 256 * 1024) return findings;
+  return [...findings, invalid(path, undefined, { problem: 'size', bytes })];
 };
+
+const checkLabelKey = (key: string, path: FieldPath): Findings =>
+  isLabelKey(key) ? [] : [invalid(path, key, { problem: 'key', key })];
+
+const checkLabelValue = (value: string, path: FieldPath): Findings =>
+  isLabelValue(value) ? [] : [invalid(path, value, { problem: 'value', value })];
+
+const taintEffects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
 /** A node has at most one taint for each key and effect. */
 export const nodeTaints: Rule<ShootState> = {
@@ -101,29 +96,38 @@ export const nodeTaints: Rule<ShootState> = {
     'V-SHOOT-45/unknown': '"{value}" is not supported: use one of {supported}',
     'V-SHOOT-45/repeated': '{name} is listed more than once: remove one',
   },
-  check: ({ shoot }) =>
-    inPools(shoot, 'taints', (taints, path) => [
-      ...collect(entriesOf(taints), (taint, index) => taintFindings(taint, path.index(index))),
-      ...repeated(
-        Array.from(
-          entriesOf(taints),
-          (taint) => `${stringAt(taint, 'key')}:${stringAt(taint, 'effect')}`,
-        ),
-        (name, index) => duplicate(path.index(index), name, { problem: 'repeated', name }),
-      ),
-    ]),
+  check: ({ shoot }) => checkPoolField(shoot, 'taints', checkTaints),
 };
 
-const entryPath = (path: FieldPath, key: string): FieldPath =>
-  key === '' ? path.key(key) : path.child(key);
+function checkTaints(value: unknown, path: FieldPath): Findings {
+  const taints = entriesOf(value);
+  const names = Array.from(
+    taints,
+    (taint) => `${stringAt(taint, 'key')}:${stringAt(taint, 'effect')}`,
+  );
+  return [
+    ...collect(taints, (taint, index) => checkTaint(taint, path.index(index))),
+    ...repeated(names, (name, index) =>
+      duplicate(path.index(index), name, { problem: 'repeated', name }),
+    ),
+  ];
+}
 
-const sysctlFindings = (sysctls: unknown, path: FieldPath): Findings =>
-  collect(Object.entries(membersOf(sysctls)), ([key, value]) => [
-    ...(isSysctlKey(key) ? [] : [invalid(entryPath(path, key), key, { problem: 'key' })]),
-    ...(value === '' || value === null
-      ? [required(entryPath(path, key), undefined, { problem: 'missing' })]
-      : []),
-  ]);
+function checkTaint(taint: unknown, path: FieldPath): Findings {
+  const key = stringAt(taint, 'key');
+  const findings = [...checkLabelKey(key, path.child('key'))];
+  if (key === 'node.gardener.cloud/critical-components-not-ready') {
+    findings.push(forbidden(path.child('key'), key, { problem: 'reserved' }));
+  }
+  findings.push(...checkLabelValue(stringAt(taint, 'value'), path.child('value')));
+  findings.push(...checkTaintEffect(stringAt(taint, 'effect'), path.child('effect')));
+  return findings;
+}
+
+function checkTaintEffect(effect: string, path: FieldPath): Findings {
+  if (effect !== '') return oneOf(effect, path, taintEffects);
+  return [required(path, undefined, { problem: 'missing', supported: taintEffects })];
+}
 
 /** Sysctls are written to a file on every node, where a malformed entry cannot be applied. */
 export const nodeSysctls: Rule<ShootState> = {
@@ -136,15 +140,28 @@ export const nodeSysctls: Rule<ShootState> = {
     'V-SHOOT-46/missing': 'has no value: set one or remove the entry',
   },
   check: ({ shoot }) => {
-    const shared = memberAt(shoot.spec, 'provider', 'workersSettings', 'sysctls');
-    const ofPools = inPools(shoot, 'sysctls', sysctlFindings);
-    if (shared === undefined || shoot.pools.length === 0) return ofPools;
+    const shootSysctls = memberAt(shoot.spec, 'provider', 'workersSettings', 'sysctls');
+    const poolFindings = checkPoolField(shoot, 'sysctls', checkSysctls);
+    if (shootSysctls === undefined || shoot.pools.length === 0) return poolFindings;
     return [
-      ...ofPools,
-      ...sysctlFindings(shared, fieldPath('spec', 'provider', 'workersSettings', 'sysctls')),
+      ...poolFindings,
+      ...checkSysctls(shootSysctls, fieldPath('spec', 'provider', 'workersSettings', 'sysctls')),
     ];
   },
 };
+
+function checkSysctls(sysctls: unknown, sysctlsPath: FieldPath): Findings {
+  const findings: Finding[] = [];
+  for (const [key, value] of Object.entries(membersOf(sysctls))) {
+    // Kubernetes writes an empty name in a path as `[]`.
+    const path = key === '' ? sysctlsPath.key(key) : sysctlsPath.child(key);
+    if (!isSysctlKey(key)) findings.push(invalid(path, key, { problem: 'key' }));
+    if (value === '' || value === null) {
+      findings.push(required(path, undefined, { problem: 'missing' }));
+    }
+  }
+  return findings;
+}
 
 /**
  * Catches what goes wrong when a certificate is pasted: base64 of the whole file, lost line breaks,
@@ -161,7 +178,7 @@ export const nodeCABundle: Rule<ShootState> = {
       'must be a complete PEM certificate, from -----BEGIN CERTIFICATE----- on and with its line breaks',
   },
   check: ({ shoot }) =>
-    inPools(shoot, 'caBundle', (bundle, path) =>
+    checkPoolField(shoot, 'caBundle', (bundle, path) =>
       typeof bundle === 'string' && !isPemCertificate(bundle) ? [invalid(path)] : [],
     ),
 };

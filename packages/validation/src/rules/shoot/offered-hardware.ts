@@ -1,3 +1,6 @@
+// Rules that check the machine type, root volume and reserved resources of each pool against what
+// the CloudProfile offers.
+
 import { compareQuantities } from '@gardener-inplace/api';
 import {
   imageParams,
@@ -10,18 +13,21 @@ import { memberAt, textOf } from '../../model/input.js';
 import { byName } from '../../model/machine-types.js';
 import type { Pool } from '../../model/shoot.js';
 import { invalid, notSupported, type FieldPath, type Finding, type Rule } from '../../rule.js';
-import { collect } from '../field-checks.js';
+import { collect, type Findings } from '../field-checks.js';
 
-const refusedType = (path: FieldPath, type: string, pool: Pool, refusal: TypeRefusal): Finding =>
-  (refusal.problem === 'unknown' ? notSupported : invalid)(path, type, {
-    ...refusal,
-    pool: pool.name,
-    type,
-  });
+/** Reports a machine type or volume type that the pool may not choose. */
+function refusedType(path: FieldPath, type: string, pool: Pool, refusal: TypeRefusal): Finding {
+  const report = refusal.problem === 'unknown' ? notSupported : invalid;
+  return report(path, type, { ...refusal, pool: pool.name, type });
+}
 
-/** NaN unless both are quantities, so that every comparison with the result is false. */
+/**
+ * Returns a negative number if `a` is the smaller quantity, and 0 if both are equal. Returns NaN if
+ * either is not a quantity, so that no rule reports it as too small or too large.
+ */
 const compareQuantitiesOrNaN = (a: unknown, b: unknown): number => {
   if (a === undefined || b === undefined) return Number.NaN;
+  // The casts are safe: the parser reports a value that it cannot read as a failure.
   const result = compareQuantities(
     (textOf(a)?.trim() ?? a) as string,
     (textOf(b)?.trim() ?? b) as string,
@@ -87,8 +93,9 @@ export const volumeTypeOf = (pool: Pool | undefined): string | undefined =>
   textOf(memberAt(pool?.volume, 'type'));
 
 /**
- * Undefined for an excerpt. Volume types are optional, so a profile with machine types and regions
- * that lists none has none.
+ * Returns the volume types of the CloudProfile by name, or undefined if they are unknown because
+ * the caller passed only an excerpt of the profile. A profile that has machine types and regions
+ * counts as complete: if it lists no volume types, it offers none.
  */
 export function volumeTypesIn({
   cloudProfile,
@@ -96,30 +103,8 @@ export function volumeTypesIn({
   regions,
 }: ProfileAdmission): ReadonlyMap<string, unknown> | undefined {
   const types = byName(memberAt(cloudProfile, 'spec', 'volumeTypes'));
-  return types.size > 0 || (machineTypes.areListed && regions.size > 0) ? types : undefined;
-}
-
-function undersizedVolume(
-  { pool, machineType }: AdmittedPool,
-  type: string,
-  offer: unknown,
-): readonly Finding[] {
-  const size = memberAt(pool.volume, 'size');
-  const storage = memberAt(machineType?.entry, 'storage');
-  const limits = memberAt(storage, 'type') === type ? [storage, offer] : [offer];
-  const minimum = limits
-    .map((each) => memberAt(each, 'minSize'))
-    .find((each) => compareQuantitiesOrNaN(size, each) < 0);
-  return minimum === undefined
-    ? []
-    : [
-        invalid(pool.path.child('volume', 'size'), size, {
-          problem: 'size',
-          pool: pool.name,
-          type,
-          minimum,
-        }),
-      ];
+  const isCompleteProfile = machineTypes.areListed && regions.size > 0;
+  return types.size > 0 || isCompleteProfile ? types : undefined;
 }
 
 /**
@@ -142,23 +127,45 @@ export const volumeOffered: Rule<ProfileAdmission> = {
     'V-ADM-11/size': 'must be at least {minimum} for volume type {type}',
   },
   check: (admission) => {
-    const types = volumeTypesIn(admission);
-    if (!types && !admission.machineTypes.areListed) return [];
+    const volumeTypes = volumeTypesIn(admission);
+    if (!volumeTypes && !admission.machineTypes.areListed) return [];
+
     return collect(admission.pools, (admitted) => {
       const { pool, before } = admitted;
       const type = volumeTypeOf(pool);
       if (type === undefined) return [];
-      const offer = types?.get(type);
-      const refusal =
-        types &&
-        type !== volumeTypeOf(before) &&
-        typeRefusal(offer, pool, admission.zones, 'unavailableVolumeTypes');
-      return refusal
-        ? [refusedType(pool.path.child('volume', 'type'), type, pool, refusal)]
-        : undersizedVolume(admitted, type, offer);
+
+      const offer = volumeTypes?.get(type);
+      if (volumeTypes && type !== volumeTypeOf(before)) {
+        const refusal = typeRefusal(offer, pool, admission.zones, 'unavailableVolumeTypes');
+        if (refusal) return [refusedType(pool.path.child('volume', 'type'), type, pool, refusal)];
+      }
+      return checkVolumeSize(admitted, type, offer);
     });
   },
 };
+
+/**
+ * Checks the root volume against the `minSize` of its volume type. The storage of the machine type
+ * has a `minSize` too, which applies if that storage is of the same type.
+ */
+function checkVolumeSize(
+  { pool, machineType }: AdmittedPool,
+  type: string,
+  offer: unknown,
+): Findings {
+  const size = memberAt(pool.volume, 'size');
+  const storage = memberAt(machineType?.entry, 'storage');
+  const profileEntries = memberAt(storage, 'type') === type ? [storage, offer] : [offer];
+  for (const entry of profileEntries) {
+    const minimum = memberAt(entry, 'minSize');
+    if (compareQuantitiesOrNaN(size, minimum) < 0) {
+      const params = { problem: 'size', pool: pool.name, type, minimum };
+      return [invalid(pool.path.child('volume', 'size'), size, params)];
+    }
+  }
+  return [];
+}
 
 /** A node that reserves all of its CPU or memory has none left for pods. */
 export const reservedBelowCapacity: Rule<ProfileAdmission> = {
@@ -173,17 +180,19 @@ export const reservedBelowCapacity: Rule<ProfileAdmission> = {
       'kubeReserved.{resource} of {owner} is {reserved}, but machine type {type} has only {capacity}; reserve less in the kubelet settings of this pool',
   },
   check: ({ pools }) => {
-    let lastWithSettings: Pool | undefined;
+    // A pool without kubelet settings really inherits those of the Shoot. Gardener's loop carries
+    // over the settings of an earlier pool instead, and this rule has to give the same answer.
+    let lastPoolWithKubelet: Pool | undefined;
     return collect(pools, ({ pool, machineType }) => {
       const section = memberAt(pool.worker, 'kubernetes');
       if (section === undefined) return [];
-      if (memberAt(section, 'kubelet') !== undefined) lastWithSettings = pool;
-      const owner = lastWithSettings ? `pool ${lastWithSettings.name}` : 'the Shoot';
-      const amounts = memberAt((lastWithSettings ?? pool).kubelet, 'kubeReserved');
+      if (memberAt(section, 'kubelet') !== undefined) lastPoolWithKubelet = pool;
+      const owner = lastPoolWithKubelet ? `pool ${lastPoolWithKubelet.name}` : 'the Shoot';
+      const kubeReserved = memberAt((lastPoolWithKubelet ?? pool).kubelet, 'kubeReserved');
       return ['cpu', 'memory']
         .map((resource) => ({
           resource,
-          reserved: memberAt(amounts, resource),
+          reserved: memberAt(kubeReserved, resource),
           capacity: memberAt(machineType?.entry, resource),
         }))
         .filter(({ reserved, capacity }) => compareQuantitiesOrNaN(reserved, capacity) >= 0)

@@ -1,3 +1,6 @@
+// Rules that check the Kubernetes versions of a Shoot, and the machine image and container runtimes
+// of each pool, against what the CloudProfile offers.
+
 import { orderVersions } from '@gardener-inplace/api';
 import {
   imageParams,
@@ -30,16 +33,18 @@ import {
   type Params,
   type Rule,
 } from '../../rule.js';
-import { collect } from '../field-checks.js';
+import { collect, type Findings } from '../field-checks.js';
 import { sameProvider } from './placement.js';
 
+/** Reports the machine image of a pool as invalid. */
 const invalidImage = (pool: Pool, params: Params = {}): Finding =>
   invalid(pool.path.child('machine', 'image'), pool.image?.version ?? '', {
     ...imageParams(pool),
     ...params,
   });
 
-const outOfReach = ({ pool, before, offer }: ImageChoice): Finding =>
+/** Reports an image version that the pool cannot reach in place from its current one. */
+const unreachableImage = ({ pool, before, offer }: ImageChoice): Finding =>
   invalidImage(pool, {
     from: before?.image?.version ?? '',
     minimum: offer?.inPlace?.minimum ?? 'none',
@@ -104,7 +109,7 @@ export const imageReachableInPlace: Rule<ShootAdmission> = {
   since: '1.113',
   messages: { 'V-ADM-03': 'version {version} cannot be reached in place from {from}: {why}' },
   check: ({ choices }) =>
-    choices.filter((choice) => choice.before && lacksSupport(choice)).map(outOfReach),
+    choices.filter((choice) => choice.before && lacksSupport(choice)).map(unreachableImage),
 };
 
 /** An image for another architecture does not boot, and an expired one gets no more fixes. */
@@ -129,14 +134,11 @@ export const imageAvailable: Rule<ShootAdmission> = {
   check: ({ choices, settings }) =>
     collect(choices, (choice) => {
       const problem = unavailability(choice, settings.now);
-      return problem && !lacksSupport(choice)
-        ? [
-            invalidImage(choice.pool, {
-              problem,
-              architecture: choice.pool.architecture ?? 'amd64',
-            }),
-          ]
-        : [];
+      // Gardener reports one error for an image. If in-place support is missing too, V-ADM-02 or
+      // V-ADM-03 reports that error.
+      if (!problem || lacksSupport(choice)) return [];
+      const architecture = choice.pool.architecture ?? 'amd64';
+      return [invalidImage(choice.pool, { problem, architecture })];
     }),
 };
 
@@ -155,48 +157,19 @@ export const exactMinimum: Rule<ShootAdmission> = {
     'STRICT-04':
       'the current version {from} leaves parts out, so it may be below {minimum}, the lowest version to update from',
   },
-  check: ({ choices }) =>
-    choices
-      .filter(({ pool, before, offer }) => {
-        const minimum = offer?.inPlace?.minimum;
-        const current = before?.image?.version;
-        if (
-          !pool.isInPlace ||
-          !offer ||
-          minimum === undefined ||
-          current === undefined ||
-          !isReachableFrom(offer, current)
-        ) {
-          return false;
-        }
-        const order = orderVersions(minimum, current);
-        return order.ok && order.value > 0;
-      })
-      .map(outOfReach),
+  check: ({ choices }) => choices.filter(meetsMinimumOnlyAsRange).map(unreachableImage),
 };
 
-interface ChangedVersion {
-  readonly path: FieldPath;
-  readonly version: string;
-  readonly isNew: boolean;
-}
+function meetsMinimumOnlyAsRange({ pool, before, offer }: ImageChoice): boolean {
+  if (!pool.isInPlace || !offer) return false;
+  const minimum = offer.inPlace?.minimum;
+  const current = before?.image?.version;
+  if (minimum === undefined || current === undefined) return false;
+  if (!isReachableFrom(offer, current)) return false;
 
-/**
- * A new pool may take the version that the control plane had, even if that is no longer offered.
- */
-function changedVersions(admission: ProfileAdmission): readonly ChangedVersion[] {
-  const { old, shoot, pools } = admission;
-  const ofShoot =
-    shoot.version === (old?.version ?? '')
-      ? []
-      : [{ path: fieldPath('spec'), version: shoot.version, isNew: !old }];
-  const ofPools = pools
-    .filter(
-      ({ pool, before }) =>
-        pool.pinnedVersion !== undefined && pool.version !== (before ?? old)?.version,
-    )
-    .map(({ pool, before }) => ({ path: pool.path, version: pool.version, isNew: !before }));
-  return sameProvider.check(admission).length > 0 ? ofShoot : [...ofShoot, ...ofPools];
+  // Unlike `isReachableFrom`, `orderVersions` reads a part that is left out as 0.
+  const order = orderVersions(minimum, current);
+  return order.ok && order.value > 0;
 }
 
 /**
@@ -220,18 +193,20 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
     'V-ADM-06/unavailable': 'Kubernetes {version} is not available yet; choose one of: {offered}',
   },
   check: (admission) => {
-    const { now } = admission.settings;
-    const changed = changedVersions(admission);
-    const offers =
-      changed.length === 0
-        ? []
-        : (admission.kubernetes ?? kubernetesOffersIn(admission.cloudProfile));
+    const changes = findVersionChanges(admission);
+    if (changes.length === 0) return [];
+    const offers = admission.kubernetes ?? kubernetesOffersIn(admission.cloudProfile);
     if (offers.length === 0) return [];
+
+    const { now } = admission.settings;
+    // Only error messages need this list, so it is built at the first error.
     let offered: readonly string[] | undefined;
-    return collect(changed, ({ path, version, isNew }) => {
+    return collect(changes, ({ path, version, isNew }) => {
       const offer = offers.find((each) => each.version === version);
-      const problem = offer ? isNew && whyInactive(offer, now) : 'unknown';
+      if (offer && !isNew) return [];
+      const problem = offer ? whyInactive(offer, now) : 'unknown';
       if (!problem) return [];
+
       offered ??= offers.filter((each) => !whyInactive(each, now)).map((each) => each.version);
       return [
         notSupported(path.child('kubernetes', 'version'), version, { problem, version, offered }),
@@ -239,6 +214,38 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
     });
   },
 };
+
+interface ChangedKubernetesVersion {
+  /** The path of the Shoot's spec or of a pool. */
+  readonly path: FieldPath;
+  readonly version: string;
+  /** Whether this request creates the Shoot or the pool. */
+  readonly isNew: boolean;
+}
+
+/**
+ * Finds the Kubernetes versions that this request chooses. A new pool is compared with the old
+ * control plane, so it may take that version even if the CloudProfile no longer offers it.
+ */
+function findVersionChanges(admission: ProfileAdmission): readonly ChangedKubernetesVersion[] {
+  const { old, shoot, pools } = admission;
+  const changes: ChangedKubernetesVersion[] = [];
+  if (shoot.version !== (old?.version ?? '')) {
+    changes.push({ path: fieldPath('spec'), version: shoot.version, isNew: !old });
+  }
+
+  // Gardener does not check pools against the CloudProfile of another provider.
+  const hasWrongProvider = sameProvider.check(admission).length > 0;
+  if (hasWrongProvider) return changes;
+
+  for (const { pool, before } of pools) {
+    const oldVersion = before ? before.version : old?.version;
+    if (pool.pinnedVersion !== undefined && pool.version !== oldVersion) {
+      changes.push({ path: pool.path, version: pool.version, isNew: !before });
+    }
+  }
+  return changes;
+}
 
 /**
  * Checked on every change, since a pool inherits its kubelet version from the Shoot:
@@ -256,40 +263,13 @@ export const imageRunsKubelet: Rule<ProfileAdmission> = {
       'version {version} of image {image} runs kubelets {constraint}, not {kubernetes}; change the image too, or give the pool a kubernetes.version that fits',
   },
   check: ({ pools }) =>
-    pools
-      .filter(
-        ({ pool, offer, refused }) =>
-          !refused && offer && pool.version !== '' && !runsKubelet(offer, pool.version),
-      )
-      .map(({ pool, offer }) =>
-        invalidImage(pool, {
-          constraint: offer?.kubeletVersionConstraint,
-          kubernetes: pool.version,
-        }),
-      ),
+    collect(pools, ({ pool, offer, refused }) => {
+      if (refused || !offer) return [];
+      if (pool.version === '' || runsKubelet(offer, pool.version)) return [];
+      const params = { constraint: offer.kubeletVersionConstraint, kubernetes: pool.version };
+      return [invalidImage(pool, params)];
+    }),
 };
-
-function missingRuntimes({ pool, before, offer, refused }: AdmittedPool): readonly Finding[] {
-  if (refused || !offer || pool.cri === undefined) return [];
-  const cri = memberAt(pool.worker, 'cri');
-  const offered = findRuntimes(offer, pool.cri);
-  if (offered && memberAt(cri, 'containerRuntimes') === undefined) return [];
-  const path = pool.path.child('cri');
-  const missing = (at: FieldPath, runtime: string): Finding =>
-    invalid(at, runtime, { ...imageParams(pool), runtime });
-  const findings = offered
-    ? runtimeTypesOf(cri).flatMap((type, index) =>
-        offered.includes(type)
-          ? []
-          : [missing(path.child('containerRuntimes').index(index).child('type'), type)],
-      )
-    : [missing(path.child('name'), pool.cri)];
-  if (findings.length === 0 || !before) return findings;
-  return isSamePoolImage(before.image, pool.image) &&
-    semanticallyEqual(memberAt(before.worker, 'cri'), cri)
-    ? []
-    : findings;
-}
 
 /**
  * Pods cannot use a runtime that the image lacks. Checked when either side changes:
@@ -307,5 +287,35 @@ export const imageHasRuntimes: Rule<ProfileAdmission> = {
     'V-ADM-08':
       'version {version} of image {image} does not have the runtime {runtime}; choose a version that does, or remove the runtime from the pool',
   },
-  check: ({ pools }) => collect(pools, missingRuntimes),
+  check: ({ pools }) =>
+    collect(pools, (admitted) => {
+      const findings = checkRuntimesOffered(admitted);
+      // The comparison with the old pool is slow, so it runs only if there is something to report.
+      return findings.length > 0 && keepsImageAndCri(admitted) ? [] : findings;
+    }),
 };
+
+function checkRuntimesOffered({ pool, offer, refused }: AdmittedPool): Findings {
+  if (refused || !offer) return [];
+  if (pool.cri === undefined) return [];
+  const missingRuntime = (path: FieldPath, runtime: string): Finding =>
+    invalid(path, runtime, { ...imageParams(pool), runtime });
+
+  const offeredTypes = findRuntimes(offer, pool.cri);
+  if (!offeredTypes) return [missingRuntime(pool.path.child('cri', 'name'), pool.cri)];
+
+  const cri = memberAt(pool.worker, 'cri');
+  if (memberAt(cri, 'containerRuntimes') === undefined) return [];
+  const listPath = pool.path.child('cri', 'containerRuntimes');
+  return runtimeTypesOf(cri).flatMap((type, index) =>
+    offeredTypes.includes(type) ? [] : [missingRuntime(listPath.index(index).child('type'), type)],
+  );
+}
+
+function keepsImageAndCri({ pool, before }: AdmittedPool): boolean {
+  if (!before) return false;
+  return (
+    isSamePoolImage(before.image, pool.image) &&
+    semanticallyEqual(memberAt(before.worker, 'cri'), memberAt(pool.worker, 'cri'))
+  );
+}

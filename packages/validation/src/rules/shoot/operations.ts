@@ -1,3 +1,8 @@
+// Rules for the operations that a user requests by annotating a Shoot. Those in
+// `gardener.cloud/operation` run immediately, and those in `maintenance.gardener.cloud/operation`
+// run in the next maintenance window. credentials.ts has the rules for starting and completing a
+// rotation.
+
 import {
   annotationsPath,
   effectiveOperations,
@@ -35,35 +40,9 @@ import {
   type Finding,
   type Rule,
 } from '../../rule.js';
-import { repeated } from '../field-checks.js';
+import { collect, repeated, type Findings } from '../field-checks.js';
 
-const operationFindings = (
-  { name, path }: RequestedOperation,
-  isOneOfMany: boolean,
-  unmanaged: boolean,
-): readonly Finding[] => {
-  if (!isKnown(name)) {
-    return [
-      notSupported(path, name, { problem: 'unknown', operation: name, supported: knownOperations }),
-    ];
-  }
-  if (isOneOfMany && runsAlone(name)) {
-    return [forbidden(path, name, { problem: 'alone', operation: name })];
-  }
-  return namesPools(name) && unmanaged
-    ? [forbidden(path, name, { problem: 'unmanaged', operation: name })]
-    : [];
-};
-
-const firstOperationFinding = (
-  shoot: ShootView,
-  asked: readonly RequestedOperation[],
-): readonly Finding[] => {
-  const unmanaged = asked.length > 0 && isUnmanaged(shoot);
-  return asked
-    .flatMap((operation) => operationFindings(operation, asked.length > 1, unmanaged))
-    .slice(0, 1);
-};
+type Operations = readonly RequestedOperation[];
 
 /**
  * Only the first problem is reported: the other rules cannot judge a request that is not
@@ -84,71 +63,36 @@ export const knownOperation: Rule<ShootState> = {
     'V-SHOOT-27/unmanaged':
       '{operation} is not possible: the machines of this self-hosted Shoot are not managed',
   },
-  check: ({ shoot }) =>
-    [
-      ...firstOperationFinding(shoot, immediateOperations(shoot)),
-      ...firstOperationFinding(shoot, maintenanceOperations(shoot)),
-    ].slice(0, 1),
+  check: ({ shoot }) => {
+    const finding =
+      findFirstUnsupported(shoot, immediateOperations(shoot)) ??
+      findFirstUnsupported(shoot, maintenanceOperations(shoot));
+    return finding ? [finding] : [];
+  },
 };
 
-type Operations = readonly RequestedOperation[];
+/** Finds the first operation of one annotation that Gardener cannot run as it is requested. */
+function findFirstUnsupported(shoot: ShootView, operations: Operations): Finding | undefined {
+  if (operations.length === 0) return undefined;
+  const hasUnmanagedMachines = isUnmanaged(shoot);
 
-const namesIn = (asked: Operations): ReadonlySet<string> => new Set(asked.map(({ name }) => name));
-
-const inBoth = (now: Operations, later: Operations): readonly Finding[] => {
-  const names = namesIn(later);
-  const operation = now.find(({ name }) => names.has(name))?.name;
-  return operation === undefined
-    ? []
-    : [forbidden(annotationsPath, undefined, { problem: 'both', operation })];
-};
-
-/**
- * Upstream reports it on the immediate annotation, whichever asked. A version that cannot be read
- * may be a new one.
- */
-const retired = ({ name }: RequestedOperation, { version }: ShootView): readonly Finding[] =>
-  retiredIn134.includes(name) && !isKnownBelow134(version)
-    ? [forbidden(operationPath, name, { problem: 'retired', operation: name })]
-    : [];
-
-const besideOthers = (
-  { name, path }: RequestedOperation,
-  asked: ReadonlySet<string>,
-): readonly Finding[] => {
-  const others = (incompatible.get(name) ?? []).filter((other) => asked.has(other));
-  return others.length > 0
-    ? [forbidden(path, name, { problem: 'beside', operation: name, others })]
-    : [];
-};
-
-const reencrypting = (
-  { name, path }: RequestedOperation,
-  isChanging: boolean,
-): readonly Finding[] =>
-  reencrypts.includes(name) && isChanging
-    ? [forbidden(path, name, { problem: 'encryption', operation: name })]
-    : [];
-
-const within = (asked: Operations, shoot: ShootView): readonly Finding[] => {
-  const names = namesIn(asked);
-  const isChanging = isEncryptionChanging(shoot);
-  return asked.flatMap((operation) => [
-    ...retired(operation, shoot),
-    ...besideOthers(operation, names),
-    ...reencrypting(operation, isChanging),
-  ]);
-};
-
-const across = (whole: Operations, other: Operations): readonly Finding[] => {
-  const names = namesIn(other);
-  return whole.flatMap(({ name }) => {
-    const parts = (rotationParts.get(name) ?? []).filter((part) => names.has(part));
-    return parts.length > 0
-      ? [forbidden(operationPath, name, { problem: 'parts', operation: name, others: parts })]
-      : [];
-  });
-};
+  for (const { name, path } of operations) {
+    if (!isKnown(name)) {
+      return notSupported(path, name, {
+        problem: 'unknown',
+        operation: name,
+        supported: knownOperations,
+      });
+    }
+    if (operations.length > 1 && runsAlone(name)) {
+      return forbidden(path, name, { problem: 'alone', operation: name });
+    }
+    if (hasUnmanagedMachines && namesPools(name)) {
+      return forbidden(path, name, { problem: 'unmanaged', operation: name });
+    }
+  }
+  return undefined;
+}
 
 /** Gardener cannot carry out conflicting operations on the same credential. */
 export const compatibleOperations: Rule<ShootState> = {
@@ -169,18 +113,65 @@ export const compatibleOperations: Rule<ShootState> = {
       '{operation} includes {others}, which the other annotation asks for: choose one',
   },
   check: ({ shoot }) => {
-    const now = immediateOperations(shoot);
-    const later = maintenanceOperations(shoot);
-    if (now.length + later.length === 0) return [];
+    const immediate = immediateOperations(shoot);
+    const maintenance = maintenanceOperations(shoot);
+    if (immediate.length === 0 && maintenance.length === 0) return [];
     return [
-      ...inBoth(now, later),
-      ...within(now, shoot),
-      ...within(later, shoot),
-      ...across(later, now),
-      ...across(now, later),
+      ...checkRequestedInBoth(immediate, maintenance),
+      ...checkWithinAnnotation(immediate, shoot),
+      ...checkWithinAnnotation(maintenance, shoot),
+      ...checkOverlappingRotations(maintenance, immediate),
+      ...checkOverlappingRotations(immediate, maintenance),
     ];
   },
 };
+
+const namesIn = (operations: Operations): ReadonlySet<string> =>
+  new Set(operations.map(({ name }) => name));
+
+function checkRequestedInBoth(immediate: Operations, maintenance: Operations): Findings {
+  const maintenanceNames = namesIn(maintenance);
+  const operation = immediate.find(({ name }) => maintenanceNames.has(name));
+  if (!operation) return [];
+  return [forbidden(annotationsPath, undefined, { problem: 'both', operation: operation.name })];
+}
+
+/** Checks the operations of one annotation against each other and against the Shoot. */
+function checkWithinAnnotation(operations: Operations, shoot: ShootView): Findings {
+  const requestedNames = namesIn(operations);
+  const hasEncryptionChange = isEncryptionChanging(shoot);
+  const findings: Finding[] = [];
+
+  for (const { name, path } of operations) {
+    // A version that cannot be read counts as 1.34 or later. Gardener reports this error at the
+    // immediate annotation, even if the maintenance annotation has the operation.
+    if (retiredIn134.includes(name) && !isKnownBelow134(shoot.version)) {
+      findings.push(forbidden(operationPath, name, { problem: 'retired', operation: name }));
+    }
+
+    const conflicts = (incompatible.get(name) ?? []).filter((other) => requestedNames.has(other));
+    if (conflicts.length > 0) {
+      findings.push(
+        forbidden(path, name, { problem: 'beside', operation: name, others: conflicts }),
+      );
+    }
+
+    if (hasEncryptionChange && reencrypts.includes(name)) {
+      findings.push(forbidden(path, name, { problem: 'encryption', operation: name }));
+    }
+  }
+  return findings;
+}
+
+/** Reports a rotation of all credentials if the other annotation requests a part of it. */
+function checkOverlappingRotations(operations: Operations, otherAnnotation: Operations): Findings {
+  const otherNames = namesIn(otherAnnotation);
+  return collect(operations, ({ name }) => {
+    const parts = (rotationParts.get(name) ?? []).filter((part) => otherNames.has(part));
+    if (parts.length === 0) return [];
+    return [forbidden(operationPath, name, { problem: 'parts', operation: name, others: parts })];
+  });
+}
 
 /** These operations need running nodes or a running API server. */
 export const operationWhileHibernated: Rule<ShootState> = {
@@ -193,67 +184,12 @@ export const operationWhileHibernated: Rule<ShootState> = {
     'Rotating only the certificate authorities, the SSH key pair or observability credentials; force-in-place-update.',
   source: 'validateShootOperation',
   messages: { 'V-SHOOT-31': '{operation} has to wait until the Shoot is awake' },
-  check: ({ shoot }) =>
-    isHibernated(shoot)
-      ? requestedOperations(shoot)
-          .filter(({ name }) => needsRunningCluster(name))
-          .map(({ name, path }) => forbidden(path, name, { operation: name }))
-      : [],
-};
-
-/** What is wrong with a list of names as such. */
-const emptyName = (
-  path: FieldPath,
-  names: readonly string[],
-  operation: string,
-): readonly Finding[] =>
-  names.includes('') ? [required(path, undefined, { problem: 'empty', operation })] : [];
-
-const repeatedNames = (
-  path: FieldPath,
-  names: readonly string[],
-  operation: string,
-): readonly Finding[] =>
-  repeated(names, (pool) => duplicate(path, pool, { problem: 'repeated', operation, pool }));
-
-const poolProblem = ({ poolsByName }: ShootView, pool: string): string | undefined => {
-  const namedPool = poolsByName.get(pool);
-  if (!namedPool) return 'unknown';
-  return namedPool.isInPlace ? 'in-place' : undefined;
-};
-
-const rolloutFindings = (
-  shoot: ShootView,
-  { name: operation, path }: RequestedOperation,
-): readonly Finding[] => {
-  const given = poolNamesIn(operation, rolloutWorkers);
-  const names =
-    given.length === 1 && given[0] === '*' ? shoot.pools.map(({ name }) => name) : given;
-  return [
-    ...emptyName(path, given, operation),
-    ...(names.includes('*')
-      ? [forbidden(path, operation, { problem: 'wildcard', operation })]
-      : []),
-    ...repeatedNames(path, names, operation),
-    ...names.flatMap((pool) => {
-      const problem = poolProblem(shoot, pool);
-      return problem ? [invalid(path, pool, { problem, operation, pool })] : [];
-    }),
-  ];
-};
-
-/**
- * Each `*` may have an error for every pool, and a repeated operation only repeats its errors. So
- * three of a kind are enough.
- */
-const limitRepeatedOperations = (asked: Operations): Operations => {
-  const counts = new Map<string, number>();
-  return asked.filter(({ name, isMaintenance }) => {
-    const key = `${isMaintenance}${name}`;
-    const count = counts.get(key) ?? 0;
-    counts.set(key, count + 1);
-    return count < 3;
-  });
+  check: ({ shoot }) => {
+    if (!isHibernated(shoot)) return [];
+    return requestedOperations(shoot)
+      .filter(({ name }) => needsRunningCluster(name))
+      .map(({ name, path }) => forbidden(path, name, { operation: name }));
+  },
 };
 
 /** A rollout replaces machines, and an in-place pool must keep them. */
@@ -276,30 +212,47 @@ export const rolloutWorkersOperation: Rule<ShootState> = {
   check: ({ shoot }) =>
     limitRepeatedOperations(effectiveOperations(shoot))
       .filter(({ name }) => name.startsWith(rolloutWorkers))
-      .flatMap((operation) => rolloutFindings(shoot, operation)),
+      .flatMap((operation) => checkRolloutWorkers(shoot, operation)),
 };
 
-const waitsForPools = (shoot: ShootView): boolean =>
-  ['certificateAuthorities', 'serviceAccountKey'].some(
-    (credential) => rotationPhase(shoot, credential) === 'WaitingForWorkersRollout',
-  );
+const maxRepetitions = 3;
 
-const rotationFindings = (
+/**
+ * Keeps only the first few repetitions of an operation in each annotation. Further ones would only
+ * repeat the same errors, and each `*` can cause an error for every pool.
+ */
+function limitRepeatedOperations(operations: Operations): Operations {
+  const counts = new Map<string, number>();
+  const kept: RequestedOperation[] = [];
+  for (const operation of operations) {
+    const key = `${operation.isMaintenance}${operation.name}`;
+    const count = counts.get(key) ?? 0;
+    counts.set(key, count + 1);
+    if (count < maxRepetitions) kept.push(operation);
+  }
+  return kept;
+}
+
+function checkRolloutWorkers(
   shoot: ShootView,
   { name: operation, path }: RequestedOperation,
-): readonly Finding[] => {
-  const names = poolNamesIn(operation, rotateRolloutWorkers);
-  return [
-    ...(waitsForPools(shoot)
-      ? []
-      : [forbidden(path, operation, { problem: 'not-waiting', operation })]),
-    ...emptyName(path, names, operation),
-    ...repeatedNames(path, names, operation),
-    ...names
-      .filter((pool) => !shoot.poolsByName.has(pool))
-      .map((pool) => invalid(path, pool, { problem: 'unknown', operation, pool })),
-  ];
-};
+): Findings {
+  const listedNames = poolNamesIn(operation, rolloutWorkers);
+  const meansAllPools = listedNames.length === 1 && listedNames[0] === '*';
+  const poolNames = meansAllPools ? shoot.pools.map(({ name }) => name) : listedNames;
+
+  const findings = [...checkEmptyName(path, listedNames, operation)];
+  if (poolNames.includes('*')) {
+    findings.push(forbidden(path, operation, { problem: 'wildcard', operation }));
+  }
+  const poolFindings = collect(poolNames, (name) => {
+    const pool = shoot.poolsByName.get(name);
+    if (pool && !pool.isInPlace) return [];
+    const problem = pool ? 'in-place' : 'unknown';
+    return [invalid(path, name, { problem, operation, pool: name })];
+  });
+  return [...findings, ...checkRepeatedNames(path, poolNames, operation), ...poolFindings];
+}
 
 /**
  * This operation continues a rotation for pools that were left out. In-place pools get the new
@@ -323,5 +276,37 @@ export const rotateRolloutWorkersOperation: Rule<ShootState> = {
   check: ({ shoot }) =>
     effectiveOperations(shoot)
       .filter(({ name }) => name.startsWith(rotateRolloutWorkers))
-      .flatMap((operation) => rotationFindings(shoot, operation)),
+      .flatMap((operation) => checkRotateRolloutWorkers(shoot, operation)),
 };
+
+function checkRotateRolloutWorkers(
+  shoot: ShootView,
+  { name: operation, path }: RequestedOperation,
+): Findings {
+  const poolNames = poolNamesIn(operation, rotateRolloutWorkers);
+  const unknownNames = poolNames.filter((name) => !shoot.poolsByName.has(name));
+  const nameFindings = [
+    ...checkEmptyName(path, poolNames, operation),
+    ...checkRepeatedNames(path, poolNames, operation),
+    ...unknownNames.map((pool) => invalid(path, pool, { problem: 'unknown', operation, pool })),
+  ];
+  if (isRotationWaitingForPools(shoot)) return nameFindings;
+  return [forbidden(path, operation, { problem: 'not-waiting', operation }), ...nameFindings];
+}
+
+const isRotationWaitingForPools = (shoot: ShootView): boolean =>
+  ['certificateAuthorities', 'serviceAccountKey'].some(
+    (credential) => rotationPhase(shoot, credential) === 'WaitingForWorkersRollout',
+  );
+
+function checkEmptyName(path: FieldPath, names: readonly string[], operation: string): Findings {
+  return names.includes('') ? [required(path, undefined, { problem: 'empty', operation })] : [];
+}
+
+function checkRepeatedNames(
+  path: FieldPath,
+  names: readonly string[],
+  operation: string,
+): Findings {
+  return repeated(names, (pool) => duplicate(path, pool, { problem: 'repeated', operation, pool }));
+}

@@ -1,3 +1,6 @@
+// Rules for where a Shoot runs: its provider, region and zones, the node limit of its CloudProfile,
+// and a move to another seed or another CloudProfile.
+
 import { regionOf, type AdmittedPool, type ProfileAdmission } from '../../model/admission.js';
 import { kubernetesOffersIn } from '../../model/cloud-profile.js';
 import { memberAt, textOf } from '../../model/input.js';
@@ -13,6 +16,7 @@ import {
   type Finding,
   type Rule,
 } from '../../rule.js';
+import { collect, type Findings } from '../field-checks.js';
 import { volumeTypeOf, volumeTypesIn } from './offered-hardware.js';
 
 /**
@@ -28,42 +32,13 @@ export const regionOffered: Rule<ProfileAdmission> = {
   messages: { 'V-ADM-13': 'the CloudProfile has no region "{region}"; choose one of: {offered}' },
   check: ({ old, shoot, regions }) => {
     const region = regionOf(shoot);
-    if (regions.size === 0 || regions.has(region) || region === regionOf(old)) return [];
+    if (regions.size === 0 || region === regionOf(old)) return [];
+    if (regions.has(region)) return [];
     return [
       notSupported(fieldPath('spec', 'region'), region, { region, offered: [...regions.keys()] }),
     ];
   },
 };
-
-function refusedZones(
-  pool: Pool,
-  region: string,
-  { regions, zones }: ProfileAdmission,
-  offered: readonly string[],
-): readonly Finding[] {
-  const earlierZones = new Set<string>();
-  return zonesOf(pool).flatMap((zone, index) => {
-    const path = pool.path.child('zones').index(index);
-    const params = { pool: pool.name, region, zone };
-    const repeated = earlierZones.has(zone)
-      ? [duplicate(path, zone, { ...params, problem: 'repeated' })]
-      : [];
-    earlierZones.add(zone);
-    if (regions.size === 0 || region === '' || zones.has(zone)) return repeated;
-    if (zones.size === 0) {
-      return [invalid(path, zone, { ...params, problem: 'no-zones' }), ...repeated];
-    }
-    return [notSupported(path, zone, { ...params, problem: 'unknown', offered }), ...repeated];
-  });
-}
-
-function keepsZones({ pool, before }: AdmittedPool): boolean {
-  const current = zonesOf(pool);
-  const earlier = zonesOf(before);
-  return (
-    current.length === earlier.length && current.every((zone, index) => zone === earlier[index])
-  );
-}
 
 /**
  * Each zone gets its own MachineDeployment. When the list of zones changes, the whole list is
@@ -87,11 +62,45 @@ export const zonesOffered: Rule<ProfileAdmission> = {
     const region = regionOf(admission.shoot);
     const offered = [...admission.zones.keys()];
     const keepsRegion = region === regionOf(admission.old);
-    return admission.pools
-      .filter((each) => !keepsRegion || !keepsZones(each))
-      .flatMap(({ pool }) => refusedZones(pool, region, admission, offered));
+    return collect(admission.pools, (admitted) => {
+      if (keepsRegion && keepsZones(admitted)) return [];
+      return checkZones(admitted.pool, admission, offered);
+    });
   },
 };
+
+function keepsZones({ pool, before }: AdmittedPool): boolean {
+  const zones = zonesOf(pool);
+  const oldZones = zonesOf(before);
+  return zones.length === oldZones.length && zones.every((zone, index) => zone === oldZones[index]);
+}
+
+function checkZones(
+  pool: Pool,
+  { shoot, regions, zones: offeredZones }: ProfileAdmission,
+  offered: readonly string[],
+): Findings {
+  const region = regionOf(shoot);
+  const canLookUpZones = regions.size > 0 && region !== '';
+  const earlierZones = new Set<string>();
+  const findings: Finding[] = [];
+
+  for (const [index, zone] of zonesOf(pool).entries()) {
+    const path = pool.path.child('zones').index(index);
+    const params = { pool: pool.name, region, zone };
+    if (canLookUpZones && offeredZones.size === 0) {
+      findings.push(invalid(path, zone, { ...params, problem: 'no-zones' }));
+    } else if (canLookUpZones && !offeredZones.has(zone)) {
+      findings.push(notSupported(path, zone, { ...params, problem: 'unknown', offered }));
+    }
+
+    if (earlierZones.has(zone)) {
+      findings.push(duplicate(path, zone, { ...params, problem: 'repeated' }));
+    }
+    earlierZones.add(zone);
+  }
+  return findings;
+}
 
 /**
  * The minimums are always running. The maximums may add up to more, because the cluster autoscaler
@@ -134,21 +143,21 @@ export const unchangedInMigration: Rule<ProfileAdmission> = {
       'cannot change while the control plane moves to another seed; wait until the Restore operation has succeeded',
   },
   check: ({ old, shoot }) => {
-    const last = memberAt(shoot.object, 'status', 'lastOperation');
-    const type = memberAt(last, 'type');
-    if (
-      !old ||
-      !(type === 'Migrate' || (type === 'Restore' && memberAt(last, 'state') !== 'Succeeded'))
-    ) {
-      return [];
-    }
-    const seed = memberAt(shoot.spec, 'seedName');
-    const isRescheduled = seed !== undefined && seed !== memberAt(old.spec, 'seedName');
-    return isRescheduled || semanticallyEqual(old.spec, shoot.spec)
-      ? []
-      : [forbidden(fieldPath('spec'))];
+    if (!old || !isMigrating(shoot)) return [];
+    const seedName = memberAt(shoot.spec, 'seedName');
+    const isRescheduled = seedName !== undefined && seedName !== memberAt(old.spec, 'seedName');
+    if (isRescheduled || semanticallyEqual(old.spec, shoot.spec)) return [];
+    return [forbidden(fieldPath('spec'))];
   },
 };
+
+/** Whether the control plane is moving: Migrate runs on the old seed, then Restore on the new. */
+function isMigrating({ object }: ShootView): boolean {
+  const lastOperation = memberAt(object, 'status', 'lastOperation');
+  const type = memberAt(lastOperation, 'type');
+  if (type === 'Restore') return memberAt(lastOperation, 'state') !== 'Succeeded';
+  return type === 'Migrate';
+}
 
 /**
  * With the profile of another provider, errors about machine types and images would only mislead.
@@ -167,49 +176,11 @@ export const sameProvider: Rule<ProfileAdmission> = {
   check: ({ shoot, cloudProfile }) => {
     const type = textOf(memberAt(shoot.spec, 'provider', 'type'));
     const offered = textOf(memberAt(cloudProfile, 'spec', 'type'));
-    return type && offered && type !== offered
-      ? [invalid(fieldPath('spec', 'provider', 'type'), type, { type, offered })]
-      : [];
+    if (!type || !offered) return [];
+    if (type === offered) return [];
+    return [invalid(fieldPath('spec', 'provider', 'type'), type, { type, offered })];
   },
 };
-
-export const readProfileReference = (shoot: ShootView | undefined) => ({
-  name: textOf(
-    memberAt(shoot?.spec, 'cloudProfile', 'name') ?? memberAt(shoot?.spec, 'cloudProfileName'),
-  ),
-  isNamespaced: memberAt(shoot?.spec, 'cloudProfile', 'kind') === 'NamespacedCloudProfile',
-});
-
-/**
- * What the Shoot uses and the new profile does not offer. Only a NamespacedCloudProfile has images
- * that a switch can lose.
- */
-function lostInSwitch(admission: ProfileAdmission, leavesNamespaced: boolean): readonly string[] {
-  const { shoot, pools, machineTypes, cloudProfile, settings } = admission;
-  const isUnavailable = (offer: Expirable): boolean =>
-    classifyVersion(offer, settings.now) === 'unavailable';
-  const versions = new Set([shoot, ...shoot.pools].map(({ version }) => version));
-  const kubernetes = kubernetesOffersIn(cloudProfile).filter(
-    (offer) => versions.has(offer.version) && isUnavailable(offer),
-  );
-  const volumeTypes = volumeTypesIn(admission);
-  const losesImages = leavesNamespaced && !isUnmanaged(shoot);
-  const isImageLost = (offer: Expirable | undefined): boolean =>
-    offer ? isUnavailable(offer) : losesImages;
-  const ofPools = pools.flatMap(({ pool, offer, machineType }) => {
-    const volumeType = volumeTypeOf(pool);
-    return [
-      ...(pool.image && isImageLost(offer)
-        ? [`image ${pool.image.name} ${pool.image.version}`]
-        : []),
-      ...(machineTypes.areListed && !machineType ? [`machine type ${pool.machineType}`] : []),
-      ...(volumeType !== undefined && volumeTypes?.has(volumeType) === false
-        ? [`volume type ${volumeType}`]
-        : []),
-    ];
-  });
-  return [...new Set([...kubernetes.map(({ version }) => `Kubernetes ${version}`), ...ofPools])];
-}
 
 /**
  * A switch must not take away anything that running machines use. Only the server can check the
@@ -232,21 +203,60 @@ export const profileSwitch: Rule<ProfileAdmission> = {
   check: (admission) => {
     const from = readProfileReference(admission.old);
     const to = readProfileReference(admission.shoot);
-    if (
-      !from.name ||
-      !to.name ||
-      (from.name === to.name && from.isNamespaced === to.isNamespaced)
-    ) {
-      return [];
-    }
+    if (!from.name || !to.name) return [];
+    if (from.name === to.name && from.isNamespaced === to.isNamespaced) return [];
+
     const path = fieldPath('spec', 'cloudProfile');
     const params = { from: from.name, to: to.name };
     if (!from.isNamespaced && !to.isNamespaced) {
       return [forbidden(path, to.name, { ...params, problem: 'unrelated' })];
     }
-    const lost = lostInSwitch(admission, from.isNamespaced);
+    const lost = listLostInSwitch(admission, from);
     return lost.length === 0
       ? []
       : [forbidden(path, to.name, { ...params, problem: 'in-use', lost })];
   },
 };
+
+/** The CloudProfile or NamespacedCloudProfile that a Shoot uses. */
+interface ProfileReference {
+  readonly name: string | undefined;
+  readonly isNamespaced: boolean;
+}
+
+/** Reads `spec.cloudProfile`, or else the older field `spec.cloudProfileName`. */
+export const readProfileReference = (shoot: ShootView | undefined): ProfileReference => ({
+  name: textOf(
+    memberAt(shoot?.spec, 'cloudProfile', 'name') ?? memberAt(shoot?.spec, 'cloudProfileName'),
+  ),
+  isNamespaced: memberAt(shoot?.spec, 'cloudProfile', 'kind') === 'NamespacedCloudProfile',
+});
+
+/** Lists what the Shoot uses and the new profile does not offer, in words for the message. */
+function listLostInSwitch(admission: ProfileAdmission, oldProfile: ProfileReference): string[] {
+  const { shoot, pools, machineTypes, cloudProfile, settings } = admission;
+  const isUnavailable = (offer: Expirable): boolean =>
+    classifyVersion(offer, settings.now) === 'unavailable';
+  const lost = new Set<string>();
+
+  const usedVersions = new Set([shoot, ...shoot.pools].map(({ version }) => version));
+  for (const offer of kubernetesOffersIn(cloudProfile)) {
+    if (usedVersions.has(offer.version) && isUnavailable(offer)) {
+      lost.add(`Kubernetes ${offer.version}`);
+    }
+  }
+
+  // Only a NamespacedCloudProfile can have images that the other profile does not list.
+  const canLoseImages = oldProfile.isNamespaced && !isUnmanaged(shoot);
+  const volumeTypes = volumeTypesIn(admission);
+  for (const { pool, offer, machineType } of pools) {
+    const isImageLost = offer ? isUnavailable(offer) : canLoseImages;
+    if (pool.image && isImageLost) lost.add(`image ${pool.image.name} ${pool.image.version}`);
+    if (machineTypes.areListed && !machineType) lost.add(`machine type ${pool.machineType}`);
+
+    const volumeType = volumeTypeOf(pool);
+    if (volumeType === undefined || !volumeTypes) continue;
+    if (!volumeTypes.has(volumeType)) lost.add(`volume type ${volumeType}`);
+  }
+  return [...lost];
+}

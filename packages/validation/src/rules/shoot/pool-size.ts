@@ -1,16 +1,13 @@
+// Rules for the name and size of a pool, and for the settings of the two controllers that manage
+// its machines: machine-controller-manager and the cluster autoscaler.
+
 import { entriesOf, memberAt } from '../../model/input.js';
 import type { ShootState } from '../../model/shoot-update.js';
 import { allowsSystemComponents, poolsPath, zonesOf, type Pool } from '../../model/shoot.js';
 import { duplicate, forbidden, invalid, type Rule } from '../../rule.js';
-import {
-  collect,
-  inPools,
-  isDnsLabel,
-  numberAt,
-  withinLimits,
-  type Findings,
-  type Limits,
-} from '../field-checks.js';
+import { checkPoolField, collect, numberAt, type Findings } from '../field-checks.js';
+import { isShortName } from '../string-formats.js';
+import { checkRanges, type Ranges } from './value-ranges.js';
 
 /** Pools are matched by name everywhere: in updates, in status, in operations. */
 export const uniquePoolNames: Rule<ShootState> = {
@@ -36,36 +33,12 @@ export const poolName: Rule<ShootState> = {
       'must be 1 to 15 lowercase letters, digits or hyphens, and start and end with a letter or digit',
   },
   check: ({ shoot }) =>
-    shoot.pools
-      .filter(
-        ({ name, worker }) =>
-          (name.length > 15 || !isDnsLabel(name)) && memberAt(worker, 'name') === name,
-      )
-      .map(({ name, path }) => invalid(path.child('name'), name, { pool: name })),
-};
-
-const isBelow = (value: unknown, limit: unknown): boolean =>
-  typeof value === 'number' && typeof limit === 'number' && value < limit;
-
-const poolSizeFindings = ({ worker, path }: Pool): Findings => {
-  const { minimum, maximum, priority } = worker;
-  if (
-    !(
-      isBelow(minimum, 0) ||
-      isBelow(maximum, 0) ||
-      isBelow(maximum, minimum) ||
-      isBelow(priority, -1)
-    )
-  ) {
-    return [];
-  }
-  const isReversed = numberAt(worker, 'maximum') < numberAt(worker, 'minimum');
-  return [
-    ...withinLimits(worker, path, { minimum: [0], maximum: [0], priority: [-1] }),
-    ...(isReversed
-      ? [forbidden(path.child('maximum'), maximum, { problem: 'reversed', minimum })]
-      : []),
-  ];
+    collect(shoot.pools, ({ name, worker, path }) => {
+      if (isShortName(name)) return [];
+      // A name that is missing or not a string reads as an empty `name`. This rule skips it.
+      if (memberAt(worker, 'name') !== name) return [];
+      return [invalid(path.child('name'), name, { pool: name })];
+    }),
 };
 
 /** The cluster autoscaler needs a valid range in which to size the pool. */
@@ -78,12 +51,24 @@ export const poolSize: Rule<ShootState> = {
     'V-SHOOT-41/low': 'must be at least {min}',
     'V-SHOOT-41/reversed': 'is below the minimum of {minimum}: raise maximum or lower minimum',
   },
-  check: ({ shoot }) => collect(shoot.pools, poolSizeFindings),
+  check: ({ shoot }) => collect(shoot.pools, checkPoolSize),
 };
 
-const isTooSmall = ({ worker }: Pool): boolean =>
-  isBelow(worker['maximum'], entriesOf(worker['zones']).length);
-const zoneSet = (pool: Pool): string => [...new Set(zonesOf(pool))].sort().join();
+function checkPoolSize({ worker, path }: Pool): Findings {
+  // Nearly every pool is valid, and these plain comparisons are faster than `checkRanges`.
+  const { minimum, maximum, priority } = worker;
+  const isOutOfRange = isBelow(minimum, 0) || isBelow(maximum, 0) || isBelow(priority, -1);
+  if (!isOutOfRange && !isBelow(maximum, minimum)) return [];
+
+  const ranges = { minimum: { min: 0 }, maximum: { min: 0 }, priority: { min: -1 } };
+  const findings = checkRanges(worker, path, ranges);
+  const isReversed = numberAt(worker, 'maximum') < numberAt(worker, 'minimum');
+  if (!isReversed) return findings;
+  return [...findings, forbidden(path.child('maximum'), maximum, { problem: 'reversed', minimum })];
+}
+
+const isBelow = (value: unknown, limit: unknown): boolean =>
+  typeof value === 'number' && typeof limit === 'number' && value < limit;
 
 /**
  * System components are spread over zones, so each set of zones needs one pool that can have a node
@@ -103,16 +88,13 @@ export const roomForSystemComponents: Rule<ShootState> = {
       'system components need a node in each zone: raise maximum to {zones}, or set systemComponents.allow: false',
   },
   check: ({ shoot }) => {
-    const hosts = shoot.pools.filter(
+    const systemPools = shoot.pools.filter(
       (pool) => pool.worker['maximum'] !== 0 && allowsSystemComponents(pool),
     );
-    if (hosts.length === 0 && shoot.pools.length > 0) {
+    if (systemPools.length === 0 && shoot.pools.length > 0) {
       return [forbidden(poolsPath, undefined, { problem: 'none' })];
     }
-    if (!hosts.some(isTooSmall)) return [];
-    const small = new Map(hosts.filter(isTooSmall).map((pool) => [zoneSet(pool), pool]));
-    for (const pool of hosts) if (!isTooSmall(pool)) small.delete(zoneSet(pool));
-    return [...small.values()].map((pool) =>
+    return findUndersizedPools(systemPools).map((pool) =>
       forbidden(pool.path.child('maximum'), pool.worker['maximum'], {
         problem: 'zones',
         zones: zonesOf(pool).length,
@@ -121,27 +103,48 @@ export const roomForSystemComponents: Rule<ShootState> = {
   },
 };
 
-const machineLimits: Limits = {
-  machineDrainTimeout: ['0s'],
-  machineHealthTimeout: ['0s'],
-  machineCreationTimeout: ['0s'],
-  machinePreserveTimeout: ['0s'],
-  maxEvictRetries: [0],
+/**
+ * Finds the sets of zones in which no pool can have a node in every zone. As Gardener does, it
+ * returns the last pool of each such set.
+ */
+function findUndersizedPools(pools: readonly Pool[]): readonly Pool[] {
+  if (!pools.some(hasMoreZonesThanNodes)) return [];
+
+  const undersizedByZones = new Map(
+    pools.filter(hasMoreZonesThanNodes).map((pool) => [zoneSetKey(pool), pool]),
+  );
+  for (const pool of pools) {
+    if (!hasMoreZonesThanNodes(pool)) undersizedByZones.delete(zoneSetKey(pool));
+  }
+  return [...undersizedByZones.values()];
+}
+
+const hasMoreZonesThanNodes = ({ worker }: Pool): boolean =>
+  isBelow(worker['maximum'], entriesOf(worker['zones']).length);
+
+const zoneSetKey = (pool: Pool): string => [...new Set(zonesOf(pool))].sort().join();
+
+const machineControllerRanges: Ranges = {
+  machineDrainTimeout: { min: '0s' },
+  machineHealthTimeout: { min: '0s' },
+  machineCreationTimeout: { min: '0s' },
+  machinePreserveTimeout: { min: '0s' },
+  maxEvictRetries: { min: 0 },
 };
 
-const autoscalerLimits: Limits = {
-  scaleDownUtilizationThreshold: [0, 1],
-  scaleDownGpuUtilizationThreshold: [0, 1],
-  scaleDownUnneededTime: ['0s'],
-  scaleDownUnreadyTime: ['0s'],
-  maxNodeProvisionTime: ['0s'],
+const autoscalerRanges: Ranges = {
+  scaleDownUtilizationThreshold: { min: 0, max: 1 },
+  scaleDownGpuUtilizationThreshold: { min: 0, max: 1 },
+  scaleDownUnneededTime: { min: '0s' },
+  scaleDownUnreadyTime: { min: '0s' },
+  maxNodeProvisionTime: { min: '0s' },
 };
 
 /**
- * Failed machines that are preserved count towards the maximum, and system components need one that
- * works.
+ * Returns how many failed machines a pool may preserve. They count towards its maximum, and a pool
+ * for system components needs room for one machine that works.
  */
-const preservable = (pool: Pool): number => {
+const maxPreservedMachines = (pool: Pool): number => {
   const maximum = numberAt(pool.worker, 'maximum');
   return maximum > 0 && allowsSystemComponents(pool) ? maximum - 1 : maximum;
 };
@@ -162,14 +165,14 @@ export const controllerSettings: Rule<ShootState> = {
     'V-SHOOT-43/duration': 'must be a duration such as 20m',
   },
   check: ({ shoot }) => [
-    ...inPools(shoot, 'machineControllerManager', (settings, _, pool) =>
-      withinLimits(settings, pool.path.child('machineControllerManagerSettings'), {
-        ...machineLimits,
-        autoPreserveFailedMachineMax: [0, preservable(pool)],
+    ...checkPoolField(shoot, 'machineControllerManager', (settings, _, pool) =>
+      checkRanges(settings, pool.path.child('machineControllerManagerSettings'), {
+        ...machineControllerRanges,
+        autoPreserveFailedMachineMax: { min: 0, max: maxPreservedMachines(pool) },
       }),
     ),
-    ...inPools(shoot, 'clusterAutoscaler', (settings, _, pool) =>
-      withinLimits(settings, pool.path.child('autoscaler'), autoscalerLimits),
+    ...checkPoolField(shoot, 'clusterAutoscaler', (settings, _, pool) =>
+      checkRanges(settings, pool.path.child('autoscaler'), autoscalerRanges),
     ),
   ],
 };

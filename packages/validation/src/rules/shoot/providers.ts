@@ -1,38 +1,42 @@
+// Rules that the admission webhooks of Gardener's provider extensions apply to a Shoot update. They
+// follow pkg/apis/PROVIDER/validation of provider-aws 1.76, provider-azure 1.66, provider-gcp 1.58
+// and provider-openstack 1.59.
+
 import { memberAt, textOf } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import { existingPairs, type ExistingPair, type ShootUpdate } from '../../model/shoot-update.js';
 import { zonesOf } from '../../model/shoot.js';
-import { fieldPath, invalid, type Block, type Finding, type Rule } from '../../rule.js';
+import { fieldPath, invalid, type Block, type Rule } from '../../rule.js';
+import { collect, type Findings } from '../field-checks.js';
 
-// The rules follow pkg/apis/PROVIDER/validation of provider-aws 1.76, provider-azure 1.66,
-// provider-gcp 1.58 and provider-openstack 1.59.
-const providers: readonly unknown[] = ['aws', 'azure', 'gcp', 'openstack'];
+const knownProviders: readonly unknown[] = ['aws', 'azure', 'gcp', 'openstack'];
 
 const providerOf = ({ shoot }: ShootUpdate): string | undefined =>
   textOf(memberAt(shoot.spec, 'provider', 'type'));
 
-const checkedPairs = (update: ShootUpdate): readonly ExistingPair[] =>
-  providers.includes(providerOf(update)) ? existingPairs(update) : [];
+/**
+ * Lists the existing pools with their old state. Lists none if the provider is not one of the four
+ * whose rules are known.
+ */
+const poolsOnKnownProvider = (update: ShootUpdate): readonly ExistingPair[] =>
+  knownProviders.includes(providerOf(update)) ? existingPairs(update) : [];
 
 /**
- * Unlike Gardener, the extensions also compare a pool that switches between automatic and manual.
+ * Checks that a field of each in-place pool is unchanged. Unlike Gardener, the extensions also
+ * compare a pool that switches between automatic and manual.
  */
-const findFieldChanges = (update: ShootUpdate, field: string): readonly Finding[] =>
-  checkedPairs(update)
-    .filter(({ pool }) => pool.isInPlace)
-    .filter(
-      ({ pool, before }) =>
-        !semanticallyEqual(
-          { [field]: memberAt(pool.worker, field) },
-          { [field]: memberAt(before.worker, field) },
-        ),
-    )
-    .map(({ pool }) =>
-      invalid(pool.path.child(field), memberAt(pool.worker, field) ?? null, {
-        pool: pool.name,
-        provider: providerOf(update),
-      }),
-    );
+function checkFieldUnchanged(update: ShootUpdate, field: string): Findings {
+  return collect(poolsOnKnownProvider(update), ({ pool, before }) => {
+    if (!pool.isInPlace) return [];
+    const newValue = memberAt(pool.worker, field);
+    const oldValue = memberAt(before.worker, field);
+    // `semanticallyEqual` needs the name of a field to know how to compare its values.
+    if (semanticallyEqual({ [field]: newValue }, { [field]: oldValue })) return [];
+
+    const params = { pool: pool.name, provider: providerOf(update) };
+    return [invalid(pool.path.child(field), newValue ?? null, params)];
+  });
+}
 
 /**
  * The provider's settings are used when a machine is created, and nothing applies them to one that
@@ -50,7 +54,7 @@ export const frozenProviderConfig: Rule<ShootUpdate> = {
     'V-PROV-01':
       'cannot change: the {provider} extension cannot apply it to existing machines; create another pool instead',
   },
-  check: (update) => findFieldChanges(update, 'providerConfig'),
+  check: (update) => checkFieldUnchanged(update, 'providerConfig'),
 };
 
 /** Data volumes are created with their machine, and the machine stays. */
@@ -63,7 +67,7 @@ export const frozenDataVolumes: Rule<ShootUpdate> = {
     'V-PROV-02':
       'cannot change: the {provider} extension keeps the disks of existing machines; create another pool instead',
   },
-  check: (update) => findFieldChanges(update, 'dataVolumes'),
+  check: (update) => checkFieldUnchanged(update, 'dataVolumes'),
 };
 
 /**
@@ -81,13 +85,12 @@ export const zonesOnlyAppended: Rule<ShootUpdate> = {
       'must begin with {from}: the {provider} extension only lets you add zones at the end',
   },
   check: (update) =>
-    checkedPairs(update).flatMap(({ pool, before }) => {
-      const from = zonesOf(before);
-      const to = zonesOf(pool);
-      const params = { pool: pool.name, provider: providerOf(update), from };
-      return from.every((zone, index) => zone === to[index])
-        ? []
-        : [invalid(pool.path.child('zones'), to, params)];
+    collect(poolsOnKnownProvider(update), ({ pool, before }) => {
+      const oldZones = zonesOf(before);
+      const newZones = zonesOf(pool);
+      if (oldZones.every((zone, index) => zone === newZones[index])) return [];
+      const params = { pool: pool.name, provider: providerOf(update), from: oldZones };
+      return [invalid(pool.path.child('zones'), newZones, params)];
     }),
 };
 
@@ -106,18 +109,18 @@ export const frozenAzureInfrastructure: Rule<ShootUpdate> = {
       'cannot change, because pool {pool} is updated in place and keeps its machines; remove that pool first',
   },
   check: (update) => {
-    const pool =
-      providerOf(update) === 'azure'
-        ? update.old.pools.find(({ isInPlace }) => isInPlace)
-        : undefined;
-    if (pool === undefined) return [];
-    return [['identity'], ['networks', 'zones']].flatMap((names) => {
-      const field = ['provider', 'infrastructureConfig', ...names];
-      const from = memberAt(update.old.spec, ...field);
-      const to = memberAt(update.shoot.spec, ...field);
-      return semanticallyEqual(from, to)
-        ? []
-        : [invalid(fieldPath('spec', ...field), to ?? null, { pool: pool.name })];
+    if (providerOf(update) !== 'azure') return [];
+    const inPlacePool = update.old.pools.find(({ isInPlace }) => isInPlace);
+    if (!inPlacePool) return [];
+
+    const frozenFields = [
+      ['provider', 'infrastructureConfig', 'identity'],
+      ['provider', 'infrastructureConfig', 'networks', 'zones'],
+    ];
+    return collect(frozenFields, (field) => {
+      const newValue = memberAt(update.shoot.spec, ...field);
+      if (semanticallyEqual(memberAt(update.old.spec, ...field), newValue)) return [];
+      return [invalid(fieldPath('spec', ...field), newValue ?? null, { pool: inPlacePool.name })];
     });
   },
 };

@@ -1,3 +1,6 @@
+// Rules for self-hosted Shoots. Such a Shoot runs its control plane on its own nodes, in the pool
+// that has a `controlPlane` section, and not in a seed.
+
 import { memberAt } from '../../model/input.js';
 import {
   existingPairs,
@@ -14,78 +17,13 @@ import {
   type Pool,
   type ShootView,
 } from '../../model/shoot.js';
-import { fieldPath, forbidden, invalid, type Rule } from '../../rule.js';
+import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../rule.js';
 import { collect, numberAt, type Findings } from '../field-checks.js';
 
-const shootFindings = ({ object, spec, pools }: ShootView): Findings => {
-  const namespace = memberAt(object, 'metadata', 'namespace') ?? 'garden';
-  const seed = memberAt(spec, 'seedName');
-  const nodes = pools.reduce((sum, { worker }) => sum + numberAt(worker, 'minimum'), 0);
-  return [
-    ...(namespace === 'garden'
-      ? []
-      : [
-          invalid(fieldPath('metadata', 'namespace'), namespace, {
-            problem: 'value',
-            expected: 'garden',
-          }),
-        ]),
-    ...(seed === undefined
-      ? []
-      : [invalid(fieldPath('spec', 'seedName'), seed, { problem: 'unsupported' })]),
-    ...(memberAt(spec, 'hibernation') === undefined
-      ? []
-      : [forbidden(fieldPath('spec', 'hibernation'), undefined, { problem: 'unsupported' })]),
-    ...(nodes < 2 ? [invalid(poolsPath, nodes, { problem: 'nodes', nodes })] : []),
-  ];
-};
-
-const controlPlaneSizeFindings = ({ spec }: ShootView, pool: Pool): Findings => {
-  const { worker, path } = pool;
-  const availability = memberAt(spec, 'controlPlane', 'highAvailability');
-  const expect = (field: string, expected: number, value = memberAt(worker, field)): Findings =>
-    value === expected || value === `${expected}`
-      ? []
-      : [invalid(path.child(field), value, { problem: 'value', expected })];
-  const minimum = memberAt(worker, 'minimum');
-  const maximum = memberAt(worker, 'maximum');
-  const expectedMaximum = availability === undefined ? 1 : 3;
-  const lacksZones =
-    memberAt(availability, 'failureTolerance', 'type') === 'zone' && zonesOf(pool).length !== 3;
-  return [
-    ...((minimum ?? 1) === 1 && (maximum ?? 1) === 1
-      ? []
-      : [invalid(path.child('minimum'), minimum, { problem: 'single' })]),
-    ...(maximum === undefined ? [] : expect('maximum', expectedMaximum)),
-    ...(availability === undefined
-      ? []
-      : [...expect('maxSurge', 1), ...expect('maxUnavailable', 1)]),
-    ...(lacksZones ? [invalid(path.child('zones'), undefined, { problem: 'three-zones' })] : []),
-  ];
-};
-
-const placementFindings = (pool: Pool, first: Pool, zones: ReadonlySet<string>): Findings => {
-  const path = pool.path.child('systemComponents');
-  if (!runsControlPlane(pool)) {
-    const zone = allowsSystemComponents(pool)
-      ? zonesOf(pool).find((each) => !zones.has(each))
-      : undefined;
-    return zone === undefined ? [] : [invalid(path, undefined, { problem: 'zone', zone })];
-  }
-  return [
-    ...(pool === first
-      ? []
-      : [
-          invalid(pool.path.child('controlPlane'), undefined, {
-            problem: 'second',
-            pool: first.name,
-          }),
-        ]),
-    ...(allowsSystemComponents(pool)
-      ? []
-      : [forbidden(path.child('allow'), false, { problem: 'value', expected: true })]),
-  ];
-};
+const gardenNamespace = 'garden';
+const minimumTotalNodes = 2;
+/** A highly available control plane has this many nodes, and as many zones if it spans zones. */
+const highAvailabilityNodes = 3;
 
 /**
  * Gardener supports only this layout for a Shoot that runs its own control plane, in a pool with a
@@ -111,16 +49,109 @@ export const selfHostedLayout: Rule<ShootState> = {
       'pool {pool} already runs the control plane: remove one controlPlane section',
   },
   check: ({ shoot }) => {
-    const first = shoot.pools.find(runsControlPlane);
-    if (!first) return [];
-    const zones = new Set(shoot.pools.filter(runsControlPlane).flatMap(zonesOf));
+    const controlPlanePool = shoot.pools.find(runsControlPlane);
+    if (!controlPlanePool) return [];
+
+    const controlPlaneZones = new Set(shoot.pools.filter(runsControlPlane).flatMap(zonesOf));
     return [
-      ...shootFindings(shoot),
-      ...controlPlaneSizeFindings(shoot, first),
-      ...collect(shoot.pools, (pool) => placementFindings(pool, first, zones)),
+      ...checkShootFields(shoot),
+      ...checkControlPlaneSize(shoot, controlPlanePool),
+      ...collect(shoot.pools, (pool) =>
+        runsControlPlane(pool)
+          ? checkControlPlanePool(pool, controlPlanePool)
+          : checkSystemComponentZones(pool, controlPlaneZones),
+      ),
     ];
   },
 };
+
+function checkShootFields({ object, spec, pools }: ShootView): Findings {
+  const findings: Finding[] = [];
+
+  const namespace = memberAt(object, 'metadata', 'namespace');
+  if (namespace !== undefined && namespace !== gardenNamespace) {
+    const path = fieldPath('metadata', 'namespace');
+    findings.push(invalid(path, namespace, { problem: 'value', expected: gardenNamespace }));
+  }
+
+  const seedName = memberAt(spec, 'seedName');
+  if (seedName !== undefined) {
+    findings.push(invalid(fieldPath('spec', 'seedName'), seedName, { problem: 'unsupported' }));
+  }
+
+  if (memberAt(spec, 'hibernation') !== undefined) {
+    findings.push(
+      forbidden(fieldPath('spec', 'hibernation'), undefined, { problem: 'unsupported' }),
+    );
+  }
+
+  const nodes = pools.reduce((sum, { worker }) => sum + numberAt(worker, 'minimum'), 0);
+  if (nodes < minimumTotalNodes) {
+    findings.push(invalid(poolsPath, nodes, { problem: 'nodes', nodes }));
+  }
+  return findings;
+}
+
+/**
+ * Checks the size of the control plane pool. Two checks contradict each other under high
+ * availability: `maximum` must be 1, and it must be 3. Gardener's
+ * `validateSelfHostedShootControlPlane` does the same, because it does not support a highly
+ * available self-hosted control plane yet.
+ */
+function checkControlPlaneSize({ spec }: ShootView, pool: Pool): Findings {
+  const { worker, path } = pool;
+  const highAvailability = memberAt(spec, 'controlPlane', 'highAvailability');
+  const minimum = memberAt(worker, 'minimum');
+  const maximum = memberAt(worker, 'maximum');
+  const findings: Finding[] = [];
+
+  const isSingleNode = (minimum ?? 1) === 1 && (maximum ?? 1) === 1;
+  if (!isSingleNode) {
+    findings.push(invalid(path.child('minimum'), minimum, { problem: 'single' }));
+  }
+  if (maximum !== undefined) {
+    const expectedMaximum = highAvailability === undefined ? 1 : highAvailabilityNodes;
+    findings.push(...checkFieldEquals(pool, 'maximum', expectedMaximum));
+  }
+  if (highAvailability === undefined) return findings;
+
+  findings.push(...checkFieldEquals(pool, 'maxSurge', 1));
+  findings.push(...checkFieldEquals(pool, 'maxUnavailable', 1));
+  const toleratesZoneFailure = memberAt(highAvailability, 'failureTolerance', 'type') === 'zone';
+  if (toleratesZoneFailure && zonesOf(pool).length !== highAvailabilityNodes) {
+    findings.push(invalid(path.child('zones'), undefined, { problem: 'three-zones' }));
+  }
+  return findings;
+}
+
+/** Checks that a field is the expected number. Gardener reads a bound of `"1"` as 1 too. */
+function checkFieldEquals({ worker, path }: Pool, field: string, expected: number): Findings {
+  const value = memberAt(worker, field);
+  if (value === expected || value === `${expected}`) return [];
+  return [invalid(path.child(field), value, { problem: 'value', expected })];
+}
+
+/** Checks that a control plane pool is the only one, and that it allows system components. */
+function checkControlPlanePool(pool: Pool, firstControlPlanePool: Pool): Findings {
+  const findings: Finding[] = [];
+  if (pool !== firstControlPlanePool) {
+    const params = { problem: 'second', pool: firstControlPlanePool.name };
+    findings.push(invalid(pool.path.child('controlPlane'), undefined, params));
+  }
+  if (!allowsSystemComponents(pool)) {
+    const path = pool.path.child('systemComponents', 'allow');
+    findings.push(forbidden(path, false, { problem: 'value', expected: true }));
+  }
+  return findings;
+}
+
+/** Checks that a pool for system components uses only zones that the control plane is in. */
+function checkSystemComponentZones(pool: Pool, controlPlaneZones: ReadonlySet<string>): Findings {
+  if (!allowsSystemComponents(pool)) return [];
+  const zone = zonesOf(pool).find((name) => !controlPlaneZones.has(name));
+  if (zone === undefined) return [];
+  return [invalid(pool.path.child('systemComponents'), undefined, { problem: 'zone', zone })];
+}
 
 /** Gardener cannot replace machines that it did not create. */
 export const unmanagedStrategy: Rule<ShootState> = {
@@ -132,22 +163,14 @@ export const unmanagedStrategy: Rule<ShootState> = {
   messages: {
     'V-SHOOT-56': 'the machines of this self-hosted Shoot are not managed: use AutoInPlaceUpdate',
   },
-  check: ({ shoot }) =>
-    (isUnmanaged(shoot) ? shoot.pools : [])
+  check: ({ shoot }) => {
+    if (!isUnmanaged(shoot)) return [];
+    return shoot.pools
       .filter(({ strategy }) => strategy !== undefined && strategy !== 'AutoInPlaceUpdate')
       .map(({ path, strategy, name }) =>
         invalid(path.child('updateStrategy'), strategy, { pool: name }),
-      ),
-};
-
-const backupFindings = ({ pool, before }: ExistingPair): Findings => {
-  const [from, to] = [before, pool].map(({ worker }) => memberAt(worker, 'controlPlane', 'backup'));
-  if (from === undefined || !runsControlPlane(pool)) return [];
-  const path = pool.path.child('controlPlane', 'backup');
-  if (to === undefined) return [invalid(path, undefined, { problem: 'backup' })];
-  return ['provider', 'region']
-    .filter((field) => memberAt(from, field) !== memberAt(to, field))
-    .map((field) => invalid(path.child(field), memberAt(to, field), { problem: 'backup' }));
+      );
+  },
 };
 
 /** etcd and its backups do not move. */
@@ -164,14 +187,27 @@ export const controlPlaneStays: Rule<ShootUpdate> = {
     'V-SHOOT-57/backup': 'the backup cannot be moved or removed: restore the previous value',
   },
   check: (update) => {
-    const from = update.old.pools.find(runsControlPlane);
-    const to = update.shoot.pools.find(runsControlPlane);
-    if (!from) return to ? [forbidden(poolsPath, undefined, { problem: 'hosted' })] : [];
+    const oldPool = update.old.pools.find(runsControlPlane);
+    const newPool = update.shoot.pools.find(runsControlPlane);
+    if (!oldPool) return newPool ? [forbidden(poolsPath, undefined, { problem: 'hosted' })] : [];
+
+    const backupFindings = collect(existingPairs(update), checkBackupStays);
+    if (oldPool.name === newPool?.name) return backupFindings;
     return [
-      ...(from.name === to?.name
-        ? []
-        : [forbidden(poolsPath, undefined, { problem: 'moved', pool: from.name })]),
-      ...collect(existingPairs(update), backupFindings),
+      forbidden(poolsPath, undefined, { problem: 'moved', pool: oldPool.name }),
+      ...backupFindings,
     ];
   },
 };
+
+function checkBackupStays({ pool, before }: ExistingPair): Findings {
+  const oldBackup = memberAt(before.worker, 'controlPlane', 'backup');
+  if (oldBackup === undefined || !runsControlPlane(pool)) return [];
+
+  const newBackup = memberAt(pool.worker, 'controlPlane', 'backup');
+  const path = pool.path.child('controlPlane', 'backup');
+  if (newBackup === undefined) return [invalid(path, undefined, { problem: 'backup' })];
+  return ['provider', 'region']
+    .filter((field) => memberAt(oldBackup, field) !== memberAt(newBackup, field))
+    .map((field) => invalid(path.child(field), memberAt(newBackup, field), { problem: 'backup' }));
+}

@@ -1,25 +1,12 @@
-import { parseDuration } from '@gardener-inplace/api';
+// Rules for the settings that limit an update of a pool: its bounds, which are `maxSurge` and
+// `maxUnavailable`, and the timeouts of machine-controller-manager.
+
+import { isIntOrPercent, parseDuration } from '@gardener-inplace/api';
 import { memberAt } from '../../model/input.js';
 import type { ShootState } from '../../model/shoot-update.js';
 import type { Pool } from '../../model/shoot.js';
-import { forbidden, invalid, type FieldPath, type Finding, type Rule } from '../../rule.js';
-import { parseBound, collect, isZero } from '../field-checks.js';
-
-const poolBoundFindings = (
-  pool: FieldPath,
-  name: string,
-  given: unknown,
-  most: number,
-): readonly Finding[] => {
-  const bound = parseBound(given);
-  if (bound.kind === 'unreadable') return [invalid(pool.child(name), given, { problem: 'form' })];
-  if (bound.kind === 'number' && bound.value < 0) {
-    return [invalid(pool.child(name), given, { problem: 'negative' })];
-  }
-  return bound.kind === 'percent' && bound.value > most
-    ? [invalid(pool.child(name), given, { problem: 'percent' })]
-    : [];
-};
+import { forbidden, invalid, type FieldPath, type Rule } from '../../rule.js';
+import { collect, type Findings } from '../field-checks.js';
 
 /** A pool cannot lose more nodes than it has, but it may gain any number. */
 export const boundsFormat: Rule<ShootState> = {
@@ -34,33 +21,51 @@ export const boundsFormat: Rule<ShootState> = {
     'V-SHOOT-23/percent': 'must not be more than 100%',
   },
   check: ({ shoot }) =>
-    collect(shoot.pools, ({ path, maxSurge, maxUnavailable }) => [
-      ...poolBoundFindings(path, 'maxSurge', maxSurge, Number.POSITIVE_INFINITY),
-      ...poolBoundFindings(path, 'maxUnavailable', maxUnavailable, 100),
+    collect(shoot.pools, (pool) => [
+      ...checkBoundFormat(pool, 'maxSurge'),
+      ...checkBoundFormat(pool, 'maxUnavailable'),
     ]),
 };
+
+function checkBoundFormat(pool: Pool, bound: 'maxSurge' | 'maxUnavailable'): Findings {
+  const value = pool[bound];
+  if (value === undefined) return [];
+
+  if (!isIntOrPercent(value)) return [invalid(pool.path.child(bound), value, { problem: 'form' })];
+  if (typeof value === 'number') {
+    return value < 0 ? [invalid(pool.path.child(bound), value, { problem: 'negative' })] : [];
+  }
+  if (bound === 'maxUnavailable' && parsePercent(value) > 100) {
+    return [invalid(pool.path.child(bound), value, { problem: 'percent' })];
+  }
+  return [];
+}
+
+const parsePercent = (percentage: string): number => Number(percentage.slice(0, -1));
 
 /** Bounds have no effect when users select the nodes. */
 export const manualBounds: Rule<ShootState> = {
   id: 'V-SHOOT-21',
   sentence: 'A pool that is updated in place by hand sets no bounds.',
   condition: 'Invalid for each of maxSurge and maxUnavailable that is set, 0 included.',
+  // Gardener 1.115 to 1.124 stored such pools with bounds. The rule makes no exception for those
+  // Shoots, so their next update has to remove the bounds.
   exceptions: 'None: Shoots stored by 1.115 to 1.124 carry bounds that must be removed.',
   source: 'ValidateWorker',
   since: '1.125',
   messages: { 'V-SHOOT-21': 'must not be set: nodes of this pool are selected by hand' },
   check: ({ shoot }) =>
-    shoot.pools
-      .filter(
-        ({ isManual, maxSurge, maxUnavailable }) =>
-          isManual && (maxSurge ?? maxUnavailable) !== undefined,
-      )
-      .flatMap(({ path, name, maxSurge, maxUnavailable }) =>
-        Object.entries({ maxSurge, maxUnavailable })
-          .filter(([, value]) => value !== undefined)
-          .map(([bound, value]) => invalid(path.child(bound), value, { pool: name, bound })),
-      ),
+    collect(shoot.pools, (pool) => {
+      if (!pool.isManual) return [];
+      return [...checkBoundUnset(pool, 'maxSurge'), ...checkBoundUnset(pool, 'maxUnavailable')];
+    }),
 };
+
+function checkBoundUnset(pool: Pool, bound: 'maxSurge' | 'maxUnavailable'): Findings {
+  const value = pool[bound];
+  if (value === undefined) return [];
+  return [invalid(pool.path.child(bound), value, { pool: pool.name, bound })];
+}
 
 /** If no node may be added and none may be unavailable, no node can be updated. */
 export const boundsAllowProgress: Rule<ShootState> = {
@@ -78,15 +83,29 @@ export const boundsAllowProgress: Rule<ShootState> = {
     shoot.pools
       .filter(
         ({ isManual, maxSurge, maxUnavailable }) =>
-          !isManual && isZero(maxSurge) && isZero(maxUnavailable),
+          !isManual && countsAsZero(maxSurge) && countsAsZero(maxUnavailable),
       )
       .map(({ path, name, maxUnavailable }) =>
         invalid(path.child('maxUnavailable'), maxUnavailable ?? 0, { pool: name }),
       ),
 };
 
-/** Path of a setting. Upstream's errors name the section otherwise than its JSON does. */
-const settingPath = ({ path }: Pool, setting: string) =>
+/**
+ * Whether Gardener reads a bound as 0. It does so for an absent bound, and for a string that is
+ * neither a number nor a percentage. Such a string can therefore be reported twice: by
+ * `boundsFormat` for its form, and by `boundsAllowProgress` as a zero.
+ */
+function countsAsZero(bound: unknown): boolean {
+  if (isIntOrPercent(bound)) return (typeof bound === 'number' ? bound : parsePercent(bound)) === 0;
+  const isIntegerString = typeof bound === 'string' && /^[+-]?\d{1,15}$/.test(bound);
+  return !isIntegerString || Number(bound) === 0;
+}
+
+/**
+ * Returns the path of a setting in errors. The section is `machineControllerManager` in a manifest,
+ * but Gardener's errors call it `machineControllerManagerSettings`.
+ */
+const settingPath = ({ path }: Pool, setting: string): FieldPath =>
   path.child('machineControllerManagerSettings', setting);
 
 const settingOf = ({ machineControllerManager }: Pool, setting: string): unknown =>
@@ -113,19 +132,6 @@ export const inPlaceTimeoutOnlyInPlace: Rule<ShootState> = {
       ),
 };
 
-const timeoutFindings = (pool: Pool): readonly Finding[] => {
-  const given = settingOf(pool, 'inPlaceUpdateTimeout');
-  if (given === undefined || !pool.isInPlace) return [];
-  const duration = parseDuration(given as string);
-  if (duration.ok && duration.value >= 0n) return [];
-  return [
-    invalid(settingPath(pool, 'inPlaceUpdateTimeout'), given, {
-      pool: pool.name,
-      problem: duration.ok ? 'negative' : 'unparsable',
-    }),
-  ];
-};
-
 /** A negative timeout would expire before the update starts. Zero is allowed. */
 export const inPlaceTimeoutNotNegative: Rule<ShootState> = {
   id: 'V-SHOOT-25',
@@ -138,8 +144,21 @@ export const inPlaceTimeoutNotNegative: Rule<ShootState> = {
     'V-SHOOT-25/negative': 'must not be negative',
     'V-SHOOT-25/unparsable': 'must be a duration such as 20m',
   },
-  check: ({ shoot }) => collect(shoot.pools, timeoutFindings),
+  check: ({ shoot }) => collect(shoot.pools, checkInPlaceTimeout),
 };
+
+function checkInPlaceTimeout(pool: Pool): Findings {
+  const timeout = settingOf(pool, 'inPlaceUpdateTimeout');
+  if (timeout === undefined || !pool.isInPlace) return [];
+
+  // The cast is safe: the parser reports a value of another type as a failure.
+  const duration = parseDuration(timeout as string);
+  if (duration.ok && duration.value >= 0n) return [];
+  const problem = duration.ok ? 'negative' : 'unparsable';
+  return [
+    invalid(settingPath(pool, 'inPlaceUpdateTimeout'), timeout, { pool: pool.name, problem }),
+  ];
+}
 
 /**
  * A rolling pool relies on replacing unhealthy machines. During an in-place update, a machine is

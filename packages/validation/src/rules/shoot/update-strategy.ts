@@ -1,3 +1,6 @@
+// Rules for the update strategy of a pool: which strategies it may have and switch between, and
+// that it stays unchanged while its in-place update is pending.
+
 import { parseVersion } from '@gardener-inplace/api';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import {
@@ -8,6 +11,7 @@ import {
 } from '../../model/shoot-update.js';
 import { isForced } from '../../model/shoot.js';
 import { fieldPath, forbidden, invalid, notSupported, type Rule } from '../../rule.js';
+import { collect } from '../field-checks.js';
 
 /** Every strategy a pool may name. */
 const updateStrategies: readonly string[] = [
@@ -48,14 +52,14 @@ export const featureGateOnCreation: Rule<ShootState> = {
     'V-SHOOT-02':
       '{strategy} needs the feature gate InPlaceNodeUpdates, which is off; ask an operator to enable it, or use AutoRollingUpdate',
   },
-  check: ({ shoot, settings }) =>
-    settings.inPlaceNodeUpdates
-      ? []
-      : shoot.pools
-          .filter(({ isInPlace }) => isInPlace)
-          .map(({ path, strategy, name }) =>
-            invalid(path.child('updateStrategy'), strategy, { pool: name, strategy }),
-          ),
+  check: ({ shoot, settings }) => {
+    if (settings.inPlaceNodeUpdates) return [];
+    return shoot.pools
+      .filter(({ isInPlace }) => isInPlace)
+      .map(({ path, strategy, name }) =>
+        invalid(path.child('updateStrategy'), strategy, { pool: name, strategy }),
+      );
+  },
 };
 
 /**
@@ -75,17 +79,14 @@ export const featureGateForNewPools: Rule<ShootUpdate> = {
     'V-SHOOT-03':
       '{strategy} needs the feature gate InPlaceNodeUpdates, which is off; ask an operator to enable it, or use AutoRollingUpdate for new pools',
   },
-  check: ({ pairs, settings }) =>
-    settings.inPlaceNodeUpdates
-      ? []
-      : pairs
-          .filter(({ pool, before }) => pool.isInPlace && !before)
-          .map(({ pool }) =>
-            invalid(pool.path.child('updateStrategy'), pool.strategy, {
-              pool: pool.name,
-              strategy: pool.strategy,
-            }),
-          ),
+  check: ({ pairs, settings }) => {
+    if (settings.inPlaceNodeUpdates) return [];
+    return pairs
+      .filter(({ pool, before }) => pool.isInPlace && !before)
+      .map(({ pool: { path, strategy, name } }) =>
+        invalid(path.child('updateStrategy'), strategy, { pool: name, strategy }),
+      );
+  },
 };
 
 /**
@@ -143,37 +144,22 @@ export const noSwitchToInPlace: Rule<ShootUpdate> = {
       ),
 };
 
-/** Whether changes to pools are checked against updates that are still running. */
+/**
+ * Whether the pending lock applies. Gardener lists the pools whose in-place update is pending in
+ * the Shoot's status, and refuses changes to them unless the update is forced.
+ */
 const isLockActive = ({ shoot }: ShootUpdate): boolean =>
   !shoot.isForced && shoot.pending !== undefined;
 
-/** Pools that are being updated in place and so must stay as they are. */
+/** Lists the pools that the pending lock applies to, each with its old state. */
 function lockedPairs(update: ShootUpdate): readonly ExistingPair[] {
   const { pending } = update.shoot;
   if (!isLockActive(update) || !pending) return [];
-  const names = new Set([...pending.auto, ...pending.manual]);
-  return existingPairs(update).filter(({ pool }) => pool.isInPlace && names.has(pool.name));
+  const pendingNames = new Set([...pending.auto, ...pending.manual]);
+  return existingPairs(update).filter(({ pool }) => pool.isInPlace && pendingNames.has(pool.name));
 }
 
 const isVersion = (text: string): boolean => parseVersion(text).ok;
-
-/**
- * Whether two versions are the same release; spelling (`v1.31` and `1.31.0`) and build metadata are
- * ignored.
- */
-function isSameVersion(a: string, b: string): boolean {
-  const left = parseVersion(a);
-  const right = parseVersion(b);
-  if (!left.ok || !right.ok) return false;
-  const one = left.value;
-  const other = right.value;
-  return (
-    one.major === other.major &&
-    one.minor === other.minor &&
-    one.patch === other.patch &&
-    one.prerelease === other.prerelease
-  );
-}
 
 /** Pools that inherit an unreadable control plane version cannot be compared. */
 export const pendingLockControlPlaneVersion: Rule<ShootUpdate> = {
@@ -189,14 +175,14 @@ export const pendingLockControlPlaneVersion: Rule<ShootUpdate> = {
     'V-SHOOT-19':
       '"{version}" is not a version, so pools that are being updated in place cannot be compared: use a version such as 1.34.2',
   },
-  check: (update) =>
-    isLockActive(update)
-      ? [update.old.version, update.shoot.version]
-          .filter((version) => !isVersion(version))
-          .map((version) =>
-            forbidden(fieldPath('spec', 'kubernetes', 'version'), version, { version }),
-          )
-      : [],
+  check: (update) => {
+    if (!isLockActive(update)) return [];
+    return [update.old.version, update.shoot.version]
+      .filter((version) => !isVersion(version))
+      .map((version) =>
+        forbidden(fieldPath('spec', 'kubernetes', 'version'), version, { version }),
+      );
+  },
 };
 
 /** The lock compares versions; a pool whose version is unreadable stays locked. */
@@ -213,16 +199,13 @@ export const pendingLockPoolVersion: Rule<ShootUpdate> = {
       '"{version}" is not a version, so pool {pool}, which is being updated in place, cannot be compared: use a version such as 1.34.2',
   },
   check: (update) =>
-    lockedPairs(update).flatMap(({ pool, before }) => {
-      const unreadable = [before, pool].find(({ version }) => !isVersion(version));
-      return unreadable
-        ? [forbidden(unreadable.path, undefined, { pool: pool.name, version: unreadable.version })]
-        : [];
+    collect(lockedPairs(update), ({ pool, before }) => {
+      const unreadablePool = [before, pool].find(({ version }) => !isVersion(version));
+      if (!unreadablePool) return [];
+      const { path, version } = unreadablePool;
+      return [forbidden(path, undefined, { pool: pool.name, version })];
     }),
 };
-
-const ignoredForce = ({ shoot }: ShootUpdate) =>
-  isForced(shoot.object, 'gep') ? { problem: 'vocabulary' } : {};
 
 /**
  * A second change during an update would leave nodes in three different states. The whole pool is
@@ -244,15 +227,34 @@ export const pendingLock: Rule<ShootUpdate> = {
       'pool {pool} is being updated in place, and Gardener ignores the annotation shoot.gardener.cloud/force-in-place-update of GEP-0031: annotate the Shoot with gardener.cloud/operation=force-in-place-update, or set the option vocabulary to gep',
   },
   check: (update) =>
-    lockedPairs(update)
-      .filter(({ pool, before }) => isVersion(before.version) && isVersion(pool.version))
-      .filter(
-        ({ pool, before }) =>
-          !semanticallyEqual(before.worker, pool.worker) ||
-          !isSameVersion(before.version, pool.version) ||
-          !semanticallyEqual(before.kubelet, pool.kubelet),
-      )
-      .map(({ pool }) =>
-        forbidden(pool.path, undefined, { pool: pool.name, ...ignoredForce(update) }),
-      ),
+    collect(lockedPairs(update), (pair) => {
+      const { pool, before } = pair;
+      // `pendingLockPoolVersion` reports a version that cannot be read.
+      if (!isVersion(before.version) || !isVersion(pool.version)) return [];
+      if (isPoolUnchanged(pair)) return [];
+
+      // A user who set the force annotation of GEP-0031 needs to learn that Gardener ignores it.
+      if (isForced(update.shoot.object, 'gep')) {
+        return [forbidden(pool.path, undefined, { pool: pool.name, problem: 'vocabulary' })];
+      }
+      return [forbidden(pool.path, undefined, { pool: pool.name })];
+    }),
 };
+
+/** Whether neither the pool nor what it inherits from the Shoot has changed. */
+const isPoolUnchanged = ({ pool, before }: ExistingPair): boolean =>
+  semanticallyEqual(before.worker, pool.worker) &&
+  isSameVersion(before.version, pool.version) &&
+  semanticallyEqual(before.kubelet, pool.kubelet);
+
+/**
+ * Whether two versions are the same release. Spelling (`v1.31` and `1.31.0`) and build metadata are
+ * ignored.
+ */
+function isSameVersion(oldVersion: string, newVersion: string): boolean {
+  const parsedOld = parseVersion(oldVersion);
+  const parsedNew = parseVersion(newVersion);
+  if (!parsedOld.ok || !parsedNew.ok) return false;
+  const parts = ['major', 'minor', 'patch', 'prerelease'] as const;
+  return parts.every((part) => parsedOld.value[part] === parsedNew.value[part]);
+}

@@ -1,10 +1,13 @@
+// Rules that concern the Shoot as a whole and not one pool: deletion, Shoots without workers, and
+// node-local DNS.
+
 import { parseVersion } from '@gardener-inplace/api';
 import { memberAt } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
 import type { ShootView } from '../../model/shoot.js';
 import { isKnownBelow134 } from '../../model/versions.js';
-import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../rule.js';
+import { fieldPath, forbidden, invalid, type Rule } from '../../rule.js';
 
 /** Gardener deletes what the stored spec describes. */
 export const noChangeInDeletion: Rule<ShootUpdate> = {
@@ -37,10 +40,10 @@ export const workersOrWorkerless: Rule<ShootUpdate> = {
     'V-SHOOT-33/added': 'workers cannot be added to a workerless Shoot: create another Shoot',
   },
   check: ({ old, shoot }) => {
-    const had = old.pools.length > 0;
-    const has = shoot.pools.length > 0;
-    if (had === has) return [];
-    const problem = had ? 'removed' : 'added';
+    const hadWorkers = old.pools.length > 0;
+    const hasWorkers = shoot.pools.length > 0;
+    if (hadWorkers === hasWorkers) return [];
+    const problem = hadWorkers ? 'removed' : 'added';
     return [forbidden(fieldPath('spec', 'provider', 'workers'), undefined, { problem })];
   },
 };
@@ -66,40 +69,13 @@ export const workerlessFields: Rule<ShootState> = {
     'Forbidden for addons, bindings, systemComponents, workersSettings, kubelet, kubeProxy, kubeScheduler, and automatic image updates and SSH key rotations.',
   source: 'ValidateShootSpec',
   messages: { 'V-SHOOT-62': 'is not supported in a Shoot without workers: remove it' },
-  check: ({ shoot, defects }) =>
-    (shoot.pools.length > 0 || defects.length > 0 ? [] : fieldsForNodes)
+  check: ({ shoot, defects }) => {
+    // If the Shoot is malformed, it may have pools that could not be read.
+    if (shoot.pools.length > 0 || defects.length > 0) return [];
+    return fieldsForNodes
       .filter((field) => memberAt(shoot.spec, ...field.split('.')) !== undefined)
-      .map((field) => forbidden(fieldPath('spec', field))),
-};
-
-const isNodeLocalDnsEnabled = ({ spec }: ShootView): boolean =>
-  memberAt(spec, 'systemComponents', 'nodeLocalDNS', 'enabled') === true;
-
-const usesIpvs = ({ spec }: ShootView): boolean =>
-  memberAt(spec, 'kubernetes', 'kubeProxy', 'enabled') === true &&
-  memberAt(spec, 'kubernetes', 'kubeProxy', 'mode') === 'IPVS';
-
-const nodeLocalDnsPath = fieldPath('spec', 'systemComponents', 'nodeLocalDNS');
-
-/** The first old pool that decides: one that cannot follow, or one whose version cannot be read. */
-const decide = (old: ShootView, from: boolean, to: boolean): readonly Finding[] => {
-  for (const pool of old.pools) {
-    if (pool.pinnedVersion !== undefined && !parseVersion(pool.pinnedVersion).ok) {
-      return [
-        invalid(pool.path, undefined, {
-          problem: 'unparsable',
-          version: pool.pinnedVersion,
-          pool: pool.name,
-        }),
-      ];
-    }
-    if (pool.isInPlace && (usesIpvs(old) || isKnownBelow134(pool.version))) {
-      return [
-        forbidden(nodeLocalDnsPath, undefined, { problem: 'stuck', pool: pool.name, from, to }),
-      ];
-    }
-  }
-  return [];
+      .map((field) => forbidden(fieldPath('spec', field)));
+  },
 };
 
 /**
@@ -124,12 +100,34 @@ export const nodeLocalDNS: Rule<ShootUpdate> = {
     const from = isNodeLocalDnsEnabled(old);
     const to = isNodeLocalDnsEnabled(shoot);
     if (from === to) return [];
-    if (parseVersion(old.version).ok) return decide(old, from, to);
-    return [
-      invalid(fieldPath('spec', 'kubernetes', 'version'), old.version, {
-        problem: 'unparsable',
-        version: old.version,
-      }),
-    ];
+
+    if (!parseVersion(old.version).ok) {
+      const params = { problem: 'unparsable', version: old.version };
+      return [invalid(fieldPath('spec', 'kubernetes', 'version'), old.version, params)];
+    }
+
+    // Only the first pool with a problem is reported.
+    for (const { name, path, pinnedVersion, version, isInPlace } of old.pools) {
+      if (pinnedVersion !== undefined && !parseVersion(pinnedVersion).ok) {
+        const params = { problem: 'unparsable', version: pinnedVersion, pool: name };
+        return [invalid(path, undefined, params)];
+      }
+      if (!isInPlace) continue;
+      const needsNewNodes = usesIpvs(old) || isKnownBelow134(version);
+      if (needsNewNodes) {
+        const params = { problem: 'stuck', pool: name, from, to };
+        return [
+          forbidden(fieldPath('spec', 'systemComponents', 'nodeLocalDNS'), undefined, params),
+        ];
+      }
+    }
+    return [];
   },
 };
+
+const isNodeLocalDnsEnabled = ({ spec }: ShootView): boolean =>
+  memberAt(spec, 'systemComponents', 'nodeLocalDNS', 'enabled') === true;
+
+const usesIpvs = ({ spec }: ShootView): boolean =>
+  memberAt(spec, 'kubernetes', 'kubeProxy', 'enabled') === true &&
+  memberAt(spec, 'kubernetes', 'kubeProxy', 'mode') === 'IPVS';

@@ -1,0 +1,108 @@
+// Recognizes the formats of strings in the Kubernetes API, such as DNS labels and image names. Each
+// function limits the length first, so that no pattern runs over a huge string.
+
+/** A DNS label of RFC 1123: `cpu-worker`. */
+const isDnsLabel = (text: string): boolean =>
+  text.length <= 63 && /^(?!-)[a-z\d-]*[a-z\d]$/.test(text);
+
+/** The name of a pool or volume: a DNS label of at most 15 characters. */
+export const isShortName = (text: string): boolean => text.length <= 15 && isDnsLabel(text);
+
+/** A DNS name of RFC 1123: `example.com`. */
+const isDnsName = (text: string): boolean =>
+  text.length <= 253 && /^[a-z\d]+(?:(?:\.|-+)[a-z\d]+)*$/.test(text);
+
+/** The value of a label or taint; it may be empty. */
+export const isLabelValue = (text: string): boolean =>
+  text === '' || (text.length <= 63 && /^(?![-_.])[\w.-]*[A-Za-z\d]$/.test(text));
+
+/** The key of a label or taint: `tier` or `example.com/tier`. */
+export function isLabelKey(text: string): boolean {
+  const slash = text.indexOf('/');
+  const name = text.slice(slash + 1);
+  if (name === '' || !isLabelValue(name)) return false;
+  return slash < 0 || isDnsName(text.slice(0, slash));
+}
+
+/** Counts the bytes of a string in UTF-8, which is what the API server's limits count. */
+export function byteLength(text: string): number {
+  let bytes = text.length;
+  for (let index = 0; index < text.length; index += 1) {
+    const codeUnit = text.charCodeAt(index);
+    if (codeUnit <= 0x7f) continue;
+    // A surrogate is one half of a character that takes four bytes.
+    const isSurrogate = codeUnit >= 0xd800 && codeUnit <= 0xdfff;
+    const takesTwoBytes = codeUnit <= 0x7ff || isSurrogate;
+    bytes += takesTwoBytes ? 1 : 2;
+  }
+  return bytes;
+}
+
+/**
+ * A kernel parameter: `net.core.somaxconn`, with `*` for any part but the last. Each part is a file
+ * name below /proc/sys.
+ */
+export function isSysctlKey(text: string): boolean {
+  if (text.length > 4086) return false;
+  const parts = text.split('.');
+  return parts.every((part, index) => {
+    const pattern = index < parts.length - 1 ? sysctlDirectory : sysctlFile;
+    return part.length <= 255 && pattern.test(part);
+  });
+}
+
+const sysctlDirectory = /^(?:\*|(?![_/])[\w/-]+)$/;
+const sysctlFile = /^[\w/-]*[a-z\d]$/i;
+
+/** A host name or an IPv6 address in brackets, then an optional port and a slash. */
+const registry = /^(?:[a-z\d]+(?:(?:\.|-+)[a-z\d]+)*|\[[a-f\d:]+\])(?::\d+)?\//i;
+/** Lowercase letters and digits, separated by `.`, `/`, `_`, `__` or hyphens. */
+const repository = /^[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*$/;
+
+/** A container image without tag or digest: `registry.example.com:5000/team/app`. */
+export function isImageName(text: string): boolean {
+  if (text.length > 1000) return false;
+  const path = text.replace(registry, '');
+  return path.length <= 255 && repository.test(path);
+}
+
+/**
+ * Whether the first PEM block is a certificate that is as long as it declares. Its fields are not
+ * decoded.
+ */
+export function isPemCertificate(text: string): boolean {
+  const body = readCertificateBody(text);
+  // The first bytes of a certificate, 30 81 or 30 82, start with `MI` in base64.
+  if (body.length % 4 !== 0 || !/^MI[A-Za-z\d+/]+={0,2}$/.test(body)) return false;
+
+  const actualLength = Math.floor((body.replaceAll('=', '').length * 3) / 4);
+  return readDeclaredLength(body) === actualLength;
+}
+
+/** Returns the base64 of the first PEM block, or an empty string if that is not a certificate. */
+function readCertificateBody(text: string): string {
+  // The length of a certificate is read from two bytes, so a longer block can't match.
+  const block = text.slice(text.search(/^-----BEGIN /m)).slice(0, 200_000);
+  const match = /^-----BEGIN CERTIFICATE-----[ \t\r]*\n([^-]*)\n-----END CERTIFICATE-----/.exec(
+    block,
+  );
+  return match?.[1]?.replace(/\s/g, '') ?? '';
+}
+
+const base64Digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+
+/**
+ * Reads the length in bytes that a certificate declares, and adds that of its DER header. The
+ * header is 30 82 followed by a length of two bytes, or 30 81 followed by a length of one.
+ */
+function readDeclaredLength(base64: string): number {
+  // Six digits hold 36 bits. Dividing by 16 leaves the first four bytes.
+  let bits = 0;
+  for (let index = 0; index < 6; index += 1) {
+    bits = bits * 64 + base64Digits.indexOf(base64.charAt(index));
+  }
+  const header = Math.floor(bits / 16);
+
+  if (header >> 16 === 0x3082) return 4 + (header & 0xffff);
+  return 3 + ((header >> 8) & 0xff);
+}
