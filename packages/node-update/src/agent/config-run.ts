@@ -115,7 +115,8 @@ function applyChange(run: Run, change: RunChange): Run {
 
 /**
  * Returns the journal with the changed run, and with what follows from the change: the leftovers,
- * the applied checksum and the answered order. One write stores them all, in case of a crash.
+ * the applied checksum and the answered order. One write stores them all, so that a crash cannot
+ * separate them.
  */
 function withChangedRun(journal: Journal, before: Run, run: Run): Journal {
   const { leftovers, run: _, ...otherFields } = journal;

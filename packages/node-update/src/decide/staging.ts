@@ -45,7 +45,7 @@ export type DownloadKind = 'image' | 'os';
 export interface StagingDecision extends Pick<StagingReport, 'state' | 'detail'> {
   /** What to stage now. */
   readonly do?: DownloadKind;
-  /** Milliseconds after which to decide again. */
+  /** Milliseconds after which to decide again. A decision never has both this and `do`. */
   readonly requeueAfter?: number;
 }
 

@@ -148,8 +148,8 @@ async function planStagingStep(
   if (requeueAfter !== undefined) return { report, requeueAfter };
   if (kind === undefined) return { report };
 
-  // The agent may begin to watch the Secret only after this pass. The download is left to the next
-  // pass, so that a newer config can end it.
+  // During the first pass, the agent may not be watching the Secret yet. The download is left to
+  // the next pass, so that a newer config can end it.
   if (isFirstPass) return { report, download: () => Promise.resolve() };
   return { report, download: () => tryDownload(kind, progress, agent) };
 }
