@@ -24,7 +24,8 @@ export const decisionEvents: Readonly<Partial<Record<DecisionKind, EventKind>>> 
   'give-up': { type: 'Warning', reason: 'DrainGivenUp', action: 'Draining' },
   'mark-ready': { type: 'Normal', reason: 'ReadyForUpdate', action: 'Draining' },
   'fail-overdue': { type: 'Warning', reason: 'UpdateOverdue', action: 'Updating' },
-  // A Machine's health has changed, or the preservation of a failed Machine begins or ends.
+  // A Machine's health has changed, the preservation of a failed Machine begins or ends, or the
+  // pool's record notes that the node of a slot has failed.
   judge: { type: 'Warning', reason: 'NodeUnhealthy', action: 'Updating' },
   repair: { type: 'Warning', reason: 'MarksRepaired', action: 'Repairing' },
   move: { type: 'Normal', reason: 'MachinesMoved', action: 'Moving' },

@@ -7,7 +7,8 @@ import type { Work } from './driver.js';
 import { namespaceOf } from './workloads.js';
 
 // `policyWarnings` asks for a driver and an orchestration type only to find the keys that have no
-// effect. The warnings in this file are the same for all of them.
+// effect. The warnings in this file are the same for every driver that the loop runs, and for both
+// orchestration types.
 const anyDriver = 'machines';
 const anyOrchestrationType = 'Auto';
 

@@ -85,8 +85,8 @@ export interface NodePoolReader extends Pick<
 }
 
 /**
- * The reader's interest is the nodes, namespaces and workloads whose changes cause a new plan. With
- * this value, only changes of the pool's own nodes do.
+ * A reader remembers, as its `interest`, the nodes, namespaces and workloads whose changes cause a
+ * new plan. While it has this empty one, only a change of the pool's own nodes causes a plan.
  */
 const noInterest = {
   nodes: new Set<string>(),
