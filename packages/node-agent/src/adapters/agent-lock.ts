@@ -100,7 +100,8 @@ async function readProcessIdentity(pid: number): Promise<string | undefined> {
     .replace(/^.*\) /s, '')
     .split(' ');
   const startTime = fields[startTimeField];
-  // Without /proc, as on macOS, a process can be identified only by its ID.
+  // Either the process is dead, or there is no /proc, as for a simulated machine on macOS. Without
+  // /proc, a process can be identified only by its ID.
   if (startTime === undefined) return processExists(pid) ? 'running' : undefined;
   if (state === 'Z') return undefined;
 

@@ -57,7 +57,6 @@ async function listLiveProcesses(attempt: string): Promise<readonly Process[]> {
  * the session counts only while one of its processes has the attempt in its environment.
  *
  * @param session undefined if it was not recorded; then every process with the attempt counts
- *
  * @param knownIdentities processes that were found earlier, and may have lost their parent since
  */
 export async function findCommandProcesses(

@@ -1,5 +1,5 @@
 // Records on disk that a command has started and how it has ended, so that a restarted agent does
-// not run it again. This record is the trace. A small supervisor process writes it.
+// not run it again. This record is the trace. A small supervisor process usually writes it.
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -128,8 +128,8 @@ const supervisorCommand = 'supervise-os-update';
 let hasSupervisorCommand = false;
 
 /**
- * Whether this is a single executable, which cannot run a script file. Older versions of Node.js
- * lack `getBuiltinModule`.
+ * Whether this is a single executable, which cannot run a script file. Node.js has `node:sea` since
+ * 20.12, but some later versions still lack `getBuiltinModule`.
  */
 const isSingleExecutable = (): boolean => process.getBuiltinModule?.('node:sea').isSea() ?? false;
 
@@ -164,7 +164,7 @@ export async function prepareSupervisor(
 export const removeTraceDraft = (traceFile: string): Promise<void> =>
   rm(`${traceFile}.new`, { force: true }).catch(() => undefined);
 
-/** Records that a command without a supervisor starts. Its end will not be recorded. */
+/** Records that a command without a supervisor starts. Its exit status is never recorded. */
 export async function recordStart(traceFile: string, attempt: string): Promise<void> {
   await replaceFile(traceFile, 0o600, (file) => file.writeFile(JSON.stringify({ attempt })));
 }

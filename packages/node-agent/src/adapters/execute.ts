@@ -48,8 +48,8 @@ export const execute = (
       },
     );
 
-    // Without its own listener, `execFile` does not collect the output or apply `maxBuffer` to it.
     if (options.discardsOutput !== true) return;
+    // Removing the listener of `execFile` stops it from collecting the output up to `maxBuffer`.
     child.stdout?.removeAllListeners('data').on('data', (text: string) => {
       discardedOutput = (discardedOutput + text).slice(-maximumOutputBytes);
     });

@@ -35,8 +35,8 @@ export interface NodeApiOptions {
 /** One node's view of an API server. */
 export function createNodeApi(client: KubeClient, options: NodeApiOptions): NodeApi {
   const { namespace = 'kube-system', signal: requestSignal } = options;
-  // If the Node is looked up by its host name, the first successful list replaces these two, and
-  // later requests use the Node's name.
+  // Once a list has found the Node by its host name, these two change, so that later requests use
+  // the Node's name.
   let { nodeName, findByHostName = false } = options;
   let watchedNode: Node | undefined;
   const watchedSecrets = new Map<string, Secret | undefined>();

@@ -25,9 +25,9 @@ import { belowRoot } from './below-root.js';
 export const createRootedFiles = (root: string): FileSystem => {
   const syncedDirectories = new Set<string>();
   /**
-   * Syncs the directories above a path, once per process, and returns the path. A killed agent may
-   * have left changes that are visible but not yet on disk, and this process must not rely on
-   * those.
+   * Syncs the directories above a path, each only once, and returns the path. A killed agent may
+   * have left changes that are visible but not yet on disk. They must be on disk before this
+   * process relies on them.
    */
   const syncParentsOnce = async (localPath: string): Promise<string> => {
     const parents = directoriesAbove(localPath, root);

@@ -9,8 +9,8 @@ import { longestTimer } from '@gardener-inplace/node-update/internal';
  */
 export const systemClock: Clock = {
   now: () => Date.now(),
-  // `hrtime` counts from the boot, so a restarted agent can compare its values with stored ones.
-  // `performance.now` would begin again with each process.
+  // `hrtime` counts from the boot, so a restarted agent can compare it with values that were stored
+  // during the same boot. `performance.now` would begin again with each process.
   monotonic: () => Number(process.hrtime.bigint() / 1_000_000n),
   sleep: async (milliseconds, signal) => {
     try {

@@ -66,7 +66,10 @@ export function createSystemctl({
     });
   };
 
-  /** Waits for the job. Rejects with `UnitBusy` if it is slow or systemctl loses track of it. */
+  /**
+   * Runs a job and waits for it. Rejects with `UnitBusy` if systemd is still working on the job
+   * when it counts as slow, or when systemctl loses track of it.
+   */
   const runJob = async (verb: 'stop' | 'restart', unit: string): Promise<void> => {
     const waiting = linkedSignal(signal);
     let busy: UnitState | undefined;
@@ -106,7 +109,7 @@ export function createSystemctl({
 }
 
 /**
- * Matches the errors after which the job is still going on: systemctl was killed, or systemd was
- * executed again, as happens when its package is upgraded.
+ * Matches the errors that do not end the job: systemctl was killed, or systemd was executed again,
+ * as happens when its package is upgraded.
  */
 const lostJobMessage = /: (?:timed out|exit SIG)|Failed to wait for response/u;

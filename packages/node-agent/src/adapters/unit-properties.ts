@@ -115,7 +115,8 @@ function mayHaveFinishedItsWork(get: GetProperty): boolean {
   // Such a unit stays active after its process has finished.
   if (get('RemainAfterExit') === 'yes') return false;
 
-  // A oneshot service finishes without ever becoming active. Only services have a type.
+  // A oneshot service finishes without ever becoming active. A unit without a type, such as a timer
+  // or a target, gets the benefit of the doubt.
   if (['oneshot', ''].includes(get('Type'))) return true;
 
   // Any other service must have become active after its last start.

@@ -55,7 +55,8 @@ const maximumBytes = 1024 * 1024;
 
 /**
  * Builds the schema of an object that may have unknown fields, because Gardener adds fields to its
- * file from version to version. `writeOnly` keeps the object's values out of error messages.
+ * file from version to version. If the file has something other than an object there, `writeOnly`
+ * keeps that value out of the error message.
  */
 const openObject = (
   properties: Readonly<Record<string, ConfigSchema>>,

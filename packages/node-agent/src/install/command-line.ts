@@ -184,8 +184,9 @@ async function runForPools(invocation: Invocation): Promise<string> {
 }
 
 /**
- * Rejects if the host has no kubeconfig for the agent, which would then wait without any sign. A
- * host that has yet to run `kubeadm join` is accepted, because it gets its kubeconfig later.
+ * Rejects if the host has no kubeconfig, because the installed agent would wait for one and say so
+ * only in its log. A host that has yet to run `kubeadm join` is accepted, because it gets its
+ * kubeconfig later.
  */
 async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void> {
   const willJoin =
@@ -294,7 +295,7 @@ function relabelExecutable(): Promise<unknown> {
   }).catch(() => undefined);
 }
 
-/** Has an executable check a config file. Resolves to its error message, if it has one. */
+/** Runs an executable with `--check` on a config. Resolves to the error message if that fails. */
 async function checkConfig(
   disk: Disk,
   executable: string,

@@ -9,9 +9,7 @@ import { badArguments, commandsHelp, isInstallerCommand, runInstaller } from './
 import { layout, ownScope } from './layout.js';
 import { exitCodeOf } from './pool-installer.js';
 
-/**
- * Runs what the command line asks for. The bundle of `npm run agent-binary` calls this function.
- */
+/** Runs what the command line asks for. The bundle of `npm run agent-binary` calls this. */
 export async function runExecutable(version: string, licenses: () => string): Promise<void> {
   const [firstArgument = '', ...otherArguments] = process.argv.slice(2);
   if (actAsSupervisor([firstArgument, ...otherArguments])) return;

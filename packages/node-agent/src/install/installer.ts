@@ -114,9 +114,10 @@ export async function uninstall(target: InstallTarget, force: boolean): Promise<
 }
 
 /**
- * Moves the staged executable and config into place, in an order that leaves a working pair after
- * each step. The executable goes first if it accepts the installed config, because the installed
- * executable may not know all keys of the new config.
+ * Puts the staged executable and config in place. The order matters if the agent starts between the
+ * two steps. The executable usually goes first, because the installed one may not know all keys of
+ * the new config. The config goes first if there is none yet, or if the staged executable rejects
+ * the installed config, as it may in a downgrade.
  */
 export async function switchFiles({ disk, check }: InstallTarget): Promise<void> {
   const isConfigFirst =
