@@ -1,5 +1,6 @@
 // Defines what a validation rule is, and runs rules: each check returns findings, which become
 // errors with a field path and a message.
+
 /** Error types, as in the Kubernetes API. */
 export type ErrorType = 'Invalid' | 'Forbidden' | 'Required' | 'NotSupported' | 'Duplicate';
 

@@ -50,6 +50,8 @@ export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
     spec: { ...controlPlaneDefaults, maintenance, networking: { ipFamilies: ['IPv4'] } },
   });
   if (poolsOf(shoot).length === 0) return defaulted;
+
+  const workersSettings = memberAt(spec, 'provider', 'workersSettings');
   return withDeepDefaults(defaulted, {
     spec: {
       kubernetes: {
@@ -63,13 +65,7 @@ export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
         kubeProxy: { mode: 'IPTables', enabled: true },
       },
       provider: {
-        workersSettings: defaultIfAbsent(
-          memberAt(spec, 'provider', 'workersSettings'),
-          'sshAccess',
-          {
-            enabled: true,
-          },
-        ),
+        workersSettings: defaultIfAbsent(workersSettings, 'sshAccess', { enabled: true }),
       },
       systemComponents: { coreDNS: { autoscaling: { mode: 'horizontal' } } },
       ...(hasBinding(shoot) && { maintenance: { autoUpdate: { machineImageVersion: true } } }),
@@ -155,7 +151,10 @@ const controlPlaneDefaults = {
   },
 };
 
-/** A kubelet that allows swap gets limited swap. Any other kubelet fails if swap is on. */
+/**
+ * A kubelet that turns `failSwapOn` off and the feature gate `NodeSwap` on gets limited swap. For
+ * any other kubelet, `failSwapOn` defaults to true.
+ */
 const swapDefaults = (kubelet: unknown): Members =>
   memberAt(kubelet, 'failSwapOn') === false &&
   memberAt(kubelet, 'featureGates', 'NodeSwap') === true

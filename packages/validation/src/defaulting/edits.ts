@@ -1,5 +1,5 @@
-// Has what the defaulting steps share: the types of their inputs and results, and functions that
-// edit a copy of a Shoot. `asUpdateOf` uses those to turn a manifest into an update.
+// Defines what the defaulting steps share: the types of their inputs and results, and functions
+// that edit a copy of a Shoot. `asUpdateOf` uses those to turn a manifest into an update.
 import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { isMembers, memberAt, membersOf, type Members, type Settings } from '../model/input.js';

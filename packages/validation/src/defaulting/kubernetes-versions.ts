@@ -80,8 +80,8 @@ function completePoolVersion(
   );
   if (completion.errors || offers.length > 0) return completion;
 
-  // Without a list of versions, the rest decides whether errors about this version are certain.
-  // If the control plane's incomplete version covers the pool's, the pool may or may not be ahead.
+  // No list of versions is known, so an error about this version may be uncertain. For example, a
+  // pool on 1.34.5 may or may not be ahead of a control plane whose version was sent as `1.34`.
   const { value } = completion;
   const isBehind = highestVersion([{ version: value }, { version: controlPlaneVersion }]) !== value;
   if (couldCompleteTo(sent.version, value) && !isBehind) {

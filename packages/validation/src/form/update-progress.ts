@@ -168,8 +168,8 @@ function isGenerationObserved(shoot: ShootView): boolean {
 }
 
 /**
- * Whether the control plane is moving to another seed. A migration that has succeeded is only the
- * first half of the move, which ends with the next operation.
+ * Whether the control plane is moving to another seed. A successful `Migrate` is only the first
+ * half of the move, and `Restore` follows it. A successful `LiveMigrate` is treated the same way.
  */
 function isMigrating(type: string, state: string): boolean {
   if (type === 'Restore') return state === 'Processing';
@@ -224,7 +224,8 @@ function findPendingWork(shoot: ShootView, { name, isManual }: Pool): Code | und
     return 'ROLLOUT_DEFERRED';
   }
 
-  // The constraint names no pool, so without a list it may be about any manual pool.
+  // The constraint names its pools only in a message, which is not parsed here. If the status lists
+  // no manual pool, the constraint may therefore be about any of them.
   const hasUnlistedManualUpdate = manual.length === 0 && hasManualUpdateConstraint(shoot);
   if (isManual && hasUnlistedManualUpdate) return 'NOT_REPORTED';
 

@@ -1,5 +1,5 @@
 // Reads the input of a validation: its options, and objects that may have any shape. Rules must not
-// throw on malformed objects, so they read every field through the functions here.
+// throw on malformed objects, so they read fields through the functions here.
 import {
   requireTime,
   toPlain,

@@ -32,7 +32,7 @@ export const capabilitiesIn = (cloudProfile: unknown): Capabilities =>
     ]),
   );
 
-/** The values of one capability in a machine type or flavor. An omitted capability has all. */
+/** The values of one capability in a machine type or flavor; all values if it omits that. */
 const capabilityValues = (
   declared: unknown,
   name: string,
@@ -40,7 +40,8 @@ const capabilityValues = (
 ): readonly string[] => textsOf(memberAt(declared, name) ?? capabilities.get(name));
 
 /**
- * Lists the architectures of an image version, from the first source that names any. Gardener:
+ * Lists the architectures of an image version. Its flavors take precedence, then the profile's
+ * architecture if there is only one, and then the version's field `architectures`. Gardener:
  * `GetArchitecturesFromImageVersion`, after the profile's defaults.
  */
 export function imageArchitectures(entry: unknown, capabilities: Capabilities): readonly string[] {
@@ -85,7 +86,7 @@ function readMachineType(entry: unknown, capabilities: Capabilities): MachineTyp
   return { entry, architecture, canRun };
 }
 
-/** Reads a type's architecture from its capabilities if they name exactly one, else its field. */
+/** Reads a machine type's architecture. Its capabilities decide if they name exactly one. */
 function readArchitecture(entry: unknown, capabilities: Capabilities): string {
   if (capabilities.has('architecture')) {
     const values = capabilityValues(memberAt(entry, 'capabilities'), 'architecture', capabilities);

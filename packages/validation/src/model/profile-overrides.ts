@@ -128,7 +128,10 @@ export const listDefiningFields = (entry: unknown): readonly string[] =>
     return Array.isArray(value) ? value.length > 0 : value !== undefined && value !== '';
   });
 
-/** Merges an image version. If the override defines the version, it replaces the parent's. */
+/**
+ * Merges an image version. An entry that defines the version replaces the parent's, so that a
+ * project keeps its own definition when the parent adds the same version later.
+ */
 const mergeImageVersion = (inherited: Members, override: Members): Members =>
   listDefiningFields(override).length > 0 ? override : mergeLifeCycle(inherited, override);
 

@@ -85,8 +85,8 @@ export function profileState(
   const capabilities = capabilitiesIn(profile);
   const old = isPresent(options?.old) ? readImageCatalog(options.old, settings) : undefined;
   const hasCapabilities = capabilities.size > 0;
-  const hadCapabilities = old ? capabilitiesIn(options.old).size > 0 : hasCapabilities;
-  const isMigration = hadCapabilities !== hasCapabilities;
+  const hadCapabilities = capabilitiesIn(options?.old).size > 0;
+  const isMigration = old !== undefined && hadCapabilities !== hasCapabilities;
   const isWhole = memberAt(profile, 'spec', 'type') !== undefined;
   const { versions, defects, contradictions } = own;
   return {

@@ -43,8 +43,8 @@ const mapFields = new Set([
   'virtualCapacity',
 ]);
 /**
- * Fields that are not pointers in Go, so that an absent one equals its zero value. A key is either
- * `name` or `parent.name`.
+ * Fields that are not pointers in Gardener's internal Go types, so that an absent one equals its
+ * zero value. A key is either `name` or `parent.name`.
  */
 const zeroValues: Readonly<Record<string, unknown>> = {
   minimum: 0,

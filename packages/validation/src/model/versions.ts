@@ -109,7 +109,7 @@ const comparisonPattern =
 
 /** A longer constraint is not evaluated, and counts as not met. */
 const maxEvaluatedLength = 1000;
-/** A longer constraint is not valid in a CloudProfile. */
+/** Gardener can't read a longer constraint: `MaxConstraintLen` of Masterminds/semver. */
 const maxValidLength = 512;
 
 const operatorAliases: Readonly<Record<string, string>> = { '=>': '>=', '=<': '<=', '~>': '~' };

@@ -34,7 +34,7 @@ export function withMaintenanceOperations(
   );
 
   // The server removes `reconcile` before it validates, unless the new spec starts a reconciliation
-  // anyway. A confined Shoot is not reconciled for a new spec.
+  // anyway. With `confineSpecUpdateRollout`, a new spec starts none.
   const isConfined = memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') === true;
   if (changesSpec && !isConfined) names.add('reconcile');
 

@@ -13,7 +13,12 @@ import {
   type ImageVersion,
 } from '../model/cloud-profile.js';
 import { memberAt, membersOf, textOf, type Members } from '../model/input.js';
-import { byName, machineTypesIn, type MachineTypes } from '../model/machine-types.js';
+import {
+  byName,
+  defaultArchitecture,
+  machineTypesIn,
+  type MachineTypes,
+} from '../model/machine-types.js';
 import { maintenanceOperations } from '../model/operations.js';
 import { isUnmanaged, readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import type { FieldError } from '../rule.js';
@@ -161,7 +166,7 @@ function withChoice(object: unknown, path: readonly string[], choice: Choice | u
  * `FilterMachineImageVersions`.
  */
 export function fitsPool(offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean {
-  if (!isOfferedFor(offer, pool.architecture ?? 'amd64')) return false;
+  if (!isOfferedFor(offer, pool.architecture ?? defaultArchitecture)) return false;
   if (!runsOnMachineType(offer, pool, machineTypes)) return false;
   if (!hasContainerRuntimes(offer, pool)) return false;
   if (!runsKubelet(offer, pool.version)) return false;

@@ -4,6 +4,7 @@ import { chooseImage } from '../defaulting/machine-images.js';
 import { buildAdmission } from '../model/admission.js';
 import type { ImageCatalog, ImageVersion } from '../model/cloud-profile.js';
 import type { Settings } from '../model/input.js';
+import { anyArchitecture } from '../model/machine-types.js';
 import { offersIn, type Offers } from '../model/offers.js';
 import { buildShootUpdate } from '../model/shoot-update.js';
 import { readShoot, type ShootView } from '../model/shoot.js';
@@ -120,5 +121,5 @@ function buildMinimalShoot({ kubernetes: version, image }: PoolVersions): ShootV
 
 const forAnyArchitecture = (offer: ImageVersion): ImageVersion => ({
   ...offer,
-  architectures: ['*'],
+  architectures: [anyArchitecture],
 });

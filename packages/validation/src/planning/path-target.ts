@@ -16,7 +16,7 @@ import type { PoolVersions } from './path-types.js';
 /** Matches a major, or a major and a minor. Numbers of up to 15 digits are exact in JavaScript. */
 const partialVersion = /^\d{1,15}(\.\d{1,15})?$/;
 
-/** Returns both target versions in full. A version that was left out is the current one. */
+/** Completes both target versions. A version that was left out is the current one. */
 export function completeTarget(
   requested: Partial<PoolVersions>,
   pools: PathPools,
@@ -45,8 +45,10 @@ function completeKubernetes(
 }
 
 /**
- * Completes a partial image version. The API server's choice is used if the pools can update to
- * it. Otherwise this function picks another version with the same beginning.
+ * Completes a partial image version. The API server's choice is used if it is newer than the
+ * current version and fits the pools. But the server ignores the current version, so it may choose
+ * an older one, or one that differs only in its suffix. In that case this function picks another
+ * version with the same beginning.
  */
 function completeImage(
   image: Image,
@@ -60,7 +62,7 @@ function completeImage(
   const offers = catalog.versions.filter((offer) => offer.image === image.name);
   if (offers.some(({ version }) => version === image.version)) return image;
 
-  const isUpgrade = (version: string): boolean =>
+  const isFittingUpgrade = (version: string): boolean =>
     compareVersionTexts(version, current.version) > 0 && !pools.refusesImage({ ...image, version });
   const withHighestOf = (candidates: readonly { readonly version: string }[]): Image => ({
     ...image,
@@ -68,14 +70,14 @@ function completeImage(
   });
 
   const serverChoice = pools.completeImage(image);
-  if (serverChoice.ok && isUpgrade(serverChoice.version)) {
+  if (serverChoice.ok && isFittingUpgrade(serverChoice.version)) {
     return { ...image, version: serverChoice.version };
   }
 
   const prefix = image.version.split('.').map(Number);
   const matching = offers.filter(({ version }) => beginsWith(version, prefix));
   const upgrades = matching.filter(
-    (offer) => (!pools.isInPlace || isUsableInPlace(offer)) && isUpgrade(offer.version),
+    (offer) => (!pools.isInPlace || isUsableInPlace(offer)) && isFittingUpgrade(offer.version),
   );
   const releasedUpgrades = upgrades.filter(
     (offer) => !['preview', 'unavailable'].includes(classifyVersion(offer, now)),

@@ -8,7 +8,7 @@ import {
   isUsableInPlace,
   type ImageVersion,
 } from '../model/cloud-profile.js';
-import { machineTypesIn } from '../model/machine-types.js';
+import { defaultArchitecture, machineTypesIn } from '../model/machine-types.js';
 import { holds } from '../model/shoot-update.js';
 import type { Pool } from '../model/shoot.js';
 import { classifyVersion, compareVersionTexts } from '../model/versions.js';
@@ -61,8 +61,9 @@ function listNewerVersions(
  * can reach in place, or else those that support in-place updates on its architecture, or else all.
  */
 function pickNearestVersion(newer: readonly ImageVersion[], pool: Pool): ImageVersion | undefined {
+  const architecture = pool.architecture ?? defaultArchitecture;
   const usable = newer.filter(
-    (offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64'),
+    (offer) => isUsableInPlace(offer) && isOfferedFor(offer, architecture),
   );
   if (usable.length === 0) return newer[0];
 
