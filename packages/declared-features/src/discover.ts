@@ -29,7 +29,7 @@ export function discover(
   registry: Registry = registryFor(configuration?.kubeletVersion),
 ): readonly string[] {
   const { featureGates, kubeletVersion } = configuration ?? {};
-  // A gate that is not listed counts as on here, even in a release that has it off by default.
+  // Unlike other gates, this one counts as on if it is not listed, whatever the release's default.
   const isGateOff =
     featureGates?.['NodeDeclaredFeatures'] === false &&
     !isMechanismOn(releaseOf(kubeletVersion), featureGates);

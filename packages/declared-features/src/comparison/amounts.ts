@@ -17,8 +17,8 @@ export const areAmountsEqual = (a: Amount, b: Amount): boolean => {
 };
 
 /**
- * Whether two quantities are written the same way. The number `1` and the string `"1"` are. An API
- * server keeps the spelling of a request until it stores the object.
+ * Whether two quantities are written the same way, as the number `1` and the string `"1"` are. An
+ * API server keeps the spelling of a request until it stores the object.
  */
 export const areAmountsIdentical = (a: Amount, b: Amount): boolean =>
   a === b || String(a ?? '').trim() === String(b ?? '').trim();

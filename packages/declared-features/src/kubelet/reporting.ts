@@ -26,8 +26,9 @@ export function reportedFeatures(
 }
 
 /**
- * Whether a Node lists features that its kubelet's current version and configuration would not
- * declare. Such a list attracts pods that the kubelet refuses, or runs with the feature missing.
+ * Returns the features that a Node lists, but that its kubelet's current version and configuration
+ * would not declare. Such an entry attracts pods that the kubelet refuses, or runs with the feature
+ * missing.
  *
  * @param discovered what the kubelet would declare (`discover`)
  */

@@ -56,10 +56,12 @@ export const removeFromGroup = <N>({ group, slot }: NodePosition<N>): void => {
   group.positions[slot] = undefined;
   group.size -= 1;
 
-  if (group.slots.length < minSlotsToCompact || group.size * 2 > group.slots.length) return;
+  const isHalfEmpty = group.size * 2 <= group.slots.length;
+  if (group.slots.length < minSlotsToCompact || !isHalfEmpty) return;
+
   const remaining = group.positions.filter((position) => position !== undefined);
   group.slots = remaining.map((position) => group.slots[position.slot]);
-  for (const [slot, position] of remaining.entries()) position.slot = slot;
+  for (const [newSlot, position] of remaining.entries()) position.slot = newSlot;
   group.positions = remaining;
 };
 
