@@ -252,7 +252,7 @@ function judgeReference(reference: Reference, word: Word, field: Field): string 
   }
 }
 
-/** The controller has always replaced these two in the script of a check or hook. */
+/** As an exception, these two are replaced in the script of a check or hook. */
 const replacedInScripts = ['$(NODE)', '$(POOL)'];
 
 /**

@@ -50,7 +50,7 @@ function findsDroppedField(value: unknown, [field, ...innerPath]: readonly strin
 /** Each field of a class is checked once, so a list of thousands of objects gives one warning. */
 const checkedFieldsByClass = new WeakMap<object, Set<string>>();
 
-/** Returns true if the object's class lacks the field, but only on the first call for the two. */
+/** Whether the object's class lacks the field. Returns false if that was checked before. */
 function checkFieldOnce(owner: object, field: string): boolean {
   const fields = readClassFields(owner);
   if (fields === undefined) return false;

@@ -64,7 +64,7 @@ const sortLetters = (word: string): string => word.split('').toSorted().join('')
  * into the other.
  */
 export function editDistance(a: string, b: string): number {
-  // This fills the table of the Damerau-Levenshtein distance, with a row for each letter of `a`.
+  // This is the restricted Damerau-Levenshtein distance. Its table has a row per letter of `a`.
   let secondLastRow: readonly number[] = [];
   let lastRow = Array.from({ length: b.length + 1 }, (_, index) => index);
 
