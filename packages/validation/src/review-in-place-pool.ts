@@ -159,7 +159,7 @@ function readOtherPools(
   return pools;
 }
 
-/** Removes each `null` from a pool's selector. An API server drops them, but a file has them. */
+/** Removes each `null` from a pool's selector. An API server drops it, but a file may have it. */
 function normalizeSelector(pool: InPlacePool): InPlacePool {
   const { matchLabels, matchExpressions } = pool.spec.nodeSelector;
   const nodeSelector: LabelSelector = {

@@ -124,7 +124,8 @@ function choosePatternProblem(field: string): string {
   return 'nul';
 }
 
-// These two limits keep the errors about a huge selector few and short.
+// These two limits keep the errors about a huge selector few and short. A valid selector stays
+// below both: it has at most 50 labels, and a key has at most 317 characters.
 const maxCheckedLabels = 100;
 const maxQuotedKeyLength = 320;
 
