@@ -1,5 +1,5 @@
-// Recognizes the formats of strings in the Kubernetes API, such as DNS labels and image names. Each
-// function limits the length first, so that no pattern runs over a huge string.
+// Recognizes the formats of strings in the Kubernetes API, such as DNS labels and image names. The
+// length limits come before the patterns, so that no pattern has to validate a huge string.
 
 /** A DNS label of RFC 1123: `cpu-worker`. */
 const isDnsLabel = (text: string): boolean =>
@@ -92,7 +92,7 @@ function readCertificateBody(text: string): string {
 const base64Digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 /**
- * Reads the length in bytes that a certificate declares, and adds that of its DER header. The
+ * Returns how many bytes a certificate has according to its DER header, the header included. The
  * header is 30 82 followed by a length of two bytes, or 30 81 followed by a length of one.
  */
 function readDeclaredLength(base64: string): number {

@@ -147,8 +147,8 @@ function checkSwap(kubelet: unknown, kubeletPath: FieldPath, version: string): F
   if (behavior === undefined) return findings;
   // Kubernetes has locked the gate NodeSwap, and removes locked gates after a while. So the gate is
   // not required in a minor that is newer than those we know.
-  const mayLackGate = parseKubernetesMinor(version) > newestMinor;
-  if (!mayLackGate && memberAt(kubelet, 'featureGates', 'NodeSwap') !== true) {
+  const isNewerThanKnown = parseKubernetesMinor(version) > newestMinor;
+  if (!isNewerThanKnown && memberAt(kubelet, 'featureGates', 'NodeSwap') !== true) {
     findings.push(forbidden(path, undefined, { problem: 'gate' }));
   }
   return [...findings, ...oneOf(behavior, path.child('swapBehavior'), ['NoSwap', 'LimitedSwap'])];

@@ -22,7 +22,7 @@ import {
   type Finding,
   type Rule,
 } from '../../rule.js';
-import { collect, checkKubelets, stringAt, type Findings } from '../field-checks.js';
+import { checkKubelets, collect, stringAt, type Findings } from '../field-checks.js';
 
 /**
  * Gardener retires a field together with a Kubernetes minor, so an update can be refused for a
@@ -93,7 +93,8 @@ function checkFieldsRemovedIn134(old: ShootView | undefined, shoot: ShootView): 
 
 /**
  * Whether Gardener drops `cloudProfileName` before it validates the Shoot. It does so if an update
- * leaves the field unchanged, and `cloudProfile` names the same CloudProfile.
+ * leaves the field unchanged, `cloudProfile` names the same CloudProfile, and the Shoot is not
+ * being deleted. Gardener: `SyncCloudProfileFields`.
  */
 function isProfileNameDropped(
   old: ShootView | undefined,

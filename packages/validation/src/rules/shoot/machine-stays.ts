@@ -248,7 +248,7 @@ function findSuspectImageChanges({ shoot, pairs }: ShootUpdate): readonly ImageC
   if (isUnmanaged(shoot)) return [];
 
   const changes: ImageChange[] = [];
-  // Most pools take the same step. Remembering the last valid one saves parsing it again.
+  // Most pools take the same step. Remembering the last valid one saves comparing it again.
   let lastValidStep: Pick<ImageChange, 'from' | 'to'> | undefined;
   for (const { pool, before } of pairs) {
     if (!pool.isInPlace) continue;

@@ -58,6 +58,8 @@ const checkLabels = (labels: unknown, path: FieldPath): Findings =>
     ...checkLabelValue(stringAt(labels, key), path),
   ]);
 
+const maxAnnotationBytes = 256 * 1024;
+
 const checkAnnotations = (annotations: unknown, path: FieldPath): Findings => {
   const keys = Object.keys(membersOf(annotations));
   const bytes = keys.reduce(
@@ -69,7 +71,7 @@ const checkAnnotations = (annotations: unknown, path: FieldPath): Findings => {
   const findings = collect(keys, (key) =>
     isLabelKey(key.toLowerCase()) ? [] : checkLabelKey(key, path),
   );
-  if (bytes <= 256 * 1024) return findings;
+  if (bytes <= maxAnnotationBytes) return findings;
   return [...findings, invalid(path, undefined, { problem: 'size', bytes })];
 };
 

@@ -246,7 +246,7 @@ function listLostInSwitch(admission: ProfileAdmission, oldProfile: ProfileRefere
     }
   }
 
-  // Only a NamespacedCloudProfile can have images that the other profile does not list.
+  // Only a NamespacedCloudProfile adds images, so only a switch away from one can lose an image.
   const canLoseImages = oldProfile.isNamespaced && !isUnmanaged(shoot);
   const volumeTypes = volumeTypesIn(admission);
   for (const { pool, offer, machineType } of pools) {

@@ -8,6 +8,8 @@ import type { Pool } from '../../model/shoot.js';
 import { forbidden, invalid, type FieldPath, type Rule } from '../../rule.js';
 import { collect, type Findings } from '../field-checks.js';
 
+type BoundName = 'maxSurge' | 'maxUnavailable';
+
 /** A pool cannot lose more nodes than it has, but it may gain any number. */
 export const boundsFormat: Rule<ShootState> = {
   id: 'V-SHOOT-23',
@@ -27,7 +29,7 @@ export const boundsFormat: Rule<ShootState> = {
     ]),
 };
 
-function checkBoundFormat(pool: Pool, bound: 'maxSurge' | 'maxUnavailable'): Findings {
+function checkBoundFormat(pool: Pool, bound: BoundName): Findings {
   const value = pool[bound];
   if (value === undefined) return [];
 
@@ -48,8 +50,6 @@ export const manualBounds: Rule<ShootState> = {
   id: 'V-SHOOT-21',
   sentence: 'A pool that is updated in place by hand sets no bounds.',
   condition: 'Invalid for each of maxSurge and maxUnavailable that is set, 0 included.',
-  // Gardener 1.115 to 1.124 stored such pools with bounds. The rule makes no exception for those
-  // Shoots, so their next update has to remove the bounds.
   exceptions: 'None: Shoots stored by 1.115 to 1.124 carry bounds that must be removed.',
   source: 'ValidateWorker',
   since: '1.125',
@@ -61,7 +61,7 @@ export const manualBounds: Rule<ShootState> = {
     }),
 };
 
-function checkBoundUnset(pool: Pool, bound: 'maxSurge' | 'maxUnavailable'): Findings {
+function checkBoundUnset(pool: Pool, bound: BoundName): Findings {
   const value = pool[bound];
   if (value === undefined) return [];
   return [invalid(pool.path.child(bound), value, { pool: pool.name, bound })];
@@ -96,7 +96,9 @@ export const boundsAllowProgress: Rule<ShootState> = {
  * `boundsFormat` for its form, and by `boundsAllowProgress` as a zero.
  */
 function countsAsZero(bound: unknown): boolean {
-  if (isIntOrPercent(bound)) return (typeof bound === 'number' ? bound : parsePercent(bound)) === 0;
+  if (isIntOrPercent(bound)) {
+    return typeof bound === 'number' ? bound === 0 : parsePercent(bound) === 0;
+  }
   const isIntegerString = typeof bound === 'string' && /^[+-]?\d{1,15}$/.test(bound);
   return !isIntegerString || Number(bound) === 0;
 }
