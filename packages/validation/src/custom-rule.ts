@@ -40,4 +40,5 @@ interface TypedUpdate extends ShootUpdate {
 export type ShootRule = Runnable<TypedUpdate>;
 
 /** Casts custom rules for `runRules`. Their context differs from `ShootUpdate` only in type. */
-export const untyped = (rules: readonly ShootRule[]) => rules as readonly Runnable<ShootUpdate>[];
+export const asUntypedRules = (rules: readonly ShootRule[]) =>
+  rules as readonly Runnable<ShootUpdate>[];

@@ -182,7 +182,7 @@ function fillTemplate(template: string, params: Params): string {
 }
 
 /** Formats the message of a violation. A rule without messages uses its sentence. */
-export function describe(
+export function formatMessage(
   rule: string,
   params: Params,
   sentence: string,
@@ -205,7 +205,7 @@ function toFieldError<Context>(
   { type, path, value, params }: Finding,
 ): FieldError {
   const field = path.toString();
-  const detail = describe(rule, params, sentence, messages);
+  const detail = formatMessage(rule, params, sentence, messages);
   return value === undefined
     ? { rule, type, field, detail, params }
     : { rule, type, field, value, detail, params };

@@ -11,15 +11,15 @@ import {
   type Worker,
 } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
-import { shootAdmission, type AdmissionRequest } from './model/admission.js';
+import { readAdmissionContext, type AdmissionRequest } from './model/admission.js';
 import type { ValidationOptions } from './model/input.js';
 import { namespacedProfileState, profileState } from './model/profile-state.js';
 import { shootState, shootUpdate } from './model/shoot-update.js';
 import { runBlocks, type FieldError } from './rule.js';
 import { cloudProfileRules, namespacedCloudProfileRules } from './rules/cloud-profile.js';
-import { extensionState, operatingSystemConfigRules, workerRules } from './rules/extensions.js';
-import { kindErrors, readRequest } from './rules/kinds.js';
-import { machineDeploymentRules, machineDeploymentState } from './rules/machine-deployment.js';
+import { readExtensionState, operatingSystemConfigRules, workerRules } from './rules/extensions.js';
+import { checkKinds, readRequest } from './rules/kinds.js';
+import { machineDeploymentRules, readMachineDeploymentState } from './rules/machine-deployment.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 
 interface ShootValidationOptions extends ValidationOptions {
@@ -40,7 +40,7 @@ export function validateShootCreate(
   shoot: Input<Shoot>,
   options: ShootValidationOptions = {},
 ): readonly FieldError[] {
-  const wrongKinds = kindErrors('Shoot', { shoot });
+  const wrongKinds = checkKinds('Shoot', { shoot });
   if (wrongKinds.length > 0) return wrongKinds;
   const state = shootState(shoot, options);
   return withProfileErrors(
@@ -69,7 +69,7 @@ export function validateShootUpdate(
   shoot: Input<Shoot>,
   options: ShootValidationOptions = {},
 ): readonly FieldError[] {
-  const wrongKinds = kindErrors('Shoot', { old, shoot });
+  const wrongKinds = checkKinds('Shoot', { old, shoot });
   if (wrongKinds.length > 0) return wrongKinds;
   const update = shootUpdate(old, shoot, options);
   return withProfileErrors(
@@ -123,7 +123,7 @@ export function admitShoot(
   }
   const { cloudProfile, errors } = readRequest(request);
   if (errors.length > 0 && request.operation !== 'delete') return errors;
-  const admission = shootAdmission({ ...request, cloudProfile }, options);
+  const admission = readAdmissionContext({ ...request, cloudProfile }, options);
   return runBlocks(admissionRules, admission, admission.settings.strict);
 }
 
@@ -138,7 +138,7 @@ export function validateCloudProfile(
     readonly old?: Input<CloudProfile> | undefined;
   } = {},
 ): readonly FieldError[] {
-  const wrongKinds = kindErrors('CloudProfile', { profile, old: options?.old });
+  const wrongKinds = checkKinds('CloudProfile', { profile, old: options?.old });
   if (wrongKinds.length > 0) return wrongKinds;
   const state = profileState(profile, options);
   return runBlocks(cloudProfileRules, state, state.settings.strict);
@@ -161,8 +161,8 @@ export function validateNamespacedCloudProfile(
   requireOptions('validateNamespacedCloudProfile', request, [], ['profile', 'parent']);
   const { profile, old, parent } = request;
   const wrongKinds = [
-    ...kindErrors('NamespacedCloudProfile', { profile, old }),
-    ...kindErrors('CloudProfile', { parent }),
+    ...checkKinds('NamespacedCloudProfile', { profile, old }),
+    ...checkKinds('CloudProfile', { parent }),
   ];
   if (wrongKinds.length > 0) return wrongKinds;
   const state = namespacedProfileState(request, options);
@@ -179,9 +179,9 @@ export function validateMachineDeployment(
   machineDeployment: Input<MachineDeployment>,
   options: ValidationOptions = {},
 ): readonly FieldError[] {
-  const wrongKinds = kindErrors('MachineDeployment', { machineDeployment });
+  const wrongKinds = checkKinds('MachineDeployment', { machineDeployment });
   if (wrongKinds.length > 0) return wrongKinds;
-  const state = machineDeploymentState(machineDeployment, options);
+  const state = readMachineDeploymentState(machineDeployment, options);
   return runBlocks(machineDeploymentRules, state, state.settings.strict);
 }
 
@@ -192,9 +192,9 @@ export function validateWorkerResource(
 ): readonly FieldError[] {
   requireOptions('validateWorkerResource', request, [], ['worker']);
   const { worker, old } = request;
-  const wrongKinds = kindErrors('Worker', { worker, old });
+  const wrongKinds = checkKinds('Worker', { worker, old });
   if (wrongKinds.length > 0) return wrongKinds;
-  const state = extensionState(old, worker, options);
+  const state = readExtensionState(old, worker, options);
   return runBlocks(workerRules, state, state.settings.strict);
 }
 
@@ -211,8 +211,8 @@ export function validateOperatingSystemConfig(
 ): readonly FieldError[] {
   requireOptions('validateOperatingSystemConfig', request, [], ['operatingSystemConfig']);
   const { operatingSystemConfig, old } = request;
-  const wrongKinds = kindErrors('OperatingSystemConfig', { operatingSystemConfig, old });
+  const wrongKinds = checkKinds('OperatingSystemConfig', { operatingSystemConfig, old });
   if (wrongKinds.length > 0) return wrongKinds;
-  const state = extensionState(old, operatingSystemConfig, options);
+  const state = readExtensionState(old, operatingSystemConfig, options);
   return runBlocks(operatingSystemConfigRules, state, state.settings.strict);
 }

@@ -5,7 +5,7 @@ import type { Pool } from '../model/shoot.js';
 import {
   beginsWith,
   highestVersion,
-  isTooOpen,
+  isTooIncompleteToCompare,
   parseVersionPrefix,
   classifyVersion,
   type Prefix,
@@ -68,7 +68,7 @@ function completePoolVersion(
   const { pinnedVersion } = pool;
   if (pinnedVersion === undefined) {
     // The rules report errors about an inherited version at the pool's path too.
-    const unresolved = old && isTooOpen(old.version) ? [path.toString()] : [];
+    const unresolved = old && isTooIncompleteToCompare(old.version) ? [path.toString()] : [];
     return { value: undefined, unresolved };
   }
 
@@ -141,7 +141,8 @@ export function completeVersion(
 /** Guesses the complete version when there is no list of versions to choose from. */
 function guessVersion({ path, version, stored }: VersionField, prefix: Prefix): Completion<string> {
   const unresolved = [path.toString()];
-  if (stored === undefined || isTooOpen(stored)) return { value: version, unresolved };
+  if (stored === undefined || isTooIncompleteToCompare(stored))
+    return { value: version, unresolved };
   if (beginsWith(stored, prefix)) return { value: stored, unresolved };
   // The minor changes. Whether that is an upgrade, a skip or a downgrade does not depend on the
   // patch, so the rules can judge the incomplete version.

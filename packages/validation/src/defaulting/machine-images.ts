@@ -31,7 +31,7 @@ import { isUnmanaged, readShoot, type Pool } from '../model/shoot.js';
 import {
   beginsWith,
   highestVersion,
-  isTooOpen,
+  isTooIncompleteToCompare,
   parseVersionPrefix,
   classifyVersion,
 } from '../model/versions.js';
@@ -107,7 +107,7 @@ export function completeMachines(
 
     // The server stores a pool without an image version only if its machines are unmanaged. Any
     // other old pool without one comes from a manifest, and so has no version to keep.
-    const hasStoredVersion = before?.image?.name && !isTooOpen(before.image.version);
+    const hasStoredVersion = before?.image?.name && !isTooIncompleteToCompare(before.image.version);
     const kept = hasStoredVersion || wasUnmanaged ? keepStoredImage(pool, before) : undefined;
     if (kept) return kept;
     if (cloudProfile === undefined) return guessImage(pool, before);
@@ -200,7 +200,7 @@ function guessImage(pool: Pool, before: Pool | undefined): Completion {
   if (before && !storedImage?.name) return { value, unresolved: [path.toString()] };
   const omitsName = name === '';
   const unresolved = [(omitsName ? path : path.child('version')).toString()];
-  if (storedImage && isTooOpen(storedImage.version)) return { value, unresolved };
+  if (storedImage && isTooIncompleteToCompare(storedImage.version)) return { value, unresolved };
 
   // A complete or unreadable version leaves nothing to guess.
   const prefix = parseImagePrefix(version);

@@ -1,7 +1,11 @@
 // Judges the choice of a version in a form. The result is that of `judgeShoot`, but for an update
 // the work that all choices have in common is done only once.
-import { untyped, type ShootRule } from '../custom-rule.js';
-import { buildAdmission, isTouched, type ProfileAdmission } from '../model/admission.js';
+import { asUntypedRules, type ShootRule } from '../custom-rule.js';
+import {
+  buildAdmissionContext,
+  changesSpecOrMetadata,
+  type AdmissionContext,
+} from '../model/admission.js';
 import { resolveSettings, type Settings } from '../model/input.js';
 import type { Offers } from '../model/offers.js';
 import { buildShootUpdate, type ShootUpdate } from '../model/shoot-update.js';
@@ -37,7 +41,7 @@ export interface DraftUpdate {
   readonly offers: Offers;
   readonly settings: Settings;
   readonly updateResults: readonly DraftResult<ShootUpdate>[][];
-  readonly admissionResults: readonly DraftResult<ProfileAdmission>[][];
+  readonly admissionResults: readonly DraftResult<AdmissionContext>[][];
   readonly providerReasons: readonly ChoiceReason[];
   readonly customRules: readonly Runnable<ShootUpdate>[];
   /** Caches the errors that a Shoot has without any change. */
@@ -58,7 +62,7 @@ export function judgeDraftUpdate(
 ): DraftUpdate {
   const settings = resolveSettings(options);
   const update = buildShootUpdate(stored, draft, settings);
-  const admission = buildAdmission(update, offers.cloudProfile, offers);
+  const admission = buildAdmissionContext(update, offers.cloudProfile, offers);
 
   // The reused results include what is wrong only in the draft. They would blame the stored Shoot
   // for that, so its errors come from a full run of the rules.
@@ -76,7 +80,7 @@ export function judgeDraftUpdate(
     updateResults: runOnDraft(shootUpdateRules, update, settings),
     admissionResults: runOnDraft(admissionRules, admission, settings),
     providerReasons: runRules(providerRules, update).map(toChoiceReason),
-    customRules: untyped(options.rules ?? []),
+    customRules: asUntypedRules(options.rules ?? []),
     existingErrors,
   };
 }
@@ -102,14 +106,15 @@ export function createUpdateJudge(draftUpdate: DraftUpdate, field: VersionField)
 
   function findAdmissionReasons(old: ShootView, update: ShootUpdate): readonly ChoiceReason[] {
     const { shoot } = update;
-    const admission = buildAdmission(update, offers.cloudProfile, offers);
+    const admission = buildAdmissionContext(update, offers.cloudProfile, offers);
     const chosen = readChosenKubernetes(shoot);
     const reasons = runCachedBlocks(admissionBlocks, admission, chosen, settings);
     if (reasons.length === 0) return reasons;
 
     // Admission accepts an update that changes nothing. With a separate draft, only the contents
     // show whether anything changes, because a choice can take back the draft's only edit.
-    const changesShoot = draft === stored ? old !== shoot : isTouched(old.object, shoot.object);
+    const changesShoot =
+      draft === stored ? old !== shoot : changesSpecOrMetadata(old.object, shoot.object);
     return changesShoot ? reasons : [];
   }
 

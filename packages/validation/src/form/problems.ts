@@ -2,9 +2,9 @@
 import type { ImageCatalog } from '../model/cloud-profile.js';
 import { isMembers, memberAt } from '../model/input.js';
 import { isUnmanaged, type Pool, type ShootView } from '../model/shoot.js';
-import { isTooOpen } from '../model/versions.js';
+import { isTooIncompleteToCompare } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
-import { otherProfile } from '../rules/kinds.js';
+import { describeProfileMismatch } from '../rules/kinds.js';
 
 /** Why choices are missing. */
 interface Problem<Code> {
@@ -47,7 +47,7 @@ export function findRequestProblem(
   if (!hasSpec(profile)) {
     return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
   }
-  const detail = otherProfile(shoot, profile);
+  const detail = describeProfileMismatch(shoot, profile);
   return detail === undefined ? undefined : { code: 'WRONG_PROFILE', detail };
 }
 
@@ -108,7 +108,7 @@ export function findOpenVersions(shoot: ShootView, pool: Pool | undefined): Open
 }
 
 function reportIfOpen(version: string, field: string): Problem<'VERSION_OPEN'> | undefined {
-  if (!isTooOpen(version)) return undefined;
+  if (!isTooIncompleteToCompare(version)) return undefined;
   return {
     code: 'VERSION_OPEN',
     detail: `${field} is left open: set it, or pass the Shoot as the server stores it`,

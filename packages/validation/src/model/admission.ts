@@ -41,15 +41,15 @@ export interface AdmissionRequest {
 }
 
 /** The context for all admission rules. */
-export interface ProfileAdmission extends ShootAdmission, Omit<Offers, 'findImage'> {
+export interface AdmissionContext extends ImageRulesContext, Omit<Offers, 'findImage'> {
   /** Undefined when the Shoot is created. */
   readonly old: ShootView | undefined;
   readonly shoot: ShootView;
-  readonly pools: readonly AdmittedPool[];
+  readonly pools: readonly CheckedPool[];
 }
 
 /** The part of the context that the rules about machine images need. */
-export interface ShootAdmission extends InputProblems {
+export interface ImageRulesContext extends InputProblems {
   readonly settings: Settings;
   /** The pools whose image has to be checked. */
   readonly choices: readonly ImageChoice[];
@@ -65,7 +65,7 @@ export interface ImageChoice {
 }
 
 /** A pool with the results of checking its machine against the CloudProfile. */
-export interface AdmittedPool extends ImageChoice {
+export interface CheckedPool extends ImageChoice {
   readonly machineType: MachineType | undefined;
   readonly typeRefusal: TypeRefusal | undefined;
   /** Whether the image rules apply to the pool. */
@@ -84,29 +84,30 @@ export type TypeRefusal =
   | { readonly problem: 'architecture'; readonly architecture: string };
 
 /** An admission request whose Shoots and options have been read. */
-type ParsedRequest = Pick<ProfileAdmission, 'old' | 'shoot' | 'settings'>;
+type ParsedRequest = Pick<AdmissionContext, 'old' | 'shoot' | 'settings'>;
 
 /** Builds the context for the admission rules from a request. Accepts malformed input. */
-export function shootAdmission(
+export function readAdmissionContext(
   request: Partial<AdmissionRequest>,
   options: ValidationOptions,
-): ProfileAdmission {
+): AdmissionContext {
   const settings = resolveSettings(options);
   const { operation } = request;
 
-  const isEmptyUpdate = operation === 'update' && !isTouched(request.old, request.shoot);
+  const isEmptyUpdate =
+    operation === 'update' && !changesSpecOrMetadata(request.old, request.shoot);
   if (operation === 'delete' || isEmptyUpdate) return buildEmptyContext(settings);
 
   const shoot = readShoot(request.shoot, settings.vocabulary);
   // An unknown operation is checked as a creation, which is the stricter choice.
   const old = operation === 'update' ? readShoot(request.old, settings.vocabulary) : undefined;
-  return buildAdmission({ old, shoot, settings }, request.cloudProfile);
+  return buildAdmissionContext({ old, shoot, settings }, request.cloudProfile);
 }
 
 /** Builds a context without pools or CloudProfile, in which no rule finds anything to refuse. */
-function buildEmptyContext(settings: Settings): ProfileAdmission {
+function buildEmptyContext(settings: Settings): AdmissionContext {
   const emptyShoot = readShoot({ spec: {} }, settings.vocabulary);
-  return buildAdmission({ old: undefined, shoot: emptyShoot, settings }, undefined);
+  return buildAdmissionContext({ old: undefined, shoot: emptyShoot, settings }, undefined);
 }
 
 /**
@@ -114,11 +115,11 @@ function buildEmptyContext(settings: Settings): ProfileAdmission {
  *
  * @param offers lets a caller that checks many variants of a Shoot read the CloudProfile only once
  */
-export function buildAdmission(
+export function buildAdmissionContext(
   request: ParsedRequest,
   cloudProfile: unknown,
   offers = offersIn(cloudProfile, regionOf(request.shoot)),
-): ProfileAdmission {
+): AdmissionContext {
   const { old, shoot, settings } = request;
   const { machineTypes, regions, zones, kubernetes } = offers;
   const managesImages = !isUnmanaged(shoot);
@@ -165,7 +166,7 @@ function checkPool(
   choice: ImageChoice,
   { machineTypes, zones }: Offers,
   { managesImages, now }: { readonly managesImages: boolean; readonly now: number | undefined },
-): AdmittedPool {
+): CheckedPool {
   const { pool, before, offer } = choice;
   const machineType = machineTypes.find(pool.machineType);
   const refusal = machineTypes.areListed
@@ -174,7 +175,7 @@ function checkPool(
   // An unchanged image is not checked again, even if the CloudProfile has withdrawn it since.
   const choosesImage = managesImages && !refusal && !keepsImageAndArchitecture(choice);
 
-  let refused: AdmittedPool['refused'];
+  let refused: CheckedPool['refused'];
   if (refusal) refused = 'type';
   else if (choosesImage && isImageRefused(choice, now)) refused = 'image';
   else if (offer && machineType?.canRun(offer) === false) refused = 'capabilities';
@@ -210,7 +211,7 @@ function findMachineTypeRefusal(
   if (type && type.architecture !== pool.architecture) {
     return { problem: 'architecture', architecture: type.architecture };
   }
-  return typeRefusal(type?.entry, pool, zones, 'unavailableMachineTypes');
+  return findTypeRefusal(type?.entry, pool, zones, 'unavailableMachineTypes');
 }
 
 /**
@@ -219,7 +220,7 @@ function findMachineTypeRefusal(
  * @param entry the CloudProfile's entry for the type; undefined if the type is not listed
  * @param zoneField the field in which a zone lists the types that it lacks
  */
-export function typeRefusal(
+export function findTypeRefusal(
   entry: unknown,
   pool: Pool,
   zones: Zones,
@@ -234,16 +235,16 @@ export function typeRefusal(
 }
 
 const isImageRefused = (choice: ImageChoice, now: number | undefined): boolean =>
-  !choice.offer || lacksSupport(choice) || unavailability(choice, now) !== undefined;
+  !choice.offer || lacksInPlaceSupport(choice) || whyImageUnavailable(choice, now) !== undefined;
 
 /** Whether an in-place pool asks for an image version that it can't start on or be updated to. */
-export function lacksSupport({ pool, before, offer }: ImageChoice): boolean {
+export function lacksInPlaceSupport({ pool, before, offer }: ImageChoice): boolean {
   if (!offer || !pool.isInPlace) return false;
   return before ? !isReachableFrom(offer, before.image?.version ?? '') : !isUsableInPlace(offer);
 }
 
 /** Says why a listed image version is not available to the pool; undefined if it is available. */
-export function unavailability(
+export function whyImageUnavailable(
   choice: ImageChoice,
   now: number | undefined,
 ): 'architecture' | InactiveReason | undefined {
@@ -285,7 +286,7 @@ export function isSamePoolImage(
 }
 
 /** Whether an update changes the spec or the metadata. Admission skips any other update. */
-export const isTouched = (old: unknown, shoot: unknown): boolean =>
+export const changesSpecOrMetadata = (old: unknown, shoot: unknown): boolean =>
   ['spec', 'metadata'].some(
     (part) => !semanticallyEqual(memberAt(old, part), memberAt(shoot, part)),
   );

@@ -9,7 +9,7 @@ export const defaultArchitecture = 'amd64';
 export const anyArchitecture = '*';
 
 /** Indexes the entries of a list by name. If a name is repeated, its first entry counts. */
-export function byName(list: unknown): ReadonlyMap<string, unknown> {
+export function indexEntriesByName(list: unknown): ReadonlyMap<string, unknown> {
   const entries = new Map<string, unknown>();
   for (const entry of entriesOf(list)) {
     const name = textOf(memberAt(entry, 'name')) ?? '';
@@ -26,10 +26,9 @@ export type Capabilities = ReadonlyMap<string, readonly string[]>;
 
 export const capabilitiesIn = (cloudProfile: unknown): Capabilities =>
   new Map(
-    [...byName(memberAt(cloudProfile, 'spec', 'machineCapabilities'))].map(([name, entry]) => [
-      name,
-      textsOf(memberAt(entry, 'values')),
-    ]),
+    [...indexEntriesByName(memberAt(cloudProfile, 'spec', 'machineCapabilities'))].map(
+      ([name, entry]) => [name, textsOf(memberAt(entry, 'values'))],
+    ),
   );
 
 /** The values of one capability in a machine type or flavor; all values if it omits that. */
@@ -105,7 +104,7 @@ export interface MachineTypes {
 
 /** Indexes the machine types. A profile lists hundreds, so each is read only on first use. */
 export function machineTypesIn(cloudProfile: unknown): MachineTypes {
-  const entries = byName(memberAt(cloudProfile, 'spec', 'machineTypes'));
+  const entries = indexEntriesByName(memberAt(cloudProfile, 'spec', 'machineTypes'));
   const capabilities = capabilitiesIn(cloudProfile);
   const cache = new Map<string, MachineType | undefined>();
   return {

@@ -1,7 +1,12 @@
 // Looks up what a CloudProfile offers to a Shoot: machine types, zones and image versions.
 import { findImageVersion, type ImageVersion, type KubernetesOffer } from './cloud-profile.js';
 import { createReader, memberAt } from './input.js';
-import { byName, capabilitiesIn, machineTypesIn, type MachineTypes } from './machine-types.js';
+import {
+  indexEntriesByName,
+  capabilitiesIn,
+  machineTypesIn,
+  type MachineTypes,
+} from './machine-types.js';
 import { withProviderFlavors } from './provider-flavors.js';
 
 /** The zones of a region by name. */
@@ -24,12 +29,12 @@ export interface Offers {
 
 /** Reads a CloudProfile of any shape. */
 export function offersIn(cloudProfile: unknown, region: string): Offers {
-  const regions = byName(memberAt(cloudProfile, 'spec', 'regions'));
+  const regions = indexEntriesByName(memberAt(cloudProfile, 'spec', 'regions'));
   return {
     cloudProfile,
     machineTypes: machineTypesIn(cloudProfile),
     regions,
-    zones: byName(memberAt(regions.get(region), 'zones')),
+    zones: indexEntriesByName(memberAt(regions.get(region), 'zones')),
     findImage: createImageFinder(cloudProfile),
   };
 }

@@ -123,13 +123,14 @@ export const rotateRolloutWorkers = 'rotate-rollout-workers';
 export const rolloutWorkers = 'rollout-workers';
 
 /** Whether an operation takes a list of pools. As in Gardener, only its prefix is checked. */
-export const namesPools = (operation: string): boolean =>
+export const takesPoolNames = (operation: string): boolean =>
   operation.startsWith(rotateRolloutWorkers) || operation.startsWith(rolloutWorkers);
 
 const exclusiveOperations: readonly string[] = ['maintain', 'retry', operations.force];
 
 /** Whether an operation must be the only one in its annotation. */
-export const runsAlone = (operation: string): boolean => exclusiveOperations.includes(operation);
+export const isExclusiveOperation = (operation: string): boolean =>
+  exclusiveOperations.includes(operation);
 
 const otherOperations = [
   'reconcile',
@@ -147,13 +148,13 @@ export const knownOperations: readonly string[] = [
   ...rotationCompletions.keys(),
 ];
 
-export const isKnown = (operation: string): boolean =>
-  knownOperations.includes(operation) || namesPools(operation);
+export const isKnownOperation = (operation: string): boolean =>
+  knownOperations.includes(operation) || takesPoolNames(operation);
 
 // When an operation is not allowed
 
 /** Operations that `rotate-etcd-encryption-key` replaces from Kubernetes 1.34 on. */
-export const retiredIn134: readonly string[] = [
+export const operationsRetiredIn134: readonly string[] = [
   'rotate-etcd-encryption-key-start',
   'rotate-etcd-encryption-key-complete',
 ];
@@ -163,7 +164,7 @@ export const retiredIn134: readonly string[] = [
  * rotations, only those that concern just the certificate authorities are allowed then.
  */
 export function needsRunningCluster(operation: string): boolean {
-  if (namesPools(operation)) return true;
+  if (takesPoolNames(operation)) return true;
   const credentials =
     rotationStarts.get(operation)?.credentials ?? rotationCompletions.get(operation) ?? [];
   return credentials.some((credential) => credential !== 'certificateAuthorities');
@@ -174,7 +175,7 @@ export function needsRunningCluster(operation: string): boolean {
  * changing. `rotate-credentials-start-without-workers-rollout` rotates the same key, but Gardener's
  * `forbiddenShootOperationsWhenEncryptionChangeIsRollingOut` omits it, so this list does too.
  */
-export const reencrypts: readonly string[] = [
+export const reencryptingOperations: readonly string[] = [
   'rotate-credentials-start',
   'rotate-etcd-encryption-key',
   'rotate-etcd-encryption-key-start',
@@ -184,7 +185,7 @@ export const reencrypts: readonly string[] = [
  * For an operation, the operations that may not be in the same annotation. Each pair is listed in
  * one direction only, as in Gardener's `incompatibleShootOperations`.
  */
-export const incompatible: ReadonlyMap<string, readonly string[]> = new Map([
+export const incompatibleOperations: ReadonlyMap<string, readonly string[]> = new Map([
   [
     'rotate-credentials-start',
     [

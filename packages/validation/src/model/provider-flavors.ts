@@ -5,7 +5,7 @@
 // extensions: `mutateMachineImageCapabilityFlavors`.
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, membersOf, textOf } from './input.js';
-import { byName, capabilitiesIn, defaultArchitecture } from './machine-types.js';
+import { indexEntriesByName, capabilitiesIn, defaultArchitecture } from './machine-types.js';
 
 /**
  * Returns the profile with the flavors that the garden would store. Accepts malformed input.
@@ -14,7 +14,7 @@ import { byName, capabilitiesIn, defaultArchitecture } from './machine-types.js'
  */
 export function withProviderFlavors(profile: unknown, parent: unknown = profile): unknown {
   const spec = membersOf(memberAt(profile, 'spec'));
-  const providerImages = byName(memberAt(spec, 'providerConfig', 'machineImages'));
+  const providerImages = indexEntriesByName(memberAt(spec, 'providerConfig', 'machineImages'));
   const images = entriesOf(memberAt(spec, 'machineImages'));
   if (providerImages.size === 0 || images.length === 0) return profile;
   if (capabilitiesIn(parent).size === 0) return profile;

@@ -154,14 +154,14 @@ export const isComparable = ({ from, to, isStepwise }: VersionChange): boolean =
   to !== '' && comparisonResult(to, '<', from).ok && (!isStepwise || minorSkipResult(from, to).ok);
 
 /** Whether a comparison of versions succeeded and is true. */
-export const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean =>
+export const isTrueResult = (result: { readonly ok: boolean; readonly value?: boolean }): boolean =>
   result.ok && result.value === true;
 
 export const isDowngrade = ({ from, to }: VersionChange): boolean =>
-  to !== '' && holds(comparisonResult(to, '<', from));
+  to !== '' && isTrueResult(comparisonResult(to, '<', from));
 
 export const isMinorSkip = ({ from, to }: VersionChange): boolean =>
-  to !== '' && holds(minorSkipResult(from, to));
+  to !== '' && isTrueResult(minorSkipResult(from, to));
 
 /** The parameters that describe a change in a finding. */
 export const toMessageParams = ({ from, to, pool }: VersionChange) => ({

@@ -48,7 +48,7 @@ export function parseVersionPrefix(version: string): Prefix | 'complete' | 'not-
 }
 
 /** Whether a version is incomplete and also can't be compared, such as an empty one. */
-export const isTooOpen = (version: string): boolean =>
+export const isTooIncompleteToCompare = (version: string): boolean =>
   typeof parseVersionPrefix(version) !== 'string' && !parseVersion(version).ok;
 
 export function beginsWith(version: string, [major, minor]: Prefix): boolean {

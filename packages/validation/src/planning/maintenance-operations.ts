@@ -3,7 +3,11 @@
 import { operations } from '@gardener-inplace/api';
 import { withValueAt } from '../defaulting/edits.js';
 import { memberAt, membersOf } from '../model/input.js';
-import { immediateOperations, isKnown, maintenanceOperations } from '../model/operations.js';
+import {
+  immediateOperations,
+  isKnownOperation,
+  maintenanceOperations,
+} from '../model/operations.js';
 import type { ShootView } from '../model/shoot.js';
 import type { FieldError } from '../rule.js';
 
@@ -30,7 +34,7 @@ export function withMaintenanceOperations(
   const names = new Set(
     maintenanceOperations(shoot)
       .map(({ name }) => name)
-      .filter(isKnown),
+      .filter(isKnownOperation),
   );
 
   // The server removes `reconcile` before it validates, unless the new spec starts a reconciliation

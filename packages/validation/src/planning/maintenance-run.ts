@@ -14,7 +14,7 @@ import {
 } from '../model/cloud-profile.js';
 import { memberAt, membersOf, textOf, type Members } from '../model/input.js';
 import {
-  byName,
+  indexEntriesByName,
   defaultArchitecture,
   machineTypesIn,
   type MachineTypes,
@@ -145,7 +145,7 @@ function chooseImageVersion(
   const offers = catalog.versions.filter(
     (offer) => offer.image === name && fitsPool(offer, pool, machineTypes),
   );
-  const image = byName(memberAt(cloudProfile, 'spec', 'machineImages')).get(name);
+  const image = indexEntriesByName(memberAt(cloudProfile, 'spec', 'machineImages')).get(name);
   const strategy = textOf(memberAt(image, 'updateStrategy')) ?? 'major';
 
   // If the section `autoUpdate` omits `machineImageVersion`, the setting is on.

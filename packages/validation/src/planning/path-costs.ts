@@ -4,7 +4,7 @@
 // the rules judge every step of the path that it finds.
 import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
 import { isReachableFrom } from '../model/cloud-profile.js';
-import { holds } from '../model/shoot-update.js';
+import { isTrueResult } from '../model/shoot-update.js';
 import type { PathPools } from './path-pools.js';
 import {
   classifyImage,
@@ -60,8 +60,8 @@ function estimateKubernetesCosts(
 
 /** Whether an update skips a minor. A rolled pool may do so, but its control plane may not. */
 function skipsMinor(from: string, to: string, pools: PathPools): boolean {
-  if (pools.isInPlace) return holds(minorSkipResult(from, to));
-  return holds(minorSkipResult(pools.controlPlaneAt(from), pools.controlPlaneAt(to)));
+  if (pools.isInPlace) return isTrueResult(minorSkipResult(from, to));
+  return isTrueResult(minorSkipResult(pools.controlPlaneAt(from), pools.controlPlaneAt(to)));
 }
 
 /** Estimates the cost of changing to one image from each candidate. */
@@ -82,7 +82,9 @@ function estimateImageCosts(
     if (offer === undefined || classification === 'unavailable') return false;
     if (isInPlace && !isReachableFrom(offer, version)) return false;
     // An existing pool may move up to an expired version, but not down to one.
-    return classification !== 'expired' || !holds(comparisonResult(to.version, '<', version));
+    return (
+      classification !== 'expired' || !isTrueResult(comparisonResult(to.version, '<', version))
+    );
   }
 
   return Float64Array.from(candidates.images, (from) => {

@@ -1,7 +1,7 @@
 // Defines what the planner of an update path asks about the pools that take the path, and answers
 // those questions for a request without a Shoot. path-shoot-pools.ts answers them for a Shoot.
 import { chooseImage } from '../defaulting/machine-images.js';
-import { buildAdmission } from '../model/admission.js';
+import { buildAdmissionContext } from '../model/admission.js';
 import type { ImageCatalog, ImageVersion } from '../model/cloud-profile.js';
 import type { Settings } from '../model/input.js';
 import { anyArchitecture } from '../model/machine-types.js';
@@ -106,7 +106,7 @@ function judgeVersionChange(
   if (!isSameImage(from.image, to.image)) {
     errors.push(...runRules([frozenImageName, comparableImageVersion, noImageDowngrade], update));
   }
-  const admission = buildAdmission(update, undefined, offers);
+  const admission = buildAdmissionContext(update, undefined, offers);
   errors.push(...runRules([knownImage, imageReachableInPlace, imageAvailable], admission));
 
   // The fields are dropped, because they belong to a Shoot that the caller has never seen.

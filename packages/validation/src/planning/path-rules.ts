@@ -2,7 +2,7 @@
 // rules for Shoots. The table describes them for the manual, and the functions below check them.
 import { comparisonResult } from '@gardener-inplace/api';
 import { runsKubelet, type ImageCatalog } from '../model/cloud-profile.js';
-import { holds } from '../model/shoot-update.js';
+import { isTrueResult } from '../model/shoot-update.js';
 import { classifyVersion } from '../model/versions.js';
 import type { PathReason, PoolVersions } from './path-types.js';
 
@@ -106,7 +106,7 @@ export function findKubeletViolations(
   }
 
   const olderServer = apiServers.find(
-    (server) => !holds(comparisonResult(kubernetes, '<=', server)),
+    (server) => !isTrueResult(comparisonResult(kubernetes, '<=', server)),
   );
   if (olderServer !== undefined) {
     violations.push({

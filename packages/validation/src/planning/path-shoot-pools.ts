@@ -7,10 +7,10 @@ import { chooseImage } from '../defaulting/machine-images.js';
 import type { ImageCatalog } from '../model/cloud-profile.js';
 import { membersOf, memberAt } from '../model/input.js';
 import { machineTypesIn } from '../model/machine-types.js';
-import { holds } from '../model/shoot-update.js';
+import { isTrueResult } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import type { FieldError } from '../rule.js';
-import { otherProfile } from '../rules/kinds.js';
+import { describeProfileMismatch } from '../rules/kinds.js';
 import { imageRunsKubelet, kubernetesOffered } from '../rules/shoot/offered-software.js';
 import { checkShootStructure } from '../rules/structure.js';
 import { judgeShoot } from '../verdict.js';
@@ -111,7 +111,7 @@ function listWarnings(
 ): readonly string[] {
   const warnings: string[] = [];
 
-  const profileMismatch = otherProfile(stored, cloudProfile);
+  const profileMismatch = describeProfileMismatch(stored, cloudProfile);
   if (profileMismatch !== undefined) warnings.push(profileMismatch);
 
   if (!areSameVersions(current, currentBeforeDefaults)) {
@@ -213,7 +213,7 @@ function chooseControlPlaneVersion(
   poolVersion: string,
 ): string {
   if (!isPinned) return poolVersion;
-  const passesControlPlane = holds(comparisonResult(poolVersion, '>', stored.version));
+  const passesControlPlane = isTrueResult(comparisonResult(poolVersion, '>', stored.version));
   return passesControlPlane ? poolVersion : stored.version;
 }
 

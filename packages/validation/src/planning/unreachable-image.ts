@@ -9,7 +9,7 @@ import {
   type ImageVersion,
 } from '../model/cloud-profile.js';
 import { defaultArchitecture, machineTypesIn } from '../model/machine-types.js';
-import { holds } from '../model/shoot-update.js';
+import { isTrueResult } from '../model/shoot-update.js';
 import type { Pool } from '../model/shoot.js';
 import { classifyVersion, compareVersionTexts } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
@@ -48,7 +48,8 @@ function listNewerVersions(
 ): readonly ImageVersion[] {
   const { name = '', version: current = '' } = pool.image ?? {};
   // By this comparison, a version that differs only in its suffix is not newer.
-  const isNewer = (offer: ImageVersion) => holds(comparisonResult(offer.version, '>', current));
+  const isNewer = (offer: ImageVersion) =>
+    isTrueResult(comparisonResult(offer.version, '>', current));
 
   return catalog.versions
     .filter((offer) => offer.image === name && isNewer(offer))

@@ -70,7 +70,7 @@ const findWrongTypes = (object: unknown): readonly Defect[] => {
 };
 
 /** Builds what the rules look at, from unchecked objects. `old` is absent for a new resource. */
-export const extensionState = (
+export const readExtensionState = (
   old: unknown,
   current: unknown,
   options: ValidationOptions,

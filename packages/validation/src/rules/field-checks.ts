@@ -6,8 +6,6 @@ import { memberAt } from '../model/input.js';
 import type { Pool, ShootView } from '../model/shoot.js';
 import { fieldPath, notSupported, type FieldPath, type Finding } from '../rule.js';
 
-export { isLabelKey, isLabelValue } from './string-formats.js';
-
 export type Findings = readonly Finding[];
 
 /**

@@ -13,7 +13,8 @@ import {
   required,
   type Rule,
 } from '../rule.js';
-import { collect, type Findings, isLabelValue, oneOf, repeated } from './field-checks.js';
+import { collect, type Findings, oneOf, repeated } from './field-checks.js';
+import { isLabelValue } from './string-formats.js';
 
 const updateStrategies = ['patch', 'minor', 'major'];
 const knownArchitectures = ['amd64', 'arm64'];

@@ -8,7 +8,7 @@ import { readProfileReference } from './shoot/placement.js';
 import { kindError } from './structure.js';
 
 /** An error for each argument that cannot be of this kind. Its field is the argument's name. */
-export const kindErrors = (
+export const checkKinds = (
   kind: string,
   argumentsByName: Readonly<Record<string, unknown>>,
 ): readonly FieldError[] =>
@@ -35,7 +35,7 @@ export function readProfile(argument: unknown): ProfileReading {
     cloudProfile,
     errors: isUnmerged
       ? [kindError('cloudProfile', expectedMergedProfile)]
-      : kindErrors('CloudProfile', { cloudProfile }),
+      : checkKinds('CloudProfile', { cloudProfile }),
   };
 }
 
@@ -48,12 +48,12 @@ export function readRequest({
   const profile = readProfile(cloudProfile);
   return {
     cloudProfile: profile.cloudProfile,
-    errors: [...kindErrors('Shoot', { shoot, old }), ...profile.errors],
+    errors: [...checkKinds('Shoot', { shoot, old }), ...profile.errors],
   };
 }
 
 /** Returns a warning if the Shoot names another profile than the one that was passed. */
-export function otherProfile(shoot: ShootView, profile: unknown): string | undefined {
+export function describeProfileMismatch(shoot: ShootView, profile: unknown): string | undefined {
   const referencedName = readProfileReference(shoot).name;
   const passedName = textOf(memberAt(profile, 'metadata', 'name'));
   if (!referencedName || !passedName) return undefined;

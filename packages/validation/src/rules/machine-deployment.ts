@@ -47,7 +47,7 @@ const strategyPath: FieldPath = specPath.child('strategy', 'type');
 const inPlacePath: FieldPath = specPath.child('strategy', 'inPlaceUpdate');
 
 /** Builds what the rules look at, from an unchecked MachineDeployment. */
-export function machineDeploymentState(
+export function readMachineDeploymentState(
   machineDeployment: unknown,
   options: ValidationOptions,
 ): MachineDeploymentState {

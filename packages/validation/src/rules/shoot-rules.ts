@@ -2,7 +2,7 @@
 // rule with `decisive: true` fails, the rest of its block is skipped, but the next block still
 // runs.
 
-import type { ProfileAdmission } from '../model/admission.js';
+import type { AdmissionContext } from '../model/admission.js';
 import type { ShootState, ShootUpdate } from '../model/shoot-update.js';
 import type { Block } from '../rule.js';
 import {
@@ -223,7 +223,7 @@ export const shootUpdateRules: readonly Block<ShootUpdate>[] = [
  * The rules that check a Shoot against its CloudProfile. They follow Gardener's
  * plugin/pkg/shoot/validator.
  */
-export const admissionRules: readonly Block<ProfileAdmission>[] = [
+export const admissionRules: readonly Block<AdmissionContext>[] = [
   [readable, oneVocabulary],
   [
     profileSwitch,

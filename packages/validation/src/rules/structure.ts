@@ -5,7 +5,7 @@ import { check, checkShoot, type StructureProblem } from '@gardener-inplace/api/
 import { kindProblem, own } from '@gardener-inplace/api/helpers';
 import type { Contradiction, Defect } from '../model/input.js';
 import {
-  describe,
+  formatMessage,
   invalid,
   type ErrorType,
   type FieldError,
@@ -130,7 +130,7 @@ function toStructureError(kind: string, structureProblem: StructureProblem): Fie
   const { id, sentence, messages } = knownStructure;
   const { type, details, hint } = explain(structureProblem);
   const params = { problem, ...details };
-  const message = describe(id, params, sentence, messages);
+  const message = formatMessage(id, params, sentence, messages);
   return {
     rule: id,
     type,

@@ -17,7 +17,8 @@ import {
   required,
   type Rule,
 } from '../rule.js';
-import { collect, type Findings, isLabelValue, repeated } from './field-checks.js';
+import { collect, type Findings, repeated } from './field-checks.js';
+import { isLabelValue } from './string-formats.js';
 
 type VersionEntry = KubernetesEntry | ImageVersion;
 

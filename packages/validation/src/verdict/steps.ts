@@ -1,8 +1,8 @@
 // The steps of a verdict that follow the check of the structure: the defaults, the rules and the
 // CloudProfile.
-import { type ShootRule, untyped } from '../custom-rule.js';
+import { type ShootRule, asUntypedRules } from '../custom-rule.js';
 import { completeShoot, completeStoredShoot } from '../defaulting/complete-shoot.js';
-import { buildAdmission, isTouched } from '../model/admission.js';
+import { buildAdmissionContext, changesSpecOrMetadata } from '../model/admission.js';
 import { resolveSettings, type Settings } from '../model/input.js';
 import {
   buildShootState,
@@ -75,7 +75,7 @@ export function checkRules(
   return [
     ...withoutUnfilledFields(gardenerErrors, defaulted),
     ...(isUpdate ? runRules(providerRules, subject.change) : []),
-    ...runRules(untyped(rules ?? []), subject.change, subject.settings.strict),
+    ...runRules(asUntypedRules(rules ?? []), subject.change, subject.settings.strict),
   ];
 }
 
@@ -121,12 +121,16 @@ export function runGardenerRules({ state, settings }: Subject): readonly FieldEr
 export function runProfileRules({ objects, state, settings }: Subject): readonly FieldError[] {
   const { shoot, old, cloudProfile } = objects;
   if (cloudProfile === undefined) return [];
-  const errors = runBlocks(admissionRules, buildAdmission(state, cloudProfile), settings.strict);
+  const errors = runBlocks(
+    admissionRules,
+    buildAdmissionContext(state, cloudProfile),
+    settings.strict,
+  );
   if (errors.length === 0) return [];
 
   // Gardener does not check an update that changes neither spec nor metadata. Comparing whole
   // Shoots is slow, so that is only done if there are errors.
-  return old === undefined || isTouched(old, shoot) ? errors : [];
+  return old === undefined || changesSpecOrMetadata(old, shoot) ? errors : [];
 }
 
 /** Also refuses the names of features that the Gardener release of our rules does not know. */

@@ -1,7 +1,7 @@
 // The first step of a verdict. It stands apart from the others because it needs the schemas, which
 // the bundle of a form can do without.
 import type { FieldError } from '../rule.js';
-import { kindErrors } from '../rules/kinds.js';
+import { checkKinds } from '../rules/kinds.js';
 import { checkShootStructure } from '../rules/structure.js';
 import type { JudgeShootOptions } from './request.js';
 
@@ -14,7 +14,7 @@ export function checkRequestStructure(
   const schemaErrors = checkShootStructure(shoot, { unknownFields });
   return [
     ...schemaErrors.filter((error) => !isUnknownStatusField(error)),
-    ...kindErrors('Shoot', { old }),
+    ...checkKinds('Shoot', { old }),
   ];
 }
 

@@ -3,7 +3,7 @@ import { type CloudProfile, nearMisses } from '@gardener-inplace/api';
 import type { ShootRule } from '../custom-rule.js';
 import { isMembers, textOf, type ValidationOptions } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
-import { otherProfile } from '../rules/kinds.js';
+import { describeProfileMismatch } from '../rules/kinds.js';
 import {
   type JudgeShootOptions,
   optionNames,
@@ -83,6 +83,6 @@ export function profileWarnings(
   if (!cloudProfile.spec) {
     return ['the CloudProfile has no spec: versions and machine types were not looked up'];
   }
-  const mismatch = otherProfile(shoot, cloudProfile);
+  const mismatch = describeProfileMismatch(shoot, cloudProfile);
   return mismatch === undefined ? [] : [mismatch];
 }

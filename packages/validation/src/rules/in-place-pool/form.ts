@@ -11,7 +11,8 @@ import {
   required,
   type Rule,
 } from '../../rule.js';
-import { collect, type Findings, isLabelKey, parseSeconds } from '../field-checks.js';
+import { collect, type Findings, parseSeconds } from '../field-checks.js';
+import { isLabelKey } from '../string-formats.js';
 
 /** An InPlacePool that has the structure of its kind, and what is around it. */
 export interface InPlacePoolState {

@@ -4,13 +4,13 @@
 import { compareQuantities } from '@gardener-inplace/api';
 import {
   imageParams,
-  typeRefusal,
-  type AdmittedPool,
-  type ProfileAdmission,
+  findTypeRefusal,
+  type CheckedPool,
+  type AdmissionContext,
   type TypeRefusal,
 } from '../../model/admission.js';
 import { memberAt, textOf } from '../../model/input.js';
-import { byName } from '../../model/machine-types.js';
+import { indexEntriesByName } from '../../model/machine-types.js';
 import type { Pool } from '../../model/shoot.js';
 import { invalid, notSupported, type FieldPath, type Finding, type Rule } from '../../rule.js';
 import { collect, type Findings } from '../field-checks.js';
@@ -39,7 +39,7 @@ const compareQuantitiesOrNaN = (a: unknown, b: unknown): number => {
  * The provider could not create the machines. A pool may keep a machine type that has been
  * withdrawn.
  */
-export const machineTypeOffered: Rule<ProfileAdmission> = {
+export const machineTypeOffered: Rule<AdmissionContext> = {
   id: 'V-ADM-09',
   sentence:
     'A pool chooses a machine type that is usable, has its architecture and exists in all its zones.',
@@ -66,7 +66,7 @@ export const machineTypeOffered: Rule<ProfileAdmission> = {
 };
 
 /** An image version comes in flavors, for example one for each hypervisor generation. */
-export const imageFitsMachineType: Rule<ProfileAdmission> = {
+export const imageFitsMachineType: Rule<AdmissionContext> = {
   id: 'V-ADM-10',
   sentence: 'The image version of a pool has a flavor for the capabilities of its machine type.',
   condition:
@@ -101,8 +101,8 @@ export function volumeTypesIn({
   cloudProfile,
   machineTypes,
   regions,
-}: ProfileAdmission): ReadonlyMap<string, unknown> | undefined {
-  const types = byName(memberAt(cloudProfile, 'spec', 'volumeTypes'));
+}: AdmissionContext): ReadonlyMap<string, unknown> | undefined {
+  const types = indexEntriesByName(memberAt(cloudProfile, 'spec', 'volumeTypes'));
   const isCompleteProfile = machineTypes.areListed && regions.size > 0;
   return types.size > 0 || isCompleteProfile ? types : undefined;
 }
@@ -110,7 +110,7 @@ export function volumeTypesIn({
 /**
  * The provider could not create the root volume. Data volumes are left to the provider extension.
  */
-export const volumeOffered: Rule<ProfileAdmission> = {
+export const volumeOffered: Rule<AdmissionContext> = {
   id: 'V-ADM-11',
   sentence:
     'A pool chooses a volume type that is usable and exists in all its zones, with at least its minimum size.',
@@ -137,7 +137,7 @@ export const volumeOffered: Rule<ProfileAdmission> = {
 
       const offer = volumeTypes?.get(type);
       if (volumeTypes && type !== volumeTypeOf(before)) {
-        const refusal = typeRefusal(offer, pool, admission.zones, 'unavailableVolumeTypes');
+        const refusal = findTypeRefusal(offer, pool, admission.zones, 'unavailableVolumeTypes');
         if (refusal) return [refusedType(pool.path.child('volume', 'type'), type, pool, refusal)];
       }
       return checkVolumeSize(admitted, type, offer);
@@ -150,7 +150,7 @@ export const volumeOffered: Rule<ProfileAdmission> = {
  * has a `minSize` too, which applies if that storage is of the same type.
  */
 function checkVolumeSize(
-  { pool, machineType }: AdmittedPool,
+  { pool, machineType }: CheckedPool,
   type: string,
   offer: unknown,
 ): Findings {
@@ -168,7 +168,7 @@ function checkVolumeSize(
 }
 
 /** A node that reserves all of its CPU or memory has none left for pods. */
-export const reservedBelowCapacity: Rule<ProfileAdmission> = {
+export const reservedBelowCapacity: Rule<AdmissionContext> = {
   id: 'V-ADM-12',
   sentence: 'A pool reserves less CPU and memory than its machine type has.',
   condition:

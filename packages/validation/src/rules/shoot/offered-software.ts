@@ -5,12 +5,12 @@ import { orderVersions } from '@gardener-inplace/api';
 import {
   imageParams,
   isSamePoolImage,
-  lacksSupport,
-  unavailability,
-  type AdmittedPool,
+  lacksInPlaceSupport,
+  whyImageUnavailable,
+  type CheckedPool,
   type ImageChoice,
-  type ProfileAdmission,
-  type ShootAdmission,
+  type AdmissionContext,
+  type ImageRulesContext,
 } from '../../model/admission.js';
 import {
   isReachableFrom,
@@ -54,7 +54,7 @@ const unreachableImage = ({ pool, before, offer }: ImageChoice): Finding =>
 /**
  * Machines can only be created from an image that the CloudProfile maps to one of the provider's.
  */
-export const knownImage: Rule<ShootAdmission> = {
+export const knownImage: Rule<ImageRulesContext> = {
   id: 'V-ADM-01',
   sentence: 'A pool chooses a machine image version that the CloudProfile has.',
   condition:
@@ -79,7 +79,7 @@ export const knownImage: Rule<ShootAdmission> = {
 /**
  * A new pool starts on fresh machines, so only later updates matter: the version must support them.
  */
-export const imageUsableForNewPool: Rule<ShootAdmission> = {
+export const imageUsableForNewPool: Rule<ImageRulesContext> = {
   id: 'V-ADM-02',
   sentence: 'A new pool that is updated in place chooses an image version that supports it.',
   condition:
@@ -90,7 +90,7 @@ export const imageUsableForNewPool: Rule<ShootAdmission> = {
   messages: { 'V-ADM-02': 'version {version} of image {image} does not support in-place updates' },
   check: ({ choices }) =>
     choices
-      .filter((choice) => !choice.before && lacksSupport(choice))
+      .filter((choice) => !choice.before && lacksInPlaceSupport(choice))
       .map(({ pool }) => invalidImage(pool)),
 };
 
@@ -98,7 +98,7 @@ export const imageUsableForNewPool: Rule<ShootAdmission> = {
  * An operating system can only be updated in place from versions its makers tested. Only numbers
  * are compared, not the image name.
  */
-export const imageReachableInPlace: Rule<ShootAdmission> = {
+export const imageReachableInPlace: Rule<ImageRulesContext> = {
   id: 'V-ADM-03',
   sentence:
     'A pool that is updated in place moves only to an image version that accepts its current one.',
@@ -109,11 +109,11 @@ export const imageReachableInPlace: Rule<ShootAdmission> = {
   since: '1.113',
   messages: { 'V-ADM-03': 'version {version} cannot be reached in place from {from}: {why}' },
   check: ({ choices }) =>
-    choices.filter((choice) => choice.before && lacksSupport(choice)).map(unreachableImage),
+    choices.filter((choice) => choice.before && lacksInPlaceSupport(choice)).map(unreachableImage),
 };
 
 /** An image for another architecture does not boot, and an expired one gets no more fixes. */
-export const imageAvailable: Rule<ShootAdmission> = {
+export const imageAvailable: Rule<ImageRulesContext> = {
   id: 'V-ADM-05',
   sentence:
     'A pool chooses an image version that is offered for its architecture, is already available and has not expired.',
@@ -133,10 +133,10 @@ export const imageAvailable: Rule<ShootAdmission> = {
   },
   check: ({ choices, settings }) =>
     collect(choices, (choice) => {
-      const problem = unavailability(choice, settings.now);
+      const problem = whyImageUnavailable(choice, settings.now);
       // Gardener reports one error for an image. If in-place support is missing too, V-ADM-02 or
       // V-ADM-03 reports that error.
-      if (!problem || lacksSupport(choice)) return [];
+      if (!problem || lacksInPlaceSupport(choice)) return [];
       const architecture = choice.pool.architecture ?? 'amd64';
       return [invalidImage(choice.pool, { problem, architecture })];
     }),
@@ -146,7 +146,7 @@ export const imageAvailable: Rule<ShootAdmission> = {
  * For Gardener a partial current version covers a range, so 1592.1 meets the minimum 1592.1.5
  * although the node may run 1592.1.0.
  */
-export const exactMinimum: Rule<ShootAdmission> = {
+export const exactMinimum: Rule<ImageRulesContext> = {
   id: 'STRICT-04',
   sentence: 'A partial current image version counts as the lowest version it may stand for.',
   condition:
@@ -176,7 +176,7 @@ function meetsMinimumOnlyAsRange({ pool, before, offer }: ImageChoice): boolean 
  * Existing clusters may move to any listed version, because forced updates pass through expired
  * ones: gardener/gardener#8854.
  */
-export const kubernetesOffered: Rule<ProfileAdmission> = {
+export const kubernetesOffered: Rule<AdmissionContext> = {
   id: 'V-ADM-06',
   sentence: 'The Shoot and its pools choose Kubernetes versions that the CloudProfile offers.',
   condition:
@@ -227,7 +227,7 @@ interface ChangedKubernetesVersion {
  * Finds the Kubernetes versions that this request chooses. A new pool is compared with the old
  * control plane, so it may take that version even if the CloudProfile no longer offers it.
  */
-function findVersionChanges(admission: ProfileAdmission): readonly ChangedKubernetesVersion[] {
+function findVersionChanges(admission: AdmissionContext): readonly ChangedKubernetesVersion[] {
   const { old, shoot, pools } = admission;
   const changes: ChangedKubernetesVersion[] = [];
   if (shoot.version !== (old?.version ?? '')) {
@@ -251,7 +251,7 @@ function findVersionChanges(admission: ProfileAdmission): readonly ChangedKubern
  * Checked on every change, since a pool inherits its kubelet version from the Shoot:
  * gardener/gardener#7853.
  */
-export const imageRunsKubelet: Rule<ProfileAdmission> = {
+export const imageRunsKubelet: Rule<AdmissionContext> = {
   id: 'V-ADM-07',
   sentence: "The image version of a pool supports the pool's Kubernetes version.",
   condition:
@@ -275,7 +275,7 @@ export const imageRunsKubelet: Rule<ProfileAdmission> = {
  * Pods cannot use a runtime that the image lacks. Checked when either side changes:
  * gardener/gardener#4308.
  */
-export const imageHasRuntimes: Rule<ProfileAdmission> = {
+export const imageHasRuntimes: Rule<AdmissionContext> = {
   id: 'V-ADM-08',
   sentence: 'The image version of a pool has the container runtimes that the pool uses.',
   condition:
@@ -295,7 +295,7 @@ export const imageHasRuntimes: Rule<ProfileAdmission> = {
     }),
 };
 
-function checkRuntimesOffered({ pool, offer, refused }: AdmittedPool): Findings {
+function checkRuntimesOffered({ pool, offer, refused }: CheckedPool): Findings {
   if (refused || !offer) return [];
   if (pool.cri === undefined) return [];
   const missingRuntime = (path: FieldPath, runtime: string): Finding =>
@@ -312,7 +312,7 @@ function checkRuntimesOffered({ pool, offer, refused }: AdmittedPool): Findings 
   );
 }
 
-function keepsImageAndCri({ pool, before }: AdmittedPool): boolean {
+function keepsImageAndCri({ pool, before }: CheckedPool): boolean {
   if (!before) return false;
   return (
     isSamePoolImage(before.image, pool.image) &&

@@ -7,24 +7,24 @@ import {
   annotationsPath,
   effectiveOperations,
   immediateOperations,
-  incompatible,
+  incompatibleOperations,
   isEncryptionChanging,
   isHibernated,
-  isKnown,
+  isKnownOperation,
   knownOperations,
   maintenanceOperations,
-  namesPools,
+  takesPoolNames,
   needsRunningCluster,
   operationPath,
   rotationParts,
   poolNamesIn,
-  reencrypts,
+  reencryptingOperations,
   requestedOperations,
-  retiredIn134,
+  operationsRetiredIn134,
   rolloutWorkers,
   rotateRolloutWorkers,
   rotationPhase,
-  runsAlone,
+  isExclusiveOperation,
   type RequestedOperation,
 } from '../../model/operations.js';
 import type { ShootState } from '../../model/shoot-update.js';
@@ -77,17 +77,17 @@ function findFirstUnsupported(shoot: ShootView, operations: Operations): Finding
   const hasUnmanagedMachines = isUnmanaged(shoot);
 
   for (const { name, path } of operations) {
-    if (!isKnown(name)) {
+    if (!isKnownOperation(name)) {
       return notSupported(path, name, {
         problem: 'unknown',
         operation: name,
         supported: knownOperations,
       });
     }
-    if (operations.length > 1 && runsAlone(name)) {
+    if (operations.length > 1 && isExclusiveOperation(name)) {
       return forbidden(path, name, { problem: 'alone', operation: name });
     }
-    if (hasUnmanagedMachines && namesPools(name)) {
+    if (hasUnmanagedMachines && takesPoolNames(name)) {
       return forbidden(path, name, { problem: 'unmanaged', operation: name });
     }
   }
@@ -145,18 +145,20 @@ function checkWithinAnnotation(operations: Operations, shoot: ShootView): Findin
   for (const { name, path } of operations) {
     // A version that cannot be read counts as 1.34 or later. Gardener reports this error at the
     // immediate annotation, even if the maintenance annotation has the operation.
-    if (retiredIn134.includes(name) && !isKnownBelow134(shoot.version)) {
+    if (operationsRetiredIn134.includes(name) && !isKnownBelow134(shoot.version)) {
       findings.push(forbidden(operationPath, name, { problem: 'retired', operation: name }));
     }
 
-    const conflicts = (incompatible.get(name) ?? []).filter((other) => requestedNames.has(other));
+    const conflicts = (incompatibleOperations.get(name) ?? []).filter((other) =>
+      requestedNames.has(other),
+    );
     if (conflicts.length > 0) {
       findings.push(
         forbidden(path, name, { problem: 'beside', operation: name, others: conflicts }),
       );
     }
 
-    if (hasEncryptionChange && reencrypts.includes(name)) {
+    if (hasEncryptionChange && reencryptingOperations.includes(name)) {
       findings.push(forbidden(path, name, { problem: 'encryption', operation: name }));
     }
   }

@@ -1,7 +1,7 @@
 // Rules for where a Shoot runs: its provider, region and zones, the node limit of its CloudProfile,
 // and a move to another seed or another CloudProfile.
 
-import { regionOf, type AdmittedPool, type ProfileAdmission } from '../../model/admission.js';
+import { regionOf, type CheckedPool, type AdmissionContext } from '../../model/admission.js';
 import { kubernetesOffersIn } from '../../model/cloud-profile.js';
 import { memberAt, textOf } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
@@ -23,7 +23,7 @@ import { volumeTypeOf, volumeTypesIn } from './offered-hardware.js';
  * The operator decides where clusters may run. A Shoot may stay in a region that has been
  * withdrawn.
  */
-export const regionOffered: Rule<ProfileAdmission> = {
+export const regionOffered: Rule<AdmissionContext> = {
   id: 'V-ADM-13',
   sentence: 'A Shoot chooses a region that the CloudProfile has.',
   condition: 'NotSupported at spec.region otherwise.',
@@ -44,7 +44,7 @@ export const regionOffered: Rule<ProfileAdmission> = {
  * Each zone gets its own MachineDeployment. When the list of zones changes, the whole list is
  * checked.
  */
-export const zonesOffered: Rule<ProfileAdmission> = {
+export const zonesOffered: Rule<AdmissionContext> = {
   id: 'V-ADM-14',
   sentence: "A pool chooses zones of the Shoot's region, each once.",
   condition:
@@ -69,7 +69,7 @@ export const zonesOffered: Rule<ProfileAdmission> = {
   },
 };
 
-function keepsZones({ pool, before }: AdmittedPool): boolean {
+function keepsZones({ pool, before }: CheckedPool): boolean {
   const zones = zonesOf(pool);
   const oldZones = zonesOf(before);
   return zones.length === oldZones.length && zones.every((zone, index) => zone === oldZones[index]);
@@ -77,7 +77,7 @@ function keepsZones({ pool, before }: AdmittedPool): boolean {
 
 function checkZones(
   pool: Pool,
-  { shoot, regions, zones: offeredZones }: ProfileAdmission,
+  { shoot, regions, zones: offeredZones }: AdmissionContext,
   offered: readonly string[],
 ): Findings {
   const region = regionOf(shoot);
@@ -106,7 +106,7 @@ function checkZones(
  * The minimums are always running. The maximums may add up to more, because the cluster autoscaler
  * enforces the limit.
  */
-export const withinNodeLimit: Rule<ProfileAdmission> = {
+export const withinNodeLimit: Rule<AdmissionContext> = {
   id: 'V-ADM-15',
   sentence: 'The minimums of all pools add up to no more than the CloudProfile allows.',
   condition: 'Forbidden at spec.provider.workers above limits.maxNodesTotal.',
@@ -130,7 +130,7 @@ export const withinNodeLimit: Rule<ProfileAdmission> = {
 };
 
 /** Both seeds must work from the same spec. */
-export const unchangedInMigration: Rule<ProfileAdmission> = {
+export const unchangedInMigration: Rule<AdmissionContext> = {
   id: 'V-ADM-16',
   sentence: 'The spec does not change while the control plane moves to another seed.',
   condition:
@@ -162,7 +162,7 @@ function isMigrating({ object }: ShootView): boolean {
 /**
  * With the profile of another provider, errors about machine types and images would only mislead.
  */
-export const sameProvider: Rule<ProfileAdmission> = {
+export const sameProvider: Rule<AdmissionContext> = {
   id: 'V-ADM-17',
   sentence: 'A Shoot has the provider type of its CloudProfile.',
   condition:
@@ -186,7 +186,7 @@ export const sameProvider: Rule<ProfileAdmission> = {
  * A switch must not take away anything that running machines use. Only the server can check the
  * parent of the new profile.
  */
-export const profileSwitch: Rule<ProfileAdmission> = {
+export const profileSwitch: Rule<AdmissionContext> = {
   id: 'V-ADM-18',
   sentence:
     'A Shoot switches only between a CloudProfile and its NamespacedCloudProfiles, to one that offers all it uses.',
@@ -233,7 +233,7 @@ export const readProfileReference = (shoot: ShootView | undefined): ProfileRefer
 });
 
 /** Lists what the Shoot uses and the new profile does not offer, in words for the message. */
-function listLostInSwitch(admission: ProfileAdmission, oldProfile: ProfileReference): string[] {
+function listLostInSwitch(admission: AdmissionContext, oldProfile: ProfileReference): string[] {
   const { shoot, pools, machineTypes, cloudProfile, settings } = admission;
   const isUnavailable = (offer: Expirable): boolean =>
     classifyVersion(offer, settings.now) === 'unavailable';
