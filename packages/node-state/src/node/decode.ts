@@ -76,8 +76,9 @@ export function isReadyMarkCurrent(nodeMarks: NodeMarks): boolean {
   if (!nodeMarks.ready) return false;
 
   const hasResult = nodeMarks.results.length > 0;
-  if (isMarkedReadyByGardener(nodeMarks))
+  if (isMarkedReadyByGardener(nodeMarks)) {
     return hasResult || !hasAttemptEndedSinceCondition(nodeMarks);
+  }
   return isReadyMarkForClaim(nodeMarks) && (hasResult || !hasAttemptEndedSinceClaim(nodeMarks));
 }
 

@@ -141,8 +141,9 @@ export function completeVersion(
 /** Guesses the complete version when there is no list of versions to choose from. */
 function guessVersion({ path, version, stored }: VersionField, prefix: Prefix): Completion<string> {
   const unresolved = [path.toString()];
-  if (stored === undefined || isTooIncompleteToCompare(stored))
+  if (stored === undefined || isTooIncompleteToCompare(stored)) {
     return { value: version, unresolved };
+  }
   if (beginsWith(stored, prefix)) return { value: stored, unresolved };
   // The minor changes. Whether that is an upgrade, a skip or a downgrade does not depend on the
   // patch, so the rules can judge the incomplete version.

@@ -71,8 +71,9 @@ export function planOrphanedNodes(
     // No pool is left to agree to its reboot.
     const isWaitingToReboot =
       isAgentUpdatingHost({ phase, marks: nodeMarks }) && rebootRequest({ node }) !== undefined;
-    if (isTaken && isAgentUpdatingHost({ phase, marks: nodeMarks }) && !isWaitingToReboot)
+    if (isTaken && isAgentUpdatingHost({ phase, marks: nodeMarks }) && !isWaitingToReboot) {
       return undefined;
+    }
     if (
       isTaken &&
       !releasesFailed &&
