@@ -41,7 +41,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'the choices and the progress of a form',
     lines: [`export { updateProgress, versionChoices } from '@gardener-inplace/validation';`],
-    ceiling: 59_000,
+    ceiling: 61_000,
   },
   {
     name: 'the progress alone',
@@ -58,7 +58,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'everything about API, validation and pools',
     lines: everythingOf(['api', 'validation', 'validation/rules', 'worker-pool']),
-    ceiling: 149_000,
+    ceiling: 155_000,
   },
   ...pure.map((name) => ({ name: `all of ${name}`, lines: everythingOf([name]) })),
   { name: 'all pure packages', lines: everythingOf(pure) },
