@@ -10,6 +10,6 @@
 
 export { run } from './run.js';
 export { readManifests } from './read-manifests.js';
-export type { FileObject } from './files/read-objects.js';
+export type { FileObject } from './files/file-object.js';
 export type { Input, Output, RunOptions, Surroundings } from './run-options.js';
 export { renderTimeline } from './timeline/page.js';

@@ -1,5 +1,5 @@
 // The library entry for reading manifests. It loads the YAML parser only when it is called.
-import type { FileObject } from './files/read-objects.js';
+import type { FileObject } from './files/file-object.js';
 
 /**
  * Reads the objects in a YAML or JSON file, or in a folder, as kubectl reads them. Each object can
@@ -14,6 +14,6 @@ import type { FileObject } from './files/read-objects.js';
 export const readManifests = async (
   path: string,
 ): Promise<readonly [FileObject, ...FileObject[]]> => {
-  const { readObjects } = await import('./files/read-objects.js');
-  return readObjects({}, path);
+  const { readAllObjects } = await import('./files/read-objects.js');
+  return readAllObjects({}, path);
 };

@@ -11,7 +11,7 @@ import {
 import { versionsText } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { type NodePool, nodePools } from '@gardener-inplace/rollout';
-import { readObjects } from '../files/read-objects.js';
+import { readAllObjects } from '../files/read-objects.js';
 import type { ConfiguredVersions } from '../pools/cluster-objects.js';
 import { Problem } from '../problem/problem.js';
 import type { Cluster } from './cluster.js';
@@ -98,7 +98,7 @@ async function parseVersions({ data }: Secret): Promise<ConfiguredVersions> {
   async function* configAsStream() {
     yield Buffer.from(data?.['osc.yaml'] ?? '', 'base64');
   }
-  const [{ value }] = await readObjects({ stdin: configAsStream() }, '-');
+  const [{ value }] = await readAllObjects({ stdin: configAsStream() }, '-');
 
   const spec = inPlaceSpecOf(value as unknown as OperatingSystemConfig).value;
   return {

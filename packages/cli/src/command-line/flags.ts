@@ -17,7 +17,11 @@ interface FlagDefinition {
 /** Formats that `-o` takes. */
 export const formats = ['table', 'wide', 'json', 'yaml', 'html', 'name'] as const;
 
-/** Every flag of every command. A name has the same meaning in the whole program. */
+/**
+ * Every flag of every command. Commands that use the same name share its entry, but a command can
+ * replace the help text (`flagHelp`), or take the flag without a value (`switches`), as `status`
+ * does with `--wait`.
+ */
 export const flags = {
   kubeconfig: {
     type: 'string',

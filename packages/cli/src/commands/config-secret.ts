@@ -4,7 +4,8 @@ import { marks, type OperatingSystemConfig, type Secret } from '@gardener-inplac
 import { nodeAgentSecretOf, type NodeConfigProblem } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import { refuseRepeatedJsonKeys } from '../files/documents.js';
-import { type FileObject, parseObjects, requireSingleObject } from '../files/read-objects.js';
+import type { FileObject } from '../files/file-object.js';
+import { parseAllObjects, requireSingleObject } from '../files/read-objects.js';
 import { readTexts } from '../files/read-text.js';
 import { formatYamlDocument, formatJson } from '../output/data.js';
 import { isPoolName } from '../pools/pool-name.js';
@@ -62,7 +63,7 @@ async function readNodeConfig(call: Call): Promise<FileObject> {
   }
 
   const texts = await readTexts(call, path);
-  const file = requireSingleObject(parseObjects(texts, path));
+  const file = requireSingleObject(parseAllObjects(texts, path));
   texts.forEach(refuseRepeatedJsonKeys);
 
   const kind = stringAt(file.value, 'kind');

@@ -9,7 +9,7 @@ import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
 import { hasPlacedPods, type LoadedPools } from '../pools/cluster-objects.js';
-import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
+import { findDrainRisks, formatDrainRisks } from '../pools/drain-risks.js';
 import { type DrainTarget, howToSaveObjects, selectDrainTargets } from '../pools/drain-targets.js';
 import { withoutSameNamedPools } from '../pools/find-pool.js';
 import { loadObjects, noteMissingVolumes } from '../pools/load-pools.js';
@@ -54,7 +54,7 @@ export async function execute(call: Call): Promise<number> {
   print(call, {
     data: { nodes: nodeNamesOf(targets), risks, notes },
     blocks: ({ isWide }) => [
-      ...riskBlocks(risks, { isWide }),
+      ...formatDrainRisks(risks, { isWide }),
       [...notes.map((note) => `note: ${note}`), summarize(call, loaded, check)],
     ],
     names: affectedNodes.map((node) => `node/${node}`),
@@ -131,7 +131,7 @@ function checkDrains(
   const notes = new Set<string>();
   const targetsByPolicy = grouped(targets, ({ policy }) => JSON.stringify(policy ?? null));
   const allRisks = targetsByPolicy.flatMap((group) =>
-    drainRisks(call, objects, nodeNamesOf(group), group[0].policy, (note) => notes.add(note)),
+    findDrainRisks(call, objects, nodeNamesOf(group), group[0].policy, (note) => notes.add(note)),
   );
   // A job that spans nodes with different policies is found once for each policy.
   const risks = grouped(allRisks, riskKey).map(([first]) => first);

@@ -12,12 +12,8 @@ import { type Answer, print, requireOutputFormat } from '../output/print.js';
 import { cancelDrainBlocks } from '../output/stuck-drains.js';
 import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
-import {
-  isNodeArgument,
-  refuseStranded,
-  unknownNodeHelp,
-  withoutSameNamedPools,
-} from '../pools/find-pool.js';
+import { isNodeArgument, refuseStranded, unknownNodeHelp } from '../pools/find-node.js';
+import { withoutSameNamedPools } from '../pools/find-pool.js';
 import { loadPools, printVisibilityNotes } from '../pools/load-pools.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';

@@ -12,7 +12,7 @@ import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import { type SteeredPool, warnIfIgnored } from '../pools/automatic-pools.js';
-import { membersOf } from '../pools/find-pool.js';
+import { membersOf } from '../pools/find-node.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import type { PoolMember } from '../pools/pool.js';
 import { requireCancelable, writeCancellation } from '../steering/cancel-drain.js';

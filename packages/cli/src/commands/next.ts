@@ -3,8 +3,8 @@
 import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 import { type MaintainedVersion, nextMaintenance } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
+import type { FileObject } from '../files/file-object.js';
 import { requireStructureAndWarn } from '../files/kinds.js';
-import type { FileObject } from '../files/read-objects.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';

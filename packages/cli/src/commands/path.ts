@@ -11,7 +11,6 @@ import { planUpdatePath, type PoolVersions, type UpdatePath } from '@gardener-in
 import type { Call } from '../command-line/command.js';
 import { requireFlag } from '../command-line/require-flag.js';
 import { requireStructureAndWarn } from '../files/kinds.js';
-import { readFiles } from '../files/read-objects.js';
 import { type Block, table } from '../output/block.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
@@ -19,6 +18,7 @@ import { Problem } from '../problem/problem.js';
 import { helpWithSuggestion } from '../problem/suggestions.js';
 import { nowOf } from '../run-options.js';
 import { readProfiles } from '../shoots/profiles.js';
+import { readShootsAndProfiles } from '../shoots/read-shoots.js';
 import { chooseShoot } from '../shoots/shoot-files.js';
 
 type Versions = Partial<PoolVersions>;
@@ -99,7 +99,7 @@ async function startFromShoot(
   paths: readonly string[],
   from: Versions,
 ): Promise<Start> {
-  const objects = await readFiles(call, paths);
+  const objects = await readShootsAndProfiles(call, paths);
   const file = chooseShoot(call, objects, call.positionals[0]);
   const shoot = requireStructureAndWarn<Shoot>(call, file, 'Shoot');
 

@@ -7,7 +7,7 @@ import type { Call } from '../command-line/command.js';
 import { formatHelp } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
-import { indexMembers, membersOf } from '../pools/find-pool.js';
+import { indexMembers, membersOf } from '../pools/find-node.js';
 import { printVisibilityNotes } from '../pools/load-pools.js';
 import { adviceFor } from '../pools/pool-advice.js';
 import type { PoolMember } from '../pools/pool.js';

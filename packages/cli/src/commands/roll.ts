@@ -26,7 +26,7 @@ import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { writeBlocks } from '../output/text.js';
 import { noteThatRollMayNotLead } from '../pools/automatic-pools.js';
-import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
+import { findDrainRisks, formatDrainRisks } from '../pools/drain-risks.js';
 import { filterPoolsByName } from '../pools/find-pool.js';
 import { isPoolName } from '../pools/pool-name.js';
 import { Problem } from '../problem/problem.js';
@@ -257,8 +257,8 @@ async function confirmRollout(
   if (end.isReached(plan)) return;
 
   const names = plan.nodes.filter(willBeDrained).map(({ name }) => name);
-  const risks = drainRisks(call, objectsOf(names), names, effectiveDrainPolicy(plan, policy));
-  writeBlocks(call.stderr, riskBlocks(risks));
+  const risks = findDrainRisks(call, objectsOf(names), names, effectiveDrainPolicy(plan, policy));
+  writeBlocks(call.stderr, formatDrainRisks(risks));
 
   const nodes =
     names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');

@@ -8,7 +8,7 @@ import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { warnIfIgnored } from '../pools/automatic-pools.js';
-import { findSelectingPools } from '../pools/find-pool.js';
+import { findSelectingPools } from '../pools/find-node.js';
 import { Problem } from '../problem/problem.js';
 import { type DryRunMode, formatOutcome, parseDryRunMode } from '../steering/dry-run.js';
 import { exitCodeFor } from '../steering/exit-code.js';

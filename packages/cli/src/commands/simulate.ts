@@ -9,7 +9,7 @@ import { type Block, table } from '../output/block.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
-import { riskBlocks } from '../pools/drain-risks.js';
+import { formatDrainRisks } from '../pools/drain-risks.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { forecastPools, type SimulatedPool } from '../pools/forecasts.js';
 import { loadPools, printVisibilityNotes } from '../pools/load-pools.js';
@@ -97,7 +97,7 @@ function simulationBlocks(
 ): readonly Block[] {
   const summaries = pools.map(summarizeRollout).filter((lines) => lines.length > 0);
   const risks = pools.flatMap((pool) => pool.risks);
-  return [waveTable(pools, formatAfter), ...summaries, ...riskBlocks(risks, { isWide })];
+  return [waveTable(pools, formatAfter), ...summaries, ...formatDrainRisks(risks, { isWide })];
 }
 
 function waveTable(pools: readonly SimulatedPool[], formatAfter: MinutesFormat): Block {

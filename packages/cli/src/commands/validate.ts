@@ -2,13 +2,15 @@
 // those of `--old`. It exits with 1 if one may not.
 import type { FieldError, JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
+import type { FileObject } from '../files/file-object.js';
 import { recognizeKind } from '../files/kinds.js';
-import { type FileObject, isShootOrProfile, visitObjects } from '../files/read-objects.js';
+import { visitObjects } from '../files/visit-objects.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
+import { isShootOrProfile } from '../shoots/read-shoots.js';
 import { checkObject, type ObjectCheck } from '../validation/check-object.js';
 import { formatObjectName } from '../validation/identity.js';
 import type { PoolCheck } from '../validation/in-place-pools.js';

@@ -41,7 +41,7 @@ export function warnOfUnmountedDirectories({ stderr }: Stderr, policy: PoolPolic
  * Warns that the checks and hooks of a running rollout cannot be called without the policy file,
  * because the Lease stores only their names.
  */
-export function warnOfUnknownCalls({ stderr }: Stderr, running: PoolPolicy): void {
+export function warnOfUnknownChecksAndHooks({ stderr }: Stderr, running: PoolPolicy): void {
   const titles = joinTitles(listActions(running));
   if (titles === '') return;
 
@@ -53,7 +53,7 @@ export function warnOfUnknownCalls({ stderr }: Stderr, running: PoolPolicy): voi
 }
 
 /** Warns of the checks and hooks that the running rollout has and the new policy lacks. */
-export function warnOfDroppedCalls(
+export function warnOfDroppedChecksAndHooks(
   { stderr }: Stderr,
   running: PoolPolicy,
   policy: PoolPolicy,

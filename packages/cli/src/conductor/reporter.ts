@@ -23,7 +23,7 @@ import { createLiveView, heightOf, type LiveView } from '../output/live-view.js'
 import { counted } from '../output/summarize.js';
 import { formatWayBack } from '../output/way-back.js';
 import { wrapWidth } from '../output/wrap.js';
-import { drainRisks } from '../pools/drain-risks.js';
+import { findDrainRisks } from '../pools/drain-risks.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
 import { nowOf } from '../run-options.js';
 import {
@@ -218,7 +218,7 @@ export class Reporter {
     // The notes of the drain check go through the view, so that they appear above the summary.
     const stderr = { write: (text: string) => this.view.log(text.trimEnd(), this.call.stderr) };
     const policy = effectiveDrainPolicy(plan, this.policy);
-    const risks = drainRisks({ ...this.call, stderr }, objects, nodes, policy);
+    const risks = findDrainRisks({ ...this.call, stderr }, objects, nodes, policy);
 
     const lines = risks.map(({ pod, node, detail }) => `pod ${pod} on ${node} ${detail}`);
     const command = commandsFor(this.call).drainCheck(this.pool);

@@ -6,7 +6,7 @@ import { checkStructure, type FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import type { FileObject } from './read-objects.js';
+import type { FileObject } from './file-object.js';
 
 /** A kind that has a schema. */
 export type CheckedKind = Parameters<typeof checkStructure>[0];

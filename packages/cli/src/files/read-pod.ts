@@ -4,7 +4,8 @@ import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { stringAt } from '../validation/identity.js';
-import { type FileObject, readFiles } from './read-objects.js';
+import type { FileObject } from './file-object.js';
+import { readWantedObjects } from './read-objects.js';
 
 /** The spec of a pod, and the field that holds it. */
 interface PodSpecField {
@@ -36,7 +37,7 @@ const builtInWorkloads = new Set<unknown>([
  * @throws Problem `NO_POD`, `STRUCTURE`, or what reading throws.
  */
 export async function readPods(call: Pick<Call, 'stdin'>, path: string): Promise<readonly Pod[]> {
-  const objects = await readFiles(call, [path], (value) => findPodSpecs(value).length > 0);
+  const objects = await readWantedObjects(call, [path], (value) => findPodSpecs(value).length > 0);
   const pods = objects.flatMap((object) =>
     findPodSpecs(object.value).map((podSpec) => toCheckedPod(object, podSpec)),
   );

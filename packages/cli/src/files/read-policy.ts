@@ -7,7 +7,8 @@ import { policyFlags } from '../command-line/flags.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { parseDocuments } from './documents.js';
-import { type FileObject, parseSettings } from './read-objects.js';
+import type { FileObject } from './file-object.js';
+import { parseSettings } from './parse-settings.js';
 import { readTexts, type TextFile } from './read-text.js';
 
 type PolicySource = Pick<Call, 'flags' | 'stdin' | 'stderr'>;

@@ -16,6 +16,7 @@ import { type ClusterObjects, shootInfoName } from '../pools/cluster-objects.js'
 import { trimObject } from '../pools/trim-object.js';
 import { identityOf, identityKey, formatObjectName, stringAt } from '../validation/identity.js';
 import { truncatedFileProblem } from './documents.js';
+import type { FileObject } from './file-object.js';
 import {
   type CheckedKind,
   findKindError,
@@ -23,7 +24,7 @@ import {
   requireStructure,
   structureProblem,
 } from './kinds.js';
-import { type FileObject, visitObjects } from './read-objects.js';
+import { visitObjects } from './visit-objects.js';
 
 const poolObjectKinds = [
   'InPlacePool',

@@ -20,10 +20,10 @@ import { readContexts } from '../cluster/kubeconfig-contexts.js';
 import { listPoolLeases } from '../cluster/pool-leases.js';
 import { ifVisible } from '../cluster/visible.js';
 import type { Call } from '../command-line/command.js';
-import { readFiles } from '../files/read-objects.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import type { ClusterObjects } from '../pools/cluster-objects.js';
 import { buildPools } from '../pools/kinds/kinds.js';
+import { readShootsAndProfiles } from '../shoots/read-shoots.js';
 
 /** The objects that describe pools, apart from the nodes. */
 type PoolSources = Required<Pick<ClusterObjects, 'deployments' | 'inPlacePools' | 'leases'>>;
@@ -62,7 +62,7 @@ async function readShoots(call: Call): Promise<readonly Shoot[]> {
     );
   }
 
-  const objects = await readFiles(call, filename ?? []);
+  const objects = await readShootsAndProfiles(call, filename ?? []);
   return objects
     .filter(({ value }) => value['kind'] === 'Shoot')
     .map(({ value }) => value as unknown as Shoot);

@@ -3,7 +3,7 @@
 import { ConfigError, type ConfigErrorFacts } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
-import type { FileObject } from '../files/read-objects.js';
+import type { FileObject } from '../files/file-object.js';
 
 const flagByOption = new Map<string, FlagName>([
   ['image', 'image'],

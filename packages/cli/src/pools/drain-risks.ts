@@ -18,7 +18,7 @@ import { nowOf } from '../run-options.js';
  * Runs the drain check for some nodes. It judges declared features as the cluster's scheduler does,
  * and warns of pods whose needs cannot be determined.
  */
-export function drainRisks(
+export function findDrainRisks(
   call: Pick<Call, 'flags' | 'stderr' | 'now'>,
   { nodes, pods = [], budgets = [], volumes = [] }: NodeObjects,
   nodeNames: readonly string[],
@@ -71,7 +71,10 @@ const effectTitles: Readonly<Record<DrainRisk['effect'], string>> = {
 const maxPodsPerGroup = 10;
 
 /** Formats one paragraph for each kind of risk. */
-export function riskBlocks(risks: readonly DrainRisk[], { isWide = false } = {}): readonly Block[] {
+export function formatDrainRisks(
+  risks: readonly DrainRisk[],
+  { isWide = false } = {},
+): readonly Block[] {
   const groups = Object.keys(effectTitles).flatMap((effect) => {
     const risksWithEffect = risks.filter((risk) => risk.effect === effect);
     return grouped(risksWithEffect, ({ kind, help }) => kind + help);

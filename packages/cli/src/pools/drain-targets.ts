@@ -8,7 +8,8 @@ import { counted } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
 import { helpWithSuggestion } from '../problem/suggestions.js';
 import type { LoadedPools } from './cluster-objects.js';
-import { availablePoolsHelp, isNodeArgument } from './find-pool.js';
+import { isNodeArgument } from './find-node.js';
+import { availablePoolsHelp } from './find-pool.js';
 import type { Pool, PoolMember } from './pool.js';
 
 export interface DrainTarget {

@@ -13,7 +13,7 @@ import {
   type LoadedPools,
   type NeededPods,
 } from './cluster-objects.js';
-import { membersOf } from './find-pool.js';
+import { membersOf } from './find-node.js';
 import { obeysInPlacePools } from './in-place-facts.js';
 import { buildPools } from './kinds/kinds.js';
 import {

@@ -2,12 +2,14 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
+import type { FileObject } from '../files/file-object.js';
 import { findKindError, requireObjectsOfKind, structureProblem } from '../files/kinds.js';
-import { type FileObject, isShootOrProfile, readFiles } from '../files/read-objects.js';
+import { readWantedObjects } from '../files/read-objects.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { identityOf, identityKey, stringAt } from '../validation/identity.js';
+import { isShootOrProfile } from './read-shoots.js';
 import { chooseShoot, formatShootName, isInNamespace } from './shoot-files.js';
 
 /** The outcome of a command for one Shoot. It has either `answer` or `error`. */
@@ -88,7 +90,7 @@ export async function readShootFiles(
 ): Promise<readonly [FileObject, ...FileObject[]]> {
   const isWanted = (value: FileObject['value']): boolean =>
     isShootOrProfile(value) || findShootKindError(value) !== undefined;
-  const objects = await readFiles(call, paths, isWanted);
+  const objects = await readWantedObjects(call, paths, isWanted);
 
   const hasShoot = objects.some(({ value }) => value['kind'] === 'Shoot');
   if (name !== undefined || !hasShoot) return objects;

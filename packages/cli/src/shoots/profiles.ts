@@ -4,8 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
 import { checkStructure, mergeCloudProfile } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
+import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind, requireStructureAndWarn } from '../files/kinds.js';
-import { type FileObject, readFiles } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import {
@@ -15,6 +15,7 @@ import {
   identityKey,
   stringAt,
 } from '../validation/identity.js';
+import { readShootsAndProfiles } from './read-shoots.js';
 
 /** Looks up profiles in the files of a call. A `Problem` names what is missing from them. */
 export interface Profiles {
@@ -56,7 +57,9 @@ export async function readProfiles(
 ): Promise<Profiles> {
   const paths = call.flags.cloudprofile;
   const fromFlag =
-    paths === undefined ? [] : requireObjectsOfKind(await readFiles(call, paths), ...profileKinds);
+    paths === undefined
+      ? []
+      : requireObjectsOfKind(await readShootsAndProfiles(call, paths), ...profileKinds);
   const all = [...fromFlag, ...otherObjects.filter(isWellFormedProfile)];
   const onlyProfile = findOnlyProfile(fromFlag, all);
   const catalog: Catalog = { call, fromFlag, all, onlyProfile, resolved: new Map() };

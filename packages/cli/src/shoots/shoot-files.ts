@@ -2,8 +2,8 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
 import type { Call } from '../command-line/command.js';
+import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind } from '../files/kinds.js';
-import type { FileObject } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { findObject, identityKey, identityOf, stringAt } from '../validation/identity.js';

@@ -7,7 +7,7 @@ import { getNode } from '../cluster/get-node.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { membersOf } from '../pools/find-pool.js';
+import { membersOf } from '../pools/find-node.js';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { classifyDrain, type DrainState } from './drain-state.js';

@@ -6,7 +6,7 @@ import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/co
 import type { Cluster } from '../cluster/cluster.js';
 import { readConductorLease } from '../cluster/pool-leases.js';
 import type { Call } from '../command-line/command.js';
-import { warnOfDroppedCalls, warnOfUnknownCalls } from '../conductor/calls.js';
+import { warnOfDroppedChecksAndHooks, warnOfUnknownChecksAndHooks } from '../conductor/calls.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 
@@ -24,14 +24,15 @@ export async function choosePolicy(
 ): Promise<PoolPolicy> {
   const lease = await readConductorLease(cluster, pool);
   const record = readConductorRecord(lease);
-  const isUnfinished = record.ok && record.value?.endedAt === undefined;
+  // This is also true if there is no record. There is then no stored policy to warn of or refuse.
+  const hasNoRecordedEnd = record.ok && record.value?.endedAt === undefined;
 
   if (call.flags.policy !== undefined) {
-    if (isUnfinished) warnOfDroppedCalls(call, record.value?.policy ?? {}, requested);
+    if (hasNoRecordedEnd) warnOfDroppedChecksAndHooks(call, record.value?.policy ?? {}, requested);
     return requested;
   }
 
-  if (isUnfinished && record.value?.policyError !== undefined) {
+  if (hasNoRecordedEnd && record.value?.policyError !== undefined) {
     throw new Problem('POLICY_INVALID', {
       where: `pool ${pool}`,
       detail: `the policy of the running rollout cannot be read: ${record.value.policyError}`,
@@ -48,7 +49,7 @@ export async function choosePolicy(
       `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`,
     );
   }
-  warnOfUnknownCalls(call, policy);
+  warnOfUnknownChecksAndHooks(call, policy);
   return policy;
 }
 

@@ -7,7 +7,7 @@ import {
   reviewNodeConfig,
 } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
-import type { FileObject } from '../files/read-objects.js';
+import type { FileObject } from '../files/file-object.js';
 import { writeLine } from '../output/sanitize.js';
 
 /** Returns the errors and warnings of a node config, each in the order of their lines. */

@@ -1,8 +1,9 @@
 // Reads the objects of `validate --old`, and pairs each new object with the one that it updates.
 import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
+import type { FileObject } from '../files/file-object.js';
 import { recognizeKind } from '../files/kinds.js';
-import { type FileObject, visitObjects } from '../files/read-objects.js';
+import { visitObjects } from '../files/visit-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { hasRules } from './check-object.js';

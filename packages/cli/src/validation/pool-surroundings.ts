@@ -1,8 +1,8 @@
 // Collects the pools, nodes and pods from the files of `validate`, because the check of an
 // InPlacePool looks at them too. It keeps as little as it can, since a file may be a large dump.
 import type { Node, Pod } from '@gardener-inplace/api';
+import type { FileObject } from '../files/file-object.js';
 import { recognizeKind } from '../files/kinds.js';
-import type { FileObject } from '../files/read-objects.js';
 import type { Commands } from '../output/advised-commands.js';
 import type { PoolCheck } from './in-place-pools.js';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { parseJson } from '../../src/files/json-text.js';
-import { readObjects } from '../../src/files/read-objects.js';
+import { readAllObjects } from '../../src/files/read-objects.js';
 import { runCommand, textInput } from '../run-command.js';
 
-const read = (text: string) => readObjects({ stdin: textInput(text) }, '-');
+const read = (text: string) => readAllObjects({ stdin: textInput(text) }, '-');
 
 describe('JSON files', () => {
   it('name the line of a field, or of the nearest one above it', async () => {

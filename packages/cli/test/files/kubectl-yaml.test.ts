@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { readObjects } from '../../src/files/read-objects.js';
+import { readAllObjects } from '../../src/files/read-objects.js';
 import { readPolicy } from '../../src/files/read-policy.js';
 import { runCommand, textInput } from '../run-command.js';
 
 const read = async (text: string): Promise<unknown> =>
-  (await readObjects({ stdin: textInput(text) }, '-'))[0].value;
+  (await readAllObjects({ stdin: textInput(text) }, '-'))[0].value;
 
 // What sigs.k8s.io/yaml 1.6.0 makes of the same text.
 describe('YAML is read as kubectl reads it', () => {

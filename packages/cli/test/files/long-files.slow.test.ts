@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { parse, stringify } from 'yaml';
-import { readObjects, visitObjects } from '../../src/files/read-objects.js';
+import { readAllObjects } from '../../src/files/read-objects.js';
+import { visitObjects } from '../../src/files/visit-objects.js';
 import { formatYaml } from '../../src/output/data.js';
 import { runCommand } from '../run-command.js';
 
@@ -22,7 +23,7 @@ async function* chunksOf(text: string | Buffer, size = 4099): AsyncGenerator<Uin
   const bytes = Buffer.from(text);
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
 }
-const read = (text: string | Buffer) => readObjects({ stdin: chunksOf(text) }, '-');
+const read = (text: string | Buffer) => readAllObjects({ stdin: chunksOf(text) }, '-');
 const errorOf = async (text: string): Promise<string> =>
   (await runCommand(['features', '-f', '-'], { stdin: chunksOf(text) })).stderr;
 const lineOf = (text: string, part: string): number =>
@@ -108,7 +109,7 @@ describe('a long file', () => {
 
   it('keeps its items if a later document has items too', async () => {
     const text = `kind: List\nitems: ${JSON.stringify(pods)}\n---\n${yaml(list)}`;
-    expect(await readObjects({ stdin: chunksOf(text, text.length * 2) }, '-')).toHaveLength(400);
+    expect(await readAllObjects({ stdin: chunksOf(text, text.length * 2) }, '-')).toHaveLength(400);
   });
 
   it.each([yaml, json])('yields its first object before its end is read (%#)', async (format) => {

@@ -1,9 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { readObjects } from '../../src/files/read-objects.js';
+import { readAllObjects } from '../../src/files/read-objects.js';
 import { runCommand, lines, textInput } from '../run-command.js';
 
 const read = async (text: string) =>
-  (await readObjects({ stdin: textInput(text) }, '-')).map(({ value, where }) => [where(), value]);
+  (await readAllObjects({ stdin: textInput(text) }, '-')).map(({ value, where }) => [
+    where(),
+    value,
+  ]);
 
 const problem = async (text: string) =>
   (await runCommand(['validate', '-f', '-'], { stdin: text })).stderr;
@@ -31,7 +34,7 @@ describe('objects of a file', () => {
   });
 
   it('name the line of a field, or of the nearest one above it', async () => {
-    const [object] = await readObjects(
+    const [object] = await readAllObjects(
       { stdin: textInput('a:\n  - b: 1\n    "x.y/z": 2\n  - b: 3\n') },
       '-',
     );
@@ -98,7 +101,7 @@ describe('objects of a file', () => {
       yield bytes.slice(0, 7);
       yield bytes.slice(7);
     }
-    expect((await readObjects({ stdin: torn() }, '-')).map(({ value }) => value)).toEqual([
+    expect((await readAllObjects({ stdin: torn() }, '-')).map(({ value }) => value)).toEqual([
       { kind: 'Ä' },
     ]);
   });

@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { readObjects } from '../../src/files/read-objects.js';
+import { readAllObjects } from '../../src/files/read-objects.js';
 import { runCommand } from '../run-command.js';
 
 const read = async (bytes: Uint8Array) =>
-  (await readObjects({ stdin: input(bytes) }, '-'))[0].value;
+  (await readAllObjects({ stdin: input(bytes) }, '-'))[0].value;
 async function* input(bytes: Uint8Array) {
   yield bytes;
 }
@@ -59,7 +59,7 @@ describe('a folder', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it('is read file by file, without the folders in it', async () => {
-    const objects = await readObjects({}, folder);
+    const objects = await readAllObjects({}, folder);
     expect(objects.map(({ value, where }) => [where(), value['kind']])).toEqual([
       [`${join(folder, 'a.yaml')}:1`, 'A'],
       [`${join(folder, 'b.yml')}:1`, 'B'],
