@@ -12,10 +12,15 @@ import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { controlAccess, inPlacePoolAccess, ownNamespaceAccess, targetAccess } from './access.js';
 import { callSecretAccess } from './calls/policy.js';
 
+/** The clients and settings that decide which permissions the controller needs. */
 export interface AccessCheck {
+  /** The cluster that holds the Machines and the controller's Lease. */
   readonly control: Pick<KubeClient, 'create'>;
+  /** The cluster that holds the Nodes and Pods. It may be the same as `control`. */
   readonly target: Pick<KubeClient, 'create'>;
+  /** The namespace of the Machines, or with `inPlacePools` the controller's own namespace. */
   readonly namespace: string;
+  /** Whether the controller rolls out InPlacePools instead of MachineDeployments. */
   readonly inPlacePools?: boolean | undefined;
   /** The controller must be able to read the Secrets that its checks and hooks name. */
   readonly policy?: PoolPolicy | undefined;
@@ -25,7 +30,7 @@ export interface AccessCheck {
   readonly clock?: Clock | undefined;
 }
 
-/** Rules that the controller needs in one place. */
+/** Rules that the controller needs in one namespace, or in a whole cluster. */
 interface Requirement {
   /** Names the cluster in the log, by what it holds. */
   readonly clusterOf: 'machines' | 'nodes';
@@ -41,7 +46,7 @@ const serverRestartMilliseconds = 120_000;
 /**
  * Checks the controller's permissions in both clusters. An unreachable server is not an error here.
  *
- * @throws AggregateError of a MissingAccessError for each place where rights are missing.
+ * @throws AggregateError with a MissingAccessError for each namespace or cluster that lacks rights.
  */
 export async function checkAccess(check: AccessCheck): Promise<void> {
   const { log, signal, clock } = check;

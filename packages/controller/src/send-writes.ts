@@ -19,13 +19,14 @@ export interface SendWritesOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The outcome of {@link sendWrites}. */
+/** The result of {@link sendWrites}. */
 export type SendWritesResult =
   | {
-      /** Whether the server accepted every write. If not, earlier writes may be stored. */
+      /** The server accepted every write. */
       readonly applied: true;
     }
   | {
+      /** The server refused a write. Other writes of the list may be stored. */
       readonly applied: false;
       /** Which write was refused and why, for a log. */
       readonly reason: string;
@@ -99,13 +100,13 @@ function checkArguments(writes: readonly Write[], options: SendWritesOptions): v
 }
 
 /** Returns the result for a refused eviction, or undefined if the eviction was accepted. */
-function describeRefusedEviction(result: EvictionOutcome): SendWritesResult | undefined {
-  const { outcome, detail, retryAfterSeconds } = interpretEvictionOutcome(result);
-  if (outcome === 'accepted') return undefined;
+function describeRefusedEviction(outcome: EvictionOutcome): SendWritesResult | undefined {
+  const response = interpretEvictionOutcome(outcome);
+  if (response.outcome === 'accepted') return undefined;
   return {
     applied: false,
-    reason: `eviction refused: ${detail}`,
+    reason: `eviction refused: ${response.detail}`,
     isConflict: false,
-    retryAfterSeconds,
+    retryAfterSeconds: response.retryAfterSeconds,
   };
 }

@@ -8,7 +8,8 @@ import { createVirtualTime } from '@gardener-inplace/simulation';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { type NodeRolloutOptions, runNodeRollout } from '../src/index.js';
-import { describeError, warnOnStandardError } from '../src/node-pools/warnings.js';
+import { describeErrorForLog } from '../src/node-pools/error-text.js';
+import { createStderrWarner } from '../src/node-pools/warnings.js';
 
 let cluster: TestCluster;
 let client: Awaited<ReturnType<typeof createKubeClient>>;
@@ -133,7 +134,7 @@ describe('warnings', () => {
 
   it('the same one is printed again only after five minutes', () => {
     let now = 0;
-    const warn = warnOnStandardError('metal', { monotonic: () => now });
+    const warn = createStderrWarner('metal', { monotonic: () => now });
     for (now of [0, 299_000, 300_000]) warn(`again`);
     expect(printed).toHaveLength(2);
   });
@@ -170,7 +171,7 @@ describe('warnings', () => {
     ['causes in a circle', circle, 'outer: inner'],
     ['an object that contains itself', selfish, 'an object that cannot be printed'],
   ])('describes %s', (_, thrown, text) => {
-    expect(describeError(thrown)).toBe(text);
+    expect(describeErrorForLog(thrown)).toBe(text);
   });
 });
 

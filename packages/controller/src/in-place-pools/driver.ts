@@ -32,7 +32,8 @@ import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { namespaceWarnings, workOf } from '../loop/pool-status.js';
 import { collectPoolWorkloads } from '../loop/workloads.js';
-import { createStatusWriter, interruptedStatus } from './status.js';
+import { interruptedStatus } from './interrupted-status.js';
+import { createStatusWriter } from './status-writer.js';
 
 /** The planner's input as this driver builds it, with plain nodes and pods and with a review. */
 interface CachedSnapshot extends InPlacePoolSnapshot {

@@ -1,5 +1,8 @@
 // The entry point of the controller for Gardener's MachineDeployments. It sets up the reconcile
 // loop, and makes sure that the loop never runs beside machine-controller-manager.
+//
+// machine-controller-manager is the "competing controller" here; exported names call it "rival".
+// The provider's "machine controller" is another program, which may run beside this one.
 import {
   type Clock,
   type EventRecorder,
@@ -92,6 +95,7 @@ const leaseReadAttemptsAtStart = 15;
  * Rolls out pools with the strategy `InPlaceUpdate` until the signal aborts. Resolves when all work
  * has stopped. A new process continues where this one left off.
  *
+ * @param signal abort it for a graceful stop, in which running reconciles finish.
  * @param cancelled abort it when leadership is lost, to cancel running reconciles at once.
  * @throws RivalControllerError if machine-controller-manager is running in the namespace; KubeError
  *   if its Leases cannot be read at startup, in 15 attempts; TypeError if a key of the policy is
@@ -123,9 +127,9 @@ export async function runPoolController(
   // A fixed policy can be refused before anything starts.
   if (typeof policy !== 'function') refuseInvalidPolicy(policy);
 
-  // The caller's signal stops the loop, and so does a competing controller.
-  const stopping = new AbortController();
-  const stop = (): void => stopping.abort();
+  // The caller's signal stops the loop gracefully, and so does a competing controller.
+  const gracefulStop = new AbortController();
+  const stop = (): void => gracefulStop.abort();
   signal.addEventListener('abort', stop, { once: true });
   if (signal.aborted) stop();
 
@@ -148,11 +152,11 @@ export async function runPoolController(
     onDecision: options.onDecision,
   });
 
-  await refuseCompetingController(guard, options, stopping.signal);
+  await refuseCompetingController(guard, options, gracefulStop.signal);
   void logWhenSynced(log, caches, namespace);
-  const competingLease = watchForCompetingController(guard, options, stopping);
+  const competingLease = watchForCompetingController(guard, options, gracefulStop);
   try {
-    await loop.run(driver, stopping.signal, cancelled);
+    await loop.run(driver, gracefulStop.signal, cancelled);
   } finally {
     stop();
     signal.removeEventListener('abort', stop);
@@ -232,9 +236,9 @@ async function pollWithRetries(
 async function watchForCompetingController(
   guard: CompetingControllerGuard,
   options: ControllerOptions,
-  stopping: AbortController,
+  gracefulStop: AbortController,
 ): Promise<string | undefined> {
-  const { signal } = stopping;
+  const { signal } = gracefulStop;
   while (!signal.aborted) {
     await waitForNextPoll(options, signal);
     if (signal.aborted) break;
@@ -242,7 +246,7 @@ async function watchForCompetingController(
     try {
       const lease = await guard.poll(signal);
       if (lease !== undefined) {
-        stopping.abort();
+        gracefulStop.abort();
         return lease;
       }
     } catch (error) {

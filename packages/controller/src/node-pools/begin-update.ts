@@ -18,10 +18,10 @@ import {
   type UpdateOrder,
   type UpdateStart,
 } from '@gardener-inplace/rollout/internal';
+import { describeErrorForNode } from './error-text.js';
 import type { NodeRequests } from './node-requests.js';
 import type { ReadPreviousCall } from './signs-of-life.js';
 import type { UpdateContext } from './update-context.js';
-import { summarizeError } from './warnings.js';
 
 const shortestPollMilliseconds = 2000;
 /** With many nodes, each is polled less often, so that there are at most ten polls a second. */
@@ -108,7 +108,7 @@ function failOrRethrow(start: NodeStart, node: Node, error: unknown): Promise<un
   start.state = next.start;
 
   if (next.step === 'retry') throw error;
-  return start.requests.fail(node, `the update cannot begin: ${summarizeError(error)}`);
+  return start.requests.fail(node, `the update cannot begin: ${describeErrorForNode(error)}`);
 }
 
 /** Reads the note of the previous call, and records an attempt if that call is over. */

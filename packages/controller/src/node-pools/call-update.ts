@@ -1,9 +1,9 @@
 // Calls the user's `update` for one node, and keeps the deadline of that call.
 import { orderView } from '@gardener-inplace/node-state/agent';
 import type { UpdateOrder } from '@gardener-inplace/rollout/internal';
+import { describeErrorForLog, describeErrorForNode } from './error-text.js';
 import type { NodeRequests } from './node-requests.js';
 import type { UpdateContext } from './update-context.js';
-import { describeError, summarizeError } from './warnings.js';
 
 /** The shortest time between two warnings about a call that ignores its signal. */
 const reminderMilliseconds = 60_000;
@@ -32,9 +32,9 @@ export async function callUpdate(
 
     const cause = deadline.signal.aborted ? new Error(timeoutMessage, { cause: error }) : error;
     onWarning(
-      `node/${requests.name}: the update to ${order.target} failed: ${describeError(cause)}`,
+      `node/${requests.name}: the update to ${order.target} failed: ${describeErrorForLog(cause)}`,
     );
-    return { failure: deadline.signal.aborted ? timeoutMessage : summarizeError(error) };
+    return { failure: deadline.signal.aborted ? timeoutMessage : describeErrorForNode(error) };
   } finally {
     await deadline.cancel();
   }

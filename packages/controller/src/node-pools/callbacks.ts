@@ -1,16 +1,30 @@
-// Guards the callbacks that a caller passes to `runNodeRollout`. An error of a callback outside the
-// loop would end the process, and its running updates with it. The guard ends the rollout instead.
+// Guards the callbacks that a caller passes to `runNodeRollout`. An error of a callback that no
+// code catches would end the process, and its running updates with it. The guard aborts a signal
+// instead, which ends the rollout and lets those updates finish.
+//
+// Every callback that returns no result needs `catchRejections`. That is enough within the
+// reconcile loop (`runNodePool`), which handles what a callback throws. A callback that is called
+// from elsewhere, such as from a running update, needs `catchThrows` around that as well.
 
 type Callback<A extends unknown[]> = (...args: A) => unknown;
 
 interface CallbackGuard {
   /** Aborts with the first error of a callback. */
   readonly signal: AbortSignal;
-  /** Wraps a callback that may be async. It is not awaited, but its rejection aborts the signal. */
-  withRejections<A extends unknown[]>(callback: Callback<A> | undefined): Callback<A> | undefined;
-  /** Wraps a callback for use outside the loop. An error that it throws aborts the signal. */
-  withoutThrowing<A extends unknown[]>(callback: Callback<A>): Callback<A>;
-  /** Notes that the rollout is over. Later errors are thrown. */
+  /**
+   * Wraps a callback that may be async. Its promise is not awaited, but a rejection aborts the
+   * signal. A synchronous error still reaches the code that calls the wrapper.
+   */
+  catchRejections<A extends unknown[]>(callback: Callback<A> | undefined): Callback<A> | undefined;
+  /**
+   * Wraps a callback so that a synchronous error aborts the signal too. It ignores a returned
+   * promise, so pass it a callback that `catchRejections` has wrapped already.
+   */
+  catchThrows<A extends unknown[]>(callback: Callback<A>): Callback<A>;
+  /**
+   * Turns the guard off when the rollout is over. After that, `catchThrows` rethrows an error, and
+   * `catchRejections` leaves it as an unhandled rejection.
+   */
   end(): void;
 }
 
@@ -26,13 +40,13 @@ export function createCallbackGuard(): CallbackGuard {
 
   return {
     signal: failed.signal,
-    withRejections(callback) {
+    catchRejections(callback) {
       if (!callback) return undefined;
       return (...args) => {
         void Promise.resolve(callback(...args)).catch(fail);
       };
     },
-    withoutThrowing(callback) {
+    catchThrows(callback) {
       return (...args) => {
         try {
           callback(...args);
@@ -51,7 +65,7 @@ export function createCallbackGuard(): CallbackGuard {
  * Wraps `isFinal` so that it throws if it is async. A promise is truthy, so the first plan would
  * otherwise count as final.
  */
-export function refusingPromises<PoolPlan>(
+export function requireSynchronousIsFinal<PoolPlan>(
   isFinal: (plan: PoolPlan) => unknown,
 ): (plan: PoolPlan) => boolean {
   return (plan) => {

@@ -4,7 +4,7 @@ import { type Node, resources } from '@gardener-inplace/api';
 import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
 import { buildFailurePatches } from '@gardener-inplace/rollout/internal';
 import { getIfExists } from '../loop/live-nodes.js';
-import { describeError } from './warnings.js';
+import { describeErrorForLog } from './error-text.js';
 
 const firstRetryMilliseconds = 20;
 const longestRetryMilliseconds = 2000;
@@ -54,7 +54,7 @@ export function createNodeRequests(
           if (shouldGiveUp(error)) return undefined;
 
           const isConflict = isKubeError(error) && error.code === 409;
-          if (!isConflict) onWarning(`node/${name}: ${describeError(error)}; retrying`);
+          if (!isConflict) onWarning(`node/${name}: ${describeErrorForLog(error)}; retrying`);
           const backoff = firstRetryMilliseconds * 2 ** round;
           await sleep(clock, Math.min(backoff, longestRetryMilliseconds));
         }

@@ -5,14 +5,15 @@ import { systemClock } from '@gardener-inplace/kube-runtime';
 import type { NodesPlan, NodesSnapshot } from '@gardener-inplace/rollout';
 import { type AnnotationChanges, choosePlanWarnings } from '@gardener-inplace/rollout/internal';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
-import { createCallbackGuard, refusingPromises } from './callbacks.js';
+import { createCallbackGuard, requireSynchronousIsFinal } from './callbacks.js';
 import { createCompetingTargets } from './competing-targets.js';
+import { describeErrorForLog } from './error-text.js';
 import { createLabelledPool } from './labelled-pool.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
 import { runNodePool } from './run.js';
 import type { Update } from './update-context.js';
 import { startUpdates } from './updates.js';
-import { describeError, warnOnStandardError } from './warnings.js';
+import { createStderrWarner } from './warnings.js';
 
 const resignMilliseconds = 5000;
 
@@ -52,14 +53,14 @@ export async function runNodeRollout(
 
   const guard = createCallbackGuard();
   const callbacks = {
-    onWatching: guard.withRejections(options.onWatching),
-    onAnswer: guard.withRejections(options.onAnswer),
-    onApplied: guard.withRejections(options.onApplied?.bind(options)),
-    onWarning: guard.withRejections(options.onWarning) ?? warnOnStandardError(lease.name, clock),
-    isFinal: options.isFinal && refusingPromises(options.isFinal),
+    onWatching: guard.catchRejections(options.onWatching),
+    onAnswer: guard.catchRejections(options.onAnswer),
+    onApplied: guard.catchRejections(options.onApplied?.bind(options)),
+    onWarning: guard.catchRejections(options.onWarning) ?? createStderrWarner(lease.name, clock),
+    isFinal: options.isFinal && requireSynchronousIsFinal(options.isFinal),
   };
   const { onWarning } = callbacks;
-  const warnOutsideLoop = guard.withoutThrowing(onWarning);
+  const warnOutsideLoop = guard.catchThrows(onWarning);
 
   const policy = resolvePolicy(options.policy ?? {});
   const timeoutMilliseconds = policy.updateTimeoutMilliseconds;
@@ -108,7 +109,7 @@ export async function runNodeRollout(
   } catch (error) {
     if (updates?.isBusy()) {
       warnOutsideLoop(
-        `the rollout ends once its running updates have finished: ${describeError(error)}`,
+        `the rollout ends once its running updates have finished: ${describeErrorForLog(error)}`,
       );
     }
     throw error;

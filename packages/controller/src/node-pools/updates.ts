@@ -11,10 +11,10 @@ import {
 import { isRetriable } from '../loop/outage.js';
 import { beginUpdate } from './begin-update.js';
 import { callUpdate } from './call-update.js';
+import { describeErrorForLog } from './error-text.js';
 import { createNodeRequests, type NodeRequests } from './node-requests.js';
 import { createSignsOfLife } from './signs-of-life.js';
 import type { UpdateContext, UpdateOptions } from './update-context.js';
-import { describeError } from './warnings.js';
 
 /** Once the program is stopping, a result is retried this often, which takes about ten seconds. */
 const retriesWhileStopping = 10;
@@ -38,7 +38,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal): Updates
   /** Aborts when the last update has ended, so that the notes are no longer renewed. */
   const closed = new AbortController();
   const renewing = signsOfLife.renew(closed.signal, (error) =>
-    onWarning(`cannot show that updates are running: ${describeError(error)}; retrying`),
+    onWarning(`cannot show that updates are running: ${describeErrorForLog(error)}; retrying`),
   );
 
   /** At most one task runs for each node, by name. */
