@@ -18,12 +18,30 @@ export interface SystemctlOptions {
   /** Directory with the node's files. A replacement for systemctl gets it as `INPLACE_ROOT`. */
   readonly root?: string;
   /**
-   * Time limit of one call of the program. It does not limit a job that systemd is working on.
-   * Default: 90 seconds.
+   * Time after which one call of the program is killed. If the call was waiting for a job, systemd
+   * goes on with that job. Default: 90 seconds.
    */
   readonly deadlineMilliseconds?: number;
   /** Ends the wait for a job. systemd finishes the job anyway. */
   readonly signal?: AbortSignal;
+}
+
+/** The program, with its options applied. */
+interface Systemctl {
+  /** Resolves to the output. `callSignal` kills the call, and defaults to `signal`. */
+  readonly run: (args: readonly string[], callSignal?: AbortSignal) => Promise<string>;
+  readonly deadlineMilliseconds: number;
+  /** Aborts when the caller cancels all calls. */
+  readonly signal: AbortSignal;
+}
+
+/** Polls a unit while systemctl waits for its job. */
+interface SlowJobPoller {
+  /** Kills the waiting systemctl when the job turns out to be slow, or the caller cancels. */
+  readonly callSignal: AbortSignal;
+  /** Returns the state that showed the job to be slow, if there has been one. */
+  readonly busyState: () => UnitState | undefined;
+  readonly stop: () => void;
 }
 
 /** The time after which a job counts as slow. */
@@ -40,76 +58,126 @@ export function createSystemctl({
   deadlineMilliseconds = 90_000,
   signal = new AbortController().signal,
 }: SystemctlOptions = {}): ServiceManager {
-  const runSystemctl = (args: readonly string[], callSignal = signal): Promise<string> =>
-    execute(program, args, {
-      deadlineMilliseconds,
-      environment: { INPLACE_ROOT: root },
-      signal: callSignal,
-    });
-
-  const states = async (units: readonly string[]): Promise<readonly UnitState[] | undefined> =>
-    units.length === 0
-      ? []
-      : unitStatesFrom(
-          units,
-          await runSystemctl(['show', `--property=${stateProperties.join(',')}`, '--', ...units]),
-        );
-
-  const readStateIfBusy = async (unit: string): Promise<UnitState | undefined> =>
-    (await states([unit]).catch(() => undefined))?.find(isBusy);
-  const toUnitError = (unit: string, error: unknown): unknown =>
-    signal.aborted ? signal.reason : unitProblem('UNIT_FAILED', unit, messageOf(error));
-
-  const setEnablement = async (verb: 'enable' | 'disable', unit: string): Promise<void> => {
-    await runSystemctl([verb, '--', unit]).catch((error: unknown) => {
-      throw toUnitError(unit, error);
-    });
+  const systemctl: Systemctl = {
+    run: (args, callSignal = signal) =>
+      execute(program, args, {
+        deadlineMilliseconds,
+        environment: { INPLACE_ROOT: root },
+        signal: callSignal,
+      }),
+    deadlineMilliseconds,
+    signal,
   };
 
-  /**
-   * Runs a job and waits for it. Rejects with `UnitBusy` if systemd is still working on the job
-   * when it counts as slow, or when systemctl loses track of it.
-   */
-  const runJob = async (verb: 'stop' | 'restart', unit: string): Promise<void> => {
-    const waiting = linkedSignal(signal);
-    let busy: UnitState | undefined;
-    const endIfSlow = async (): Promise<void> => {
-      while (busy === undefined) {
-        await sleep(Math.min(slowAfterMilliseconds, deadlineMilliseconds / 2), undefined, {
-          signal: waiting.signal,
-        });
-        busy = await readStateIfBusy(unit);
-      }
-      waiting.end();
-    };
-    endIfSlow().catch(() => undefined);
-
-    try {
-      await runSystemctl([verb, '--', unit], waiting.signal);
-    } catch (error) {
-      let state = waiting.signal.aborted ? busy : undefined;
-      if (lostJobMessage.test(messageOf(error))) state = await readStateIfBusy(unit);
-      if (state === undefined || signal.aborted) throw toUnitError(unit, error);
-      throw new UnitBusy(state, verb);
-    } finally {
-      waiting.end();
-    }
-  };
   return {
     daemonReload: async () => {
-      await runSystemctl(['daemon-reload']);
+      await systemctl.run(['daemon-reload']);
     },
-    enable: (unit) => setEnablement('enable', unit),
-    disable: (unit) => setEnablement('disable', unit),
-    stop: (unit) => runJob('stop', unit),
-    restart: (unit) => runJob('restart', unit),
-    process: async (unit) => unitProcessFrom(await runSystemctl(['show', '--', unit])),
-    states,
+    enable: (unit) => setEnablement(systemctl, 'enable', unit),
+    disable: (unit) => setEnablement(systemctl, 'disable', unit),
+    stop: (unit) => runJob(systemctl, 'stop', unit),
+    restart: (unit) => runJob(systemctl, 'restart', unit),
+    process: async (unit) => unitProcessFrom(await systemctl.run(['show', '--', unit])),
+    states: (units) => readStates(systemctl, units),
   };
 }
 
+async function setEnablement(
+  systemctl: Systemctl,
+  verb: 'enable' | 'disable',
+  unit: string,
+): Promise<void> {
+  try {
+    await systemctl.run([verb, '--', unit]);
+  } catch (error) {
+    if (systemctl.signal.aborted) throw systemctl.signal.reason;
+    throw unitProblem('UNIT_FAILED', unit, messageOf(error));
+  }
+}
+
 /**
- * Matches the errors that do not end the job: systemctl was killed, or systemd was executed again,
- * as happens when its package is upgraded.
+ * Runs a job and waits for it. Rejects with `UnitBusy` if the wait ends while systemd is still
+ * working on the job, with the signal's reason if the caller cancels, and otherwise with
+ * `UNIT_FAILED` if systemctl fails.
  */
-const lostJobMessage = /: (?:timed out|exit SIG)|Failed to wait for response/u;
+async function runJob(systemctl: Systemctl, verb: 'stop' | 'restart', unit: string): Promise<void> {
+  const poller = startSlowJobPoller(systemctl, unit);
+  try {
+    await systemctl.run([verb, '--', unit], poller.callSignal);
+  } catch (error) {
+    const busyState = await findUnfinishedJob(systemctl, unit, error, poller);
+
+    if (systemctl.signal.aborted) throw systemctl.signal.reason;
+    if (busyState !== undefined) throw new UnitBusy(busyState, verb);
+    throw unitProblem('UNIT_FAILED', unit, messageOf(error));
+  } finally {
+    poller.stop();
+  }
+}
+
+/** Returns the unit's state if its job goes on although systemctl has ended with this error. */
+async function findUnfinishedJob(
+  systemctl: Systemctl,
+  unit: string,
+  error: unknown,
+  poller: SlowJobPoller,
+): Promise<UnitState | undefined> {
+  // If systemctl has lost the job, only systemd knows whether the job is still running.
+  if (hasLostJob(messageOf(error))) return readStateIfBusy(systemctl, unit);
+
+  // If the job is slow, the poller has killed systemctl and kept the state that it saw.
+  return poller.busyState();
+}
+
+/** Whether the error says that systemctl stopped waiting, and not how the job ended. */
+function hasLostJob(message: string): boolean {
+  // `execute` writes this when systemctl was killed, at its deadline or by a signal from outside.
+  const wasKilled = /: (?:timed out|exit SIG)/u.test(message);
+  // systemctl prints this when systemd is executed again, as in an upgrade of its package.
+  const wasDisconnected = message.includes('Failed to wait for response');
+  return wasKilled || wasDisconnected;
+}
+
+/** Starts to poll the unit, and aborts `callSignal` at the first poll that finds it busy. */
+function startSlowJobPoller(systemctl: Systemctl, unit: string): SlowJobPoller {
+  // The call's signal follows that of the polling, so `stop` releases both.
+  const polling = linkedSignal(systemctl.signal);
+  const call = linkedSignal(polling.signal);
+  // With a short deadline, the first poll must still come before the deadline kills systemctl.
+  const interval = Math.min(slowAfterMilliseconds, systemctl.deadlineMilliseconds / 2);
+  let busyState: UnitState | undefined;
+
+  async function killCallOnceBusy(): Promise<void> {
+    while (busyState === undefined) {
+      await sleep(interval, undefined, { signal: polling.signal });
+      busyState = await readStateIfBusy(systemctl, unit);
+    }
+    call.end();
+  }
+
+  killCallOnceBusy().catch(() => {
+    // Only `sleep` rejects, which is how the loop ends when the polling is stopped or canceled.
+  });
+  return { callSignal: call.signal, busyState: () => busyState, stop: polling.end };
+}
+
+async function readStateIfBusy(systemctl: Systemctl, unit: string): Promise<UnitState | undefined> {
+  try {
+    const states = await readStates(systemctl, [unit]);
+    return states?.find(isBusy);
+  } catch {
+    // A failed query says nothing about the job, so it must not replace the job's own result.
+    return undefined;
+  }
+}
+
+async function readStates(
+  systemctl: Systemctl,
+  units: readonly string[],
+): Promise<readonly UnitState[] | undefined> {
+  if (units.length === 0) return [];
+
+  const properties = `--property=${stateProperties.join(',')}`;
+  const output = await systemctl.run(['show', properties, '--', ...units]);
+  return unitStatesFrom(units, output);
+}
