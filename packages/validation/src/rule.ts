@@ -219,7 +219,7 @@ function toFieldError<Context>(
  * ```ts
  * runRules([noMinorVersionSkip], shootUpdate(old, shoot, {}));
  * ```
- * @param strict also run the rules that are stricter than upstream
+ * @param strict also run the rules that are stricter than upstream. Default true.
  */
 export function runRules<Context>(
   rules: readonly Runnable<Context>[],

@@ -21,7 +21,7 @@ import type { JudgeShootOptions } from '../verdict/request.js';
 import {
   createNewShootJudge,
   createUpdateJudge,
-  judgeDraftUpdate,
+  prepareDraftUpdate,
   type ChoiceOptions,
   type Judge,
   type VersionField,
@@ -198,7 +198,7 @@ function createListContext(
     findImage: catalog.find,
     kubernetes: catalog.kubernetes,
   };
-  const draftUpdate = judgeDraftUpdate(stored, draft, offers, options);
+  const draftUpdate = prepareDraftUpdate(stored, draft, offers, options);
   return { ...common, createJudge: (field) => createUpdateJudge(draftUpdate, field) };
 }
 

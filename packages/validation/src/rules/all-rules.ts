@@ -35,22 +35,22 @@ const listRules = (): readonly Omit<Rule<never>, 'check'>[] =>
   ].flat();
 
 const describeRules = (): readonly RuleDescription[] => {
+  const rules: readonly RuleDescription[] = [...listRules(), ...pathRules];
+
   // A rule can be in several lists, and is described once.
   const byId = new Map<string, RuleDescription>(
-    [...listRules(), ...(pathRules as readonly RuleDescription[])].map(
-      ({ id, sentence, condition, exceptions, source, since, strict }) => [
+    rules.map(({ id, sentence, condition, exceptions, source, since, strict }) => [
+      id,
+      {
         id,
-        {
-          id,
-          sentence,
-          condition,
-          source,
-          ...(exceptions === undefined ? {} : { exceptions }),
-          ...(since === undefined ? {} : { since }),
-          ...(strict === undefined ? {} : { strict }),
-        },
-      ],
-    ),
+        sentence,
+        condition,
+        source,
+        ...(exceptions === undefined ? {} : { exceptions }),
+        ...(since === undefined ? {} : { since }),
+        ...(strict === undefined ? {} : { strict }),
+      },
+    ]),
   );
   return [...byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 };
@@ -62,6 +62,8 @@ export const ruleDescriptions: readonly RuleDescription[] = describeRules();
  * Every message of this package, keyed by `ID`, or by `ID/problem` where a rule has several.
  * `{name}` is a parameter. To reword or translate an error, look up its `rule` and `params.problem`
  * in a table like this one.
+ *
+ * The `PATH` rules are not included. They have no templates, because their checks write the text.
  */
 export const messages: Readonly<Record<string, string>> = Object.fromEntries(
   listRules().flatMap((rule) => Object.entries(rule.messages ?? {})),

@@ -1,5 +1,20 @@
 // Recognizes the formats of strings in the Kubernetes API, such as DNS labels and image names. The
 // length limits come before the patterns, so that no pattern has to validate a huge string.
+//
+// UTF-8 and base64 are handled by hand. `TextEncoder` and `atob` belong to browsers and Node.js,
+// and this package is compiled against the ECMAScript library alone.
+
+/** Linux allows a path 4096 bytes, of which `/proc/sys/` takes ten. */
+const maximumSysctlKeyLength = 4086;
+
+/** Keeps huge strings from the patterns. It leaves ample room for a registry and a repository. */
+const maximumImageNameLength = 1000;
+
+/**
+ * A certificate declares its length in at most two bytes, so its base64 has under 90,000 digits.
+ * The remainder is room for white space.
+ */
+const maximumPemBlockLength = 200_000;
 
 /** A DNS label of RFC 1123: `cpu-worker`. */
 const isDnsLabel = (text: string): boolean =>
@@ -43,7 +58,7 @@ export function byteLength(text: string): number {
  * name below /proc/sys.
  */
 export function isSysctlKey(text: string): boolean {
-  if (text.length > 4086) return false;
+  if (text.length > maximumSysctlKeyLength) return false;
   const parts = text.split('.');
   return parts.every((part, index) => {
     const pattern = index < parts.length - 1 ? sysctlDirectory : sysctlFile;
@@ -61,7 +76,7 @@ const repository = /^[a-z\d]+(?:(?:[./]|__?|-+)[a-z\d]+)*$/;
 
 /** A container image without tag or digest: `registry.example.com:5000/team/app`. */
 export function isImageName(text: string): boolean {
-  if (text.length > 1000) return false;
+  if (text.length > maximumImageNameLength) return false;
   const path = text.replace(registry, '');
   return path.length <= 255 && repository.test(path);
 }
@@ -81,8 +96,9 @@ export function isPemCertificate(text: string): boolean {
 
 /** Returns the base64 of the first PEM block, or an empty string if that is not a certificate. */
 function readCertificateBody(text: string): string {
-  // The length of a certificate is read from two bytes, so a longer block can't match.
-  const block = text.slice(text.search(/^-----BEGIN /m)).slice(0, 200_000);
+  // Without a block, `search` returns -1. That leaves only the last character, which cannot match.
+  const blockStart = text.search(/^-----BEGIN /m);
+  const block = text.slice(blockStart).slice(0, maximumPemBlockLength);
   const match = /^-----BEGIN CERTIFICATE-----[ \t\r]*\n([^-]*)\n-----END CERTIFICATE-----/.exec(
     block,
   );
