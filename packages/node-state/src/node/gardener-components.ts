@@ -1,5 +1,8 @@
 // Recognizes what Gardener's own components are doing to a node. They write no claim and record no
 // owner for a cordon, so this has to be inferred from their labels, annotations and condition.
+//
+// "The condition" is the Node's `InPlaceUpdate` condition, and `reason` is its reason. It stays on
+// the node after an update, so a reason can be left over from the previous one.
 import { marks, type Node } from '@gardener-inplace/api';
 import type { NodeMarks } from './marks.js';
 
@@ -25,7 +28,8 @@ export function isDrainedByMachineController(nodeMarks: NodeMarks): boolean {
   const { candidate, selected, reason, results } = nodeMarks;
   if (!candidate || !selected) return false;
 
-  // Without a result label, this reason is left over from the previous update.
+  // With a result label, the update has just succeeded and needs no further drain. Without one,
+  // this reason is left over from the previous update, and the new update starts with a drain.
   if (reason === 'UpdateSuccessful') return results.length === 0;
   return reason === undefined || reason === 'CandidateForUpdate';
 }
@@ -49,8 +53,12 @@ function showsUpdateInProgress({ reason, selected, results }: NodeMarks): boolea
     case 'CandidateForUpdate':
       return false;
     case 'UpdateSuccessful':
+      // The cleanup removes the result label. Until then the node is no longer being drained, but
+      // still has the cordon. So this check is the opposite of `isDrainedByMachineController`.
       return results.length > 0;
     case 'UpdateFailed':
+      // A failed node stays selected, even if a user removes the result label to retry. On a node
+      // that is not selected, this reason is left over from an earlier update.
       return selected;
     default:
       return true;
