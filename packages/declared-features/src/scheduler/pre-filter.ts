@@ -17,8 +17,9 @@ export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
 /**
  * Computes, once per pod, the features that its node must declare. Never narrows the list of nodes.
  *
- * Only in 1.37 does the plugin skip a pod whose resize is deferred. From 1.38 on, kube-scheduler
- * does not call it for such a pod.
+ * The plugin skips a pod whose resize is deferred only in 1.37, and only with the feature gate
+ * `InPlacePodVerticalScalingSchedulerPreemption`. From 1.38 on, kube-scheduler does not call it for
+ * such a pod.
  *
  * ```ts
  * preFilter(pod, { version: '1.36.2' });
@@ -31,10 +32,12 @@ export function preFilter(pod: Input<Pod>, scheduler: Scheduler): PreFilterResul
   if (kindError !== undefined) return { status: 'Error', detail: kindError };
 
   const resolved = resolveScheduler(scheduler);
+  if (!resolved.isEnabled) return skip;
+
   const skipsDeferredResizes =
     resolved.release === '1.37' &&
     scheduler.featureGates?.['InPlacePodVerticalScalingSchedulerPreemption'] === true;
-  if ((skipsDeferredResizes && isResizeDeferred(pod)) || !resolved.isEnabled) return skip;
+  if (skipsDeferredResizes && isResizeDeferred(pod)) return skip;
 
   const required = requiredByPlugin(pod, resolved);
   if (!required.ok) return { status: 'Error', detail: required.error.detail };
