@@ -11,7 +11,7 @@ const programBytes = 24 * mebibyte;
 /** V8's young generation has up to 48 MiB on Node.js 20, and up to 192 MiB on Node.js 24. */
 const youngGenerationBytes = 48 * mebibyte;
 
-/** A text with fewer characters is parsed without a check. */
+/** Input with fewer characters is parsed without a check. */
 const minCheckedLength = 100_000;
 const parserBytesPerCharacter = 4;
 const parserBytesPerValue = 250;

@@ -121,7 +121,7 @@ export async function keepWatching<T extends KubeObject>(
     failures += 1;
     watch.onObject(undefined);
 
-    // A single failure is normal, so the agent is told to read the object only after the second.
+    // A single failure is normal, so only the second one makes the agent read the object.
     // After a refusal or a 401 it reads at once, because a read is how the agent learns that its
     // certificate is no longer accepted.
     const isRefused = isRefusal(error);
