@@ -76,6 +76,30 @@ describe.each([
   });
 });
 
+it('waits no longer for a reboot if the journal has times from another monotonic clock', async () => {
+  const memory = await settledNode(config(), { command: () => ({ exitCode: 0, output: '' }) });
+  const begin = memory.now();
+  memory.setSecret(secretOf(config({ os: '1.1.0' })));
+  makeReady(memory);
+
+  // The first process is stopped while it waits for the reboot. Its clock is an hour ahead.
+  const stop = new AbortController();
+  const clock: MemoryNode['ports']['clock'] = {
+    ...memory.ports.clock,
+    monotonic: () => memory.now() + hour,
+    async sleep(...args) {
+      await memory.ports.clock.sleep(...args);
+      if (memory.now() - begin >= 20_000) stop.abort(new Error('restart'));
+    },
+  };
+  await runUntilIdle({ ...memory, ports: { ...memory.ports, clock } }, { signal: stop.signal });
+  expect(labelsOf(memory)).not.toHaveProperty([marks.updateResult]);
+
+  await runUntilIdle(memory);
+  expect(annotationsOf(memory)[marks.updateFailedReason]).toContain('OS_NOT_REBOOTED');
+  expect(memory.now() - begin).toBeLessThan(90_000);
+});
+
 describe('the age of an OS update', () => {
   const facts = {
     bootID: 'boot-1',

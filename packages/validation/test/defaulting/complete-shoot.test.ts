@@ -187,6 +187,15 @@ describe('settings', () => {
     );
   });
 
+  it('reserve fixed amounts if the stored Shoot has no pool to show what its garden does', () => {
+    const { shoot: completed } = complete({}, live({ pools: [] }), profile);
+    expect(completed.spec.kubernetes.kubelet?.kubeReserved).toEqual({
+      cpu: '80m',
+      memory: '1Gi',
+      pid: '20k',
+    });
+  });
+
   it('of the wrong type stay for the rules to report', () => {
     expect(
       complete({ kubernetes: { version: 1.3, kubelet: 'x' } }, undefined, profile).shoot.spec

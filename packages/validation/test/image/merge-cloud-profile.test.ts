@@ -33,6 +33,12 @@ describe('a version in both profiles', () => {
       { lifecycle: [supported, { classification: 'expired', startTime: march }] },
     ],
     [
+      'loses an earlier end of its life cycle to a new date',
+      { lifecycle: [supported, { classification: 'expired', startTime: march }] },
+      { expirationDate: june },
+      { lifecycle: [supported, { classification: 'expired', startTime: june }] },
+    ],
+    [
       "is the project's if the project defines it",
       { expirationDate: march },
       { architectures: ['arm64'] },

@@ -82,6 +82,15 @@ describe('a path for a Shoot', () => {
     ]);
   });
 
+  it('reports a missing image as a whole, and invents no empty one', () => {
+    // The server fills in no image for the unmanaged machines of a self-hosted Shoot.
+    const unmanaged = { ...old, controlPlane: {}, machine: { type: 'amd64' } };
+    const { reasons } = plan(shootOf('1.34.2', [unmanaged]), { kubernetes: '1.35' });
+    expect(reasons.find(({ rule }) => rule === 'V-SHOOT-35')?.field).toBe(
+      'spec.provider.workers[0].machine.image',
+    );
+  });
+
   it('says which version it assumes for a manifest', () => {
     expect(plan(shootOf('1.34', [newer]), os('3')).warnings).toEqual([
       expect.stringContaining('assumed to run 1.34.2'),
