@@ -16,7 +16,7 @@ export interface NodeUpdate {
 }
 
 /** An update that does not fit into the order. @internal */
-export interface UnsafeUpdate {
+interface UnsafeUpdate {
   readonly node: NodePlan;
   /** The classes that would have no node after this update. */
   readonly strandedClasses: readonly number[];
