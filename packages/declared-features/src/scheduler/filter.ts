@@ -68,9 +68,9 @@ export function filter(
 }
 
 /**
- * Returns the nodes that pass PreFilter and Filter: all if the plugin is off or nothing is
- * required. If inference fails, it calls `console.warn` and returns none. For repeated queries, use
- * `createNodeFeatureIndex`.
+ * Returns the nodes that pass PreFilter and Filter. All nodes pass if nothing is required, or if
+ * the plugin is off, as it is by default before Kubernetes 1.36. If inference fails, it calls
+ * `console.warn` and returns none. For repeated queries, use `createNodeFeatureIndex`.
  *
  * ```ts
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);
