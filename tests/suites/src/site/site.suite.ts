@@ -70,7 +70,10 @@ async function lookUpFunction({ page, open }: Reader): Promise<void> {
   await open('reference/apis.html');
   await page.locator('#gardener-inplacevalidation ~ p a').first().click();
   const firstGroup = page.locator('.tsd-member-group').first();
-  expect(await firstGroup.innerText()).toMatch(/^\s*Judge a Shoot\s+judgeShoot\s/);
+  expect({
+    heading: await firstGroup.locator('h2').textContent(),
+    firstExport: await firstGroup.locator('.tsd-member-summary-name > a').first().textContent(),
+  }).toEqual({ heading: 'Judge a Shoot', firstExport: 'judgeShoot' });
   await page.locator('.tsd-comment').getByRole('link', { name: 'judgeShoot' }).first().click();
   await page.getByRole('heading', { name: 'Function judgeShoot' }).waitFor();
   expect(await page.locator('.col-content').innerText()).toContain(
