@@ -1,3 +1,5 @@
+// Reads the nodes, pods, PodDisruptionBudgets and volumes that a caller passes in. They may come
+// from saved files, so they can be malformed, listed twice, or lack a status.
 import {
   type Input,
   type Node,
@@ -23,8 +25,12 @@ export interface NodeObjects {
 }
 
 /**
- * Checks a caller's objects. Malformed fields count as absent, and nodes without a name are left
- * out.
+ * Checks a caller's objects, and sorts the nodes and budgets by name. Malformed fields count as
+ * absent, nodes without a name are left out, and a budget that has no current status gets an
+ * estimated one.
+ *
+ * @param caller the public function that error messages name
+ * @throws TypeError if `nodes` is missing, or if one of the lists is not an array
  */
 export function readNodeObjects(
   caller: string,
@@ -32,37 +38,41 @@ export function readNodeObjects(
 ): Required<NodeObjects> {
   requireOptions(caller, objects, ['nodes']);
   const { nodes, pods = [], budgets = [], volumes = [] } = objects;
-  for (const [name, list] of Object.entries({ nodes, pods, budgets, volumes })) {
+  requireArrays(caller, { nodes, pods, budgets, volumes });
+
+  const distinctPods = withoutDuplicates(pods.map(readablePod));
+  const namedNodes = nodes.map(readableNode).filter(({ metadata }) => metadata?.name);
+  const distinctBudgets = withoutDuplicates(budgets.map(readableBudget));
+  return {
+    nodes: inOrder(withoutDuplicates(namedNodes)),
+    pods: distinctPods,
+    budgets: inOrder(distinctBudgets).map((budget) => withStatus(budget, distinctPods)),
+    volumes: readVolumes(volumes),
+  };
+}
+
+function requireArrays(caller: string, lists: Readonly<Record<string, unknown>>): void {
+  for (const [name, list] of Object.entries(lists)) {
     if (!Array.isArray(list)) {
       throw new TypeError(
         `${caller}: "${name}" must be an array. For a Kubernetes list, pass its items.`,
       );
     }
   }
-  const allPods = distinctObjects(pods.map(readablePod));
-  return {
-    nodes: inOrder(
-      distinctObjects(nodes.map(readableNode).filter(({ metadata }) => metadata?.name)),
-    ),
-    pods: allPods,
-    budgets: inOrder(distinctObjects(budgets.map(readableBudget))).map((budget) =>
-      withStatus(budget, allPods),
-    ),
-    volumes: readVolumes(volumes),
-  };
 }
 
 /**
- * Overlapping dumps list an object twice, which would make one replica look like two. The later
- * copy wins.
+ * Keeps only the last copy of each object. Overlapping dumps of a cluster list an object twice,
+ * which would make one replica look like two.
  */
-const distinctObjects = <T extends Node | Pod | PodDisruptionBudget>(
+function withoutDuplicates<T extends Node | Pod | PodDisruptionBudget>(
   objects: readonly T[],
-): readonly T[] => [
-  ...new Map(
-    objects.map((object, index) => [
-      `${object.metadata?.namespace ?? ''}/${object.metadata?.name ?? `/${index}`}`,
-      object,
-    ]),
-  ).values(),
-];
+): readonly T[] {
+  const objectsByKey = new Map<string, T>();
+  for (const [position, object] of objects.entries()) {
+    // Objects without a name must stay apart, so each gets a name that no real object can have.
+    const name = object.metadata?.name ?? `/${position}`;
+    objectsByKey.set(`${object.metadata?.namespace ?? ''}/${name}`, object);
+  }
+  return [...objectsByKey.values()];
+}

@@ -1,5 +1,5 @@
-// Which nodes could take a pod. Free capacity and the rules between pods are left to `room/`, so
-// only a "no" is certain.
+// Finds the nodes that could take a pod, by its node selector, node affinity and tolerations. Free
+// capacity and the rules between pods are left to `room/`, so only a "no" is certain.
 import {
   type Condition,
   type LabelSelector,
@@ -15,18 +15,21 @@ import { findCondition, lazy, nameOf } from '../objects/helpers.js';
 import { replacementSelector } from './kueue.js';
 import { cordonTaint, tolerates } from './pods.js';
 
-type Requirements = NonNullable<LabelSelector['matchExpressions']>;
+type Requirement = NonNullable<LabelSelector['matchExpressions']>[number];
 
+/** Kubernetes' `NodeSelectorTerm`. A node must meet all its requirements. */
 export interface NodeSelectorTerm {
-  readonly matchExpressions?: Requirements;
-  readonly matchFields?: Requirements;
+  readonly matchExpressions?: readonly Requirement[];
+  readonly matchFields?: readonly Requirement[];
 }
 
+/** Kubernetes' `NodeSelector`. A node must match at least one of its terms. */
 export interface NodeSelector {
   readonly nodeSelectorTerms?: readonly NodeSelectorTerm[];
 }
 
-interface WithAffinity {
+/** The node affinity in a pod's spec, which the type `Pod` does not declare. */
+interface SpecWithAffinity {
   readonly affinity?: {
     readonly nodeAffinity?: {
       readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
@@ -34,79 +37,105 @@ interface WithAffinity {
   };
 }
 
-export const requiredAffinity = ({ spec }: Pod): NodeSelector | undefined =>
-  (spec as WithAffinity | undefined)?.affinity?.nodeAffinity
-    ?.requiredDuringSchedulingIgnoredDuringExecution;
+/** Returns a function that names the nodes which could take a pod. It reads them on first use. */
+export function indexHosts(listNodes: () => readonly Node[]): (pod: Pod) => readonly string[] {
+  const hosts = lazy(() => listNodes().map((node) => ({ node, taints: permanentTaints(node) })));
+  const findHostNames = (pod: Pod): readonly string[] =>
+    hosts()
+      .filter(({ node, taints }) => isSelectedBy(pod, node) && toleratesAll(pod, taints))
+      .map(({ node }) => nameOf(node));
 
-function meets(
-  requirement: Requirements[number],
-  labels: Readonly<Record<string, string>> = {},
-): boolean {
-  const operator: string = requirement.operator;
-  const excess: number = Number(labels[requirement.key]) - Number(requirement.values?.[0]);
-  if (operator === 'Gt') return excess > 0;
-  if (operator === 'Lt') return excess < 0;
-  return matches({ matchExpressions: [requirement] }, labels);
+  // The replicas of a workload have the same constraints, so they share one search.
+  const hostNamesByConstraints = new Map<string, readonly string[]>();
+  return (pod) => {
+    const constraints = JSON.stringify([nodeSelectionKey(pod), pod.spec?.tolerations]);
+    const hostNames = hostNamesByConstraints.get(constraints) ?? findHostNames(pod);
+    hostNamesByConstraints.set(constraints, hostNames);
+    return hostNames;
+  };
 }
 
-export const termSelectsNode = (
-  { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
-  node: Node,
-): boolean =>
-  matchExpressions.length + matchFields.length > 0 &&
-  matchExpressions.every((each) => meets(each, node.metadata?.labels)) &&
-  matchFields.every((each) => meets(each, { 'metadata.name': nameOf(node) }));
-
-/** All that `isSelectedBy` reads of a pod, as a key for replicas that share a search. */
-export const nodeSelectionKey = (pod: Pod): unknown => [
-  replacementSelector(pod),
-  requiredAffinity(pod),
-];
-
-/**
- * Whether a node matches the node selector and the required node affinity of the pod's replacement.
- */
+/** Whether a node matches the node selector and required node affinity of the pod's replacement. */
 export function isSelectedBy(pod: Pod, node: Node): boolean {
   const matchLabels = replacementSelector(pod);
   if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {})) {
     return false;
   }
+
+  const terms = requiredAffinity(pod)?.nodeSelectorTerms;
+  return terms === undefined || terms.some((term) => termSelectsNode(term, node));
+}
+
+/** Returns all that `isSelectedBy` reads from a pod, for use in a cache key. */
+export const nodeSelectionKey = (pod: Pod): unknown => [
+  replacementSelector(pod),
+  requiredAffinity(pod),
+];
+
+/** Returns the pod's required node affinity. A preferred affinity rules out no node. */
+export function requiredAffinity(pod: Pod): NodeSelector | undefined {
+  const spec = pod.spec as SpecWithAffinity | undefined;
+  return spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+}
+
+/** Whether the node meets all requirements of the term. */
+export function termSelectsNode(term: NodeSelectorTerm, node: Node): boolean {
+  const { matchExpressions = [], matchFields = [] } = term;
+  // In Kubernetes, an empty term selects no node, although an empty label selector selects all.
+  if (matchExpressions.length === 0 && matchFields.length === 0) return false;
+
   return (
-    requiredAffinity(pod)?.nodeSelectorTerms?.some((term) => termSelectsNode(term, node)) ?? true
+    matchExpressions.every((each) => meetsRequirement(each, node.metadata?.labels)) &&
+    matchFields.every((each) => meetsRequirement(each, { 'metadata.name': nameOf(node) }))
   );
+}
+
+/** Node selectors have the operators of label selectors, and also `Gt` and `Lt` for numbers. */
+function meetsRequirement(
+  requirement: Requirement,
+  labels: Readonly<Record<string, string>> = {},
+): boolean {
+  const { key, values } = requirement;
+  const operator: string = requirement.operator;
+  // A missing or non-numeric value becomes NaN, which fails both comparisons.
+  if (operator === 'Gt') return Number(labels[key]) > Number(values?.[0]);
+  if (operator === 'Lt') return Number(labels[key]) < Number(values?.[0]);
+  return matches({ matchExpressions: [requirement] }, labels);
 }
 
 export const toleratesAll = ({ spec }: Pod, taints: readonly Taint[]): boolean =>
-  taints.every((taint) => spec?.tolerations?.some((each) => tolerates(each, taint)));
+  taints.every((taint) => spec?.tolerations?.some((toleration) => tolerates(toleration, taint)));
 
 /**
- * What the scheduler reports about a pod that has no node. A controller's cache does not keep it.
+ * Returns the taints that keep pods off the node, including its cordon. Taints that end with a
+ * running update are left out, because the node then takes pods again by itself.
+ */
+export function permanentTaints(node: Node): readonly Taint[] {
+  const taints = [...(node.spec?.taints ?? [])];
+  if (node.spec?.unschedulable) taints.push(cordonTaint);
+
+  const hardTaints = taints.filter(
+    (taint) => taint.effect !== 'PreferNoSchedule' && !isTemporaryTaint(taint, node),
+  );
+  // Reading the node's phase is costly, so it is skipped for a node without such taints.
+  if (hardTaints.length === 0 || !isBeingUpdated(node)) return hardTaints;
+
+  // Kubernetes uses this prefix for the cordon, and for conditions such as `not-ready` in a reboot.
+  return hardTaints.filter(({ key }) => !key?.startsWith('node.kubernetes.io/'));
+}
+
+/** Whether this is our taint against new jobs before a drain, or the node's startup taint. */
+const isTemporaryTaint = ({ key }: Taint, node: Node): boolean =>
+  key === marks.closed || key === startingTaint(node);
+
+function isBeingUpdated(node: Node): boolean {
+  const { away } = readPoolNode(node);
+  return away === 'updating' || away === 'selected';
+}
+
+/**
+ * Returns the `PodScheduled` condition of a pod that has no node, in which the scheduler says why.
+ * A controller's cache does not keep that condition.
  */
 export const schedulingFailure = (pod: Pod): Condition | undefined =>
   pod.spec?.nodeName ? undefined : findCondition(pod, 'PodScheduled');
-
-/** The taints that keep pods off, without those that end with a running update. */
-export function permanentTaints(node: Node): readonly Taint[] {
-  const { taints = [], unschedulable } = node.spec ?? {};
-  const hard = [...taints, ...(unschedulable ? [cordonTaint] : [])].filter(
-    ({ key, effect }) =>
-      effect !== 'PreferNoSchedule' && key !== marks.closed && key !== startingTaint(node),
-  );
-  const isUpdating =
-    hard.length > 0 && ['updating', 'selected'].includes(readPoolNode(node).away ?? '');
-  return isUpdating ? hard.filter(({ key }) => !key?.startsWith('node.kubernetes.io/')) : hard;
-}
-
-/** Returns a function that names the nodes which could take a pod. Replicas share one search. */
-export function indexHosts(nodes: () => readonly Node[]): (pod: Pod) => readonly string[] {
-  const all = lazy(() => nodes().map((node) => ({ node, taints: permanentTaints(node) })));
-  const known = new Map<string, readonly string[]>();
-  return (pod) => {
-    const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean =>
-      isSelectedBy(pod, node) && toleratesAll(pod, taints);
-    const key = JSON.stringify([nodeSelectionKey(pod), pod.spec?.tolerations]);
-    const hosts = known.get(key) ?? all().flatMap((each) => (fits(each) ? nameOf(each.node) : []));
-    known.set(key, hosts);
-    return hosts;
-  };
-}
