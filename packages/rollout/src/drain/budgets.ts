@@ -1,3 +1,5 @@
+// Predicts whether the API server will refuse an eviction because of a PodDisruptionBudget. The
+// prediction depends on which budgets cover the pod, and on what their status says.
 import {
   type Condition,
   type Pod,
@@ -5,302 +7,345 @@ import {
   resolveIntOrPercent,
 } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
-import { memoized, podName } from '../objects/helpers.js';
-import { countPodsHelp, openingHelp } from './budget-help.js';
+import { countWhere, isTerminating, memoized, podName } from '../objects/helpers.js';
+import { type RefusalCause, refusalHelp } from './budget-help.js';
 import { createLabelMatcher } from './matcher.js';
 import { staysBecause } from './pods.js';
 
+// Why an eviction is refused
+
 /** A pod that the API server refuses to evict, and why. */
 export interface DrainBlocker {
+  /**
+   * - `IMPOSSIBLE_BUDGET`: the budget would block the drain even with all its pods healthy.
+   * - `SEVERAL_BUDGETS`: more than one budget covers the pod, which the Eviction API rejects.
+   * - `BUDGET_USED_UP`: the budget allows no eviction at the moment.
+   */
   readonly code: 'IMPOSSIBLE_BUDGET' | 'SEVERAL_BUDGETS' | 'BUDGET_USED_UP';
+  /** The pod, as `namespace/name`. */
   readonly pod: string;
+  /** The PodDisruptionBudgets that cover the pod, as `namespace/name`. */
   readonly budgets: readonly string[];
+  /** The cause, in words. */
   readonly detail: string;
+  /** What a user can do about it. */
   readonly help: string;
 }
 
-/** All that drains know about operators by name, except for `kueue.ts`. */
-export const operators = {
-  /**
-   * Rook replaces this budget after the first eviction by ones that let the rest of the node go
-   * (rook, ceph-managed-disruptionbudgets.md).
-   */
-  isLiftedByEviction: ({ metadata }: PodDisruptionBudget): boolean =>
-    metadata?.name === 'rook-ceph-osd',
-  /**
-   * The budget of a CloudNativePG primary never allows an eviction, however recently it began to
-   * block. It follows the primary.
-   */
-  isAlwaysOverridden: ({ metadata }: Pod): boolean =>
-    metadata?.ownerReferences?.some(({ apiVersion }) =>
-      String(apiVersion).startsWith('postgresql.cnpg.io/'),
-    ) === true,
-};
-
-export const describeDrainBlocker = ({ pod, detail, budgets }: DrainBlocker): string =>
-  `pod ${pod}: ${detail} (${budgets.join(', ')})`;
-
 /**
- * The pods that cannot be evicted until their disruption budgets are changed. Ignores pods that
- * stay on the node, and those that the API server evicts without checking a budget.
+ * Returns why the API server would refuse to evict the pod now, or undefined if no budget is known
+ * to prevent the eviction.
  *
- * @source machine-controller-manager, drain.go
- */
-export const drainBlockers = (
-  pods: readonly Pod[],
-  budgets: readonly PodDisruptionBudget[],
-): readonly DrainBlocker[] => {
-  const budgetsOf = indexBudgets(budgets);
-  return pods.flatMap((pod) => {
-    const blocker = evictionBlocker(pod, budgetsOf(pod));
-    return blocker === undefined || blocker.code === 'BUDGET_USED_UP' ? [] : [blocker];
-  });
-};
-
-/**
- * Why the API server refuses to evict a pod. Undefined if nothing is known to prevent it. `budgets`
- * are those that cover the pod.
+ * @param budgets the budgets that cover the pod
  */
 export function evictionBlocker(
   pod: Pod,
   budgets: readonly PodDisruptionBudget[],
 ): DrainBlocker | undefined {
-  if (budgets.length === 0 || !asksBudgets(pod)) return undefined;
-  const about = { pod: podName(pod), budgets: budgets.map(budgetName) };
+  const [budget] = budgets;
+  if (budget === undefined || !isSubjectToBudgets(pod)) return undefined;
+
   if (budgets.length > 1) {
     return {
-      ...about,
+      pod: podName(pod),
+      budgets: budgets.map(budgetName),
       code: 'SEVERAL_BUDGETS',
       detail: 'more than one disruption budget covers the pod, so every eviction is an error',
       help: 'change the selectors so that only one PodDisruptionBudget covers the pod',
     };
   }
-  const [budget] = budgets as [PodDisruptionBudget];
-  if (passesUnready(pod, budget)) return undefined;
+
+  if (isEvictableAsUnhealthy(pod, budget)) return undefined;
   if (!isImpossible(budget) && allowedBy(budget) !== 0) return undefined;
+
   const permanentReason = permanentRefusal(budget);
   return {
-    ...about,
+    pod: podName(pod),
+    budgets: [budgetName(budget)],
     code: isImpossible(budget) ? 'IMPOSSIBLE_BUDGET' : 'BUDGET_USED_UP',
-    detail: `its disruption budget allows no ${permanentReason === undefined ? 'further eviction now' : `eviction ${permanentReason}`}`,
-    help: refusalHelp(pod, budget),
+    detail:
+      permanentReason === undefined
+        ? 'its disruption budget allows no further eviction now'
+        : `its disruption budget allows no eviction ${permanentReason}`,
+    help: refusalHelp({
+      pod,
+      isPodUnready: hasUnreadyCondition(pod),
+      budget,
+      cause: classifyRefusal(budget),
+    }),
   };
 }
 
-const unreadyHelp =
-  "the pod itself is not ready, so repair it or set the PodDisruptionBudget's unhealthyPodEvictionPolicy to AlwaysAllow";
-
-function refusalHelp(pod: Pod, budget: PodDisruptionBudget): string {
-  const change = permanentRefusal(budget) === undefined ? undefined : changeHelp(pod, budget);
-  if (hasUnreadyCondition(pod)) {
-    return change === undefined ? unreadyHelp : `${unreadyHelp}; once it is ready, ${change}`;
-  }
-  if (change === undefined) return 'get the other pods of the PodDisruptionBudget ready again';
-  const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
-  return currentHealthy < expectedPods ? `${change}; also get its other pods ready again` : change;
-}
-
 /**
- * Rook, for one, closes budgets on purpose, so the advice does not begin with overruling an
- * operator.
+ * Lists the pods that cannot be evicted until their disruption budgets are changed. Ignores pods
+ * that stay on the node, and those that the API server evicts without checking a budget.
+ *
+ * @source machine-controller-manager, drain.go
  */
-function changeHelp(pod: Pod, budget: PodDisruptionBudget): string {
-  if (syncFailure(budget.status) !== undefined || expectsNoPods(budget)) return countPodsHelp;
-  return `unless an operator manages the PodDisruptionBudget and opens it during the drain, ${openingHelp(pod, budget)}`;
+export function drainBlockers(
+  pods: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+): readonly DrainBlocker[] {
+  const budgetsOf = indexBudgets(budgets);
+  return pods
+    .map((pod) => evictionBlocker(pod, budgetsOf(pod)))
+    .filter((blocker) => blocker !== undefined)
+    .filter(isPermanentBlocker);
 }
 
-export const hasUnreadyCondition = ({ status }: Pod): boolean =>
-  status?.conditions?.some(
-    (condition) => condition.type === 'Ready' && condition.status !== 'True',
-  ) === true;
+/** Whether there is a blocker that waiting cannot end. A budget that is used up may recover. */
+export const isPermanentBlocker = (blocker: DrainBlocker | undefined): boolean =>
+  blocker !== undefined && blocker.code !== 'BUDGET_USED_UP';
+
+export const describeDrainBlocker = ({ pod, detail, budgets }: DrainBlocker): string =>
+  `pod ${pod}: ${detail} (${budgets.join(', ')})`;
 
 /**
- * Why a budget will allow no eviction even after its pods have recovered. It completes "allows no
- * eviction".
+ * Says why a budget will allow no eviction even after its pods have recovered, in words that
+ * complete "allows no eviction". Returns undefined if their recovery is enough.
  */
 export function permanentRefusal(budget: PodDisruptionBudget): string | undefined {
-  const failure = syncFailure(budget.status);
-  if (failure !== undefined) {
-    return `because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`;
+  switch (classifyRefusal(budget)) {
+    case 'sync-failed':
+      return `because Kubernetes cannot compute it (${findSyncFailure(budget)?.message ?? 'SyncFailed'})`;
+    case 'no-replica-count':
+      return 'because its limit needs a number of replicas, and no controller states one';
+    case 'too-strict':
+      return 'even with all pods healthy';
+    case 'used-up':
+      return undefined;
   }
-  if (expectsNoPods(budget)) {
-    return 'because its limit needs a number of replicas, and no controller states one';
-  }
-  const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
-  if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods)) {
-    return undefined;
-  }
-  return 'even with all pods healthy';
+}
+
+/** Finds the cause of a refusal. A budget without a permanent problem can only be used up. */
+function classifyRefusal(budget: PodDisruptionBudget): RefusalCause {
+  if (findSyncFailure(budget) !== undefined) return 'sync-failed';
+  if (lacksReplicaCount(budget)) return 'no-replica-count';
+  if (isImpossible(budget) || requiresAllPods(budget)) return 'too-strict';
+  return 'used-up';
 }
 
 /**
- * With `maxUnavailable` or a percentage, pods without a controller are not counted as expected
- * (`getExpectedScale`, disruption.go).
+ * Whether a drain evicts the pod, and the API server looks up budgets for that eviction. The server
+ * skips them for pending, finished and terminating pods (`canIgnorePDB`, eviction.go).
  */
-const expectsNoPods = (budget: PodDisruptionBudget): boolean =>
-  allowedBy(budget) === 0 &&
-  budget.status?.expectedPods === 0 &&
-  (budget.status.currentHealthy ?? 0) > 0;
+export function isSubjectToBudgets(pod: Pod): boolean {
+  if (isTerminating(pod) || pod.status?.phase === 'Pending') return false;
+  return staysBecause(pod) === undefined;
+}
 
 /**
- * kube-apiserver evicts pending, finished and terminating pods without checking their budgets
- * (`canIgnorePDB`, eviction.go).
+ * Whether the pod is unready, and its budget's `unhealthyPodEvictionPolicy` lets it leave without
+ * using up a disruption. The default policy does so only while enough pods are healthy.
  */
-export const asksBudgets = (pod: Pod, cordonedSince?: string): boolean =>
-  pod.metadata?.deletionTimestamp === undefined &&
-  pod.status?.phase !== 'Pending' &&
-  staysBecause(pod, cordonedSince) === undefined;
-
-/**
- * An unready pod can be evicted while its budget has enough healthy pods, and always under the
- * policy `AlwaysAllow`.
- */
-export function passesUnready(pod: Pod, { spec, status = {} }: PodDisruptionBudget): boolean {
+export function isEvictableAsUnhealthy(pod: Pod, { spec, status }: PodDisruptionBudget): boolean {
   if (!hasUnreadyCondition(pod)) return false;
-  const { currentHealthy = 0, desiredHealthy = 0 } = status;
-  return (
-    spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' ||
-    (desiredHealthy > 0 && currentHealthy >= desiredHealthy)
-  );
+  if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;
+
+  // The API server, too, makes no exception if the budget desires no healthy pod (eviction.go).
+  const { currentHealthy = 0, desiredHealthy = 0 } = status ?? {};
+  return desiredHealthy > 0 && currentHealthy >= desiredHealthy;
 }
 
+// Which pods a budget covers
+
+/** Returns the budget's name as `namespace/name`. */
 export const budgetName = ({ metadata }: PodDisruptionBudget): string =>
   `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`;
 
 /**
- * The budgets that cover a pod, in their order. Each is filed under a label that it requires, so
- * that a pod is compared with few.
+ * Whether a budget selects a pod. An absent selector selects nothing, and an empty one selects the
+ * whole namespace.
  */
-export function indexBudgets(
-  budgets: readonly PodDisruptionBudget[],
-): (pod: Pod) => readonly PodDisruptionBudget[] {
-  const labelKey = (namespace = '', [key, value] = ['', '']): string =>
-    `${namespace} ${key}=${value}`;
-  const filed = groupBy([...budgets.entries()], ([, { metadata, spec }]) =>
-    labelKey(metadata?.namespace, Object.entries(spec?.selector?.matchLabels ?? {})[0]),
-  );
-  const coverage = memoized(createCoverageTest);
-  return (pod) => {
-    const { namespace, labels = {} } = pod.metadata ?? {};
-    const keys = new Set([
-      labelKey(namespace),
-      ...Object.entries(labels).map((label) => labelKey(namespace, label)),
-    ]);
-    const covering = [...keys]
-      .flatMap((key) => filed.get(key) ?? [])
-      .filter(([, budget]) => coverage(budget)(pod));
-    return covering.sort(([a], [b]) => a - b).map(([, budget]) => budget);
-  };
+export function covers(budget: PodDisruptionBudget, pod: Pod): boolean {
+  const selector = budget.spec?.selector;
+  if (selector === undefined || !sharesNamespace(budget, pod)) return false;
+  return matches(selector, pod.metadata?.labels ?? {});
 }
 
-/**
- * Whether a budget selects a pod. An absent selector selects nothing, an empty one the whole
- * namespace.
- */
-export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
-  sharesNamespace(budget, pod) &&
-  budget.spec?.selector !== undefined &&
-  matches(budget.spec.selector, pod.metadata?.labels ?? {});
-
-/** `covers` for many pods. */
+/** Does the work of `covers` for many pods. The selector is read only once. */
 function createCoverageTest(budget: PodDisruptionBudget): (pod: Pod) => boolean {
-  const selects = budget.spec?.selector && createLabelMatcher(budget.spec.selector);
-  return (pod) => sharesNamespace(budget, pod) && selects?.(pod.metadata?.labels ?? {}) === true;
+  const selector = budget.spec?.selector;
+  if (selector === undefined) return () => false;
+
+  const matchesLabels = createLabelMatcher(selector);
+  return (pod) => sharesNamespace(budget, pod) && matchesLabels(pod.metadata?.labels ?? {});
 }
 
 const sharesNamespace = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   (budget.metadata?.namespace ?? '') === (pod.metadata?.namespace ?? '');
 
-/** The evictions that a budget allows now. Undefined if its status is older than its spec. */
-export function allowedBy({ metadata, status }: PodDisruptionBudget): number | undefined {
-  if (syncFailure(status) !== undefined) return 0;
-  const isCurrent =
-    status?.observedGeneration !== undefined && status.observedGeneration === metadata?.generation;
-  return isCurrent ? status.disruptionsAllowed : undefined;
+/**
+ * Returns a function that lists the budgets that cover a pod, in the order of `budgets`.
+ *
+ * Comparing every pod with every budget would be slow. So each budget is indexed by one label that
+ * it requires, and a pod is compared only with the budgets that are indexed by one of its labels.
+ */
+export function indexBudgets(
+  budgets: readonly PodDisruptionBudget[],
+): (pod: Pod) => readonly PodDisruptionBudget[] {
+  const entries = budgets.map((budget, position) => ({ budget, position }));
+  const entriesByKey = groupBy(entries, ({ budget }) => budgetIndexKey(budget));
+  const coverageTestOf = memoized(createCoverageTest);
+
+  return (pod) =>
+    podIndexKeys(pod)
+      .flatMap((key) => entriesByKey.get(key) ?? [])
+      .filter(({ budget }) => coverageTestOf(budget)(pod))
+      .sort((a, b) => a.position - b.position)
+      .map(({ budget }) => budget);
+}
+
+/** Returns the key of the budget's first `matchLabels` entry, or else that of its namespace. */
+function budgetIndexKey({ metadata, spec }: PodDisruptionBudget): string {
+  const namespace = metadata?.namespace ?? '';
+  const [firstLabel] = Object.entries(spec?.selector?.matchLabels ?? {});
+  return firstLabel === undefined ? namespace : labelIndexKey(namespace, firstLabel);
+}
+
+/** Returns the keys under which a budget that covers the pod may be indexed. */
+function podIndexKeys({ metadata }: Pod): readonly string[] {
+  const { namespace = '', labels = {} } = metadata ?? {};
+  const labelKeys = Object.entries(labels).map((label) => labelIndexKey(namespace, label));
+  return [...new Set([namespace, ...labelKeys])];
+}
+
+const labelIndexKey = (namespace: string, [key, value]: [string, string]): string =>
+  `${namespace} ${key}=${value}`;
+
+// What the status of a budget says
+
+/**
+ * Returns how many evictions a budget allows now. Returns undefined if that is unknown, because the
+ * status is missing or older than the spec.
+ */
+export function allowedBy(budget: PodDisruptionBudget): number | undefined {
+  if (findSyncFailure(budget) !== undefined) return 0;
+  return hasCurrentStatus(budget) ? budget.status?.disruptionsAllowed : undefined;
 }
 
 /**
- * Set if the disruption controller cannot compute the budget. It then allows no eviction and leaves
- * `observedGeneration` as it was.
- */
-const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefined =>
-  status?.conditions?.find(({ reason }) => reason === 'SyncFailed');
-
-/**
- * Since when a budget has allowed no eviction, according to its condition. Undefined if that is
- * unknown.
- */
-export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefined =>
-  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'False')
-    ?.lastTransitionTime;
-
-/** Since when it has allowed evictions. Undefined if that is unknown. */
-export const allowsEvictionsSince = ({ status }: PodDisruptionBudget): string | undefined =>
-  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'True')
-    ?.lastTransitionTime;
-
-/**
  * Whether a budget allows no eviction although all its pods are healthy and none is being evicted,
- * so that waiting does not help. False if its status is stale or could not be computed.
+ * so that waiting does not help. Returns false if its status is stale or could not be computed.
  *
  * @source machine-controller-manager, drain.go
  */
-export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean {
+export function isImpossible(budget: PodDisruptionBudget): boolean {
+  if (!hasCurrentStatus(budget) || findSyncFailure(budget) !== undefined) return false;
+
   const {
     expectedPods = 0,
     currentHealthy = 0,
     disruptionsAllowed = 0,
     disruptedPods = {},
-    observedGeneration,
-  } = status ?? {};
-  const isCurrent = observedGeneration !== undefined && observedGeneration === metadata?.generation;
-  const isDisrupting = Object.keys(disruptedPods).length > 0;
-  const isUnknown = syncFailure(status) !== undefined;
-  return (
-    isCurrent &&
-    expectedPods > 0 &&
-    currentHealthy >= expectedPods &&
-    !isDisrupting &&
-    disruptionsAllowed === 0 &&
-    !isUnknown
+  } = budget.status ?? {};
+  const areAllPodsHealthy = expectedPods > 0 && currentHealthy >= expectedPods;
+  const isEvictionUnderWay = Object.keys(disruptedPods).length > 0;
+  return disruptionsAllowed === 0 && areAllPodsHealthy && !isEvictionUnderWay;
+}
+
+const hasCurrentStatus = ({ metadata, status }: PodDisruptionBudget): boolean =>
+  status?.observedGeneration !== undefined && status.observedGeneration === metadata?.generation;
+
+/**
+ * Returns the condition by which the disruption controller reports that it cannot compute a budget.
+ * The controller then allows no eviction, and leaves `observedGeneration` as it was.
+ */
+const findSyncFailure = ({ status }: PodDisruptionBudget): Condition | undefined =>
+  status?.conditions?.find(({ reason }) => reason === 'SyncFailed');
+
+/**
+ * Whether a budget allows no eviction because it expects no pods, although it covers healthy ones.
+ * With `maxUnavailable` or a percentage, Kubernetes takes `expectedPods` from the controllers of
+ * the pods, so pods without a controller are not counted (`getExpectedScale`, disruption.go).
+ */
+function lacksReplicaCount(budget: PodDisruptionBudget): boolean {
+  const { expectedPods, currentHealthy = 0 } = budget.status ?? {};
+  const hasOnlyUncountedPods = expectedPods === 0 && currentHealthy > 0;
+  return hasOnlyUncountedPods && allowedBy(budget) === 0;
+}
+
+/** Whether a budget demands that all its pods are healthy, whether or not they are now. */
+function requiresAllPods({ status }: PodDisruptionBudget): boolean {
+  const { expectedPods = 0, desiredHealthy = 0 } = status ?? {};
+  return expectedPods !== 0 && desiredHealthy >= expectedPods;
+}
+
+/** Returns since when a budget has allowed no eviction, if its condition says so. */
+export const exhaustedSince = (budget: PodDisruptionBudget): string | undefined =>
+  findDisruptionAllowed(budget, 'False')?.lastTransitionTime;
+
+/** Returns since when a budget has allowed evictions, if its condition says so. */
+export const allowsEvictionsSince = (budget: PodDisruptionBudget): string | undefined =>
+  findDisruptionAllowed(budget, 'True')?.lastTransitionTime;
+
+function findDisruptionAllowed(
+  budget: PodDisruptionBudget,
+  status: 'True' | 'False',
+): Condition | undefined {
+  return budget.status?.conditions?.find(
+    (condition) => condition.type === 'DisruptionAllowed' && condition.status === status,
   );
 }
 
 /**
- * The budget with a current status. One from a manifest has none, and would seem to allow
- * everything. The disruption controller counts the replicas of the pods' owners
- * (`getExpectedPodCount`); here the pods themselves stand in for that number.
+ * Returns the budget with a status that is estimated from `pods`, unless it has a current one. A
+ * budget from a manifest has no status, and would otherwise seem to allow every eviction.
+ *
+ * The disruption controller counts the replicas of the pods' owners (`getExpectedPodCount`,
+ * disruption.go). The owners are not known here, so the estimate counts the pods themselves.
  */
 export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): PodDisruptionBudget {
   if (allowedBy(budget) !== undefined) return budget;
-  const { minAvailable, maxUnavailable } = budget.spec ?? {};
-  const covered = pods.filter(createCoverageTest(budget)).filter(isExpected);
-  const limit = resolveIntOrPercent(maxUnavailable ?? minAvailable ?? '', covered.length, 'up');
-  if (!limit.ok) return budget;
-  const desiredHealthy =
-    maxUnavailable === undefined ? limit.value : Math.max(0, covered.length - limit.value);
-  const currentHealthy = covered.filter(isHealthyForBudget).length;
-  const disruptionsAllowed = Math.max(0, currentHealthy - desiredHealthy);
+
+  const expectedPods = pods.filter(createCoverageTest(budget)).filter(isExpected);
+  const desiredHealthy = computeDesiredHealthy(budget, expectedPods.length);
+  if (desiredHealthy === undefined) return budget;
+
+  const currentHealthy = countWhere(expectedPods, isHealthyForBudget);
+  // A status counts as current only if it names the budget's generation, which a manifest lacks.
   const generation = budget.metadata?.generation ?? 1;
   return {
     ...budget,
     metadata: { ...budget.metadata, generation },
     status: {
       observedGeneration: generation,
-      expectedPods: covered.length,
+      expectedPods: expectedPods.length,
       desiredHealthy,
       currentHealthy,
-      disruptionsAllowed,
+      disruptionsAllowed: Math.max(0, currentHealthy - desiredHealthy),
     },
   };
 }
 
-export const isHealthyForBudget = (pod: Pod): boolean =>
-  pod.metadata?.deletionTimestamp === undefined &&
-  (pod.status?.phase ?? 'Running') === 'Running' &&
-  !hasUnreadyCondition(pod);
+/** Returns how many pods must stay healthy, or undefined if the budget has no valid limit. */
+function computeDesiredHealthy(
+  { spec }: PodDisruptionBudget,
+  podCount: number,
+): number | undefined {
+  const { minAvailable, maxUnavailable } = spec ?? {};
+  const limit = maxUnavailable ?? minAvailable;
+  if (limit === undefined) return undefined;
 
-export const isExpected = ({ metadata, status }: Pod): boolean =>
-  metadata?.deletionTimestamp === undefined &&
-  status?.phase !== 'Succeeded' &&
-  status?.phase !== 'Failed';
+  const resolved = resolveIntOrPercent(limit, podCount, 'up');
+  if (!resolved.ok) return undefined;
+  return maxUnavailable === undefined ? resolved.value : Math.max(0, podCount - resolved.value);
+}
+
+/** Whether the pod counts as one of a budget's replicas: it is not terminating or finished. */
+export function isExpected(pod: Pod): boolean {
+  const hasFinished = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+  return !isTerminating(pod) && !hasFinished;
+}
+
+/** Whether the pod counts toward a budget's `currentHealthy`. A pod without a status does. */
+export function isHealthyForBudget(pod: Pod): boolean {
+  const phase = pod.status?.phase ?? 'Running';
+  if (isTerminating(pod) || phase !== 'Running') return false;
+  return !hasUnreadyCondition(pod);
+}
+
+/** Whether the pod has a `Ready` condition that is not true. A missing condition does not count. */
+export const hasUnreadyCondition = (pod: Pod): boolean =>
+  pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status !== 'True') ===
+  true;

@@ -1,77 +1,85 @@
+// Gives a plan one view of what PodDisruptionBudgets mean for the drains of a pool. The view joins
+// each node's evictions with the policy's overrides and with the drains that are already running.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, lazy, memoized, podName } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
-import { allowedBy, budgetName, type DrainBlocker } from './budgets.js';
+import { allowedBy, budgetName, type DrainBlocker, isPermanentBlocker } from './budgets.js';
 import {
+  type BudgetShortage,
   type Eviction,
   type EvictionFacts,
   type Evictions,
   indexEvictions,
   Reservations,
 } from './evictions.js';
-import { type Override, bindingBlocker } from './override.js';
+import { bindingBlocker, type Override } from './override.js';
 
 export interface DisruptionFacts extends EvictionFacts {
   /** The nodes that are being drained or are about to be, in any pool. */
   readonly draining: readonly string[];
   readonly override: Override;
   /**
-   * Whether a drain can be canceled. If not, even a budget that cannot be judged lets only one
-   * node start.
+   * Whether a drain can be canceled. If it cannot, every eviction is reserved in its budgets. Then
+   * even a budget without a current status lets only one node start.
    */
   readonly canGiveBack: boolean;
 }
 
-/**
- * What disruption budgets say about the drains of a pool. Each node is looked at once for a plan.
- */
+/** What disruption budgets say about the drains of a pool. */
 export interface Disruptions extends Evictions {
   readonly facts: DisruptionFacts;
-  /** Why waiting will not let a pod leave, unless the policy overrides that. */
+  /** Returns why waiting will not let a pod leave, unless the policy overrides that blocker. */
   readonly binding: (eviction: Eviction) => DrainBlocker | undefined;
   /**
-   * A pod of the node whose budget has no evictions left beside those that the running drains need.
+   * Finds a pod of the node whose budget is used up, or has too few evictions left after those that
+   * the running drains need.
    */
-  readonly short: Reservations['shortage'];
-  /** A fresh copy of those reservations, to add nodes to. */
+  readonly short: (node: string) => BudgetShortage | undefined;
+  /** Returns a new copy of the running drains' reservations, to which the caller may add nodes. */
   readonly reservations: () => Reservations;
 }
 
+/** Builds the view for one plan. The evictions of a node are computed once, on first use. */
 export function indexDisruptions(facts: DisruptionFacts): Disruptions {
   const { draining, override, canGiveBack } = facts;
   const evictions = indexEvictions(facts);
-  const reserving = canGiveBack
-    ? (node: string) => evictions.on(node).filter(needsReservation)
-    : evictions.on;
-  const reservations = (): Reservations => new Reservations(reserving, draining);
-  const reserved = lazy(reservations);
+
+  const evictionsToReserve = (node: string): readonly Eviction[] =>
+    canGiveBack ? evictions.on(node).filter(needsReservation) : evictions.on(node);
+  const createReservations = (): Reservations => new Reservations(evictionsToReserve, draining);
+  const runningDrains = lazy(createReservations);
+
   return {
     ...evictions,
     facts,
-    reservations,
+    reservations: createReservations,
     binding: (eviction) => bindingBlocker(eviction, override),
-    short(node) {
-      const usedUp = evictions.on(node).find(({ blocker }) => blocker?.code === 'BUDGET_USED_UP');
-      return usedUp === undefined
-        ? reserved().shortage(node)
-        : { pod: podName(usedUp.pod), budget: budgetName(usedUp.budgets[0]!) };
-    },
+    short: (node) => findUsedUpBudget(evictions.on(node)) ?? runningDrains().shortage(node),
   };
 }
 
 /**
- * Whether an eviction is reserved in its budget. A reservation does not help a pod with several
- * budgets, with one that never allows anything, or with one that has not been computed.
+ * Whether it helps to reserve the eviction in its budget. It does not help if the pod has several
+ * budgets, if its budget never allows an eviction, or if that budget has no current status.
  */
 const needsReservation = ({ blocker, budgets }: Eviction): boolean =>
-  (blocker === undefined || blocker.code === 'BUDGET_USED_UP') &&
-  allowedBy(budgets[0]!) !== undefined;
+  !isPermanentBlocker(blocker) && budgets.every((budget) => allowedBy(budget) !== undefined);
+
+function findUsedUpBudget(evictions: readonly Eviction[]): BudgetShortage | undefined {
+  const refused = evictions.find(({ blocker }) => blocker?.code === 'BUDGET_USED_UP');
+  if (refused === undefined) return undefined;
+  // Only a pod with exactly one budget gets that code.
+  return { pod: podName(refused.pod), budget: budgetName(refused.budgets[0]!) };
+}
 
 const noPods: readonly Pod[] = [];
 
-/** The pods of each node, by namespace and name, so that the order of a list changes no plan. */
+/**
+ * Returns a function that lists the pods of a node. They are sorted by namespace and name, so that
+ * the order of `pods` changes no plan.
+ */
 export function indexPods(pods: readonly Pod[]): (node: string) => readonly Pod[] {
-  const byNode = lazy(() => groupBy(pods, ({ spec }) => spec?.nodeName));
-  const sorted = memoized((node: string) => inOrder(byNode().get(node) ?? []));
-  return (node) => (byNode().has(node) ? sorted(node) : noPods);
+  const podsByNode = lazy(() => groupBy(pods, ({ spec }) => spec?.nodeName));
+  const sortedPodsOn = memoized((node: string) => inOrder(podsByNode().get(node) ?? []));
+  return (node) => (podsByNode().has(node) ? sortedPodsOn(node) : noPods);
 }
