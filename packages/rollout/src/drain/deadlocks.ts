@@ -19,8 +19,8 @@ import { volumeClaimsOf } from './volumes.js';
 export interface DeadlockFacts {
   readonly nodes: readonly Node[];
   /**
-   * Returns the other nodes of the cluster. It is called only if none of `nodes` could take a pod.
-   * Undefined if the caller has not said whether there are other nodes.
+   * Returns the other nodes of the cluster. The search for a host calls this only if none of
+   * `nodes` could take the pod. Undefined if the caller has not said whether there are others.
    */
   readonly otherNodes?: (() => readonly Node[]) | undefined;
   readonly volumes?: readonly PersistentVolume[] | undefined;
@@ -47,7 +47,7 @@ export interface DeadlockIndex {
   readonly hasPodsOnUnlistedNodes: (budget: PodDisruptionBudget) => boolean;
 }
 
-/** One node and one budget, which is the scope in which a deadlock arises. */
+/** The pods of one budget on one node. A deadlock always concerns such a set of pods. */
 export interface DeadlockContext {
   readonly index: DeadlockIndex;
   readonly nodeName: string;
@@ -56,7 +56,7 @@ export interface DeadlockContext {
   readonly maxDisruptions: number;
   /** How many of the budget's pods must leave the node. */
   readonly podCount: number;
-  /** Those of these pods that need a replacement. */
+  /** The budget's pods that must leave the node and then need a replacement. */
   readonly replicas: readonly Pod[];
 }
 
