@@ -83,7 +83,7 @@ describe('the permanent taints of a node', () => {
       keys: [],
     },
     {
-      rule: "exclude Kubernetes' own taints during an update",
+      rule: "exclude Kubernetes' own taints on a selected node",
       node: {
         metadata: selected,
         spec: {
@@ -92,6 +92,16 @@ describe('the permanent taints of a node', () => {
         },
       },
       keys: ['db'],
+    },
+    {
+      rule: 'exclude the cordon of a running update',
+      node: {
+        spec: { unschedulable: true },
+        status: {
+          conditions: [{ type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }],
+        },
+      },
+      keys: [],
     },
   ])('$rule', ({ node, keys }) => {
     expect(permanentTaints(node).map(({ key }) => key)).toEqual(keys);
