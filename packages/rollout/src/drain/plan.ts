@@ -1,13 +1,16 @@
+// Plans the next step of one node's drain. For each pod that has to leave, it decides whether the
+// pod is evicted, deleted or waited for.
 import type { Pod } from '@gardener-inplace/api';
-import { isTerminating, own, podName } from '../objects/helpers.js';
+import { countWhere, isTerminating, own, podName } from '../objects/helpers.js';
+import { parseTime } from '../objects/time.js';
 import { goesBeforeCritical, isCritical } from './critical-pods.js';
 import { type DrainLimits, evictionIntervalMilliseconds, type ForceReason } from './force.js';
 import {
   type DrainTime,
-  hasHadItsTime,
-  isDeletedForGood,
-  isEndOverdue,
-  isTimeToEnd,
+  isDeletedWithoutGrace,
+  isGracefulDeletionDue,
+  isGracefulDeletionOverdue,
+  isGracePeriodOver,
 } from './grace.js';
 import { isMoving, podsToDrain } from './pods.js';
 
@@ -17,18 +20,19 @@ export interface DrainInput {
   readonly pods: readonly Pod[];
   /** The last eviction responses, by pod UID. */
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
-  /** Why pods are deleted instead of evicted, if so: `forceReason`. */
+  /** The result of `forceReason`: why pods are deleted instead of evicted, if they are. */
   readonly force: ForceReason | undefined;
   /** The result of `drainLimits`. */
   readonly limits: DrainLimits;
-  /** RFC 3339. */
+  /** The current time, RFC 3339. */
   readonly now: string;
+  /** How many evictions may be under way at once. */
   readonly maximumParallel: number;
   /** Volumes that are still attached after their pods have left: the result of `leftAttached`. */
   readonly volumes?: readonly string[];
   /**
-   * Start and timeout of this drain. If given, grace periods end before the timeout, and pods that
-   * returned after the cordon stay.
+   * The start and the timeout of this drain. If they are given, pods are deleted early enough for
+   * their grace periods to end before the timeout, and pods that returned after the cordon stay.
    */
   readonly time?: DrainTime;
   /** Set this if the caller does not keep eviction responses. Default: false. */
@@ -37,9 +41,9 @@ export interface DrainInput {
   readonly held?: ReadonlyMap<string, HeldPod>;
 }
 
-/** How the drain treats such a pod. */
+/** How the drain treats a pod that a disruption budget covers or that must not be deleted. */
 interface HeldPod {
-  /** The pod is protected: the deadline of the drain does not delete it. */
+  /** The pod is protected: neither the timeout nor the limit on eviction attempts deletes it. */
   readonly isGuarded: boolean;
   /**
    * @deprecated Pass false. With true, other pods stay until this one can leave, but its budget may
@@ -48,17 +52,39 @@ interface HeldPod {
   readonly isAskedFirst: boolean;
 }
 
+/** The response to the last eviction of a pod. Keep it in memory; losing it is harmless. */
+export interface EvictionAnswer {
+  readonly outcome:
+    | 'accepted'
+    | 'blocked'
+    | 'throttled'
+    | 'several-budgets'
+    | 'forbidden'
+    | 'error';
+  /** Earliest time for the next attempt, RFC 3339. */
+  readonly retryAt: string;
+  /** The response in words. It is shown as the reason why the pod waits. */
+  readonly detail: string;
+  /**
+   * Number of refused evictions, counting at most one per `evictionIntervalMilliseconds`.
+   * Default: 0.
+   */
+  readonly attempts?: number;
+}
+
 /** The next step of a drain: the pods to evict, delete and wait for, or that the node is empty. */
 export interface DrainPlan {
+  /** No pod has to leave any more, and no volume has to be detached. */
   readonly isDrained: boolean;
-  /** Pods are deleted without grace instead of evicted. */
+  /** Why pods are deleted instead of evicted. Undefined if the drain is not forced. */
   readonly force: ForceReason | undefined;
   readonly limits: DrainLimits;
+  /** Pods to evict now. */
   readonly evict: readonly Pod[];
   /**
    * Pods to delete with their own grace period, so that it ends before the drain times out. If the
-   * caller ignores this list, they appear in `evict` or `remove` one grace period after the
-   * timeout, or for a critical pod after twice the timeout at the latest.
+   * caller ignores this list, they appear in `evict` or `remove` at the latest one grace period
+   * after the timeout. For a critical pod, the timeout counts twice.
    */
   readonly end: readonly Pod[];
   /**
@@ -66,6 +92,7 @@ export interface DrainPlan {
    * are used up.
    */
   readonly remove: readonly Pod[];
+  /** Pods that need no request now. Those that wait to retry an eviction come first. */
   readonly waiting: readonly WaitingPod[];
   /** Volumes that must be detached before the node is marked ready. */
   readonly volumes: readonly string[];
@@ -85,204 +112,342 @@ export interface WaitingPod {
   /** `namespace/name`. */
   readonly pod: string;
   readonly why: string;
-  /** The response to its last eviction. Undefined if there was none, or the pod is terminating. */
+  /** The response to its last eviction. Undefined unless the pod waits to retry that eviction. */
   readonly answer: EvictionAnswer['outcome'] | undefined;
 }
 
-const leftForLast = 'is critical, so it stays until the other pods and their volumes are gone';
-
-/** Whether a pod is not evicted yet, because it is critical. */
-export const isLeftForLast = ({ waiting }: DrainPlan, pod: Pod): boolean =>
-  waiting.some((each) => each.why === leftForLast && each.pod === podName(pod));
-
-/**
- * How a drain has gone so far. One that makes no progress relaxes the order in which pods leave.
- */
-interface Course {
-  /** Pods that may be waiting for the critical ones, which therefore do not wait for them. */
+/** The exceptions that the planner makes for a drain that has stalled or was interrupted. */
+interface DrainExceptions {
+  /** Critical pods do not wait for these pods, which may themselves be waiting for them. */
   readonly passed: readonly Pod[];
   /**
-   * Evictions are also attempted for protected pods that are said to be moving, `maximumParallel`
-   * does not apply, and critical pods do not wait for volumes.
+   * The drain has stalled for so long that it holds back fewer evictions: `maximumParallel` does
+   * not apply, critical pods do not wait for volumes, and a protected pod is evicted even while its
+   * controller claims to be moving it.
    */
   readonly asksAll: boolean;
   /**
-   * When the timeout starts, if not with the drain: it is postponed by the time in which no
-   * eviction was attempted. RFC 3339.
+   * When the timeout starts, RFC 3339. The time in which no eviction was attempted postpones it.
+   * Default: the start of the drain.
    */
   readonly countsFrom?: string;
 }
 
-type PodStep = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
-
 /**
- * The next step of a drain. Evicts the pods that are due, waits for those that are terminating or
- * were just refused, and deletes those that must be forced. Pods of the system-critical priority
- * classes leave once the others and their volumes are gone.
+ * Plans the next step of a drain. Evicts the pods that are due, waits for those that are
+ * terminating or were just refused, and deletes those that must be forced. Pods of the
+ * system-critical priority classes leave once the others and their volumes are gone.
  *
  * @source machine-controller-manager, drain.go
  */
 export function planDrain(
   input: DrainInput,
-  { passed, asksAll, countsFrom }: Course = { passed: [], asksAll: false },
+  exceptions: DrainExceptions = { passed: [], asksAll: false },
 ): DrainPlan {
-  const { pods, force, limits, now, maximumParallel, volumes = [], time } = input;
-  const remaining = podsToDrain(pods, time?.since);
-  const nothing = {
+  const { force, limits, volumes = [] } = input;
+  const remaining = podsToDrain(input.pods, input.time?.since);
+  if (remaining.length === 0) {
+    const isDrained = volumes.length === 0;
+    return { isDrained, force, limits, evict: [], end: [], remove: [], waiting: [], volumes };
+  }
+
+  const drain = observeDrain(input, exceptions, remaining);
+  const pods = groupPodsByStep(drain);
+  return {
     isDrained: false,
     force,
     limits,
-    evict: [],
-    end: [],
-    remove: [],
-    waiting: [],
+    evict: limitEvictions(pods.evict, drain),
+    end: pods.end,
+    remove: pods.remove,
+    waiting: putRetriesFirst(pods.waiting),
     volumes,
   };
-  if (remaining.length === 0) return { ...nothing, isDrained: volumes.length === 0 };
+}
 
-  const first = remaining.filter(
-    (pod) => whyLeaving(pod) === undefined && isAskedFirst(pod, input.held?.get(podName(pod))),
-  );
-  const areOthersLeft =
-    (volumes.length > 0 && !asksAll) ||
-    pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
-  const timed = time && countsFrom ? { ...input, time: { ...time, since: countsFrom } } : input;
-  const steps = [
-    ...remaining.filter((pod) => !isCritical(pod)),
-    ...remaining.filter(isCritical),
-  ].map((pod) => [pod, stepFor(pod, timed, first, areOthersLeft, asksAll)] as const);
-  const podsFor = (step: PodStep): readonly Pod[] =>
-    steps.filter(([, each]) => each === step).map(([pod]) => pod);
-  const waiting = steps.flatMap(([pod, step]) =>
-    typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }],
-  );
-  // A pod that is being moved, such as a migrating virtual machine, counts as a running eviction. A
-  // terminating one does not.
-  const free = Math.max(
-    0,
-    maximumParallel - remaining.filter((pod) => !isTerminating(pod) && isMoving(pod)).length,
-  );
-  // The longest wait goes first, or ten pods that are always refused could keep the others from
-  // being evicted.
-  const dueAt = ({ metadata }: Pod): number =>
-    Date.parse(own(input.evictions, metadata?.uid ?? '')?.retryAt ?? '') || 0;
-  const due = podsFor('evict').toSorted((a, b) => dueAt(a) - dueAt(b));
+// The node as a whole
+
+/** The input of a plan, with the facts that are the same for all pods. */
+interface ObservedDrain extends Omit<DrainInput, 'pods' | 'time'> {
+  /** The pods that have to leave, highest priority first. */
+  readonly remaining: readonly Pod[];
+  /** The start and the length of the timeout. Undefined if the caller has not given them. */
+  readonly timeout: DrainTime | undefined;
+  /** The pods that must leave before the others. Only the deprecated `isAskedFirst` adds any. */
+  readonly firstPods: readonly Pod[];
+  readonly mustCriticalPodsWait: boolean;
+  /** The drain has made no progress for a long time. See `asksAll` in `DrainExceptions`. */
+  readonly isStalled: boolean;
+}
+
+function observeDrain(
+  input: DrainInput,
+  exceptions: DrainExceptions,
+  remaining: readonly Pod[],
+): ObservedDrain {
+  const { time } = input;
+  const { countsFrom } = exceptions;
   return {
-    ...nothing,
-    evict: asksAll ? due : due.slice(0, free),
-    end: podsFor('end'),
-    remove: podsFor('remove'),
-    waiting: [
-      ...waiting.filter(({ answer }) => answer !== undefined),
-      ...waiting.filter(({ answer }) => answer === undefined),
-    ],
+    ...input,
+    remaining,
+    timeout: time && countsFrom ? { ...time, since: countsFrom } : time,
+    firstPods: remaining.filter((pod) => mustLeaveFirst(pod, input)),
+    mustCriticalPodsWait: mustCriticalPodsWait(input, exceptions),
+    isStalled: exceptions.asksAll,
   };
 }
 
-/**
- * The eviction of a critical pod is attempted out of turn only if a refusal can end the drain. Its
- * budget allows no eviction, so the pod stays anyway.
- */
-const isAskedFirst = (pod: Pod, hold: HeldPod | undefined): boolean =>
-  hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));
+/** Whether the other pods stay until this pod leaves, as the deprecated `isAskedFirst` demands. */
+function mustLeaveFirst(pod: Pod, { held }: DrainInput): boolean {
+  const heldPod = held?.get(podName(pod));
+  if (heldPod?.isAskedFirst !== true || whyLeaving(pod) !== undefined) return false;
 
-function stepFor(
-  pod: Pod,
-  input: DrainInput,
-  first: readonly Pod[],
-  areOthersLeft: boolean,
-  asksAll: boolean,
-): PodStep {
-  const { evictions, force, limits, now, time, held } = input;
-  const answer = own(evictions, pod.metadata?.uid ?? '');
-  if (isDeletedForGood(pod)) return { why: whyLeaving(pod)!, answer: undefined };
-  if (force !== undefined && (force !== 'deadline' || time === undefined)) return 'remove';
-  const isOver = force !== undefined;
-  const isProtected =
-    held?.get(podName(pod))?.isGuarded === true ||
-    first.some((each) => held?.get(podName(each))?.isGuarded === true);
-  if (
-    isOver &&
-    !isProtected &&
-    (isTerminating(pod) ? hasHadItsTime(pod, now, time) : isMoving(pod))
-  ) {
-    return 'remove';
-  }
-  if (isTerminating(pod) || (isMoving(pod) && !(asksAll && isProtected))) {
-    return { why: whyLeaving(pod)!, answer: undefined };
-  }
-  if (areOthersLeft && isCritical(pod) && !first.includes(pod)) {
-    return { why: leftForLast, answer: undefined };
-  }
-
-  if (!isProtected && (isOver || isTimeToEnd(pod, now, time))) {
-    if (answer === undefined && isOwedEviction(pod, input)) return 'evict';
-    // The turn of a critical pod may come only after the deadline, and it still gets its grace
-    // period.
-    const isOverdue = isCritical(pod)
-      ? isEndOverdue(
-          pod,
-          now,
-          time && { ...time, timeoutMilliseconds: 2 * time.timeoutMilliseconds },
-        )
-      : answer !== undefined || isEndOverdue(pod, now, time);
-    return isOver && isOverdue ? 'remove' : 'end';
-  }
-  if (first.length > 0 && !first.includes(pod)) {
-    return { why: `stays until pod ${podName(first[0]!)} may leave`, answer: undefined };
-  }
-  if (answer === undefined) return 'evict';
-  if (Date.parse(now) < Date.parse(answer.retryAt)) {
-    return { why: answer.detail, answer: answer.outcome };
-  }
-  // Throttling and server errors are not refusals, so they never lead to a deletion here.
-  const isAnswered = answer.outcome === 'blocked' || answer.outcome === 'accepted';
-  // The count may include refusals from an earlier drain of the node.
-  const attempts = Math.min(answer.attempts ?? 0, intervalsPassed(input));
-  return isAnswered && attempts >= limits.evictions && !isProtected ? 'remove' : 'evict';
+  // A critical pod is evicted out of turn only if it is protected, because a refusal can then
+  // cancel the drain. That does no harm: its budget allows no eviction, so the pod stays anyway.
+  return heldPod.isGuarded || !isCritical(pod);
 }
 
-/** How many eviction attempts fit into the drain so far. */
-const intervalsPassed = ({ now, time }: DrainInput): number =>
-  time === undefined
-    ? Infinity
-    : Math.floor((Date.parse(now) - Date.parse(time.since)) / evictionIntervalMilliseconds);
-
-/**
- * However short the timeout, a pod is evicted once before it is deleted. A caller that keeps no
- * responses gets one interval for that. After it, a pod without a budget is deleted with its grace
- * period, which has the same effect as an eviction.
- */
-function isOwedEviction(pod: Pod, input: DrainInput): boolean {
-  const { isForgetful, held, now, time } = input;
-  return (
-    intervalsPassed(input) < 1 ||
-    (isForgetful !== true && (held?.has(podName(pod)) === true || isEndOverdue(pod, now, time)))
-  );
+/** Whether other pods, or the volumes that they have left, may still need the critical pods. */
+function mustCriticalPodsWait(
+  { pods, volumes = [], now, time }: DrainInput,
+  { passed, asksAll }: DrainExceptions,
+): boolean {
+  if (volumes.length > 0 && !asksAll) return true;
+  return pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
 }
 
+interface PodsByStep {
+  readonly evict: Pod[];
+  readonly end: Pod[];
+  readonly remove: Pod[];
+  readonly waiting: WaitingPod[];
+}
+
+/** Decides the step of each pod. Critical pods come last in each list, even in a forced drain. */
+function groupPodsByStep(drain: ObservedDrain): PodsByStep {
+  const ordinaryPods = drain.remaining.filter((pod) => !isCritical(pod));
+  const criticalPods = drain.remaining.filter(isCritical);
+
+  const pods: PodsByStep = { evict: [], end: [], remove: [], waiting: [] };
+  for (const pod of [...ordinaryPods, ...criticalPods]) {
+    const step = decidePodStep(pod, drain);
+    if (typeof step === 'string') pods[step].push(pod);
+    else pods.waiting.push(step);
+  }
+  return pods;
+}
+
+/** Chooses as many of the pods that are due for an eviction as `maximumParallel` allows. */
+function limitEvictions(duePods: readonly Pod[], drain: ObservedDrain): readonly Pod[] {
+  // Pods without a response go first, then those that have been due for the longest time. Otherwise
+  // a few pods that are always refused could keep the others from being evicted.
+  const dueAt = (pod: Pod): number => parseTime(lastEvictionOf(pod, drain)?.retryAt) ?? 0;
+  const queue = duePods.toSorted((a, b) => dueAt(a) - dueAt(b));
+  if (drain.isStalled) return queue;
+
+  // A pod that is being moved, such as a migrating virtual machine, counts as an eviction that is
+  // under way. A terminating pod does not.
+  const underWay = countWhere(drain.remaining, (pod) => isMoving(pod) && !isTerminating(pod));
+  return queue.slice(0, Math.max(0, drain.maximumParallel - underWay));
+}
+
+/** Puts the pods that wait to retry an eviction before those that wait for something else. */
+function putRetriesFirst(waiting: readonly WaitingPod[]): readonly WaitingPod[] {
+  const retries = waiting.filter(({ answer }) => answer !== undefined);
+  const others = waiting.filter(({ answer }) => answer === undefined);
+  return [...retries, ...others];
+}
+
+// One pod
+
+/** What happens to a pod now. The strings name the lists of a `DrainPlan`. */
+type PodStep =
+  | 'evict'
+  /** Delete the pod with its grace period. */
+  | 'end'
+  /** Delete the pod without a grace period. */
+  | 'remove'
+  /** Send no request for the pod. */
+  | WaitingPod;
+
+/** Decides whether a pod is evicted, deleted or waited for. The first rule that applies wins. */
+function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
+  // Not even force helps with a pod that only its finalizers keep.
+  if (isDeletedWithoutGrace(pod)) return wait(pod, describeTermination(pod));
+  if (removesAllPodsAtOnce(drain)) return 'remove';
+
+  if (isTerminating(pod)) return decideForTerminatingPod(pod, drain);
+  if (isLeftToItsController(pod, drain)) return decideForMovingPod(pod, drain);
+
+  // This comes before the timeout, so that critical pods leave last even when pods are deleted.
+  if (waitsAsCriticalPod(pod, drain)) return wait(pod, criticalPodMessage);
+
+  const timeout = timeoutFor(pod, drain);
+  if (timeout !== undefined && isDeletionDue(pod, drain, timeout)) {
+    return decideDeletion(pod, drain, timeout);
+  }
+
+  const [firstPod] = drain.firstPods;
+  if (firstPod !== undefined && !drain.firstPods.includes(pod)) {
+    return wait(pod, `stays until pod ${podName(firstPod)} may leave`);
+  }
+  return decideEviction(pod, drain);
+}
+
+/**
+ * Whether the drain is forced without regard to protected pods, grace periods or the turn of
+ * critical pods. Only a drain that has timed out respects those, and it needs its `time` for that.
+ */
+function removesAllPodsAtOnce({ force, timeout }: ObservedDrain): boolean {
+  if (force === 'deadline') return timeout === undefined;
+  return force !== undefined;
+}
+
+/** Waits for a terminating pod until both the drain's timeout and its grace period are over. */
+function decideForTerminatingPod(pod: Pod, drain: ObservedDrain): PodStep {
+  const timeout = timeoutFor(pod, drain);
+  const isTimedOut = timeout !== undefined && hasTimedOut(drain);
+  if (isTimedOut && isGracePeriodOver(pod, drain.now, timeout)) return 'remove';
+  return wait(pod, describeTermination(pod));
+}
+
+/**
+ * Whether the pod is not evicted because its own controller is moving it. A stalled drain evicts a
+ * protected pod all the same: the timeout does not delete that pod, and the move may never end.
+ */
+function isLeftToItsController(pod: Pod, drain: ObservedDrain): boolean {
+  if (!isMoving(pod)) return false;
+  return !drain.isStalled || !isProtected(pod, drain);
+}
+
+/** Waits for a pod that its own controller is moving, until the drain times out. */
+function decideForMovingPod(pod: Pod, drain: ObservedDrain): PodStep {
+  if (hasTimedOut(drain) && !isProtected(pod, drain)) return 'remove';
+  return wait(pod, movingPodMessage);
+}
+
+/** Whether the pod is critical, and its turn has not come yet. */
+function waitsAsCriticalPod(pod: Pod, drain: ObservedDrain): boolean {
+  if (!isCritical(pod) || drain.firstPods.includes(pod)) return false;
+  return drain.mustCriticalPodsWait;
+}
+
+/** Whether the drain has timed out, or has just enough time left for the pod's grace period. */
+function isDeletionDue(pod: Pod, drain: ObservedDrain, timeout: DrainTime): boolean {
+  return hasTimedOut(drain) || isGracefulDeletionDue(pod, drain.now, timeout);
+}
+
+/** Decides how a running pod leaves when the drain has no time left to retry its eviction. */
+function decideDeletion(pod: Pod, drain: ObservedDrain, timeout: DrainTime): PodStep {
+  if (needsEvictionBeforeDeletion(pod, drain, timeout)) return 'evict';
+  return keepsGracePeriod(pod, drain, timeout) ? 'end' : 'remove';
+}
+
+/** Whether the pod still gets one eviction before it is deleted, however short the timeout is. */
+function needsEvictionBeforeDeletion(pod: Pod, drain: ObservedDrain, timeout: DrainTime): boolean {
+  if (lastEvictionOf(pod, drain) !== undefined) return false;
+
+  // During the drain's first eviction interval, every pod is evicted. If the caller keeps no
+  // responses, that has to suffice, because its pods always look as if they were never evicted.
+  if (countEvictionIntervals(drain) < 1) return true;
+  if (drain.isForgetful === true) return false;
+
+  // Without a disruption budget, a deletion with the grace period has the same effect as an
+  // eviction. So the eviction is skipped, unless the time for such a deletion has passed.
+  const hasBudget = drain.held?.has(podName(pod)) === true;
+  return hasBudget || isGracefulDeletionOverdue(pod, drain.now, timeout);
+}
+
+/** Whether a pod that is deleted because of the timeout still gets its grace period. */
+function keepsGracePeriod(pod: Pod, drain: ObservedDrain, timeout: DrainTime): boolean {
+  if (!hasTimedOut(drain)) return true;
+
+  // The turn of a critical pod may come only after the timeout, so it gets twice as much time.
+  if (isCritical(pod)) {
+    const doubled = { ...timeout, timeoutMilliseconds: 2 * timeout.timeoutMilliseconds };
+    return !isGracefulDeletionOverdue(pod, drain.now, doubled);
+  }
+
+  // Any other pod keeps its grace period only if the deletion takes the place of its eviction.
+  if (lastEvictionOf(pod, drain) !== undefined) return false;
+  return !isGracefulDeletionOverdue(pod, drain.now, timeout);
+}
+
+/** Evicts a pod, waits for the next retry, or deletes the pod if its attempts are used up. */
+function decideEviction(pod: Pod, drain: ObservedDrain): PodStep {
+  const lastEviction = lastEvictionOf(pod, drain);
+  if (lastEviction === undefined) return 'evict';
+
+  if (Date.parse(drain.now) < Date.parse(lastEviction.retryAt)) {
+    return { pod: podName(pod), why: lastEviction.detail, answer: lastEviction.outcome };
+  }
+  if (areAttemptsUsedUp(lastEviction, drain) && !isProtected(pod, drain)) return 'remove';
+  return 'evict';
+}
+
+/** Whether a pod has had as many eviction attempts as the limits of the drain allow. */
+function areAttemptsUsedUp(lastEviction: EvictionAnswer, drain: ObservedDrain): boolean {
+  // The count may include refusals from an earlier drain of the node. So it is capped at the number
+  // of attempts that fit into this drain.
+  const attempts = Math.min(lastEviction.attempts ?? 0, countEvictionIntervals(drain));
+
+  // Throttling and errors are not refusals, so they never lead to a deletion before the timeout.
+  const wasDecided = lastEviction.outcome === 'blocked' || lastEviction.outcome === 'accepted';
+  return wasDecided && attempts >= drain.limits.evictions;
+}
+
+/** Counts the full eviction intervals since the timeout started. `Infinity` if that is unknown. */
+function countEvictionIntervals({ now, timeout }: ObservedDrain): number {
+  if (timeout === undefined) return Infinity;
+  return Math.floor((Date.parse(now) - Date.parse(timeout.since)) / evictionIntervalMilliseconds);
+}
+
+/**
+ * Whether the pod is safe from deletion at the timeout and after its eviction attempts. All pods
+ * are safe while they wait for a protected pod that must leave first.
+ */
+function isProtected(pod: Pod, { held, firstPods }: ObservedDrain): boolean {
+  const isGuarded = (each: Pod): boolean => held?.get(podName(each))?.isGuarded === true;
+  return isGuarded(pod) || firstPods.some(isGuarded);
+}
+
+/** The timeout at which the pod is deleted. A protected pod has none. */
+const timeoutFor = (pod: Pod, drain: ObservedDrain): DrainTime | undefined =>
+  isProtected(pod, drain) ? undefined : drain.timeout;
+
+const hasTimedOut = ({ force }: ObservedDrain): boolean => force === 'deadline';
+
+const lastEvictionOf = (pod: Pod, { evictions }: ObservedDrain): EvictionAnswer | undefined =>
+  own(evictions, pod.metadata?.uid ?? '');
+
+// Why a pod waits
+
+const criticalPodMessage =
+  'is critical, so it stays until the other pods and their volumes are gone';
+const movingPodMessage = 'its own controller is moving it';
+
+function wait(pod: Pod, why: string): WaitingPod {
+  return { pod: podName(pod), why, answer: undefined };
+}
+
+/** Whether the plan holds back the pod's eviction because the pod is critical. */
+export function isLeftForLast({ waiting }: DrainPlan, pod: Pod): boolean {
+  return waiting.some((each) => each.why === criticalPodMessage && each.pod === podName(pod));
+}
+
+/** Says how a pod is already leaving its node. Undefined if it is not terminating or moving. */
 export function whyLeaving(pod: Pod): string | undefined {
-  if (!isTerminating(pod)) return isMoving(pod) ? 'its own controller is moving it' : undefined;
+  if (isTerminating(pod)) return describeTermination(pod);
+  return isMoving(pod) ? movingPodMessage : undefined;
+}
+
+function describeTermination(pod: Pod): string {
   const { finalizers = [] } = pod.metadata ?? {};
   if (finalizers.length === 0) return 'terminating';
-  return `${isDeletedForGood(pod) ? 'deleted, and kept' : 'terminating, and kept afterwards'} by its finalizer ${finalizers.join(', ')}, which has to be removed by its owner`;
-}
 
-/** The response to the last eviction of a pod. Keep it in memory; losing it is harmless. */
-export interface EvictionAnswer {
-  readonly outcome:
-    | 'accepted'
-    | 'blocked'
-    | 'throttled'
-    | 'several-budgets'
-    | 'forbidden'
-    | 'error';
-  /** Earliest time for the next attempt, RFC 3339. */
-  readonly retryAt: string;
-  readonly detail: string;
-  /**
-   * Number of refused evictions, counting at most one per `evictionIntervalMilliseconds`.
-   * Default: 0.
-   */
-  readonly attempts?: number;
+  const names = finalizers.join(', ');
+  if (isDeletedWithoutGrace(pod)) {
+    return `deleted, and kept by its finalizer ${names}, which has to be removed by its owner`;
+  }
+  return `terminating, and kept afterwards by its finalizer ${names}, which has to be removed by its owner`;
 }
