@@ -1,55 +1,57 @@
+// Finds the volumes that a drain waits for, because they are still attached or mounted after their
+// pods have left the node.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { own, podName } from '../objects/helpers.js';
-
-/** A pod may mount a claim under several names. */
-export const volumeClaimsOf = (pod: Pod): readonly string[] => [
-  ...new Set(
-    (pod.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim }) =>
-      persistentVolumeClaim === undefined
-        ? []
-        : [`${pod.metadata?.namespace ?? ''}/${persistentVolumeClaim.claimName}`],
-    ),
-  ),
-];
+import { hasFinished } from './pods.js';
 
 /**
- * By pod, the claims (`namespace/name`) that no other pod in the list uses. A shared volume is not
- * detached when one pod leaves, so the drain does not wait for it.
+ * Lists the volumes that are still attached to a node although none of its pods uses them. A volume
+ * that is missing from `attachedNames` is left out, because it is not known which pods use it.
  *
- * @source machine-controller-manager, drain.go
- * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
- */
-export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, readonly string[]> {
-  const users = new Map<string, number>();
-  for (const claim of pods.flatMap(volumeClaimsOf)) users.set(claim, (users.get(claim) ?? 0) + 1);
-  return new Map(
-    pods
-      .map(
-        (pod) =>
-          [podName(pod), volumeClaimsOf(pod).filter((claim) => users.get(claim) === 1)] as const,
-      )
-      .filter(([, claims]) => claims.length > 0),
-  );
-}
-
-/**
- * Volumes that are still attached to a node although none of its pods uses them. `attachedNames`
- * maps a claim to the volume's name in the node's status.
+ * @param attachedNames by volume claim (`namespace/name`), the volume's name in the node's
+ *   `status.volumesAttached`
  */
 export function leftAttached(
   node: Node,
   pods: readonly Pod[],
   attachedNames: Readonly<Record<string, string>>,
 ): readonly string[] {
-  const used = new Set(pods.flatMap(volumeClaimsOf).map((claim) => own(attachedNames, claim)));
-  const known = new Set(Object.values(attachedNames));
-  return (node.status?.volumesAttached ?? [])
-    .map(({ name }) => name)
-    .filter((name) => known.has(name) && !used.has(name));
+  const usedClaims = pods.flatMap(volumeClaimsOf);
+  const usedVolumes = new Set(usedClaims.map((claim) => own(attachedNames, claim)));
+  const knownVolumes = new Set(Object.values(attachedNames));
+
+  const attachedVolumes = (node.status?.volumesAttached ?? []).map(({ name }) => name);
+  return attachedVolumes.filter((name) => knownVolumes.has(name) && !usedVolumes.has(name));
 }
 
-/** The volume sources that can appear in a node's `volumesInUse`. */
-const attachable = [
+/**
+ * Returns all of a node's `volumesInUse` if there are more than its pods account for, and none
+ * otherwise. A surplus volume is still being unmounted, and a reboot could damage it. The names in
+ * `volumesInUse` cannot be matched to pods here, so only the numbers are compared.
+ */
+export function leftInUse(node: Node, pods: readonly Pod[]): readonly string[] {
+  const { volumesInUse = [] } = node.status ?? {};
+  if (volumesInUse.length === 0) return [];
+
+  // The kubelet unmounts the volumes of finished pods.
+  const unfinishedPods = pods.filter((pod) => !hasFinished(pod));
+  const neededVolumes = new Set(unfinishedPods.flatMap(identifyAttachableVolumes));
+  return volumesInUse.length > neededVolumes.size ? volumesInUse : [];
+}
+
+/**
+ * Gives each attachable volume of a pod a key. Pods that share a volume claim get the same key for
+ * it, because the kubelet lists that volume only once.
+ */
+function identifyAttachableVolumes(pod: Pod): readonly string[] {
+  const volumes = (pod.spec?.volumes ?? []).filter(isAttachable);
+  return volumes.map(({ name, persistentVolumeClaim }) => {
+    if (persistentVolumeClaim === undefined) return `${podName(pod)}/${name}`;
+    return qualifyClaimName(pod, persistentVolumeClaim.claimName);
+  });
+}
+
+const attachableSources = [
   'persistentVolumeClaim',
   'ephemeral',
   'awsElasticBlockStore',
@@ -63,29 +65,46 @@ const attachable = [
   'vsphereVolume',
 ];
 
-export const isAttachable = (volume: Readonly<Record<string, unknown>>): boolean =>
-  attachable.some((source) => volume[source] !== undefined);
+/** Whether a volume of a pod has a source that can appear in a node's `volumesInUse`. */
+export function isAttachable(volume: Readonly<Record<string, unknown>>): boolean {
+  return attachableSources.some((source) => volume[source] !== undefined);
+}
 
 /**
- * The kubelet's volumes in use, if there are more than the remaining pods account for. A restart
- * could then damage one that is still being unmounted. Volumes cannot be matched to claims here, so
- * only their numbers are compared.
+ * Lists, by pod, the volume claims (`namespace/name`) that no other of these pods uses. A shared
+ * volume is not detached when one pod leaves, so a drain does not wait for it.
+ *
+ * @source machine-controller-manager, drain.go
+ * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
  */
-export function leftInUse(node: Node, pods: readonly Pod[]): readonly string[] {
-  const { volumesInUse = [] } = node.status ?? {};
-  if (volumesInUse.length === 0) return [];
-  // The kubelet unmounts the volumes of finished pods.
-  const mounts = pods
-    .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
-    .flatMap((pod) =>
-      (pod.spec?.volumes ?? []).filter(isAttachable).map((volume) => [pod, volume] as const),
-    );
-  const claims = new Set(
-    mounts.map(([pod, { name, persistentVolumeClaim }]) =>
-      persistentVolumeClaim === undefined
-        ? `${podName(pod)}/${name}`
-        : `${pod.metadata?.namespace ?? ''}/${persistentVolumeClaim.claimName}`,
-    ),
-  );
-  return volumesInUse.length > claims.size ? volumesInUse : [];
+export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, readonly string[]> {
+  const podCountByClaim = new Map<string, number>();
+  for (const claim of pods.flatMap(volumeClaimsOf)) {
+    podCountByClaim.set(claim, (podCountByClaim.get(claim) ?? 0) + 1);
+  }
+
+  const claimsByPod = new Map<string, readonly string[]>();
+  for (const pod of pods) {
+    const claims = volumeClaimsOf(pod).filter((claim) => podCountByClaim.get(claim) === 1);
+    if (claims.length > 0) claimsByPod.set(podName(pod), claims);
+  }
+  return claimsByPod;
+}
+
+/**
+ * Lists a pod's PersistentVolumeClaims as `namespace/name`. Each is listed once, even if the pod
+ * mounts it under several names.
+ */
+export function volumeClaimsOf(pod: Pod): readonly string[] {
+  const claims = new Set<string>();
+  for (const { persistentVolumeClaim } of pod.spec?.volumes ?? []) {
+    if (persistentVolumeClaim === undefined) continue;
+    claims.add(qualifyClaimName(pod, persistentVolumeClaim.claimName));
+  }
+  return [...claims];
+}
+
+/** Builds `namespace/name` for a volume claim, which is always in the namespace of its pod. */
+function qualifyClaimName({ metadata }: Pod, claimName: string): string {
+  return `${metadata?.namespace ?? ''}/${claimName}`;
 }
