@@ -1,3 +1,5 @@
+// Finds the running jobs that a drain would interrupt, for `checkDrain`. A job is any work that an
+// eviction throws away: pods that run to completion, or pods that only work as a group.
 import { parseQuantity, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { limit, list, map, object, readAs, text } from '@gardener-inplace/node-state/internal';
@@ -10,76 +12,269 @@ import {
   podName,
 } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
-import { kueueGroup } from './kueue.js';
+import { kueueGroupKey } from './kueue.js';
 import { hasOwnMark, staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
 
-// A job is work that an eviction throws away: pods that run to completion, or that only work as a
-// group.
-
-/** Labels that tie pods together across their controllers, the widest first. */
-const groupLabels: readonly (readonly [kind: string, ...keys: string[]])[] = [
-  ['JobSet', 'jobset.sigs.k8s.io/jobset-name'],
-  [
-    'LeaderWorkerSet',
-    'leaderworkerset.sigs.k8s.io/name',
-    'leaderworkerset.sigs.k8s.io/group-index',
-  ],
-  ['RayCluster', 'ray.io/cluster'],
-  ['training job', 'training.kubeflow.org/job-name'],
-  ['pod group', 'scheduling.x-k8s.io/pod-group'],
-  ['pod group', 'pod-group.scheduling.sigs.k8s.io/name'],
-  ['pod group', kueueGroup],
-];
-
-/** Volcano's form. It also gives each ordinary workload a group, named `podgroup-UID`. */
-export const groupAnnotation = 'scheduling.k8s.io/group-name';
-
-/**
- * The pods of virtual machines and of some storage systems are never restarted either, but they do
- * not finish.
- */
-const finiteKinds = /(Job|Workflow|Run|Runner|Task|Build|Application|Pod)$/i;
-
-/** The job that a pod belongs to. */
-export interface JobOfPod {
+/** What identifies a job within its namespace. */
+interface JobId {
+  /** The kind of a controller, or a description such as `pod group`. */
   readonly kind: string;
   readonly name: string;
 }
 
-/** Undefined for a pod that is simply replaced. */
-export function identifyJob(pod: Pod): JobOfPod | undefined {
-  const { labels = {}, annotations = {} } = pod.metadata ?? {};
-  const group = groupLabels.find(([, key]) => labels[key!]);
-  if (group !== undefined) {
-    const [kind, ...keys] = group;
-    return { kind, name: keys.flatMap((key) => labels[key] || []).join('-') };
-  }
-  const annotated = annotations[groupAnnotation];
-  if (annotated && !annotated.startsWith('podgroup-')) {
-    return { kind: 'pod group', name: annotated };
-  }
-  const owner = controllerOf(pod);
-  if (
-    owner === undefined ||
-    !((runsToCompletion(pod) && finiteKinds.test(owner.kind)) || owner.kind === 'RayCluster')
-  ) {
-    return undefined;
-  }
-  return { kind: owner.kind, name: owner.name };
+/** A running pod of a job. */
+interface JobPod {
+  readonly pod: Pod;
+  readonly nodeName: string;
+  readonly job: JobId;
 }
 
-const isRunningAndMustLeave = (pod: Pod): boolean =>
-  pod.status?.phase !== 'Pending' && !isTerminating(pod) && staysBecause(pod) === undefined;
+/**
+ * Reports one risk for each job that runs on one of these nodes. The risk names the job's first pod
+ * there, and describes the whole job.
+ *
+ * @param pods the pods of all nodes, because a job may also run on nodes that are not drained
+ * @param now RFC 3339. Without it, the age of the jobs is unknown.
+ */
+export function jobRisks(
+  pods: readonly Pod[],
+  nodeNames: ReadonlySet<string>,
+  now: string | undefined,
+): readonly DrainRisk[] {
+  const risks: DrainRisk[] = [];
+  for (const jobPods of groupBy(findJobPods(pods), jobKeyOf).values()) {
+    const sortedPods = jobPods.toSorted((a, b) => (podName(a.pod) < podName(b.pod) ? -1 : 1));
+    const evictedPod = sortedPods.find(({ nodeName }) => nodeNames.has(nodeName));
+    if (evictedPod === undefined) continue;
 
-type DeviceAmounts = Readonly<Record<string, string | number>>;
-type Containers = readonly {
-  readonly resources?: { readonly limits?: DeviceAmounts; readonly requests?: DeviceAmounts };
-}[];
+    const job = observeJob(evictedPod.job, sortedPods, now);
+    risks.push(buildRisk(evictedPod, job));
+  }
+  return risks.sort((a, b) => (a.pod < b.pod ? -1 : 1));
+}
 
-interface DeviceFields {
-  readonly containers?: Containers;
-  readonly resourceClaims?: readonly { readonly resourceClaimName?: string }[];
+function findJobPods(pods: readonly Pod[]): readonly JobPod[] {
+  const jobPods: JobPod[] = [];
+  for (const pod of pods) {
+    const nodeName = pod.spec?.nodeName;
+    if (!nodeName || !wouldDrainInterrupt(pod)) continue;
+
+    const job = identifyJob(pod);
+    if (job !== undefined) jobPods.push({ pod, nodeName, job });
+  }
+  return jobPods;
+}
+
+function wouldDrainInterrupt(pod: Pod): boolean {
+  if (pod.status?.phase === 'Pending' || isTerminating(pod)) return false;
+  return staysBecause(pod) === undefined;
+}
+
+function jobKeyOf({ pod, job }: JobPod): string {
+  return `${pod.metadata?.namespace ?? ''}/${job.kind}/${job.name}`;
+}
+
+// Which job a pod belongs to
+
+const podGroupKind = 'pod group';
+const trainingJobKind = 'training job';
+
+/** A label that ties pods together, even if they have different controllers. */
+interface GroupLabel {
+  readonly kind: string;
+  /** The label that has the name of the group. */
+  readonly nameKey: string;
+  /** The label that tells apart independent groups with the same name. */
+  readonly indexKey?: string;
+}
+
+/** A pod can have several of these labels. The widest group comes first, and wins. */
+const groupLabels: readonly GroupLabel[] = [
+  { kind: 'JobSet', nameKey: 'jobset.sigs.k8s.io/jobset-name' },
+  {
+    kind: 'LeaderWorkerSet',
+    nameKey: 'leaderworkerset.sigs.k8s.io/name',
+    indexKey: 'leaderworkerset.sigs.k8s.io/group-index',
+  },
+  { kind: 'RayCluster', nameKey: 'ray.io/cluster' },
+  { kind: trainingJobKind, nameKey: 'training.kubeflow.org/job-name' },
+  { kind: podGroupKind, nameKey: 'scheduling.x-k8s.io/pod-group' },
+  { kind: podGroupKind, nameKey: 'pod-group.scheduling.sigs.k8s.io/name' },
+  { kind: podGroupKind, nameKey: kueueGroupKey },
+];
+
+/** The annotation in which the Volcano scheduler names a pod's group. */
+export const groupAnnotation = 'scheduling.k8s.io/group-name';
+
+/**
+ * Matches the kinds of controller whose work comes to an end, such as `TFJob` or `TaskRun`. The
+ * restart policy alone does not show that: the pods of virtual machines and of some storage systems
+ * are never restarted either, but they do not finish.
+ */
+const finiteWorkKinds = /(Job|Workflow|Run|Runner|Task|Build|Application|Pod)$/i;
+
+/**
+ * Finds the job that a pod belongs to. Undefined for a pod that is simply replaced. A group takes
+ * precedence over the pod's controller, because a group can span several controllers.
+ */
+export function identifyJob(pod: Pod): JobId | undefined {
+  return findLabeledGroup(pod) ?? findVolcanoGroup(pod) ?? findJobController(pod);
+}
+
+function findLabeledGroup({ metadata }: Pod): JobId | undefined {
+  const { labels = {} } = metadata ?? {};
+  for (const { kind, nameKey, indexKey } of groupLabels) {
+    const name = labels[nameKey];
+    if (!name) continue;
+
+    const index = indexKey === undefined ? undefined : labels[indexKey];
+    return { kind, name: index ? `${name}-${index}` : name };
+  }
+  return undefined;
+}
+
+function findVolcanoGroup({ metadata }: Pod): JobId | undefined {
+  const name = metadata?.annotations?.[groupAnnotation];
+
+  // Volcano also gives each ordinary workload a group, named `podgroup-UID`. That is not a job.
+  if (!name || name.startsWith('podgroup-')) return undefined;
+  return { kind: podGroupKind, name };
+}
+
+function findJobController(pod: Pod): JobId | undefined {
+  const controller = controllerOf(pod);
+  if (controller === undefined) return undefined;
+
+  // The pods of a RayCluster need not run to completion, but they only work as a group.
+  const { kind, name } = controller;
+  const isFiniteWork = runsToCompletion(pod) && finiteWorkKinds.test(kind);
+  return isFiniteWork || kind === 'RayCluster' ? { kind, name } : undefined;
+}
+
+// What an eviction would cost
+
+interface RunningJob {
+  /** The kind and name that the report shows, such as `Job etl`. */
+  readonly title: string;
+  readonly pods: readonly Pod[];
+  /** The nodes that run its pods, sorted. */
+  readonly nodeNames: readonly string[];
+  /** The devices of all its pods, such as `32 nvidia.com/gpu`. */
+  readonly devices: readonly string[];
+  /** Undefined if the start of the job or the current time is unknown. */
+  readonly ageMilliseconds: number | undefined;
+}
+
+function observeJob(job: JobId, jobPods: readonly JobPod[], now: string | undefined): RunningJob {
+  const pods = jobPods.map(({ pod }) => pod);
+  return {
+    title: formatJobTitle(job, pods),
+    pods,
+    nodeNames: [...new Set(jobPods.map(({ nodeName }) => nodeName))].sort(),
+    devices: describeDevices(pods),
+    ageMilliseconds: measureAge(pods, now),
+  };
+}
+
+function formatJobTitle(job: JobId, pods: readonly Pod[]): string {
+  const controller = findControllerOfGroup(job, pods);
+  return `${controller?.kind ?? job.kind} ${controller?.name ?? job.name}`;
+}
+
+/**
+ * Finds the controller that represents a whole pod group or training job. Users know such a job by
+ * that controller, as `MPIJob mpi` for example. Any other job already has the kind that they know.
+ */
+function findControllerOfGroup({ kind, name }: JobId, pods: readonly Pod[]): JobId | undefined {
+  const controllers = pods.map(controllerOf);
+  if (kind === trainingJobKind) return controllers.find((each) => each?.name === name);
+  if (kind !== podGroupKind) return undefined;
+
+  const [first] = controllers;
+  return controllers.every((each) => each?.name === first?.name) ? first : undefined;
+}
+
+/** Measures the time since the first of these pods started, in milliseconds. */
+function measureAge(pods: readonly Pod[], now: string | undefined): number | undefined {
+  let earliestStart = Infinity;
+  for (const { metadata, status } of pods) {
+    // A pod without a valid time gives NaN, and is skipped.
+    const start = Date.parse(status?.startTime ?? metadata?.creationTimestamp ?? '');
+    if (start) earliestStart = Math.min(earliestStart, start);
+  }
+
+  const age = Date.parse(now ?? '') - earliestStart;
+  return Number.isFinite(age) ? age : undefined;
+}
+
+function buildRisk({ pod, nodeName }: JobPod, job: RunningJob): DrainRisk {
+  return {
+    node: nodeName,
+    pod: podName(pod),
+    kind: 'RUNNING_JOB',
+    effect: isCheapToRestart(job) ? 'delays' : 'disrupts',
+    detail: `belongs to ${job.title}, which ${describeJob(job)}`,
+    help: helpForJob(job),
+    job: { name: job.title, nodes: job.nodeNames },
+  };
+}
+
+const youngJobMilliseconds = 60 * minute;
+
+/**
+ * Whether a job is young, runs on one node and uses no devices. A cluster with CronJobs always has
+ * such a job. If evicting it counted as a disruption, no drain check would ever pass there.
+ */
+function isCheapToRestart({ nodeNames, devices, ageMilliseconds }: RunningJob): boolean {
+  if (nodeNames.length > 1 || devices.length > 0) return false;
+  return ageMilliseconds !== undefined && ageMilliseconds < youngJobMilliseconds;
+}
+
+const maxListedNodes = 4;
+
+/** Describes a job, as in `has been running for 5m on 2 nodes (a, b) with 8 nvidia.com/gpu`. */
+function describeJob({ nodeNames, devices, ageMilliseconds }: RunningJob): string {
+  const phrases: string[] = [];
+  if (ageMilliseconds === undefined) phrases.push('is running');
+  else phrases.push(`has been running for ${durationText(ageMilliseconds)}`);
+
+  if (nodeNames.length > 1) {
+    phrases.push(`on ${nodeNames.length} nodes (${listed(nodeNames, maxListedNodes)})`);
+  }
+  if (devices.length > 0) phrases.push(`with ${devices.join(' and ')}`);
+  return phrases.join(' ');
+}
+
+function helpForJob({ pods, nodeNames }: RunningJob): string {
+  if (nodeNames.length > 1) {
+    return 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
+  }
+  if (pods.every(hasOwnMark)) {
+    return 'an eviction loses its unsaved work; set podHoldTimeout to the time that it still needs';
+  }
+  return 'an eviction loses its unsaved work; the annotation inplace.gardener.cloud/do-not-disturb=true on its pods gives it podHoldTimeout to finish';
+}
+
+// The devices of a job
+
+/** Quantities by the name of their resource. */
+type ResourceList = Readonly<Record<string, string | number>>;
+
+interface ContainerResources {
+  readonly limits?: ResourceList;
+  readonly requests?: ResourceList;
+}
+
+/** A claim of dynamic resource allocation. It has no name here if it is made from a template. */
+interface DeviceClaim {
+  readonly resourceClaimName?: string;
+}
+
+/** The fields of a pod's spec that can name devices. `deviceShape` checks them. */
+interface SpecWithDevices {
+  readonly containers?: readonly { readonly resources?: ContainerResources }[];
+  readonly resourceClaims?: readonly DeviceClaim[];
 }
 
 const deviceShape = object({
@@ -87,120 +282,74 @@ const deviceShape = object({
   resourceClaims: list(object({ resourceClaimName: text })),
 });
 
-const isExtended = (resource: string): boolean =>
-  resource.includes('/') && !/^([^/]*\.)?kubernetes\.io\//.test(resource);
+/** A pod's devices, in the form of a pod spec so that a trimmed pod can keep them. */
+interface PodDevices {
+  readonly containers: readonly { readonly resources: { readonly limits: ResourceList } }[];
+  readonly resourceClaims: readonly DeviceClaim[];
+}
 
 /**
- * The parts of a pod's spec that name devices: extended resources, and claims of dynamic resource
- * allocation.
+ * Reduces a pod's spec to its devices: the extended resources of its containers, and its claims of
+ * dynamic resource allocation.
  */
-export function deviceFields({ spec }: Pod): Required<DeviceFields> {
+export function deviceFields({ spec }: Pod): PodDevices {
   const { containers = [], resourceClaims = [] } =
-    readAs<DeviceFields>(spec, deviceShape).value ?? {};
+    readAs<SpecWithDevices>(spec, deviceShape).value ?? {};
   return {
-    containers: containers.flatMap(({ resources }) => {
-      const devices = Object.entries({ ...resources?.requests, ...resources?.limits }).filter(
-        ([name]) => isExtended(name),
-      );
-      return devices.length === 0 ? [] : { resources: { limits: Object.fromEntries(devices) } };
-    }),
+    containers: containers
+      .map(({ resources }) => pickExtendedResources(resources))
+      .filter((limits) => Object.keys(limits).length > 0)
+      .map((limits) => ({ resources: { limits } })),
     resourceClaims: resourceClaims.map(({ resourceClaimName }) =>
       resourceClaimName === undefined ? {} : { resourceClaimName },
     ),
   };
 }
 
-/** Such as `32 nvidia.com/gpu`. A claim that several pods share counts once. */
+/** Picks a container's extended resources. If one has a request and a limit, the limit counts. */
+function pickExtendedResources(resources: ContainerResources | undefined): ResourceList {
+  const quantities = Object.entries({ ...resources?.requests, ...resources?.limits });
+  return Object.fromEntries(quantities.filter(([name]) => isExtendedResource(name)));
+}
+
+/** Matches a name in the domain `kubernetes.io` or in one of its subdomains. */
+const kubernetesDomain = /^([^/]*\.)?kubernetes\.io\//;
+
+/** Whether a resource has a domain other than that of Kubernetes, as `nvidia.com/gpu` does. */
+function isExtendedResource(name: string): boolean {
+  return name.includes('/') && !kubernetesDomain.test(name);
+}
+
+/** Lists the devices that these pods use together, such as `32 nvidia.com/gpu`. */
 function describeDevices(pods: readonly Pod[]): readonly string[] {
-  const fields = pods.map(deviceFields);
-  const sums = new Map<string, number>();
-  for (const [name, amount] of fields.flatMap(({ containers }) =>
-    containers.flatMap((each) => Object.entries(each.resources!.limits!)),
-  )) {
-    const parsed = parseQuantity(amount);
-    if (parsed.ok && parsed.value.nano > 0n) {
-      sums.set(name, (sums.get(name) ?? 0) + Number(parsed.value.nano) / 1e9);
+  const podDevices = pods.map(deviceFields);
+  const totals = sumExtendedResources(podDevices);
+  const descriptions = [...totals.keys()].sort().map((name) => `${totals.get(name)} ${name}`);
+
+  const claimCount = countDeviceClaims(podDevices);
+  if (claimCount > 0) descriptions.push(counted(claimCount, 'device claim'));
+  return descriptions;
+}
+
+const nanosPerUnit = 1e9;
+
+/** Adds up each extended resource. Quantities that are malformed or not positive are left out. */
+function sumExtendedResources(podDevices: readonly PodDevices[]): ReadonlyMap<string, number> {
+  const totals = new Map<string, number>();
+  for (const { resources } of podDevices.flatMap(({ containers }) => containers)) {
+    for (const [name, amount] of Object.entries(resources.limits)) {
+      const quantity = parseQuantity(amount);
+      if (!quantity.ok || quantity.value.nano <= 0n) continue;
+      totals.set(name, (totals.get(name) ?? 0) + Number(quantity.value.nano) / nanosPerUnit);
     }
   }
-  const claims = new Set(
-    fields.flatMap(({ resourceClaims }) =>
-      resourceClaims.map((claim) => claim.resourceClaimName ?? claim),
-    ),
-  ).size;
-  const extended = [...sums.keys()].sort().map((name) => `${sums.get(name)} ${name}`);
-  return claims === 0 ? extended : [...extended, counted(claims, 'device claim')];
+  return totals;
 }
 
-/**
- * A cluster with CronJobs always has a young Job. If that were a disruption, no check would ever
- * pass.
- */
-const youngMilliseconds = 60 * minute;
-
-const podStartTime = ({ metadata, status }: Pod): number =>
-  Date.parse(status?.startTime ?? metadata?.creationTimestamp ?? '') || Infinity;
-
-/**
- * A job by the name that its owner knows: that of the controller of its pods, unless a set of
- * several spans them.
- */
-function formatJobTitle({ kind, name }: JobOfPod, pods: readonly Pod[]): string {
-  const owners = pods.map(controllerOf);
-  const isOwned = kind === 'pod group' && owners.every((each) => each?.name === owners[0]?.name);
-  const namedOwner =
-    kind === 'training job' ? owners.find((each) => each?.name === name) : undefined;
-  const owner = isOwned ? owners[0] : namedOwner;
-  return `${owner?.kind ?? kind} ${owner?.name ?? name}`;
-}
-
-const adviceIfUnmarked =
-  'the annotation inplace.gardener.cloud/do-not-disturb=true on its pods gives it podHoldTimeout to finish';
-const adviceIfMarked = 'set podHoldTimeout to the time that it still needs';
-
-/** One risk for each job that runs on one of these nodes, about the first of its pods there. */
-export function jobRisks(
-  pods: readonly Pod[],
-  nodeNames: ReadonlySet<string>,
-  now: string | undefined,
-): readonly DrainRisk[] {
-  const jobKey = (pod: Pod): string | undefined => {
-    const job = pod.spec?.nodeName && isRunningAndMustLeave(pod) ? identifyJob(pod) : undefined;
-    return job && `${pod.metadata?.namespace ?? ''}/${job.kind}/${job.name}`;
-  };
-  const risks = [...groupBy(pods, jobKey).values()].flatMap((all): DrainRisk | [] => {
-    const members = all.toSorted((a, b) => (podName(a) < podName(b) ? -1 : 1));
-    const first = members.find(({ spec }) => nodeNames.has(spec!.nodeName!));
-    if (first === undefined) return [];
-    const name = formatJobTitle(identifyJob(first)!, members);
-    const nodes = [...new Set(members.map(({ spec }) => spec!.nodeName!))].sort();
-    const devices = describeDevices(members);
-    const age =
-      Date.parse(now ?? '') -
-      members.reduce((start, pod) => Math.min(start, podStartTime(pod)), Infinity);
-    const facts = [
-      Number.isFinite(age) ? `has been running for ${durationText(age)}` : 'is running',
-      ...(nodes.length > 1 ? [`on ${nodes.length} nodes (${listed(nodes, 4)})`] : []),
-      ...(devices.length > 0 ? [`with ${devices.join(' and ')}`] : []),
-    ];
-    const isSmall =
-      nodes.length === 1 && devices.length === 0 && Number.isFinite(age) && age < youngMilliseconds;
-    return {
-      node: first.spec!.nodeName!,
-      pod: podName(first),
-      kind: 'RUNNING_JOB',
-      effect: isSmall ? 'delays' : 'disrupts',
-      detail: `belongs to ${name}, which ${facts.join(' ')}`,
-      help: helpForJob(members, nodes),
-      job: { name, nodes },
-    };
-  });
-  return risks.sort((a, b) => (a.pod < b.pod ? -1 : 1));
-}
-
-function helpForJob(members: readonly Pod[], nodes: readonly string[]): string {
-  if (nodes.length > 1) {
-    return 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
-  }
-  const advice = members.every(hasOwnMark) ? adviceIfMarked : adviceIfUnmarked;
-  return `an eviction loses its unsaved work; ${advice}`;
+/** Counts device claims. Pods share a named claim, but each pod gets its own from a template. */
+function countDeviceClaims(podDevices: readonly PodDevices[]): number {
+  const claims = podDevices.flatMap(({ resourceClaims }) => resourceClaims);
+  const names = claims.map((claim) => claim.resourceClaimName).filter((name) => name !== undefined);
+  const claimsFromTemplates = claims.length - names.length;
+  return new Set(names).size + claimsFromTemplates;
 }
