@@ -1,5 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
+import { identifyJob, jobRisks } from '../../src/drain/jobs.js';
 import { checkDrain } from '../../src/index.js';
 import { createPodReader } from '../../src/reading.js';
 import { node, ownedBy, pod } from '../support/builders.js';
@@ -173,5 +174,86 @@ describe.each<[string, (pod: Pod) => Pod]>([
   ])('with the annotations %j, takes these volumes for data: %j', (annotations, expected) => {
     const risks = check('LOCAL_DATA', [pod('a', { metadata: { annotations }, spec: { volumes } })]);
     expect(risks.map(({ detail }) => /\((.*)\)/.exec(detail)?.[1])).toEqual(expected);
+  });
+});
+
+describe('the job of a pod', () => {
+  const ray = { 'ray.io/cluster': 'ray' };
+  const annotations = { 'scheduling.k8s.io/group-name': 'gang' };
+
+  it.each([
+    {
+      rule: 'is its widest group',
+      metadata: { labels: { ...ray, 'jobset.sigs.k8s.io/jobset-name': 'llm' } },
+      job: { kind: 'JobSet', name: 'llm' },
+    },
+    {
+      rule: "is a labeled group rather than Volcano's",
+      metadata: { labels: ray, annotations },
+      job: { kind: 'RayCluster', name: 'ray' },
+    },
+    {
+      rule: "is Volcano's group rather than its controller",
+      metadata: { annotations },
+      job: { kind: 'pod group', name: 'gang' },
+    },
+    {
+      rule: 'is its controller if the group label is empty',
+      metadata: { labels: { 'ray.io/cluster': '' } },
+      job: { kind: 'Job', name: 'etl' },
+    },
+    {
+      rule: 'does not exist if the pod is always restarted',
+      metadata: ownedBy('Workflow', 'build'),
+      job: undefined,
+    },
+  ])('$rule', ({ metadata, job }) => {
+    expect(identifyJob(worker('a', 'Job', 'etl', { metadata }))).toEqual(job);
+  });
+});
+
+describe('the risk of a running job', () => {
+  const gang = labelled({ 'scheduling.x-k8s.io/pod-group': 'gang' });
+  const annotated = {
+    metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },
+  };
+
+  it.each([
+    {
+      rule: 'names a pod group that has several controllers',
+      pods: [worker('a', 'Job', 'x', gang), worker('a', 'Job', 'y', gang)],
+      risk: { job: { name: 'pod group gang' } },
+    },
+    {
+      rule: 'takes the age of its oldest pod that has a time',
+      pods: [
+        worker('a', 'Job', 'etl', { metadata: { creationTimestamp: undefined } }),
+        worker('b', 'Job', 'etl'),
+        worker('c', 'Job', 'etl', { status: { startTime: '2026-12-01T12:04:00Z' } }),
+      ],
+      risk: { detail: 'belongs to Job etl, which has been running for 5m on 3 nodes (a, b, c)' },
+    },
+    {
+      rule: "ignores resources in Kubernetes' own domain",
+      pods: [worker('a', 'Job', 'etl', using({ limits: { 'scheduling.kubernetes.io/x': 1 } }))],
+      risk: { effect: 'delays' },
+    },
+    {
+      rule: 'counts a claim that its pods share once',
+      pods: both('Job', 'etl', { spec: { resourceClaims: [{ resourceClaimName: 'imex' }] } }),
+      risk: { detail: expect.stringMatching(/with 1 device claim$/) },
+    },
+    {
+      rule: 'advises the annotation until every pod has it',
+      pods: [worker('a', 'Job', 'etl', annotated), worker('a', 'Job', 'etl')],
+      risk: { help: expect.stringContaining('the annotation') },
+    },
+    {
+      rule: 'advises a hold if the job spans nodes',
+      pods: both('Job', 'etl', annotated),
+      risk: { help: expect.stringContaining('hold its nodes') },
+    },
+  ])('$rule', ({ pods, risk }) => {
+    expect(jobRisks(pods, new Set(['a']), now)).toMatchObject([risk]);
   });
 });

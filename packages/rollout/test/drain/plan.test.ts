@@ -1,0 +1,490 @@
+import type { Pod } from '@gardener-inplace/api';
+import { describe, expect, it } from '@jest/globals';
+import {
+  type DrainInput,
+  type EvictionAnswer,
+  isLeftForLast,
+  planDrain,
+} from '../../src/drain/plan.js';
+
+// The drain begins at second 0 and times out at second 600. A pod has 30 seconds of grace.
+const at = (second: number): string =>
+  new Date(Date.parse('2026-12-01T12:00:00Z') + second * 1000).toISOString();
+
+const pod = (name: string, { metadata, spec }: Pod = {}): Pod => ({
+  metadata: { namespace: 'shop', name, uid: name, ...metadata },
+  spec: { ...spec },
+});
+const moving = {
+  metadata: { annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': '' } },
+};
+const critical = { spec: { priority: 2_000_000_000 } };
+const terminating = (graceEnd: number, metadata: Pod['metadata'] = {}): Pod => ({
+  metadata: { deletionTimestamp: at(graceEnd), ...metadata },
+});
+
+const refusal = (answer: Partial<EvictionAnswer> = {}): EvictionAnswer => ({
+  outcome: 'blocked',
+  retryAt: at(0),
+  detail: 'refused',
+  ...answer,
+});
+const refused = (answer?: Partial<EvictionAnswer>) => ({ evictions: { web: refusal(answer) } });
+const held = (name: string, traits: { isGuarded?: boolean; isAskedFirst?: boolean } = {}) => ({
+  held: new Map([[`shop/${name}`, { isGuarded: false, isAskedFirst: false, ...traits }]]),
+});
+const withBudget = held('web');
+const protection = held('web', { isGuarded: true });
+const timedOut = { force: 'deadline' } as const;
+const noTime = { time: undefined };
+const zeroTimeout = { ...timedOut, time: { since: at(0), timeoutMilliseconds: 0 } };
+
+interface Facts extends Partial<Omit<DrainInput, 'time'>> {
+  readonly time?: DrainInput['time'] | undefined;
+  readonly second?: number;
+  /** The traits of the pod `web`. */
+  readonly web?: Pod;
+  readonly others?: readonly Pod[];
+  readonly passed?: readonly Pod[];
+  readonly asksAll?: boolean;
+  readonly countsFrom?: string;
+}
+
+function plan({ second = 100, web, others = [], passed = [], asksAll = false, ...facts }: Facts) {
+  const { time, countsFrom, ...input } = {
+    time: { since: at(0), timeoutMilliseconds: 600_000 },
+    ...facts,
+  };
+  return planDrain(
+    {
+      pods: [pod('web', web), ...others],
+      evictions: {},
+      force: undefined,
+      limits: { attemptMilliseconds: 600_000, evictions: 3 },
+      now: at(second),
+      maximumParallel: 10,
+      ...(time && { time }),
+      ...input,
+    },
+    { passed, asksAll, ...(countsFrom && { countsFrom }) },
+  );
+}
+
+const namesOf = (pods: readonly Pod[]) => pods.map(({ metadata }) => metadata?.name);
+
+/** A rule about the pod `web`. `step` is the list of the plan that has the pod. */
+interface Rule extends Facts {
+  readonly rule: string;
+  readonly step: 'evict' | 'end' | 'remove' | 'waiting';
+}
+
+function checkRules(rules: readonly Rule[]): void {
+  it.each(rules)('$rule', ({ rule: _, step, ...facts }) => {
+    const result = plan(facts);
+    const lists: string[] = (['evict', 'end', 'remove'] as const).filter((list) =>
+      namesOf(result[list]).includes('web'),
+    );
+    if (result.waiting.some((each) => each.pod === 'shop/web')) lists.push('waiting');
+    expect(lists).toEqual([step]);
+  });
+}
+
+describe('long before the timeout, a pod', () => {
+  const usedUp = refused({ attempts: 3 });
+
+  checkRules([
+    { rule: 'is evicted', step: 'evict' },
+    {
+      rule: 'is evicted whatever its grace period, if it has no deletionTimestamp',
+      web: { metadata: { deletionGracePeriodSeconds: 0 } },
+      step: 'evict',
+    },
+    { rule: 'waits for its retry', ...refused({ retryAt: at(101) }), step: 'waiting' },
+    { rule: 'is evicted when its retry is due', ...refused({ retryAt: at(100) }), step: 'evict' },
+    { rule: 'is evicted while it has attempts left', ...refused({ attempts: 2 }), step: 'evict' },
+    { rule: 'is removed after its last attempt', ...usedUp, step: 'remove' },
+    { rule: 'is not removed if it is protected', ...usedUp, ...protection, step: 'evict' },
+    {
+      rule: 'is not removed for errors',
+      ...refused({ attempts: 3, outcome: 'error' }),
+      step: 'evict',
+    },
+    {
+      rule: 'is removed if accepted evictions have no effect',
+      ...refused({ attempts: 3, outcome: 'accepted' }),
+      step: 'remove',
+    },
+    {
+      rule: 'is not removed for the attempts of an earlier drain',
+      ...usedUp,
+      second: 59,
+      step: 'evict',
+    },
+    {
+      rule: 'is removed once its attempts fit into this drain',
+      ...usedUp,
+      second: 60,
+      step: 'remove',
+    },
+    {
+      rule: 'has all attempts counted if the start is unknown',
+      ...usedUp,
+      ...noTime,
+      second: 0,
+      step: 'remove',
+    },
+  ]);
+});
+
+describe('shortly before the timeout, a refused pod', () => {
+  const slow = { spec: { terminationGracePeriodSeconds: 3600 } };
+
+  checkRules([
+    { rule: 'is evicted while there is time', ...refused(), second: 539, step: 'evict' },
+    {
+      rule: 'is deleted its grace period and 30 seconds ahead',
+      ...refused(),
+      second: 540,
+      step: 'end',
+    },
+    {
+      rule: 'is evicted for half of the timeout, whatever its grace period',
+      ...refused(),
+      web: slow,
+      second: 299,
+      step: 'evict',
+    },
+    {
+      rule: 'is deleted then if its grace period is long',
+      ...refused(),
+      web: slow,
+      second: 300,
+      step: 'end',
+    },
+    {
+      rule: 'is not deleted if it is protected',
+      ...refused(),
+      ...protection,
+      second: 540,
+      step: 'evict',
+    },
+    {
+      rule: 'is not deleted if the timeout was postponed',
+      ...refused(),
+      countsFrom: at(1),
+      second: 540,
+      step: 'evict',
+    },
+  ]);
+});
+
+describe('after the timeout, a pod', () => {
+  const late = { ...timedOut, second: 601 };
+  const forgetful = { isForgetful: true };
+
+  checkRules([
+    { rule: 'is removed if its eviction was refused', ...late, ...refused(), step: 'remove' },
+    {
+      rule: 'is evicted again if it is protected',
+      ...late,
+      ...refused(),
+      ...protection,
+      step: 'evict',
+    },
+    {
+      rule: 'is removed even if the caller declares the timeout early',
+      ...timedOut,
+      ...refused(),
+      step: 'remove',
+    },
+    { rule: 'gets a first eviction if it has a budget', ...late, ...withBudget, step: 'evict' },
+    { rule: 'is deleted with grace instead if it has none', ...timedOut, second: 629, step: 'end' },
+    {
+      rule: 'is evicted if the caller has ignored that for a grace period',
+      ...timedOut,
+      second: 630,
+      step: 'evict',
+    },
+    {
+      rule: 'is deleted with grace if the caller keeps no responses',
+      ...late,
+      ...withBudget,
+      ...forgetful,
+      step: 'end',
+    },
+    {
+      rule: 'is removed if such a caller has ignored that',
+      ...timedOut,
+      ...forgetful,
+      second: 630,
+      step: 'remove',
+    },
+    {
+      rule: 'is evicted in the first 20 seconds, even with a timeout of 0',
+      ...zeroTimeout,
+      ...forgetful,
+      second: 19,
+      step: 'evict',
+    },
+    {
+      rule: 'is removed after those 20 seconds',
+      ...zeroTimeout,
+      ...forgetful,
+      second: 20,
+      step: 'remove',
+    },
+    {
+      rule: 'keeps its grace period for a second timeout if it is critical',
+      ...timedOut,
+      ...refused(),
+      web: critical,
+      second: 1229,
+      step: 'end',
+    },
+    {
+      rule: 'is removed after that even if it is critical',
+      ...timedOut,
+      ...refused(),
+      web: critical,
+      second: 1230,
+      step: 'remove',
+    },
+    {
+      rule: 'is removed, protected or not, if the drain has no time',
+      ...late,
+      ...noTime,
+      ...protection,
+      step: 'remove',
+    },
+  ]);
+});
+
+describe('a drain that is forced for another reason', () => {
+  checkRules([
+    { rule: 'removes a protected pod', force: 'asked', ...protection, step: 'remove' },
+    {
+      rule: 'removes a terminating pod',
+      force: 'not-ready',
+      web: terminating(130),
+      step: 'remove',
+    },
+    {
+      rule: 'does not remove a pod twice',
+      force: 'asked',
+      web: terminating(90, { deletionGracePeriodSeconds: 0 }),
+      step: 'waiting',
+    },
+  ]);
+});
+
+describe('a terminating pod', () => {
+  const late = { ...timedOut, second: 610 };
+  // This pod was deleted at second 100.
+  const slow = terminating(3700, { deletionGracePeriodSeconds: 3600 });
+
+  checkRules([
+    {
+      rule: 'may overrun its grace period before the timeout',
+      web: terminating(30),
+      second: 599,
+      step: 'waiting',
+    },
+    {
+      rule: 'keeps its grace period after the timeout',
+      ...late,
+      web: terminating(611),
+      step: 'waiting',
+    },
+    { rule: 'is removed when both are over', ...late, web: terminating(610), step: 'remove' },
+    {
+      rule: 'is not removed if it is protected',
+      ...late,
+      ...protection,
+      web: terminating(610),
+      step: 'waiting',
+    },
+    {
+      rule: 'gets as much grace as the timeout is long',
+      ...timedOut,
+      web: slow,
+      second: 699,
+      step: 'waiting',
+    },
+    { rule: 'gets no more grace than that', ...timedOut, web: slow, second: 700, step: 'remove' },
+  ]);
+
+  it.each([
+    { metadata: {}, why: 'terminating' },
+    {
+      metadata: { finalizers: ['a', 'b'] },
+      why: 'terminating, and kept afterwards by its finalizer a, b, which has to be removed by its owner',
+    },
+    {
+      metadata: { finalizers: ['a'], deletionGracePeriodSeconds: 0 },
+      why: 'deleted, and kept by its finalizer a, which has to be removed by its owner',
+    },
+  ])('is reported as "$why"', ({ metadata, why }) => {
+    expect(plan({ web: terminating(130, metadata) }).waiting).toEqual([{ pod: 'shop/web', why }]);
+  });
+});
+
+describe('a pod that its controller is moving', () => {
+  const late = { ...timedOut, second: 601 };
+
+  checkRules([
+    { rule: 'is left alone until the timeout', web: moving, second: 599, step: 'waiting' },
+    { rule: 'is removed after the timeout', web: moving, ...late, step: 'remove' },
+    {
+      rule: 'is not removed if it is protected',
+      web: moving,
+      ...late,
+      ...protection,
+      step: 'waiting',
+    },
+    {
+      rule: 'is evicted in a stalled drain if it is protected',
+      web: moving,
+      asksAll: true,
+      ...protection,
+      step: 'evict',
+    },
+    {
+      rule: 'is left alone in a stalled drain otherwise',
+      web: moving,
+      asksAll: true,
+      step: 'waiting',
+    },
+  ]);
+});
+
+describe('a critical pod', () => {
+  const app = pod('app');
+
+  checkRules([
+    { rule: 'waits for an ordinary pod', web: critical, others: [app], step: 'waiting' },
+    {
+      rule: 'waits for it after the timeout too',
+      web: critical,
+      others: [app],
+      ...timedOut,
+      second: 601,
+      step: 'waiting',
+    },
+    {
+      rule: 'does not wait for a pod that it may pass',
+      web: critical,
+      others: [app],
+      passed: [app],
+      step: 'evict',
+    },
+    { rule: 'waits for volumes', web: critical, volumes: ['v'], step: 'waiting' },
+    {
+      rule: 'does not wait for volumes in a stalled drain',
+      web: critical,
+      volumes: ['v'],
+      asksAll: true,
+      step: 'evict',
+    },
+  ]);
+
+  it('is the only kind of pod that is left for last', () => {
+    const result = plan({ web: critical, others: [pod('vm', moving)] });
+    expect({
+      web: isLeftForLast(result, pod('web')),
+      vm: isLeftForLast(result, pod('vm')),
+    }).toEqual({ web: true, vm: false });
+  });
+});
+
+describe('with the deprecated isAskedFirst, a pod', () => {
+  const first = { isAskedFirst: true };
+  const protectedFirst = { isAskedFirst: true, isGuarded: true };
+  const others = [pod('db')];
+
+  checkRules([
+    { rule: 'is evicted if it goes first', others, ...held('web', first), step: 'evict' },
+    { rule: 'waits for the first pod', others, ...held('db', first), step: 'waiting' },
+    {
+      rule: 'does not wait for a first pod that is leaving',
+      others: [pod('db', moving)],
+      ...held('db', first),
+      step: 'evict',
+    },
+    {
+      rule: 'is deleted in time although it waits',
+      others,
+      ...held('db', first),
+      second: 540,
+      step: 'end',
+    },
+    {
+      rule: 'shares the protection of the first pod',
+      others,
+      ...held('db', protectedFirst),
+      second: 540,
+      step: 'waiting',
+    },
+    {
+      rule: 'still goes last if it is critical',
+      web: critical,
+      others,
+      ...held('web', first),
+      step: 'waiting',
+    },
+    {
+      rule: 'goes first if it is critical and protected',
+      web: critical,
+      others,
+      ...held('web', protectedFirst),
+      step: 'evict',
+    },
+  ]);
+});
+
+describe('the evictions of one plan', () => {
+  const pods = [pod('a'), pod('b'), pod('c')];
+  const movedAway = pod('vm', terminating(130, moving.metadata));
+
+  it.each<Facts & { rule: string; evicted: string[] }>([
+    { rule: 'are limited by maximumParallel', pods, evicted: ['a', 'b'] },
+    { rule: 'are not limited in a stalled drain', pods, asksAll: true, evicted: ['a', 'b', 'c'] },
+    { rule: 'leave room for a moving pod', pods: [...pods, pod('vm', moving)], evicted: ['a'] },
+    {
+      rule: 'leave no room for it once it terminates',
+      pods: [...pods, movedAway],
+      evicted: ['a', 'b'],
+    },
+    {
+      rule: 'begin with the untried pod, then the one that is due longest',
+      pods,
+      evictions: { a: refusal({ retryAt: at(50) }), b: refusal({ retryAt: at(40) }) },
+      evicted: ['c', 'b'],
+    },
+  ])('$rule', ({ rule: _, evicted, ...facts }) => {
+    expect(namesOf(plan({ maximumParallel: 2, ...facts }).evict)).toEqual(evicted);
+  });
+});
+
+describe('a plan', () => {
+  it('lists refused pods before the others that wait', () => {
+    expect(plan({ others: [pod('vm', moving)], ...refused({ retryAt: at(101) }) }).waiting).toEqual(
+      [
+        { pod: 'shop/web', why: 'refused', answer: 'blocked' },
+        { pod: 'shop/vm', why: 'its own controller is moving it', answer: undefined },
+      ],
+    );
+  });
+
+  it.each([
+    { rule: 'is drained without pods and volumes', pods: [], volumes: [], isDrained: true },
+    { rule: 'is not drained while a volume is left', pods: [], volumes: ['v'], isDrained: false },
+    {
+      rule: 'is not drained while a pod terminates',
+      pods: [pod('a', terminating(130))],
+      volumes: [],
+      isDrained: false,
+    },
+  ])('$rule', ({ pods, volumes, isDrained }) => {
+    expect(plan({ pods, volumes }).isDrained).toBe(isDrained);
+  });
+});
