@@ -1,3 +1,5 @@
+// Reduces a pod to the fields that plans read, so that a controller can cache all pods of a large
+// cluster. If a plan begins to read another field of a pod, that field has to be added here.
 import type { Condition, Pod } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import {
@@ -24,12 +26,19 @@ import { isAttachable } from './volumes.js';
  */
 export function trimPod(pod: ObjectInput<Pod>): Pod {
   const { metadata = {}, spec, status } = readablePod(pod);
-  const mark = doNotDisturbMark({ metadata, ...(status && { status }) });
-  // Each pod of a DaemonSet has an affinity of its own, and never needs another node.
-  const moves = staysBecause({ metadata }) === undefined ? spec : undefined;
-  const required = moves && requiredAffinity({ spec: moves });
-  const hasWaited =
+  const doNotDisturb = doNotDisturbMark({ metadata, ...(status && { status }) });
+
+  // Only a pod that a drain moves needs its rules for finding another node. That saves memory,
+  // because each pod of a DaemonSet has an affinity of its own.
+  const movableSpec = staysBecause({ metadata }) === undefined ? spec : undefined;
+  const requiredSelector = movableSpec && requiredAffinity({ spec: movableSpec });
+
+  // Plans need the start time of a pod that started long after its creation, and of a pod whose
+  // do-not-disturb annotation is a duration, which counts from the start.
+  const hasStartedLate =
     status !== undefined && landedAt({ metadata, status }) !== landedAt({ metadata });
+  const hasExpiringAnnotation = doNotDisturb !== undefined && doNotDisturb.end < Infinity;
+
   // Absent fields are undefined rather than omitted, which gives all pods one compact layout in
   // memory.
   return {
@@ -43,35 +52,34 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
       deletionGracePeriodSeconds: metadata.deletionGracePeriodSeconds,
       finalizers: metadata.finalizers,
       labels: metadata.labels,
-      annotations: trimAnnotations(metadata.annotations, mark?.key),
+      annotations: trimAnnotations(metadata.annotations, doNotDisturb?.key),
       ownerReferences: metadata.ownerReferences,
     },
     spec: {
       nodeName: spec?.nodeName,
       priority: spec && podPriority({ spec }),
+      // `Always` is the default.
       restartPolicy: spec?.restartPolicy === 'Always' ? undefined : spec?.restartPolicy,
       terminationGracePeriodSeconds: spec?.terminationGracePeriodSeconds,
-      tolerations: moves?.tolerations,
-      nodeSelector: moves?.nodeSelector,
-      affinity: required && {
-        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required },
+      tolerations: movableSpec?.tolerations,
+      nodeSelector: movableSpec?.nodeSelector,
+      affinity: requiredSelector && {
+        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: requiredSelector },
       },
-      volumes: only(spec?.volumes, isAttachable),
+      volumes: filterCompactly(spec?.volumes, isAttachable),
     },
     status: {
       phase: status?.phase,
-      conditions: only(
+      conditions: filterCompactly(
         status?.conditions,
         ({ type }) => type === 'Ready' || type === 'DisruptionTarget',
       )?.map(trimCondition),
-      initContainerStatuses: trimProblemStatuses(
-        status?.initContainerStatuses,
-        ({ state }) => state?.waiting !== undefined,
-      ),
-      containerStatuses: trimProblemStatuses(status?.containerStatuses, isDown),
-      ...((hasWaited || (mark !== undefined && mark.end < Infinity)) && {
+      initContainerStatuses: trimContainerStatuses(status?.initContainerStatuses, isWaiting),
+      containerStatuses: trimContainerStatuses(status?.containerStatuses, isDown),
+      ...((hasStartedLate || hasExpiringAnnotation) && {
         startTime: status?.startTime,
       }),
+      // The message of a rejected pod is replaced by the prefix that `isRejected` looks for.
       ...(status &&
         isRejected({ status }) && {
           reason: status.reason,
@@ -82,55 +90,78 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
   } as Pod;
 }
 
-function only<T>(
+/**
+ * Filters a list, and takes as little memory as possible for the result. It returns undefined
+ * instead of an empty list.
+ */
+function filterCompactly<T>(
   items: readonly T[] | undefined,
   isKept: (item: T) => boolean,
 ): readonly T[] | undefined {
   const kept = items?.filter(isKept);
-  // `filter` leaves room for more entries; the copy has the exact size.
+  // The array from `filter` reserves memory for more entries. Its copy has the exact size.
   return kept?.length ? kept.slice() : undefined;
 }
 
-const plannedAnnotations = new Set([mirrorAnnotation, evictionInProgress, ...kueueAnnotations]);
+const annotationsReadByPlans = new Set([mirrorAnnotation, evictionInProgress, ...kueueAnnotations]);
 
+/** Keeps the annotations that plans read, and the one by which the pod asks not to be evicted. */
 function trimAnnotations(
   annotations: Readonly<Record<string, string>> = {},
-  mark?: string,
+  doNotDisturbKey?: string,
 ): Readonly<Record<string, string>> | undefined {
-  const kept = only(
+  const kept = filterCompactly(
     Object.entries(annotations),
-    ([key]) => plannedAnnotations.has(key) || key === mark,
+    ([key]) => annotationsReadByPlans.has(key) || key === doNotDisturbKey,
   );
   return kept && Object.fromEntries(kept);
 }
 
-/** The time matters only for how long a pod has been unready. */
+/**
+ * Keeps the fields of a condition that plans read. The reason of `DisruptionTarget` shows whether a
+ * drain has set that condition. The time of `Ready` shows for how long a pod has been unready.
+ */
 function trimCondition({ type, status, reason, lastTransitionTime }: Condition) {
   if (type !== 'Ready') return { type, status, reason };
   return status === 'True' ? { type, status } : { type, status, lastTransitionTime };
 }
 
-/** Only the reason tells a reboot from a crash with the same exit code. */
-const trimExit = ({ exitCode, reason }: Exit) =>
-  exitCode === 255 ? { exitCode, reason } : { exitCode };
-
-const trimProblemStatuses = (
+/** Keeps the statuses of the containers that have a problem now, or have crashed repeatedly. */
+function trimContainerStatuses(
   statuses: readonly ContainerStatus[] | undefined,
-  isKept: (status: ContainerStatus) => boolean,
-) =>
-  only(statuses, (status) => isKept(status) || lastRepeatedCrashTime(status) !== undefined)?.map(
-    ({ ready, state, restartCount, lastState }) => ({
-      ready,
-      state: state && {
-        waiting: state.waiting && { reason: state.waiting.reason },
-        terminated: state.terminated && trimExit(state.terminated),
-      },
-      restartCount,
-      lastState: lastState?.terminated && {
-        terminated: {
-          ...trimExit(lastState.terminated),
-          finishedAt: lastState.terminated.finishedAt,
-        },
-      },
-    }),
+  hasProblem: (status: ContainerStatus) => boolean,
+) {
+  const kept = filterCompactly(
+    statuses,
+    (status) => hasProblem(status) || lastRepeatedCrashTime(status) !== undefined,
   );
+  return kept?.map(trimContainerStatus);
+}
+
+/** An init container has a problem only while it waits, because it is meant to terminate. */
+const isWaiting = ({ state }: ContainerStatus): boolean => state?.waiting !== undefined;
+
+function trimContainerStatus({ ready, state, restartCount, lastState }: ContainerStatus) {
+  return {
+    ready,
+    state: state && {
+      waiting: state.waiting && { reason: state.waiting.reason },
+      terminated: state.terminated && trimExit(state.terminated),
+    },
+    restartCount,
+    lastState: lastState?.terminated && {
+      terminated: {
+        ...trimExit(lastState.terminated),
+        finishedAt: lastState.terminated.finishedAt,
+      },
+    },
+  };
+}
+
+/** A container that a reboot has ended has this exit code, but so can a container that crashed. */
+const rebootExitCode = 255;
+
+/** Keeps the exit code, and the reason only where `wasEndedByReboot` needs it. */
+function trimExit({ exitCode, reason }: Exit) {
+  return exitCode === rebootExitCode ? { exitCode, reason } : { exitCode };
+}
