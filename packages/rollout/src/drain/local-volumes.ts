@@ -1,5 +1,9 @@
+// Reads PersistentVolumes, and finds the volume claims that keep a pod on its node. The claim of a
+// pod is "local" if no other existing node can mount its volume. A claim is "tied" to a node if its
+// volume names that node, so that a new node would not help either.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { list, object, readAs, text } from '@gardener-inplace/node-state/internal';
+import { nameOf } from '../objects/helpers.js';
 import { nodeSelector } from '../objects/shapes.js';
 import { type NodeSelector, type NodeSelectorTerm, termSelectsNode } from './placement.js';
 
@@ -12,6 +16,9 @@ export interface PersistentVolume {
   };
 }
 
+type VolumeSpec = PersistentVolume['spec'];
+
+/** The shape against which a list of PersistentVolumes is checked. */
 export const volumeList = list(
   object({
     spec: object({
@@ -22,80 +29,103 @@ export const volumeList = list(
   }),
 );
 
-/** Checks a caller's volumes. What is malformed is left out. */
-export const readVolumes = (volumes: unknown): readonly PersistentVolume[] =>
-  readAs<PersistentVolume[]>(volumes, volumeList).value ?? [];
+/** Checks a caller's PersistentVolumes, and leaves out the parts that are malformed. */
+export function readVolumes(volumes: unknown): readonly PersistentVolume[] {
+  return readAs<PersistentVolume[]>(volumes, volumeList).value ?? [];
+}
 
-/** By `namespace/name` of the claim. */
-export const volumesByClaim = (
+/** Maps each volume claim, as `namespace/name`, to the spec of its PersistentVolume. */
+export function volumesByClaim(
   volumes: readonly PersistentVolume[],
-): ReadonlyMap<string, PersistentVolume['spec']> =>
-  new Map(
-    volumes.map(({ spec }) => [`${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`, spec]),
-  );
+): ReadonlyMap<string, VolumeSpec> {
+  return new Map(volumes.map(({ spec }) => [claimKeyOf(spec), spec]));
+}
+
+function claimKeyOf(spec: VolumeSpec): string {
+  return `${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`;
+}
 
 /**
- * The claims of a pod whose volumes no other node can mount. Checking node affinity covers local
- * volumes, CSI drivers for local disks, and a zonal disk on the only node of its zone.
+ * Returns a function that lists the names of a pod's volume claims whose volumes no other node can
+ * mount. The drain check reports these claims.
  */
 export function indexLocalClaims(
   volumes: readonly PersistentVolume[],
   nodes: readonly Node[],
 ): (pod: Pod) => readonly string[] {
-  const byClaim = volumesByClaim(volumes);
-  const isLocal = (claim: string, pod: Pod): boolean => {
-    const spec = byClaim.get(`${pod.metadata?.namespace}/${claim}`);
-    const allowed = spec?.nodeAffinity?.required?.nodeSelectorTerms;
-    if (allowed === undefined) return spec?.hostPath !== undefined;
-    return !nodes.some(
-      (node) =>
-        node.metadata?.name !== pod.spec?.nodeName &&
-        allowed.some((term) => termSelectsNode(term, node)),
-    );
-  };
-  return (pod) => {
-    const claims = new Set(
-      pod.spec?.volumes?.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []),
-    );
-    return [...claims].filter((claim) => isLocal(claim, pod));
-  };
+  const specByClaim = volumesByClaim(volumes);
+  return (pod) =>
+    claimNamesOf(pod).filter((claimName) => {
+      const spec = specByClaim.get(`${pod.metadata?.namespace}/${claimName}`);
+      return isLocalVolume(spec, pod, nodes);
+    });
+}
+
+/** Lists each claim once, although a pod may mount a claim under several volume names. */
+function claimNamesOf({ spec }: Pod): readonly string[] {
+  const names = (spec?.volumes ?? []).map((volume) => volume.persistentVolumeClaim?.claimName);
+  return [...new Set(names)].filter((name) => name !== undefined);
 }
 
 /**
- * The claims, as `namespace/name`, whose volumes name this node and no other. Their pods cannot run
- * until the node is back. A zonal disk is not among them even on the only node of its zone: an
- * autoscaler can add a second one.
+ * Whether no node but the pod's own can mount the volume. The node affinity shows that for `local`
+ * volumes, for CSI drivers of local disks, and for a zonal disk on the only node of its zone. A
+ * volume without node affinity is local only if it is a `hostPath`.
  */
-export function indexTiedClaims(
-  volumes: readonly PersistentVolume[],
-): (node: Node) => ReadonlySet<string> {
-  const byHost = new Map<string, string[]>();
-  for (const { spec } of volumes) {
-    const [first = [], ...others] = (spec?.nodeAffinity?.required?.nodeSelectorTerms ?? []).map(
-      onlyValues,
-    );
-    const claim = `${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`;
-    for (const host of spec?.claimRef === undefined
-      ? []
-      : first.filter((value) => others.every((values) => values.includes(value)))) {
-      byHost.set(host, [...(byHost.get(host) ?? []), claim]);
-    }
-  }
-  return ({ metadata }) =>
-    new Set(
-      [metadata?.name, metadata?.labels?.[hostnameLabel]].flatMap(
-        (host = '') => byHost.get(host) ?? [],
-      ),
-    );
+function isLocalVolume(spec: VolumeSpec, pod: Pod, nodes: readonly Node[]): boolean {
+  const terms = spec?.nodeAffinity?.required?.nodeSelectorTerms;
+  if (terms === undefined) return spec?.hostPath !== undefined;
+
+  const isOtherNode = (node: Node): boolean => node.metadata?.name !== pod.spec?.nodeName;
+  const canMount = (node: Node): boolean => terms.some((term) => termSelectsNode(term, node));
+  return !nodes.some((node) => isOtherNode(node) && canMount(node));
 }
 
 const hostnameLabel = 'kubernetes.io/hostname';
 
-/** CSI drivers for local disks each have a label of their own, whose value is the node's name. */
-const onlyValues = ({
-  matchExpressions = [],
-  matchFields = [],
-}: NodeSelectorTerm): readonly string[] =>
-  [...matchExpressions, ...matchFields].flatMap(({ operator, values = [] }) =>
-    operator === 'In' && values.length === 1 ? values : [],
-  );
+/**
+ * Returns a function that lists the volume claims, as `namespace/name`, whose volumes name a given
+ * node and no other. The pods of these claims cannot run until that node is back. A zonal disk does
+ * not count, even on the only node of its zone, because an autoscaler can add a second node there.
+ */
+export function indexTiedClaims(
+  volumes: readonly PersistentVolume[],
+): (node: Node) => ReadonlySet<string> {
+  const claimsByValue = new Map<string, string[]>();
+  for (const { spec } of volumes) {
+    if (spec?.claimRef === undefined) continue;
+
+    const terms = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
+    for (const value of valuesRequiredByAllTerms(terms)) {
+      const claims = claimsByValue.get(value) ?? [];
+      claims.push(claimKeyOf(spec));
+      claimsByValue.set(value, claims);
+    }
+  }
+
+  // The keys of the node affinity are ignored. Each CSI driver for local disks has a label of its
+  // own, so only the value shows that the label names a node.
+  return (node) => {
+    const hostname = node.metadata?.labels?.[hostnameLabel] ?? '';
+    const claimsForName = claimsByValue.get(nameOf(node)) ?? [];
+    const claimsForHostname = claimsByValue.get(hostname) ?? [];
+    return new Set([...claimsForName, ...claimsForHostname]);
+  };
+}
+
+/**
+ * Lists the values that a node must have to match a node selector. The terms of a selector are
+ * alternatives, so a value is required only if every term requires it.
+ */
+function valuesRequiredByAllTerms(terms: readonly NodeSelectorTerm[]): readonly string[] {
+  const [ofFirstTerm = [], ...ofOtherTerms] = terms.map(valuesRequiredByTerm);
+  return ofFirstTerm.filter((value) => ofOtherTerms.every((values) => values.includes(value)));
+}
+
+/** Lists the values of those requirements of a term that allow exactly one value. */
+function valuesRequiredByTerm(term: NodeSelectorTerm): readonly string[] {
+  const { matchExpressions = [], matchFields = [] } = term;
+  return [...matchExpressions, ...matchFields]
+    .filter(({ operator, values }) => operator === 'In' && values?.length === 1)
+    .flatMap(({ values = [] }) => values);
+}
