@@ -1,23 +1,31 @@
+// The drain check, which predicts what the drain of a node would do to its pods. This file gathers
+// the facts about the cluster, and runs the checks of `risks.ts`, `room/` and `jobs.ts` on them.
 import {
   type Input,
   type Node,
   type Pod,
+  type PodDisruptionBudget,
   requireOptions,
   requireTimestamp,
 } from '@gardener-inplace/api';
 import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
 import { warnOfDroppedFeatures } from '../objects/read.js';
+import { selectedPods } from '../policy/pod-selector.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import { indexBudgets, isHealthyForBudget } from './budgets.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
-import { indexEvictions } from './evictions.js';
+import { type Eviction, indexEvictions } from './evictions.js';
 import { longestGrace } from './force.js';
 import { jobRisks } from './jobs.js';
 import { indexLocalClaims, readVolumes } from './local-volumes.js';
-import { permanentDrainBlocker, overriddenBudgets, bindingBlocker } from './override.js';
-import { selectedPods } from '../policy/pod-selector.js';
+import {
+  bindingBlocker,
+  type Override,
+  overriddenBudgets,
+  permanentDrainBlocker,
+} from './override.js';
 import { podsToDrain } from './pods.js';
-import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
+import { assessPod, type DrainFacts, type DrainRisk, type ReadyReplicas } from './risks.js';
 import { withoutOversized } from './room/oversized.js';
 import { roomRisks } from './room/room.js';
 
@@ -31,18 +39,18 @@ export interface DrainCheckOptions {
    */
   readonly drainTimeoutMilliseconds?: number | undefined;
   /**
-   * The pool's policy, for its timeout and its `drainPodSelector`. Of pods that stay, only jobs are
-   * reported. Default: unknown.
+   * The pool's policy, for its timeout and its `drainPodSelector`. A pod that the selector leaves
+   * on the node is reported only if it belongs to a running job. Default: unknown.
    */
   readonly policy?: PoolPolicy | undefined;
   /**
-   * The current time. Default: unknown, so a do-not-disturb mark with a duration counts as running,
-   * and no job counts as young.
+   * The current time. Default: unknown. A do-not-disturb annotation with a duration then never
+   * expires, and even a job that has just started is reported with the effect `disrupts`.
    */
   readonly now?: string | Date | undefined;
   /**
-   * The declared features that a pod needs; see `requiredForScheduling` in `declared-features`.
-   * Default: features are not checked.
+   * Returns the declared features that a pod needs; see `requiredForScheduling` in
+   * `declared-features`. Default: features are not checked.
    */
   readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
   /**
@@ -51,8 +59,8 @@ export interface DrainCheckOptions {
    */
   readonly persistentVolumes?: readonly object[] | undefined;
   /**
-   * Gets a sentence for each thing that the check did not consider or is unsure of. Show them with
-   * the result. Default: none.
+   * Is called with a sentence for each thing that the check did not consider or is unsure of. Show
+   * these notes with the result. Default: the notes are dropped.
    */
   readonly onNote?: ((note: string) => void) | undefined;
 }
@@ -74,65 +82,101 @@ export function checkDrain(
 ): readonly DrainRisk[] {
   requireOptions('checkDrain', options, ['nodeNames']);
   requireOptions('checkDrain', objects, ['nodes', 'pods', 'budgets']);
-  const { persistentVolumes, policy, requiredFeatures = () => [], onNote } = options;
-  const given = readNodeObjects('checkDrain', objects);
+  const { persistentVolumes, policy, requiredFeatures = noFeatures, onNote } = options;
+
+  const checkedObjects = readNodeObjects('checkDrain', objects);
   if (options.requiredFeatures !== undefined) {
     for (const node of objects.nodes) warnOfDroppedFeatures(node);
   }
   const cluster = {
-    ...given,
-    pods: withoutOversized(given.pods, onNote),
-    volumes: readVolumes(persistentVolumes ?? given.volumes),
+    ...checkedObjects,
+    pods: withoutOversized(checkedObjects.pods, onNote),
+    volumes: readVolumes(persistentVolumes ?? checkedObjects.volumes),
   };
-  const known = new Set(cluster.nodes.map(({ metadata }) => metadata?.name));
-  const unknown = options.nodeNames.find((name) => !known.has(name));
-  if (unknown !== undefined) {
-    throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
-  }
+  requireKnownNodes(options.nodeNames, cluster.nodes);
+
   const facts = drainFacts(cluster, options);
-  const podsByNode = groupBy(cluster.pods, podNodeName);
-  const names = new Set(options.nodeNames);
-  const drains = new Map(
-    [...names].map((name) => [
-      name,
-      podsToDrain(selectedPods(podsByNode.get(name) ?? [], policy?.drainPodSelector)),
-    ]),
-  );
+  const nodeNames = new Set(options.nodeNames);
+  const drains = listLeavingPodsByNode(nodeNames, cluster.pods, policy?.drainPodSelector);
+
   return [
     ...[...drains.values()].flatMap((pods) => findPodRisks(pods, facts)),
     ...roomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
-    ...jobRisks(given.pods, names, facts.now),
+    // `withoutOversized` may have removed the containers, which name the devices of a job.
+    ...jobRisks(checkedObjects.pods, nodeNames, facts.now),
   ];
 }
 
-/** The risks of pods that have to leave their node. */
-export const findPodRisks = (pods: readonly Pod[], facts: DrainFacts): readonly DrainRisk[] =>
-  pods.flatMap((pod) =>
-    checksFor(pod)
-      .map((check) => check(pod, facts))
-      .filter((risk) => risk !== undefined)
-      .map((risk) => ({ node: podNodeName(pod), pod: podName(pod), ...risk })),
-  );
+const noFeatures = (): readonly string[] => [];
 
+/** Returns an empty string for a pod that has no node yet. */
+const podNodeName = ({ spec }: Pod): string => spec?.nodeName ?? '';
+
+/** Throws for a name that no node has. A misspelt node has no pods, and would pass the check. */
+function requireKnownNodes(names: readonly string[], nodes: readonly Node[]): void {
+  const knownNames = new Set(nodes.map(({ metadata }) => metadata?.name));
+  const unknownName = names.find((name) => !knownNames.has(name));
+  if (unknownName !== undefined) {
+    throw new TypeError(`checkDrain: node ${JSON.stringify(unknownName)} is not among the nodes.`);
+  }
+}
+
+function listLeavingPodsByNode(
+  nodeNames: ReadonlySet<string>,
+  pods: readonly Pod[],
+  drainPodSelector: string | undefined,
+): ReadonlyMap<string, readonly Pod[]> {
+  const podsByNode = groupBy(pods, podNodeName);
+  const leavingPods = new Map<string, readonly Pod[]>();
+  for (const name of nodeNames) {
+    const podsOnNode = podsByNode.get(name) ?? [];
+    leavingPods.set(name, podsToDrain(selectedPods(podsOnNode, drainPodSelector)));
+  }
+  return leavingPods;
+}
+
+/** Lists the risks of pods that have to leave their node, in the order of the pods. */
+export function findPodRisks(pods: readonly Pod[], facts: DrainFacts): readonly DrainRisk[] {
+  return pods.flatMap((pod) =>
+    assessPod(pod, facts).map((risk) => ({ node: podNodeName(pod), pod: podName(pod), ...risk })),
+  );
+}
+
+/**
+ * Condenses risks into one sentence for each combination of kind and remedy. A sentence names the
+ * first pod with such a risk, and counts the others.
+ */
+export function summarizeRisks(risks: readonly DrainRisk[]): readonly string[] {
+  const sentences: string[] = [];
+  for (const [first, ...others] of groupBy(risks, ({ kind, help }) => kind + help).values()) {
+    if (first === undefined) continue;
+    const countOfOthers = others.length === 0 ? '' : ` (${others.length} more like it)`;
+    sentences.push(`pod ${first.pod} ${first.detail}${countOfOthers}; ${first.help}`);
+  }
+  return sentences;
+}
+
+// The facts about the cluster
+
+/** The objects of a cluster, after `readNodeObjects` has checked them. */
+interface ClusterObjects extends NodeObjects {
+  readonly pods: readonly Pod[];
+  readonly budgets: readonly PodDisruptionBudget[];
+}
+
+/** Indexes a cluster's objects, so that the checks can look up what they need for each pod. */
 export function drainFacts(
-  {
-    nodes,
-    pods,
-    budgets,
-    volumes = [],
-  }: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>,
-  {
-    drainTimeoutMilliseconds,
-    now,
-    requiredFeatures = () => [],
-    policy,
-  }: Omit<DrainCheckOptions, 'nodeNames'> = {},
+  { nodes, pods, budgets, volumes = [] }: ClusterObjects,
+  options: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts {
+  const { drainTimeoutMilliseconds, now, requiredFeatures = noFeatures, policy } = options;
+
+  // A single node may be all that the caller has saved of a cluster, so other nodes may exist.
+  const areAllNodesKnown = nodes.length > 1;
   const podsByNode = groupBy(pods, podNodeName);
   const evictions = indexEvictions({
     nodes,
-    // A single node may be all that the caller has saved of a cluster.
-    otherNodes: nodes.length > 1 ? () => [] : undefined,
+    otherNodes: areAllNodesKnown ? () => [] : undefined,
     podSelector: policy?.drainPodSelector,
     podsOn: (name) => podsByNode.get(name) ?? [],
     budgets,
@@ -140,69 +184,82 @@ export function drainFacts(
   });
   const evictionOf = (pod: Pod) => evictions.on(podNodeName(pod)).find((each) => each.pod === pod);
   const override = { budgets: overriddenBudgets(policy ?? {}) };
+
   return {
     drainTimeoutMilliseconds:
       drainTimeoutMilliseconds ?? (policy && longestGrace(resolvePolicy(policy))),
     now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
     budgetsOf: indexBudgets(budgets),
     deadlockOf: (pod) => evictionOf(pod)?.deadlock,
-    isOverridden: (pod, eviction = evictionOf(pod)) =>
-      Boolean(eviction && permanentDrainBlocker(eviction) && !bindingBlocker(eviction, override)),
+    isOverridden: (pod) => isBlockerOverridden(evictionOf(pod), override),
     replicasOf: indexReplicas(pods),
     localClaims: indexLocalClaims(volumes, nodes),
-    missingFeatures: indexFeatures(nodes, requiredFeatures),
+    missingFeatures: indexMissingFeatures(nodes, requiredFeatures),
   };
 }
 
-const podNodeName = ({ spec }: Pod): string => spec?.nodeName ?? '';
+/** Whether a budget would block the eviction forever, and the policy overrides that budget. */
+function isBlockerOverridden(eviction: Eviction | undefined, override: Override): boolean {
+  if (eviction === undefined || permanentDrainBlocker(eviction) === undefined) return false;
+  return bindingBlocker(eviction, override) === undefined;
+}
 
+/** Returns a function that finds the ready replicas of a pod's workload. */
 function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
-  const workloads = [...groupBy(pods.filter(isHealthyForBudget), replicatedBy)];
-  const replicas = new Map(
-    workloads.map(([key, own]) => [
-      key,
-      { count: own.length, nodes: new Set(own.map(podNodeName)) },
-    ]),
-  );
-  return (pod) => (isHealthyForBudget(pod) ? replicas.get(replicatedBy(pod) ?? '') : undefined);
+  const replicasByWorkload = new Map<string, ReadyReplicas>();
+  for (const [workload, replicas] of groupBy(pods.filter(isHealthyForBudget), replicatedBy)) {
+    const nodes = new Set(replicas.map(podNodeName));
+    replicasByWorkload.set(workload, { count: replicas.length, nodes });
+  }
+
+  return (pod) => {
+    // The eviction of a pod that is not ready takes no ready replica from its workload.
+    if (!isHealthyForBudget(pod)) return undefined;
+    const workload = replicatedBy(pod);
+    return workload === undefined ? undefined : replicasByWorkload.get(workload);
+  };
 }
 
 /**
- * The ReplicaSets of one Deployment count as one workload; their names differ only in the template
- * hash.
+ * Returns a key that all replicas of a workload share, or undefined for a pod without a controller.
+ * The ReplicaSets of one Deployment count as one workload. Their names differ only in the template
+ * hash at the end, so the key leaves that hash out.
  */
 export function replicatedBy(pod: Pod): string | undefined {
   const owner = controllerOf(pod);
   if (owner?.name === undefined) return undefined;
-  const suffix = `-${pod.metadata?.labels?.['pod-template-hash'] ?? ''}`;
-  const name = owner.name.endsWith(suffix) ? owner.name.slice(0, -suffix.length) : owner.name;
+
+  const hashSuffix = `-${pod.metadata?.labels?.['pod-template-hash'] ?? ''}`;
+  const hasHash = owner.name.endsWith(hashSuffix);
+  const name = hasHash ? owner.name.slice(0, -hashSuffix.length) : owner.name;
   return `${pod.metadata?.namespace ?? ''}/${owner.kind}/${name}`;
 }
 
-function indexFeatures(
+/**
+ * Returns a function that lists the features which a pod needs, unless another ready, schedulable
+ * node declares all of them. Pods that need the same features share one search of the nodes.
+ */
+function indexMissingFeatures(
   nodes: readonly Node[],
   requiredFeatures: (pod: Pod) => readonly string[],
 ): DrainFacts['missingFeatures'] {
-  const available = nodes.filter((node) => isReady(node) && node.spec?.unschedulable !== true);
-  const hostsByFeatures = new Map<string, readonly Node[]>();
+  const availableNodes = nodes.filter((node) => isReady(node) && node.spec?.unschedulable !== true);
+  const nodesByFeatures = new Map<string, readonly Node[]>();
+
   return (pod) => {
-    const required = requiredFeatures(pod);
-    if (required.length === 0) return [];
-    const key = required.join();
-    const hosts =
-      hostsByFeatures.get(key) ??
-      available.filter(({ status }) =>
-        required.every((name) => status?.declaredFeatures?.includes(name)),
-      );
-    hostsByFeatures.set(key, hosts);
-    return hosts.some(({ metadata }) => metadata?.name !== podNodeName(pod)) ? [] : required;
+    const features = requiredFeatures(pod);
+    if (features.length === 0) return [];
+
+    const key = features.join();
+    const suitableNodes =
+      nodesByFeatures.get(key) ?? availableNodes.filter((node) => declaresAll(node, features));
+    nodesByFeatures.set(key, suitableNodes);
+
+    const canMove = suitableNodes.some(({ metadata }) => metadata?.name !== podNodeName(pod));
+    return canMove ? [] : features;
   };
 }
 
-/** One sentence for each kind of risk, about the first pod that has it. */
-export const summarizeRisks = (risks: readonly DrainRisk[]): readonly string[] =>
-  [...groupBy(risks, ({ kind, help }) => kind + help).values()].flatMap(([first, ...others]) => {
-    if (!first) return [];
-    const more = others.length === 0 ? '' : ` (${others.length} more like it)`;
-    return [`pod ${first.pod} ${first.detail}${more}; ${first.help}`];
-  });
+function declaresAll({ status }: Node, features: readonly string[]): boolean {
+  return features.every((feature) => status?.declaredFeatures?.includes(feature));
+}

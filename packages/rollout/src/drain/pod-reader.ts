@@ -1,6 +1,9 @@
-import type { Input, Pod } from '@gardener-inplace/api';
+// Reads pods into a form that takes little memory. The reader starts from the result of `trimPod`,
+// adds back the fields that its options ask for, and lets replicas share their equal parts.
+import type { Input, ObjectMeta, Pod, PodVolume } from '@gardener-inplace/api';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { plainList, readObject } from '../objects/read.js';
+import { createInterner, type Interner } from './interner.js';
 import { deviceFields, groupAnnotation, identifyJob } from './jobs.js';
 import { schedulingFailure } from './placement.js';
 import { safeToEvictAnnotations } from './risks.js';
@@ -10,71 +13,49 @@ import { trimPod } from './trim-pod.js';
 /** What `createPodReader` keeps beyond the fields of `trimPod`. */
 export interface PodReaderOptions {
   /**
-   * Keeps what `explain` and `checkDrain` read too: the names of local volumes, and the devices and
-   * age of jobs. Default: false.
+   * Also keeps what `explain` and `checkDrain` read: the names of local volumes, and the devices
+   * and age of jobs. Default: false.
    */
   readonly keepsLocalVolumes?: boolean | undefined;
   /**
-   * Keeps what `checkDrain` needs to place a pod, and the scheduler's reason for `explain`.
-   * Default: as `keepsLocalVolumes`.
+   * Also keeps what `checkDrain` needs to find another node for a pod, and the scheduler's reason
+   * for not placing a pod, which `explain` quotes. Default: the value of `keepsLocalVolumes`.
    */
   readonly keepsPlacement?: boolean | undefined;
   /**
-   * Such a pod keeps what declared features are inferred from: its whole spec, and the device
-   * resources in its status. Default: none.
+   * Says whether a pod needs declared features. Such a pod keeps the fields that those features are
+   * inferred from: its whole spec, and the device resources in its status. Default: no pod does.
    */
   readonly needsFeatures?: ((pod: Pod) => boolean) | undefined;
 }
 
-/** Lists are sorted by name, so replicas arrive together and a small table finds most repeats. */
-const maximumShared = 10_000;
-const maximumSharedCharacters = 1_000_000;
-
-/**
- * Returns a function that replaces a value with an equal one that it has seen recently, so that
- * replicas share one copy.
- */
-function createInterner(): <T>(value: T) => T {
-  const interned = new Map<string, unknown>();
-  let characters = 0;
-  return <T>(value: T): T => {
-    if (value === undefined) return value;
-    const key = JSON.stringify(value);
-    const known = interned.get(key);
-    if (known !== undefined) return known as T;
-    if (interned.size >= maximumShared || characters >= maximumSharedCharacters) {
-      interned.clear();
-      characters = 0;
-    }
-    interned.set(key, value);
-    characters += key.length;
-    return value;
-  };
+/** The options of one reader, and the values that its pods share. */
+interface ReaderState extends PodReaderOptions {
+  readonly intern: Interner;
+  /** Node names repeat across workloads, so other values must not crowd them out. */
+  readonly internNodeName: Interner;
 }
 
-type Annotations = Readonly<Record<string, string>> | undefined;
-type Volumes = NonNullable<Pod['spec']>['volumes'];
-
-/** Of volumes whose data a drain loses or leaves behind, only the name, the type and the medium. */
-const trimLocalVolumes = ({ spec }: Pod) =>
-  (spec?.volumes ?? []).flatMap((volume) =>
-    ['emptyDir', 'ephemeral', 'hostPath']
-      .filter((type) => volume[type] !== undefined)
-      .map((type) => ({
-        name: volume.name,
-        [type]:
-          type === 'emptyDir' && volume.emptyDir?.medium ? { medium: volume.emptyDir.medium } : {},
-      })),
-  );
-
-const checkedAnnotations = [...safeToEvictAnnotations, groupAnnotation];
-
-function withCheckedAnnotations(kept: Annotations, all: Annotations): Annotations {
-  const more = checkedAnnotations.flatMap((key) =>
-    all?.[key] === undefined ? [] : [[key, all[key]] as const],
-  );
-  return more.length === 0 ? kept : { ...kept, ...Object.fromEntries(more) };
+/** The forms of one pod from which the reader builds its result. */
+interface PodSource {
+  /** The result of `trimPod`. */
+  readonly trimmed: Pod;
+  /** The pod with all its readable fields. It is empty if the pod as a whole is unreadable. */
+  readonly whole: Pod;
+  /** Whether the pod belongs to a job, and the options ask for the devices and age of jobs. */
+  readonly keepsJobFields: boolean;
+  /** Undefined if the pod needs no declared features. */
+  readonly featureFields: FeatureFields | undefined;
 }
+
+/** The fields of a pod that its declared features are inferred from. */
+interface FeatureFields {
+  readonly spec: Pod['spec'];
+  readonly extraNodeAllocatableResources: PodStatus['extraNodeAllocatableResources'];
+}
+
+type PodStatus = NonNullable<Pod['status']>;
+type Annotations = ObjectMeta['annotations'];
 
 /**
  * Returns a function that checks and trims pods for a cache or a long list. Replicas share their
@@ -88,66 +69,158 @@ export function createPodReader(
   options: PodReaderOptions = {},
 ): (pod: Input<Pod>) => CheckedObject<Pod> {
   const { keepsLocalVolumes, keepsPlacement = keepsLocalVolumes, needsFeatures } = options;
-  const shared = createInterner();
-  const sharedNodeName = createInterner();
-  const withLocalVolumes = (kept: Volumes, pod: Pod = {}): Volumes => {
-    const local = keepsLocalVolumes ? trimLocalVolumes(pod) : [];
-    if (local.length === 0) return kept;
-    const names = new Set(local.map(({ name }) => name));
-    const others = kept?.filter(({ name }) => !names.has(name)) ?? [];
-    const keptByName = new Map(kept?.map((volume) => [volume.name, volume]));
-    return shared([...others, ...local.map((volume) => keptByName.get(volume.name) ?? volume)]);
+  const reader: ReaderState = {
+    keepsLocalVolumes,
+    keepsPlacement,
+    needsFeatures,
+    intern: createInterner(),
+    internNodeName: createInterner(),
   };
-  return (given) => {
-    const pod = needsFeatures === undefined ? undefined : plainList<Pod>('Pod', [given])[0];
-    const checked = readObject('Pod', given);
-    const { metadata = {}, spec = {}, status: trimmed } = trimPod(checked);
-    const whole = keepsPlacement ? checked.value : undefined;
-    const failure = whole && schedulingFailure(whole);
-    const status = failure
-      ? { ...trimmed, conditions: [...(trimmed?.conditions ?? []), failure] }
-      : trimmed;
-    const affinity: object | undefined = Reflect.get(spec, 'affinity');
-    const isNeedy = pod !== undefined && needsFeatures?.(pod) === true;
-    const extraNodeAllocatableResources = isNeedy
-      ? pod.status?.extraNodeAllocatableResources
-      : undefined;
-    const job =
-      keepsLocalVolumes && checked.value && identifyJob(checked.value) ? checked.value : undefined;
-    const value = {
-      metadata: {
-        ...metadata,
-        namespace: shared(metadata.namespace),
-        labels: shared(metadata.labels),
-        annotations: shared(
-          keepsLocalVolumes
-            ? withCheckedAnnotations(metadata.annotations, checked.metadata?.annotations)
-            : metadata.annotations,
-        ),
-        ownerReferences: shared(metadata.ownerReferences),
-      },
-      spec: isNeedy
-        ? checked.value?.spec
-        : {
-            ...spec,
-            nodeName: sharedNodeName(spec.nodeName),
-            tolerations: shared(spec.tolerations),
-            nodeSelector: shared(spec.nodeSelector),
-            affinity: shared(affinity),
-            volumes: withLocalVolumes(spec.volumes, checked.value),
-            ...(job && shared(deviceFields(job))),
-            ...(whole && shared(placementFields(whole, affinity))),
-          },
-      status: shared(
-        extraNodeAllocatableResources || job
-          ? {
-              ...status,
-              ...(extraNodeAllocatableResources && { extraNodeAllocatableResources }),
-              ...(job && { startTime: job.status?.startTime }),
-            }
-          : status,
-      ),
-    } as Pod & Pick<CheckedObject<Pod>, 'metadata'>;
-    return { ...checked, value, metadata: value.metadata };
+  return (input) => readPod(reader, input);
+}
+
+function readPod(reader: ReaderState, input: Input<Pod>): CheckedObject<Pod> {
+  const checked = readObject('Pod', input);
+  const whole = checked.value ?? {};
+  const source: PodSource = {
+    trimmed: trimPod(checked),
+    whole,
+    keepsJobFields: reader.keepsLocalVolumes ? identifyJob(whole) !== undefined : false,
+    featureFields: readFeatureFields(reader, input, whole),
   };
+
+  const metadata = buildMetadata(reader, source, checked.metadata?.annotations);
+  const spec = buildSpec(reader, source);
+  const status = buildStatus(reader, source);
+
+  // As in `trimPod`, absent fields are undefined rather than omitted, which `Pod` cannot express.
+  const value = { metadata, spec, status } as Pod & Pick<CheckedObject<Pod>, 'metadata'>;
+  return { ...checked, value, metadata: value.metadata };
+}
+
+/** Returns the fields to keep for a pod that needs declared features, or else undefined. */
+function readFeatureFields(
+  { needsFeatures }: ReaderState,
+  input: Input<Pod>,
+  whole: Pod,
+): FeatureFields | undefined {
+  if (needsFeatures === undefined) return undefined;
+
+  // A pod from @kubernetes/client-node has Dates where `needsFeatures` expects strings.
+  const [plainPod] = plainList<Pod>('Pod', [input]);
+  if (plainPod === undefined || needsFeatures(plainPod) !== true) return undefined;
+
+  return {
+    spec: whole.spec,
+    extraNodeAllocatableResources: plainPod.status?.extraNodeAllocatableResources,
+  };
+}
+
+function buildMetadata(
+  { keepsLocalVolumes, intern }: ReaderState,
+  { trimmed: { metadata = {} } }: PodSource,
+  allAnnotations: Annotations,
+): object {
+  const annotations = keepsLocalVolumes
+    ? withDrainCheckAnnotations(metadata.annotations, allAnnotations)
+    : metadata.annotations;
+
+  return {
+    ...metadata,
+    namespace: intern(metadata.namespace),
+    labels: intern(metadata.labels),
+    annotations: intern(annotations),
+    ownerReferences: intern(metadata.ownerReferences),
+  };
+}
+
+/** These annotations tell `checkDrain` which volumes may be lost, and which pods form one job. */
+const drainCheckAnnotations = [
+  safeToEvictAnnotations.allVolumes,
+  safeToEvictAnnotations.listedVolumes,
+  groupAnnotation,
+];
+
+function withDrainCheckAnnotations(trimmed: Annotations, all: Annotations): Annotations {
+  let annotations = trimmed;
+  for (const key of drainCheckAnnotations) {
+    const value = all?.[key];
+    if (value !== undefined) annotations = { ...annotations, [key]: value };
+  }
+  return annotations;
+}
+
+function buildSpec(reader: ReaderState, source: PodSource): object | undefined {
+  const { keepsPlacement, intern, internNodeName } = reader;
+  const { trimmed, whole, keepsJobFields, featureFields } = source;
+  if (featureFields !== undefined) return featureFields.spec;
+
+  const { spec = {} } = trimmed;
+  // The type `Pod` does not declare the field `affinity`.
+  const affinity: object | undefined = Reflect.get(spec, 'affinity');
+  return {
+    ...spec,
+    nodeName: internNodeName(spec.nodeName),
+    tolerations: intern(spec.tolerations),
+    nodeSelector: intern(spec.nodeSelector),
+    affinity: intern(affinity),
+    volumes: buildVolumes(reader, source),
+    ...(keepsJobFields && intern(deviceFields(whole))),
+    // These fields replace the `containers` of a job. Their requests include the job's devices.
+    ...(keepsPlacement && intern(placementFields(whole, affinity))),
+  };
+}
+
+/** Adds the pod's local volumes to the attachable volumes that `trimPod` has kept. */
+function buildVolumes(
+  { keepsLocalVolumes, intern }: ReaderState,
+  { trimmed, whole }: PodSource,
+): readonly PodVolume[] | undefined {
+  const attachableVolumes = trimmed.spec?.volumes;
+  if (!keepsLocalVolumes) return attachableVolumes;
+
+  const localVolumes = trimLocalVolumes(whole);
+  if (localVolumes.length === 0) return attachableVolumes;
+
+  // An ephemeral volume is in both lists. It appears once in the result, as `trimPod` has kept it.
+  const localNames = new Set(localVolumes.map(({ name }) => name));
+  const attachableByName = new Map(attachableVolumes?.map((volume) => [volume.name, volume]));
+  const onlyAttachable = attachableVolumes?.filter(({ name }) => !localNames.has(name)) ?? [];
+  return intern([
+    ...onlyAttachable,
+    ...localVolumes.map((volume) => attachableByName.get(volume.name) ?? volume),
+  ]);
+}
+
+/** The types of volume whose data a drain loses or leaves behind on the node. */
+const localVolumeTypes = ['emptyDir', 'ephemeral', 'hostPath'];
+
+/** Lists the pod's local volumes, each with only its name, its type and an `emptyDir`'s medium. */
+function trimLocalVolumes({ spec }: Pod): readonly PodVolume[] {
+  const localVolumes: PodVolume[] = [];
+  for (const volume of spec?.volumes ?? []) {
+    for (const type of localVolumeTypes) {
+      if (volume[type] === undefined) continue;
+      const medium = type === 'emptyDir' ? volume.emptyDir?.medium : undefined;
+      localVolumes.push({ name: volume.name, [type]: medium ? { medium } : {} });
+    }
+  }
+  return localVolumes;
+}
+
+function buildStatus({ keepsPlacement, intern }: ReaderState, source: PodSource): object {
+  const { trimmed, whole, keepsJobFields, featureFields } = source;
+  let status: object = trimmed.status ?? {};
+
+  const schedulerCondition = keepsPlacement ? schedulingFailure(whole) : undefined;
+  if (schedulerCondition !== undefined) {
+    const trimmedConditions = trimmed.status?.conditions ?? [];
+    status = { ...status, conditions: [...trimmedConditions, schedulerCondition] };
+  }
+
+  const extraNodeAllocatableResources = featureFields?.extraNodeAllocatableResources;
+  if (extraNodeAllocatableResources) status = { ...status, extraNodeAllocatableResources };
+
+  if (keepsJobFields) status = { ...status, startTime: whole.status?.startTime };
+  return intern(status);
 }

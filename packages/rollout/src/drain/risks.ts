@@ -1,6 +1,9 @@
+// The risks that the drain check reports, and the checks that find them for one pod at a time.
+// `NO_ROOM` and `RUNNING_JOB` depend on several pods together, and come from `room/` and `jobs.ts`.
 import type { Pod, PodDisruptionBudget, PodVolume } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { controllerOf } from '../objects/helpers.js';
+import { controllerOf, isTerminating } from '../objects/helpers.js';
+import { minute } from '../objects/time.js';
 import { openingHelp } from './budget-help.js';
 import { type DrainBlocker, evictionBlocker, permanentRefusal } from './budgets.js';
 import { graceOf } from './grace.js';
@@ -88,116 +91,191 @@ export interface DrainRisk {
   /** What to do about it. */
   readonly help: string;
   /**
-   * For `RUNNING_JOB`, which names only one pod of each job: its kind and name, and all nodes that
-   * it runs on.
+   * The job's kind and name, and all nodes that the job runs on. Only `RUNNING_JOB` has this
+   * field, because that risk is reported for just one pod of each job.
    */
   readonly job?: { readonly name: string; readonly nodes: readonly string[] };
 }
 
-/** What the checks need to know about the rest of the cluster. */
+/** What the checks need to know about the drain and about the rest of the cluster. */
 export interface DrainFacts {
+  /**
+   * The time after which the drain deletes the remaining pods. It is `Infinity` if the drain never
+   * does, and undefined if the timeout is unknown.
+   */
   readonly drainTimeoutMilliseconds: number | undefined;
+  /** The current time in RFC 3339. Undefined if it is unknown. */
   readonly now: string | undefined;
+  /** Returns the PodDisruptionBudgets that cover the pod. */
   readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
-  /** Set if the pod's budget needs replacements that no other node could take. */
+  /** Returns a blocker if the pod's budget needs replacement pods that no other node could take. */
   readonly deadlockOf: (pod: Pod) => DrainBlocker | undefined;
-  /** Whether the policy deletes the pod despite a budget that never lets it go. */
+  /** Whether the policy deletes the pod despite a budget that never allows its eviction. */
   readonly isOverridden: (pod: Pod) => boolean;
   /**
-   * Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are
-   * known.
+   * Returns the ready replicas of the pod's workload, including the pod. The result is undefined if
+   * the pod is not ready or has no controller, or if not all pods of the cluster are known.
    */
-  readonly replicasOf: (
-    pod: Pod,
-  ) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
-  /** The pod's claims whose volumes no other node can mount. */
+  readonly replicasOf: (pod: Pod) => ReadyReplicas | undefined;
+  /** Returns the names of the pod's volume claims whose volumes no other node can mount. */
   readonly localClaims: (pod: Pod) => readonly string[];
-  /** The features that the pod needs, if no other available node declares all of them. */
+  /** Returns the features that the pod needs, unless another available node declares them all. */
   readonly missingFeatures: (pod: Pod) => readonly string[];
 }
 
-type RiskCheck = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | undefined;
-
-/**
- * Whether an operator runs the pod and could move or replace it: it has peers on other nodes, or is
- * not restarted in place.
- */
-function hasOperator(pod: Pod, { replicasOf }: DrainFacts): boolean {
-  const isCustomKind = String(controllerOf(pod)?.apiVersion).includes('.');
-  return isCustomKind && (runsToCompletion(pod) || (replicasOf(pod)?.nodes.size ?? 0) > 1);
+/** The ready pods of one workload. */
+export interface ReadyReplicas {
+  readonly count: number;
+  /** The names of the nodes that these pods run on. */
+  readonly nodes: ReadonlySet<string>;
 }
 
-const checkBudget: RiskCheck = (pod, facts) => {
-  const { budgetsOf, deadlockOf, isOverridden } = facts;
-  const deadlock = deadlockOf(pod);
-  const end = isOverridden(pod) ? ', so it is deleted when the drain times out' : '';
+/** A risk without the names of its pod and node. */
+type PodRisk = Omit<DrainRisk, 'node' | 'pod'>;
+
+type RiskCheck = (pod: Pod, facts: DrainFacts) => PodRisk | undefined;
+
+/** The risks of a pod are reported in this order. */
+const allChecks: readonly RiskCheck[] = [
+  checkBudget,
+  checkDoNotDisturb,
+  checkFinalizers,
+  checkGracePeriod,
+  checkBarePod,
+  checkSingleReplica,
+  (pod) => checkScratchVolumes(pod, 'emptyDir'),
+  (pod) => checkScratchVolumes(pod, 'ephemeral'),
+  checkHostPath,
+  checkLocalClaims,
+  checkFeatures,
+];
+
+/** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
+const terminatingPodChecks: readonly RiskCheck[] = [checkFinalizers, checkGracePeriod];
+
+/** Lists the risks of a pod that has to leave its node. */
+export function assessPod(pod: Pod, facts: DrainFacts): readonly PodRisk[] {
+  const checks = isTerminating(pod) ? terminatingPodChecks : allChecks;
+  return checks.map((check) => check(pod, facts)).filter((risk) => risk !== undefined);
+}
+
+// Disruption budgets
+
+/** Reports a pod whose PodDisruptionBudget refuses the eviction, and says whether waiting helps. */
+function checkBudget(pod: Pod, facts: DrainFacts): PodRisk | undefined {
+  const deadlock = facts.deadlockOf(pod);
+  const isDeletedAtTimeout = facts.isOverridden(pod);
+  const consequence = isDeletedAtTimeout ? ', so it is deleted when the drain times out' : '';
+
+  // A deadlocked budget may allow the first evictions, so `evictionBlocker` would not report it.
   if (deadlock !== undefined) {
-    const detail = `cannot leave: ${deadlock.detail} (${deadlock.budgets.join(', ')})${end}`;
-    return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail, help: deadlock.help };
-  }
-  const budgets = budgetsOf(pod);
-  const blocker = evictionBlocker(pod, budgets);
-  if (blocker === undefined) return undefined;
-  const { code: kind, help } = blocker;
-  const names = blocker.budgets.join(', ');
-  if (kind === 'SEVERAL_BUDGETS') {
     return {
-      kind,
+      kind: 'IMPOSSIBLE_BUDGET',
       effect: 'blocks',
-      detail: `is covered by several disruption budgets (${names}), so every eviction fails`,
-      help,
+      detail: `cannot leave: ${deadlock.detail} (${deadlock.budgets.join(', ')})${consequence}`,
+      help: deadlock.help,
     };
   }
-  const refuses = `is covered by disruption budget ${names}, which allows no eviction`;
-  const [permanentReason] = budgets.map(permanentRefusal);
-  if (kind === 'IMPOSSIBLE_BUDGET' && end === '' && hasOperator(pod, facts)) {
+
+  const budgets = facts.budgetsOf(pod);
+  const [budget] = budgets;
+  const blocker = evictionBlocker(pod, budgets);
+  if (budget === undefined || blocker === undefined) return undefined;
+
+  const budgetNames = blocker.budgets.join(', ');
+  if (blocker.code === 'SEVERAL_BUDGETS') {
     return {
-      kind,
-      effect: 'delays',
-      detail: `${refuses} until its operator lets the pod go`,
-      help: `most operators do so during the drain; if this one does not, ${openingHelp(pod, budgets[0]!)}`,
+      kind: 'SEVERAL_BUDGETS',
+      effect: 'blocks',
+      detail: `is covered by several disruption budgets (${budgetNames}), so every eviction fails`,
+      help: blocker.help,
     };
   }
+
+  // An operator often keeps such a budget on purpose, and moves the pod itself during the drain. If
+  // the policy would delete the pod at the timeout, the report has to warn of the deletion instead.
+  const refusal = `is covered by disruption budget ${budgetNames}, which allows no eviction`;
+  const isRefusedUntilMoved = blocker.code === 'IMPOSSIBLE_BUDGET' && !isDeletedAtTimeout;
+  if (isRefusedUntilMoved && canOperatorMove(pod, facts)) {
+    return {
+      kind: 'IMPOSSIBLE_BUDGET',
+      effect: 'delays',
+      detail: `${refusal} until its operator lets the pod go`,
+      help: `most operators do so during the drain; if this one does not, ${openingHelp(pod, budget)}`,
+    };
+  }
+
+  // A budget that is only used up also blocks, if it will still refuse once its pods are healthy.
+  const permanentReason = permanentRefusal(budget);
   if (permanentReason !== undefined) {
     return {
       kind: 'IMPOSSIBLE_BUDGET',
       effect: 'blocks',
-      detail: `${refuses} ${permanentReason}${end}`,
-      help,
+      detail: `${refusal} ${permanentReason}${consequence}`,
+      help: blocker.help,
     };
   }
-  return { kind, effect: 'delays', detail: `${refuses} right now`, help };
-};
 
-const checkDoNotDisturb: RiskCheck = (pod, { now = '' }) => {
-  const mark = doNotDisturbMark(pod, Date.parse(now) || undefined);
+  return {
+    kind: blocker.code,
+    effect: 'delays',
+    detail: `${refusal} right now`,
+    help: blocker.help,
+  };
+}
+
+/**
+ * Whether an operator runs the pod, and could move or replace it. That is assumed for a pod that is
+ * not restarted in place, such as that of a virtual machine, and for a pod with a ready replica on
+ * another node, such as a database primary with a standby.
+ */
+function canOperatorMove(pod: Pod, facts: DrainFacts): boolean {
+  // The API group of a custom resource must contain a dot, which `apps` and `batch` do not.
+  const isOwnedByCustomResource = String(controllerOf(pod)?.apiVersion).includes('.');
+  if (!isOwnedByCustomResource) return false;
+  if (runsToCompletion(pod)) return true;
+
+  const replicas = facts.replicasOf(pod);
+  return replicas !== undefined && replicas.nodes.size > 1;
+}
+
+// Pods that need time to leave
+
+function checkDoNotDisturb(pod: Pod, { now }: DrainFacts): PodRisk | undefined {
+  // Without a current time, an annotation with a duration counts as not yet expired.
+  const time = Date.parse(now ?? '') || undefined;
+  const mark = doNotDisturbMark(pod, time);
   if (mark === undefined) return undefined;
+
   return {
     kind: 'DO_NOT_DISTURB',
     effect: 'disrupts',
     detail: `asks not to be evicted (${mark.key}=${mark.value}), but is evicted after podHoldTimeout at the latest`,
     help: 'to let it finish, hold the node or set podHoldTimeout',
   };
-};
+}
 
 /** Every pod of a Job has this finalizer, and the Job controller removes it promptly. */
-const jobTracking = 'batch.kubernetes.io/job-tracking';
+const jobTrackingFinalizer = 'batch.kubernetes.io/job-tracking';
 
-const checkFinalizers: RiskCheck = ({ metadata }) => {
-  const names = metadata?.finalizers?.filter((name) => name !== jobTracking) ?? [];
-  if (names.length === 0) return undefined;
+function checkFinalizers({ metadata }: Pod): PodRisk | undefined {
+  const finalizers = metadata?.finalizers?.filter((name) => name !== jobTrackingFinalizer) ?? [];
+  if (finalizers.length === 0) return undefined;
+
   return {
     kind: 'FINALIZER',
     effect: 'delays',
-    detail: `cannot be deleted until its finalizers are removed (${names.join(', ')})`,
+    detail: `cannot be deleted until its finalizers are removed (${finalizers.join(', ')})`,
     help: 'check that the controller responsible for them is running',
   };
-};
+}
 
-const longGraceMilliseconds = 10 * 60_000;
+const longGraceMilliseconds = 10 * minute;
 
-const checkGracePeriod: RiskCheck = (pod, { drainTimeoutMilliseconds: timeout }) => {
+/** Reports a grace period that the drain timeout cuts short, or that makes the drain slow. */
+function checkGracePeriod(pod: Pod, facts: DrainFacts): PodRisk | undefined {
   const grace = graceOf(pod);
+  const timeout = facts.drainTimeoutMilliseconds;
   if (timeout !== undefined && grace > timeout) {
     return {
       kind: 'LONG_GRACE_PERIOD',
@@ -207,139 +285,154 @@ const checkGracePeriod: RiskCheck = (pod, { drainTimeoutMilliseconds: timeout })
     };
   }
   if (grace <= longGraceMilliseconds) return undefined;
+
+  // A known timeout is long enough at this point. The user has to check an unknown one.
+  const timeoutHint = timeout === undefined ? " in the pool's drain timeout" : '';
   return {
     kind: 'LONG_GRACE_PERIOD',
     effect: 'delays',
     detail: `may take up to ${durationText(grace)} to terminate`,
-    help: `allow for that time${timeout === undefined ? " in the pool's drain timeout" : ''}, or lower terminationGracePeriodSeconds`,
+    help: `allow for that time${timeoutHint}, or lower terminationGracePeriodSeconds`,
   };
-};
+}
 
-const checkBarePod: RiskCheck = (pod) => {
+// Workloads that go down
+
+function checkBarePod(pod: Pod): PodRisk | undefined {
   if (controllerOf(pod) !== undefined) return undefined;
+
   return {
     kind: 'BARE_POD',
     effect: 'disrupts',
     detail: 'has no controller, so it is not recreated after eviction',
     help: 'save its work, or run it from a Deployment, StatefulSet or Job',
   };
-};
-
-/** Only a controller of finite work creates pods that are not restarted when they succeed. */
-export function runsToCompletion(pod: Pod): boolean {
-  const kind = controllerOf(pod)?.kind;
-  return (
-    kind !== undefined &&
-    (String(kind).endsWith('Job') || (pod.spec?.restartPolicy ?? 'Always') !== 'Always')
-  );
 }
 
-const checkSingleReplica: RiskCheck = (pod, { replicasOf }) => {
+/** Reports a pod whose workload has no ready replica on another node. Jobs are not reported. */
+function checkSingleReplica(pod: Pod, facts: DrainFacts): PodRisk | undefined {
   const owner = controllerOf(pod);
-  const replicas = replicasOf(pod);
-  if (owner === undefined || runsToCompletion(pod) || replicas?.nodes.size !== 1) return undefined;
-  const isAlone = replicas.count === 1;
-  const role = isAlone
-    ? 'is the only ready replica'
-    : 'shares its node with every other ready replica';
+  if (owner === undefined || runsToCompletion(pod)) return undefined;
+
+  const replicas = facts.replicasOf(pod);
+  if (replicas?.nodes.size !== 1) return undefined;
+
+  if (replicas.count === 1) {
+    return {
+      kind: 'SINGLE_REPLICA',
+      effect: 'disrupts',
+      detail: `is the only ready replica of ${owner.kind} ${owner.name}, which is down until a replacement is ready`,
+      help: 'add a replica, or plan for the downtime',
+    };
+  }
   return {
     kind: 'SINGLE_REPLICA',
     effect: 'disrupts',
-    detail: `${role} of ${owner.kind} ${owner.name}, which ${isAlone ? 'is' : 'may be'} down until a replacement is ready`,
-    help: isAlone
-      ? 'add a replica, or plan for the downtime'
-      : 'spread the replicas over several nodes',
-  };
-};
-
-/** The cluster autoscaler's annotations: for all local volumes of a pod, and for a list of them. */
-export const safeToEvictAnnotations = [
-  'cluster-autoscaler.kubernetes.io/safe-to-evict',
-  'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes',
-] as const;
-
-/**
- * Whether a volume is an emptyDir in memory, such as `/dev/shm`, or one that its pod declares safe
- * to lose.
- */
-function disposableIn({ metadata }: Pod): (volume: PodVolume) => boolean {
-  const [all, some = ''] = safeToEvictAnnotations.map((key) => metadata?.annotations?.[key]);
-  const declared = new Set<string | undefined>(some.split(',').map((each) => each.trim()));
-  return ({ name, emptyDir }) => {
-    const isInMemory = /^(Memory|HugePages)/.test(String(emptyDir?.medium));
-    return emptyDir !== undefined && (isInMemory || all === 'true' || declared.has(name));
+    detail: `shares its node with every other ready replica of ${owner.kind} ${owner.name}, which may be down until a replacement is ready`,
+    help: 'spread the replicas over several nodes',
   };
 }
 
-const createScratchCheck =
-  (type: 'emptyDir' | 'ephemeral'): RiskCheck =>
-  (pod) => {
-    const isDisposable = disposableIn(pod);
-    const names =
-      pod.spec?.volumes
-        ?.filter((volume) => volume[type] !== undefined && !isDisposable(volume))
-        .map(({ name }) => name) ?? [];
-    if (names.length === 0) return undefined;
-    return {
-      kind: 'LOCAL_DATA',
-      effect: 'disrupts',
-      detail: `loses the data in its ${type} volumes (${names.join(', ')})`,
-      help: 'copy what you need, or use a persistent volume',
-    };
-  };
+/**
+ * Whether the pod's controller runs finite work rather than a service. That is assumed if the
+ * controller's kind ends in `Job`, or if the pod is not restarted when it succeeds.
+ */
+export function runsToCompletion(pod: Pod): boolean {
+  const kind = controllerOf(pod)?.kind;
+  if (kind === undefined) return false;
 
-const checkHostPath: RiskCheck = ({ spec }) => {
-  const names =
-    spec?.volumes?.filter((volume) => volume['hostPath'] !== undefined).map(({ name }) => name) ??
-    [];
-  if (names.length === 0) return undefined;
+  // Some callers pass pods that have not been checked, so `kind` may not be a string.
+  const isJobKind = String(kind).endsWith('Job');
+  const restartPolicy = pod.spec?.restartPolicy ?? 'Always';
+  return isJobKind || restartPolicy !== 'Always';
+}
+
+function checkFeatures(pod: Pod, facts: DrainFacts): PodRisk | undefined {
+  const features = facts.missingFeatures(pod);
+  if (features.length === 0) return undefined;
+
+  return {
+    kind: 'MISSING_FEATURES',
+    effect: 'disrupts',
+    detail: `needs ${features.join(' and ')}, which no other available node declares`,
+    help: 'first update or add another node that declares what it needs',
+  };
+}
+
+// Data on the node
+
+/** The cluster autoscaler's pod annotations that allow the loss of `emptyDir` volumes. */
+export const safeToEvictAnnotations = {
+  /** The value `true` allows the loss of all these volumes. */
+  allVolumes: 'cluster-autoscaler.kubernetes.io/safe-to-evict',
+  /** The value lists the names of the volumes, separated by commas. */
+  listedVolumes: 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes',
+} as const;
+
+/** Reports the volumes of a type that Kubernetes deletes together with the pod. */
+function checkScratchVolumes(pod: Pod, type: 'emptyDir' | 'ephemeral'): PodRisk | undefined {
+  const volumes = withoutDisposableEmptyDirs(volumesOfType(pod, type), pod);
+  if (volumes.length === 0) return undefined;
+
   return {
     kind: 'LOCAL_DATA',
     effect: 'disrupts',
-    detail: `leaves the data in its hostPath volumes (${names.join(', ')}) behind on the node`,
+    detail: `loses the data in its ${type} volumes (${joinNames(volumes)})`,
+    help: 'copy what you need, or use a persistent volume',
+  };
+}
+
+/**
+ * Leaves out the `emptyDir` volumes that are in memory, such as `/dev/shm`, and those that the
+ * pod's annotations declare safe to lose. Otherwise a real cluster could hardly pass the check.
+ */
+function withoutDisposableEmptyDirs(volumes: readonly PodVolume[], pod: Pod): readonly PodVolume[] {
+  const annotations = pod.metadata?.annotations ?? {};
+  const areAllSafeToLose = annotations[safeToEvictAnnotations.allVolumes] === 'true';
+  const nameList = annotations[safeToEvictAnnotations.listedVolumes] ?? '';
+  const namesSafeToLose = new Set(nameList.split(',').map((name) => name.trim()));
+
+  return volumes.filter((volume) => {
+    if (volume.emptyDir === undefined) return true;
+    const isSafeToLose = areAllSafeToLose || namesSafeToLose.has(volume.name);
+    return !isSafeToLose && !isInMemory(volume);
+  });
+}
+
+function isInMemory({ emptyDir }: PodVolume): boolean {
+  // The medium may be absent, and may end in a page size, as `HugePages-2Mi` does.
+  const medium = String(emptyDir?.medium);
+  return medium.startsWith('Memory') || medium.startsWith('HugePages');
+}
+
+function checkHostPath(pod: Pod): PodRisk | undefined {
+  const volumes = volumesOfType(pod, 'hostPath');
+  if (volumes.length === 0) return undefined;
+
+  return {
+    kind: 'LOCAL_DATA',
+    effect: 'disrupts',
+    detail: `leaves the data in its hostPath volumes (${joinNames(volumes)}) behind on the node`,
     help: 'check that it can start elsewhere without that data',
   };
-};
+}
 
-const checkLocalVolumes: RiskCheck = (pod, { localClaims }) => {
-  const claims = localClaims(pod);
+function checkLocalClaims(pod: Pod, facts: DrainFacts): PodRisk | undefined {
+  const claims = facts.localClaims(pod);
   if (claims.length === 0) return undefined;
+
   return {
     kind: 'LOCAL_DATA',
     effect: 'disrupts',
     detail: `has persistent volumes that no other node can mount (${claims.join(', ')})`,
     help: 'check that the workload can do without this pod and its data until the node is back',
   };
-};
+}
 
-const checkFeatures: RiskCheck = (pod, { missingFeatures }) => {
-  const missing = missingFeatures(pod);
-  if (missing.length === 0) return undefined;
-  return {
-    kind: 'MISSING_FEATURES',
-    effect: 'disrupts',
-    detail: `needs ${missing.join(' and ')}, which no other available node declares`,
-    help: 'first update or add another node that declares what it needs',
-  };
-};
+function volumesOfType({ spec }: Pod, type: string): readonly PodVolume[] {
+  return spec?.volumes?.filter((volume) => volume[type] !== undefined) ?? [];
+}
 
-const localDataChecks = [
-  createScratchCheck('emptyDir'),
-  createScratchCheck('ephemeral'),
-  checkHostPath,
-  checkLocalVolumes,
-];
-const allChecks = [
-  checkBudget,
-  checkDoNotDisturb,
-  checkFinalizers,
-  checkGracePeriod,
-  checkBarePod,
-  checkSingleReplica,
-  ...localDataChecks,
-  checkFeatures,
-];
-
-/** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
-export const checksFor = ({ metadata }: Pod): readonly RiskCheck[] =>
-  metadata?.deletionTimestamp === undefined ? allChecks : [checkFinalizers, checkGracePeriod];
+function joinNames(volumes: readonly PodVolume[]): string {
+  return volumes.map(({ name }) => name).join(', ');
+}
