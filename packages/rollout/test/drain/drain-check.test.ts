@@ -3,9 +3,13 @@ import { describe, expect, it } from '@jest/globals';
 import {
   checkDrain,
   type DrainCheckOptions,
-  type NodeObjects,
-  type PoolPolicy,
-} from '../../src/index.js';
+  findPodRisks,
+  replicatedBy,
+  summarizeRisks,
+} from '../../src/drain/check.js';
+import type { NodeObjects } from '../../src/drain/cluster.js';
+import { type DrainFacts, type DrainRisk, runsToCompletion } from '../../src/drain/risks.js';
+import type { PoolPolicy } from '../../src/policy/policy.js';
 import { resolveRules } from '../../src/policy/rules.js';
 import { modelBudgets } from '../../src/core/forecast/budgets.js';
 import { nodeInState } from '../../src/core/node.js';
@@ -285,5 +289,246 @@ describe('checkDrain', () => {
   it('gives no all-clear for a misspelt node or forgotten pods', () => {
     expect(() => check({}, { nodeNames: ['z'] })).toThrow('"z" is not among the nodes');
     expect(() => check({ pods: undefined as never })).toThrow('"pods" is required');
+  });
+});
+
+describe('the scope of checkDrain', () => {
+  const bare = { metadata: { ownerReferences: [], labels: { app: 'etcd' } } };
+
+  it.each([
+    { rule: 'includes a node once', options: { nodeNames: ['a', 'a'] }, count: 1 },
+    { rule: 'excludes the pods of other nodes', options: { nodeNames: ['b'] }, count: 0 },
+    {
+      rule: 'includes a pod that drainPodSelector selects',
+      options: { policy: { drainPodSelector: 'app=etcd' } },
+      count: 1,
+    },
+    {
+      rule: 'excludes a pod that drainPodSelector leaves on the node',
+      options: { policy: { drainPodSelector: 'app!=etcd' } },
+      count: 0,
+    },
+  ])('$rule', ({ options, count }) => {
+    expect(check({ pods: [pod('a', bare)] }, options)).toHaveLength(count);
+  });
+});
+
+describe('the drain timeout of checkDrain', () => {
+  const policy: PoolPolicy = { drainTimeout: '5m', onDrainTimeout: 'force' };
+
+  it.each([
+    { rule: 'comes from the policy', options: { policy }, risks: ['LONG_GRACE_PERIOD disrupts'] },
+    {
+      rule: 'comes from the option if both are given',
+      options: { policy, drainTimeoutMilliseconds: 600_000 },
+      risks: [],
+    },
+  ])('$rule', ({ options, risks }) => {
+    const slow = pod('a', { spec: { terminationGracePeriodSeconds: 600 } });
+    expect(check({ pods: [slow, pod('b')] }, options)).toEqual(risks);
+  });
+});
+
+/** The risks of a pod in a cluster of which only the given facts are known. */
+const risksOf = (traits: Pod, facts: Partial<DrainFacts>) =>
+  findPodRisks([pod('a', traits)], {
+    drainTimeoutMilliseconds: undefined,
+    now: undefined,
+    budgetsOf: () => [],
+    deadlockOf: () => undefined,
+    isOverridden: () => false,
+    replicasOf: () => undefined,
+    localClaims: () => [],
+    missingFeatures: () => [],
+    ...facts,
+  });
+
+const replicasOn = (...nodes: string[]) => ({
+  replicasOf: () => ({ count: nodes.length, nodes: new Set(nodes) }),
+});
+
+describe('a budget that refuses the eviction', () => {
+  const owner = { apiVersion: 'x.io/v1', kind: 'Cluster', name: 'db', uid: 'db', controller: true };
+  const ofOperator = { metadata: { ownerReferences: [owner] } };
+  const refusal = 'is covered by disruption budget shop/web, which allows no eviction';
+  const deadlock = {
+    code: 'IMPOSSIBLE_BUDGET',
+    pod: 'shop/web-a',
+    budgets: ['shop/web'],
+    detail: 'no node fits',
+    help: 'add a node',
+  } as const;
+  const usedUp = budget(1, 0);
+
+  it.each<{ rule: string; traits?: Pod; facts: Partial<DrainFacts>; risk: Partial<DrainRisk> }>([
+    {
+      rule: 'only delays if an operator has a replica on another node',
+      traits: ofOperator,
+      facts: replicasOn('a', 'b'),
+      risk: { effect: 'delays', detail: `${refusal} until its operator lets the pod go` },
+    },
+    {
+      rule: "blocks if the operator's replicas share one node",
+      traits: ofOperator,
+      facts: replicasOn('a', 'a'),
+      risk: { effect: 'blocks' },
+    },
+    {
+      rule: "blocks if the operator's replicas are unknown",
+      traits: ofOperator,
+      facts: {},
+      risk: { effect: 'blocks' },
+    },
+    {
+      rule: 'blocks if a built-in controller has the replicas',
+      facts: replicasOn('a', 'b'),
+      risk: { effect: 'blocks', detail: `${refusal} even with all pods healthy` },
+    },
+    {
+      rule: 'does not wait for the operator if it is only used up',
+      traits: ofOperator,
+      facts: { ...replicasOn('a', 'b'), budgetsOf: () => [usedUp] },
+      risk: { kind: 'BUDGET_USED_UP', effect: 'delays', detail: `${refusal} right now` },
+    },
+    {
+      rule: 'blocks if it is used up and would refuse with all pods healthy',
+      facts: { budgetsOf: () => [{ ...usedUp, status: { ...usedUp.status, desiredHealthy: 2 } }] },
+      risk: { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks' },
+    },
+    {
+      rule: 'is reported by its deadlock first',
+      facts: { deadlockOf: () => deadlock },
+      risk: { effect: 'blocks', detail: 'cannot leave: no node fits (shop/web)' },
+    },
+    {
+      rule: 'announces the deletion if the policy overrides its deadlock',
+      facts: { deadlockOf: () => deadlock, isOverridden: () => true },
+      risk: {
+        detail: 'cannot leave: no node fits (shop/web), so it is deleted when the drain times out',
+      },
+    },
+  ])('$rule', ({ traits = {}, facts, risk }) => {
+    expect(risksOf(traits, { budgetsOf: () => [budget(2, 0)], ...facts })[0]).toMatchObject(risk);
+  });
+});
+
+describe('the remedy', () => {
+  const slow = { spec: { terminationGracePeriodSeconds: 601 } };
+
+  it.each([
+    {
+      rule: 'for a long grace period names the drain timeout if that is unknown',
+      traits: slow,
+      facts: {},
+      help: "allow for that time in the pool's drain timeout, or lower terminationGracePeriodSeconds",
+    },
+    {
+      rule: 'for a long grace period leaves out a drain timeout that is long enough',
+      traits: slow,
+      facts: { drainTimeoutMilliseconds: 601_000 },
+      help: 'allow for that time, or lower terminationGracePeriodSeconds',
+    },
+    {
+      rule: 'for a single replica is another replica',
+      traits: {},
+      facts: replicasOn('a'),
+      help: 'add a replica, or plan for the downtime',
+    },
+    {
+      rule: 'for replicas on one node is to spread them',
+      traits: {},
+      facts: replicasOn('a', 'a'),
+      help: 'spread the replicas over several nodes',
+    },
+  ])('$rule', ({ traits, facts, help }) => {
+    expect(risksOf(traits, facts)).toMatchObject([{ help }]);
+  });
+});
+
+describe('an emptyDir', () => {
+  const listed = 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes';
+
+  it.each<{ rule: string; medium?: string; annotations?: Record<string, string>; count: number }>([
+    { rule: 'on disk is reported', count: 1 },
+    { rule: 'in memory is not reported', medium: 'Memory', count: 0 },
+    { rule: 'in huge pages is not reported', medium: 'HugePages-2Mi', count: 0 },
+    { rule: 'that is listed is not reported', annotations: { [listed]: 'tmp, data' }, count: 0 },
+    { rule: 'that is not listed is reported', annotations: { [listed]: 'tmp' }, count: 1 },
+    {
+      rule: 'of a pod that is safe to evict is not reported',
+      annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' },
+      count: 0,
+    },
+  ])('$rule', ({ medium = '', annotations = {}, count }) => {
+    const spec = { volumes: [{ name: 'data', emptyDir: { medium } }] };
+    expect(risksOf({ metadata: { annotations }, spec }, {})).toHaveLength(count);
+  });
+
+  it('is the only type of volume that the annotations excuse', () => {
+    const metadata = { annotations: { [listed]: 'data' } };
+    const spec = { volumes: [{ name: 'data', ephemeral: {} }] };
+    expect(risksOf({ metadata, spec }, {})).toMatchObject([{ kind: 'LOCAL_DATA' }]);
+  });
+});
+
+describe('runsToCompletion', () => {
+  const neverRestarted = { restartPolicy: 'Never' } as const;
+
+  it.each([
+    { what: 'a kind that ends in Job', pod: { metadata: ownedBy('MPIJob', 'x') }, result: true },
+    { what: 'another kind', pod: { metadata: ownedBy('JobRunner', 'x') }, result: false },
+    {
+      what: 'a pod that is not restarted',
+      pod: { metadata: ownedBy('Workflow', 'x'), spec: neverRestarted },
+      result: true,
+    },
+    { what: 'a pod without a controller', pod: { spec: neverRestarted }, result: false },
+  ])('is $result for $what', ({ pod, result }) => {
+    expect(runsToCompletion(pod)).toBe(result);
+  });
+});
+
+describe("the key of a pod's workload", () => {
+  it.each([
+    { rule: 'leaves out the template hash', hash: 'abc', key: 'shop/ReplicaSet/web' },
+    { rule: 'keeps any other suffix', hash: 'xyz', key: 'shop/ReplicaSet/web-abc' },
+  ])('$rule', ({ hash, key }) => {
+    const metadata = { ...ownedBy('ReplicaSet', 'web-abc'), labels: { 'pod-template-hash': hash } };
+    expect(replicatedBy(pod('a', { metadata }))).toBe(key);
+  });
+
+  it('is undefined without a controller', () => {
+    expect(replicatedBy({})).toBeUndefined();
+  });
+});
+
+describe('summarizeRisks', () => {
+  const first: DrainRisk = {
+    node: 'a',
+    pod: 'shop/one',
+    kind: 'LOCAL_DATA',
+    effect: 'disrupts',
+    detail: 'loses data',
+    help: 'copy it',
+  };
+
+  it.each<{ rule: string; second: Partial<DrainRisk>; sentences: string[] }>([
+    {
+      rule: 'counts risks with the same kind and remedy',
+      second: {},
+      sentences: ['pod shop/one loses data (1 more like it); copy it'],
+    },
+    {
+      rule: 'gives another remedy its own sentence',
+      second: { help: 'wait' },
+      sentences: ['pod shop/one loses data; copy it', 'pod shop/two loses data; wait'],
+    },
+    {
+      rule: 'gives another kind its own sentence',
+      second: { kind: 'BARE_POD' },
+      sentences: ['pod shop/one loses data; copy it', 'pod shop/two loses data; copy it'],
+    },
+  ])('$rule', ({ second, sentences }) => {
+    expect(summarizeRisks([first, { ...first, pod: 'shop/two', ...second }])).toEqual(sentences);
   });
 });
