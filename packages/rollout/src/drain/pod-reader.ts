@@ -32,7 +32,7 @@ export interface PodReaderOptions {
 /** The options of one reader, and the values that its pods share. */
 interface ReaderState extends PodReaderOptions {
   readonly intern: Interner;
-  /** Node names repeat across workloads, so other values must not crowd them out. */
+  /** Node names repeat across workloads. In `intern`, other values would soon displace them. */
   readonly internNodeName: Interner;
 }
 
@@ -79,6 +79,7 @@ export function createPodReader(
   return (input) => readPod(reader, input);
 }
 
+/** Checks one pod, and builds the parts of it that the reader keeps. */
 function readPod(reader: ReaderState, input: Input<Pod>): CheckedObject<Pod> {
   const checked = readObject('Pod', input);
   const whole = checked.value ?? {};

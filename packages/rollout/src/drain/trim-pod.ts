@@ -28,8 +28,8 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
   const { metadata = {}, spec, status } = readablePod(pod);
   const doNotDisturb = doNotDisturbMark({ metadata, ...(status && { status }) });
 
-  // Only a pod that a drain moves needs its rules for finding another node. That saves memory,
-  // because each pod of a DaemonSet has an affinity of its own.
+  // Only a pod that a drain moves needs its rules for finding another node. A DaemonSet's pods
+  // never move, and each has an affinity of its own, which a cache could not share among them.
   const movableSpec = staysBecause({ metadata }) === undefined ? spec : undefined;
   const requiredSelector = movableSpec && requiredAffinity({ spec: movableSpec });
 
