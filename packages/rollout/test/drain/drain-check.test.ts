@@ -3,6 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import {
   checkDrain,
   type DrainCheckOptions,
+  drainFacts,
   findPodRisks,
   replicatedBy,
   summarizeRisks,
@@ -327,6 +328,11 @@ describe('the drain timeout of checkDrain', () => {
     const slow = pod('a', { spec: { terminationGracePeriodSeconds: 600 } });
     expect(check({ pods: [slow, pod('b')] }, options)).toEqual(risks);
   });
+});
+
+it('the facts of a cluster have no deadlock for a node without pods', () => {
+  const facts = drainFacts({ nodes: [node('a')], pods: [], budgets: [budget(2, 0)] });
+  expect(facts.deadlockOf(pod('a'))).toBeUndefined();
 });
 
 /** The risks of a pod in a cluster of which only the given facts are known. */

@@ -150,9 +150,15 @@ describe('two pods with equal labels', () => {
   it.each([
     { rule: 'share them if they are read in a row', between: [], isShared: true },
     { rule: 'share them across other pods', between: ['db', 'cache'], isShared: true },
+    // The first pod and the JSON around the long label add 25 characters.
+    {
+      rule: 'share them across less than a million characters',
+      between: ['x'.repeat(999_974), 'db'],
+      isShared: true,
+    },
     {
       rule: 'do not share them across a million characters',
-      between: ['x'.repeat(1_000_000), 'db'],
+      between: ['x'.repeat(999_975), 'db'],
       isShared: false,
     },
     {
