@@ -1,248 +1,156 @@
-// What a pod asks of its node and of the pods around it. No plan reads these fields, so they are
-// checked here and not on arrival.
-import { type LabelSelector, parseQuantity, type Pod } from '@gardener-inplace/api';
+// Works out what a pod needs in order to be scheduled: its total requests, its host ports and its
+// required topology spread.
+import type { Pod } from '@gardener-inplace/api';
 import {
-  flag,
-  integer,
-  list,
-  map,
-  object,
-  readAs,
-  scalar,
-  text,
-} from '@gardener-inplace/node-state/internal';
-import { selector } from '../../objects/shapes.js';
+  type Container,
+  readAntiAffinityTerms,
+  readSchedulingSpec,
+  type ResourceRequirements,
+  type SchedulingSpec,
+  type SpreadConstraint,
+} from './pod-spec.js';
+import { parseMilliValue, type ResourceAmounts } from './quantities.js';
 
-type Quantities = Readonly<Record<string, string | number>>;
+export interface PodRequirements {
+  readonly requests: ResourceAmounts;
+  readonly hostPorts: readonly HostPort[];
+  /** The constraints that can keep the pod off a node. `ScheduleAnyway` ones are left out. */
+  readonly spreadConstraints: readonly SpreadConstraint[];
+}
 
-/** By resource, in thousandths. */
-export type ResourceAmounts = ReadonlyMap<string, number>;
-
+/** A port that a pod binds on its node, with the defaults filled in. */
 export interface HostPort {
   readonly hostPort: number;
   readonly protocol: string;
   readonly hostIP: string;
 }
 
-export interface Spread {
-  readonly topologyKey: string;
-  readonly maxSkew: number;
-  readonly whenUnsatisfiable?: string;
-  readonly labelSelector?: LabelSelector;
-  readonly matchLabelKeys?: readonly string[];
-  readonly minDomains?: number;
-  readonly nodeAffinityPolicy?: string;
-  readonly nodeTaintsPolicy?: string;
-}
+/** A port with this `hostIP` is bound on all addresses of the node. */
+export const wildcardHostIP = '0.0.0.0';
 
-export interface AntiAffinity {
-  readonly topologyKey: string;
-  readonly labelSelector?: LabelSelector;
-  readonly namespaces?: readonly string[];
-  readonly namespaceSelector?: LabelSelector;
-}
+/** What the model assumes for a pod whose spec cannot be read. */
+export const noRequirements: PodRequirements = {
+  requests: new Map(),
+  hostPorts: [],
+  spreadConstraints: [],
+};
 
-export interface Needs {
-  readonly requests: ResourceAmounts;
-  readonly ports: readonly HostPort[];
-  /** Only the required ones. */
-  readonly spreads: readonly Spread[];
-}
-
-interface Container {
-  readonly restartPolicy?: string;
-  readonly resources?: { readonly requests?: Quantities; readonly limits?: Quantities };
-  readonly ports?: readonly (Partial<HostPort> & { readonly containerPort?: number })[];
-}
-
-interface Spec {
-  readonly containers: readonly Container[];
-  readonly initContainers?: readonly Container[];
-  readonly resources?: Container['resources'];
-  readonly overhead?: Quantities;
-  readonly hostNetwork?: boolean;
-  readonly topologySpreadConstraints?: readonly Spread[];
-}
-
-/** A cluster repeats few quantities very often. */
-const parsed = new Map<string | number, number>();
-const maximumParsed = 10_000;
-
-/** NaN if it is not a quantity. */
-export function parseAmount(quantity: string | number): number {
-  const known = parsed.get(quantity);
-  if (known !== undefined) return known;
-  const result = parseQuantity(quantity);
-  if (!result.ok) return NaN;
-  const amount = Number((result.value.nano + 999_999n) / 1_000_000n);
-  if (parsed.size >= maximumParsed) parsed.clear();
-  parsed.set(quantity, amount);
-  return amount;
-}
-
-const quantities = map(
-  scalar(
-    'a quantity',
-    (value) => (typeof value === 'string' || typeof value === 'number') && parseAmount(value) >= 0,
-  ),
-);
-const resources = object({ requests: quantities, limits: quantities });
-const containers = list(
-  object({
-    resources,
-    ports: list(
-      object({ containerPort: integer, hostPort: integer, protocol: text, hostIP: text }),
-    ),
-  }),
-);
-const spread = object(
-  {
-    topologyKey: text,
-    maxSkew: integer,
-    minDomains: integer,
-    labelSelector: selector,
-    matchLabelKeys: list(text),
-  },
-  ['topologyKey', 'maxSkew'],
-);
-const antiAffinityTermShape = object(
-  {
-    topologyKey: text,
-    labelSelector: selector,
-    namespaces: list(text),
-    namespaceSelector: selector,
-  },
-  ['topologyKey'],
-);
-const affinity = object({
-  podAntiAffinity: object({
-    requiredDuringSchedulingIgnoredDuringExecution: list(antiAffinityTermShape),
-  }),
-});
-const specShape = object(
-  {
-    containers,
-    initContainers: containers,
-    resources,
-    overhead: quantities,
-    hostNetwork: flag,
-    topologySpreadConstraints: list(spread),
-    affinity,
-  },
-  ['containers'],
-);
-
-function add(
-  sum: Map<string, number>,
-  { requests = {}, limits = {} }: Container['resources'] = {},
-): Map<string, number> {
-  const addOne = (name: string, quantity: string | number) =>
-    sum.set(name, (sum.get(name) ?? 0) + parseAmount(quantity));
-  for (const name of Object.keys(requests)) addOne(name, requests[name]!);
-  // The API server fills in a missing request from the limit.
-  for (const name of Object.keys(limits)) {
-    if (requests[name] === undefined) addOne(name, limits[name]!);
-  }
-  return sum;
-}
-
-const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
-
-/** @source kubernetes, `PodRequests` in component-helpers/resource/helpers.go */
-function sumPodRequests(spec: Spec): ResourceAmounts {
-  const running = new Map<string, number>();
-  const starting: (readonly [name: string, peak: number])[] = [];
-  for (const container of spec.initContainers ?? []) {
-    if (isSidecar(container)) {
-      add(running, container.resources);
-    } else {
-      for (const [name, amount] of add(new Map(), container.resources)) {
-        starting.push([name, amount + (running.get(name) ?? 0)]);
-      }
-    }
-  }
-  for (const container of spec.containers) add(running, container.resources);
-  for (const [name, peak] of starting) running.set(name, Math.max(peak, running.get(name) ?? 0));
-  for (const [name, quantity] of Object.entries(spec.resources?.requests ?? {})) {
-    running.set(name, parseAmount(quantity));
-  }
-  return spec.overhead === undefined ? running : add(running, { requests: spec.overhead });
-}
-
-export const anyAddress = '0.0.0.0';
-
-function listHostPorts(spec: Spec): readonly HostPort[] {
-  const hostPorts: HostPort[] = [];
-  for (const { ports = [] } of [
-    ...spec.containers,
-    ...(spec.initContainers?.filter(isSidecar) ?? []),
-  ]) {
-    for (const port of ports) {
-      const hostPort = spec.hostNetwork ? port.containerPort : port.hostPort;
-      if (hostPort) {
-        hostPorts.push({
-          hostPort,
-          protocol: port.protocol || 'TCP',
-          hostIP: port.hostIP || anyAddress,
-        });
-      }
-    }
-  }
-  return hostPorts;
-}
-
-/** Undefined if the pod has lost its containers in a cache, or one of the fields is malformed. */
-function readSpec({ spec }: Pod): Spec | undefined {
-  if (spec?.containers === undefined) return undefined;
-  const { value, problems } = readAs<Spec>(spec, specShape);
-  return problems.length === 0 ? value : undefined;
-}
-
-export const isReadable = (pod: Pod): boolean => readSpec(pod) !== undefined;
-
-export function readNeeds(pod: Pod): Needs | undefined {
-  const spec = readSpec(pod);
+/** Returns the requirements of a pod, or undefined if its spec is incomplete or malformed. */
+export function readRequirements(pod: Pod): PodRequirements | undefined {
+  const spec = readSchedulingSpec(pod);
   if (spec === undefined) return undefined;
-  const spreads =
-    spec.topologySpreadConstraints?.filter(
-      ({ whenUnsatisfiable }) => whenUnsatisfiable !== 'ScheduleAnyway',
-    ) ?? [];
-  return { requests: sumPodRequests(spec), ports: listHostPorts(spec), spreads };
-}
 
-interface Affinity {
-  readonly podAntiAffinity?: {
-    readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly AntiAffinity[];
+  const constraints = spec.topologySpreadConstraints ?? [];
+  return {
+    requests: sumPodRequests(spec),
+    hostPorts: listHostPorts(spec),
+    spreadConstraints: constraints.filter((each) => each.whenUnsatisfiable !== 'ScheduleAnyway'),
   };
-}
-
-export function antiAffinityOf({ spec = {} }: Pod): readonly AntiAffinity[] {
-  const { value } = readAs<Affinity>(Reflect.get(spec, 'affinity'), affinity);
-  return value?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
 /**
- * The smallest part of a spec that has the same needs: one container stands for all.
+ * Builds the smallest part of a spec that has the same requirements and anti-affinity as the pod,
+ * for a cache to keep. A single container carries the requests and host ports of the whole pod.
+ * Returns undefined if the pod's spec is incomplete or malformed.
  *
- * @param kept what else the trimmed pod keeps of its affinity
+ * @param trimmedAffinity the other parts of the pod's `affinity` that the cache keeps
  */
-export function placementFields(pod: Pod, kept: object | undefined): object | undefined {
-  const needs = readNeeds(pod);
-  if (needs === undefined) return undefined;
+export function placementFields(pod: Pod, trimmedAffinity: object | undefined): object | undefined {
+  const requirements = readRequirements(pod);
+  if (requirements === undefined) return undefined;
+
+  const { hostPorts, spreadConstraints } = requirements;
   const requests = Object.fromEntries(
-    [...needs.requests].map(([name, amount]) => [name, `${amount}m`]),
+    [...requirements.requests].map(([resource, amount]) => [resource, `${amount}m`]),
   );
-  const terms = antiAffinityOf(pod);
-  return {
-    containers: [
-      { resources: { requests }, ...(needs.ports.length > 0 && { ports: needs.ports }) },
-    ],
-    ...(needs.spreads.length > 0 && { topologySpreadConstraints: needs.spreads }),
-    ...(terms.length > 0 && {
-      affinity: {
-        ...kept,
-        podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms },
-      },
-    }),
-  };
+  const container: Record<string, unknown> = { resources: { requests } };
+  if (hostPorts.length > 0) container['ports'] = hostPorts;
+
+  const fields: Record<string, unknown> = { containers: [container] };
+  if (spreadConstraints.length > 0) fields['topologySpreadConstraints'] = spreadConstraints;
+
+  const terms = readAntiAffinityTerms(pod);
+  if (terms.length > 0) {
+    const podAntiAffinity = { requiredDuringSchedulingIgnoredDuringExecution: terms };
+    fields['affinity'] = { ...trimmedAffinity, podAntiAffinity };
+  }
+  return fields;
+}
+
+/**
+ * Computes the effective requests of a pod. For each resource, the pod needs the larger of what it
+ * uses while it starts and what it uses afterwards. A pod-level request replaces that amount, and
+ * the pod's overhead comes on top.
+ *
+ * @source kubernetes, `PodRequests` in component-helpers/resource/helpers.go
+ */
+function sumPodRequests(spec: SchedulingSpec): ResourceAmounts {
+  const total = new Map<string, number>();
+  const startupPeaks = new Map<string, number>();
+
+  for (const container of spec.initContainers ?? []) {
+    if (isSidecar(container)) {
+      addRequests(total, container.resources);
+      continue;
+    }
+    // An ordinary init container runs beside only the sidecars that are listed before it. Those are
+    // all that `total` holds at this point.
+    const initRequests = new Map<string, number>();
+    addRequests(initRequests, container.resources);
+    for (const [resource, amount] of initRequests) {
+      raiseTo(startupPeaks, resource, amount + (total.get(resource) ?? 0));
+    }
+  }
+  for (const container of spec.containers) addRequests(total, container.resources);
+  for (const [resource, peak] of startupPeaks) raiseTo(total, resource, peak);
+
+  for (const [resource, quantity] of Object.entries(spec.resources?.requests ?? {})) {
+    total.set(resource, parseMilliValue(quantity));
+  }
+  if (spec.overhead !== undefined) addRequests(total, { requests: spec.overhead });
+  return total;
+}
+
+const isSidecar = (initContainer: Container): boolean => initContainer.restartPolicy === 'Always';
+
+function addRequests(
+  total: Map<string, number>,
+  { requests = {}, limits = {} }: ResourceRequirements = {},
+): void {
+  for (const resource of Object.keys(requests)) addQuantity(total, resource, requests[resource]!);
+  // The API server fills in a missing request from the limit.
+  for (const resource of Object.keys(limits)) {
+    if (requests[resource] === undefined) addQuantity(total, resource, limits[resource]!);
+  }
+}
+
+function addQuantity(
+  total: Map<string, number>,
+  resource: string,
+  quantity: string | number,
+): void {
+  total.set(resource, (total.get(resource) ?? 0) + parseMilliValue(quantity));
+}
+
+function raiseTo(amounts: Map<string, number>, resource: string, minimum: number): void {
+  amounts.set(resource, Math.max(minimum, amounts.get(resource) ?? 0));
+}
+
+/** Lists the host ports of the containers that keep running, which includes the sidecars. */
+function listHostPorts(spec: SchedulingSpec): readonly HostPort[] {
+  const sidecars = spec.initContainers?.filter(isSidecar) ?? [];
+  const hostPorts: HostPort[] = [];
+  for (const { ports = [] } of [...spec.containers, ...sidecars]) {
+    for (const port of ports) {
+      // On the host network, every container port is a port of the node.
+      const hostPort = spec.hostNetwork ? port.containerPort : port.hostPort;
+      if (!hostPort) continue;
+      hostPorts.push({
+        hostPort,
+        protocol: port.protocol || 'TCP',
+        hostIP: port.hostIP || wildcardHostIP,
+      });
+    }
+  }
+  return hostPorts;
 }

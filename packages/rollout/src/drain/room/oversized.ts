@@ -1,71 +1,71 @@
-// The check compares a pod's lists with every node and with other pods. The API server lets one pod
-// have a megabyte of them.
+// Protects the drain check from pods with huge specs. The check compares a pod's lists, such as its
+// tolerations, with every node and with other pods. The API server lets one pod have a megabyte of
+// such lists, so any tenant could otherwise stall the check.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, counted, listed, podName } from '../../objects/helpers.js';
 import { nodeSelectionKey } from '../placement.js';
 import { volumeClaimsOf } from '../volumes.js';
-import { antiAffinityOf, readNeeds } from './needs.js';
+import { readRequirements } from './needs.js';
+import { readAntiAffinityTerms } from './pod-spec.js';
 
-/** Anti-affinity terms and spreads. Each can cost a pass over all pods. */
-const maximumRules = 20;
-/** As JSON. An ordinary pod has less than a thousand. */
-const maximumPodCharacters = 20_000;
+/** Limits anti-affinity terms plus spread constraints. Each can cost a pass over all pods. */
+const maximumRulesPerPod = 20;
+/** Limits the length of a pod's lists as JSON. An ordinary pod has less than a thousand. */
+const maximumCharactersPerPod = 20_000;
 
-function isOversized(pod: Pod): boolean {
-  const { requests = [], ports, spreads = [] } = readNeeds(pod) ?? {};
-  const terms = antiAffinityOf(pod);
-  if (terms.length + spreads.length > maximumRules) return true;
-  const { labels, ownerReferences } = pod.metadata ?? {};
-  const lists = [
-    labels,
-    ownerReferences,
-    nodeSelectionKey(pod),
-    pod.spec?.tolerations,
-    volumeClaimsOf(pod),
-    [...requests],
-    ports,
-    spreads,
-    terms,
-  ];
-  return JSON.stringify(lists).length > maximumPodCharacters;
-}
-
-/**
- * The stand-in uses no capacity and needs no other node, so nothing is predicted from it. Its
- * budget, its owner and its data are still checked.
- */
-function standInFor(pod: Pod): Pod {
-  const { nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes } =
-    pod.spec ?? {};
-  const owner = controllerOf(pod);
-  const kept = Object.entries({
-    nodeName,
-    priority,
-    restartPolicy,
-    terminationGracePeriodSeconds,
-    volumes,
-  });
-  return {
-    ...pod,
-    metadata: { ...pod.metadata, ownerReferences: owner === undefined ? [] : [owner] },
-    spec: {
-      ...Object.fromEntries(kept.filter(([, value]) => value !== undefined)),
-      containers: [],
-      tolerations: [{ operator: 'Exists' }],
-    },
-  };
-}
-
-/** The same pods, with a stand-in for each that is too large to be read. */
+/** Replaces each pod that is too large to check with a placeholder, and names them in a note. */
 export function withoutOversized(
   pods: readonly Pod[],
   onNote: ((note: string) => void) | undefined,
 ): readonly Pod[] {
-  const oversized = new Set(pods.filter(isOversized));
-  if (oversized.size === 0) return pods;
-  const names = listed([...oversized].map(podName));
+  const oversizedPods = new Set(pods.filter(isOversized));
+  if (oversizedPods.size === 0) return pods;
+
+  const names = listed([...oversizedPods].map(podName));
   onNote?.(
-    `not checked: the requests and rules of ${counted(oversized.size, 'pod')}, which are too large to read (${names})`,
+    `not checked: the requests and rules of ${counted(oversizedPods.size, 'pod')}, which are too large to read (${names})`,
   );
-  return pods.map((pod) => (oversized.has(pod) ? standInFor(pod) : pod));
+  return pods.map((pod) => (oversizedPods.has(pod) ? createPlaceholder(pod) : pod));
+}
+
+function isOversized(pod: Pod): boolean {
+  const { requests = [], hostPorts, spreadConstraints = [] } = readRequirements(pod) ?? {};
+  const antiAffinityTerms = readAntiAffinityTerms(pod);
+  if (antiAffinityTerms.length + spreadConstraints.length > maximumRulesPerPod) return true;
+
+  const comparedLists = [
+    pod.metadata?.labels,
+    pod.metadata?.ownerReferences,
+    nodeSelectionKey(pod),
+    pod.spec?.tolerations,
+    volumeClaimsOf(pod),
+    [...requests],
+    hostPorts,
+    spreadConstraints,
+    antiAffinityTerms,
+  ];
+  return JSON.stringify(comparedLists).length > maximumCharactersPerPod;
+}
+
+/**
+ * Builds a copy of a pod that the simulations pass over: it requests nothing, and it needs no other
+ * node because it tolerates the cordon. The copy keeps what the other checks read, so the pod's
+ * disruption budget, controller and volumes are still checked.
+ */
+function createPlaceholder(pod: Pod): Pod {
+  const { nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes } =
+    pod.spec ?? {};
+  const keptFields = { nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes };
+  const definedFields = Object.entries(keptFields).filter(([, value]) => value !== undefined);
+  const controller = controllerOf(pod);
+
+  return {
+    ...pod,
+    metadata: { ...pod.metadata, ownerReferences: controller === undefined ? [] : [controller] },
+    spec: {
+      ...Object.fromEntries(definedFields),
+      containers: [],
+      tolerations: [{ operator: 'Exists' }],
+    },
+  };
 }

@@ -1,236 +1,187 @@
-// Whether the pods of a node find free capacity elsewhere. This is a forecast, so only `checkDrain`
-// uses it, and no plan depends on it.
-import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+// Predicts whether the pods of a drained node find room on other nodes. The result is only a
+// forecast, so `checkDrain` reports it, but no plan depends on it.
+//
+// This is the entry point of the folder. `moves.ts` turns each drain into a scenario, which
+// `simulation.ts` runs against the model of kube-scheduler in `scheduler.ts`.
+import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { counted, countWhere, listed, nameOf, podName } from '../../objects/helpers.js';
-import { budgetName, isExpected } from '../budgets.js';
-import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
+import { podName } from '../../objects/helpers.js';
+import { budgetName } from '../budgets.js';
 import type { DrainFacts, DrainRisk } from '../risks.js';
-import { volumeClaimsOf } from '../volumes.js';
-import { indexDepartures, type Move, needsReplacements, podsUnder } from './departure.js';
-import { createHost } from './hosts.js';
-import { antiAffinityOf, isReadable } from './needs.js';
-import { indexByLabel, needsNamespaceLabels, spreadRefusal } from './pod-rules.js';
-import { type DrainOutcome, rehearseDrain, rehearseSeveral } from './rehearsal.js';
-import { createSchedulers, type Refusals, type SchedulerFacts } from './scheduler.js';
-import { indexCounting } from './unlisted.js';
+import { buildClusterModel, type ClusterModel, type ClusterModelInput } from './cluster-model.js';
+import { maximumSteps, maximumStepsPerDrain } from './effort.js';
+import { describeRejections } from './filter.js';
+import { buildScenarios, type DrainScenario, waitsForReplacements } from './moves.js';
+import { type Caveats, listNotes } from './notes.js';
+import {
+  type BlockedPod,
+  simulateOnce,
+  simulateVariations,
+  type SimulationResult,
+  type UnschedulablePod,
+} from './simulation.js';
+import { spreadRejection } from './topology-spread.js';
 
-export interface RoomQuestion {
-  readonly nodes: readonly Node[];
-  readonly pods: readonly Pod[];
-  readonly volumes: readonly PersistentVolume[];
-  readonly requiredFeatures: (pod: Pod) => readonly string[];
-  /** By node, the pods that its drain evicts. */
+interface RoomCheckInput extends ClusterModelInput {
+  /** The pods that each drain evicts, by the name of its node. The node must be among `nodes`. */
   readonly drains: ReadonlyMap<string, readonly Pod[]>;
+  /** Receives a sentence for each thing that the check did not consider or is unsure of. */
   readonly onNote: ((note: string) => void) | undefined;
 }
 
-/** A few seconds of work. Only thousands of nodes that are nearly all full need more. */
-const maximumSteps = 10_000_000;
-/** So that the pods of one node leave time for the others. */
-const maximumStepsPerDrain = maximumSteps / 2;
-/** More would only take memory. */
-const maximumFindings = 5000;
-/** A drain is said not to end if this share of its rehearsals do not. */
-const nearlyAll = 0.75;
+/** The state of one check. `risks` and `caveats` grow with each simulated drain. */
+interface RoomCheck {
+  readonly cluster: ClusterModel;
+  readonly facts: DrainFacts;
+  readonly risks: DrainRisk[];
+  readonly caveats: Caveats;
+}
 
-const neverConsidered =
-  'not considered: an autoscaler, preemption, pod affinity, device claims, whether volumes can be attached, quotas, webhooks, ' +
-  'other schedulers, other drains, objects that were not read, and the room taken by pods that are Pending, terminating or being resized';
+type DrainForecast =
+  /** Nearly all simulations hang. The pods are those of the first one that hangs. */
+  | { readonly kind: 'hangs'; readonly blockedPods: readonly BlockedPod[] }
+  /** Some simulations hang, but too few to report a risk. */
+  | { readonly kind: 'uncertain' }
+  /** No simulation hangs. */
+  | { readonly kind: 'ends'; readonly firstResult: SimulationResult }
+  /** The simulations needed more steps than one drain may use. */
+  | { readonly kind: 'abandoned' };
 
-export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly DrainRisk[] {
-  const { nodes, onNote } = question;
-  // A single node may be all that the caller has saved of a cluster.
-  if (nodes.length < 2) {
+/** No further drain is simulated after this many risks, because more would only take memory. */
+const maximumRisks = 5000;
+/** A drain is reported as a risk if at least this share of its simulations hang. */
+const minimumHangingShare = 0.75;
+
+/**
+ * Returns a `NO_ROOM` risk for each disruption budget that would make a drain wait forever, because
+ * a replacement pod fits on no other node. Each drain is simulated as if it were the only one.
+ */
+export function roomRisks(input: RoomCheckInput, facts: DrainFacts): readonly DrainRisk[] {
+  const { onNote } = input;
+  // A single node may be all that the caller has saved of a larger cluster.
+  if (input.nodes.length < 2) {
     onNote?.('room for the pods was not checked, because no other node is known');
     return [];
   }
-  const cluster = buildSchedulerFacts(question);
-  const createScheduler = createSchedulers(cluster);
-  const planDeparture = indexDepartures(cluster.find, facts);
-  const drains = [...question.drains].map(([name, pods]) => ({
-    name,
-    departure: planDeparture(name, pods),
-  }));
-  const byDanger = groupBy(drains, ({ departure }) => needsReplacements(departure));
-  const risks: DrainRisk[] = [];
-  const uncertain: string[] = [];
-  const skipped: string[] = [];
-  const abandoned: string[] = [];
-  let pending: DrainOutcome['unplaced'][number] | undefined;
-  const isUntold = ({ pod }: Move): boolean =>
-    Boolean(pod.spec?.nodeName) && facts.localClaims(pod).length === 0;
 
-  for (const { name, departure } of byDanger.get(true) ?? []) {
-    if (cluster.effort.steps > maximumSteps || risks.length >= maximumFindings) {
-      skipped.push(name);
-      continue;
-    }
-    const lastStep = cluster.effort.steps + maximumStepsPerDrain;
-    const outcomes = rehearseSeveral(departure, (random) =>
-      createScheduler(cluster.hostNamed(name)!, lastStep, random),
-    );
-    if (cluster.effort.steps > lastStep) {
-      abandoned.push(name);
-      continue;
-    }
-    const hangs = outcomes
-      .map(({ stuck }) => stuck.filter(({ pod }) => !facts.deadlockOf(pod)))
-      .filter(({ length }) => length > 0);
-    if (hangs.length >= nearlyAll * outcomes.length) {
-      risks.push(...describeNoRoomRisks(name, hangs[0]!, facts));
-    } else if (hangs.length > 0) {
-      uncertain.push(name);
-    } else {
-      pending ??= outcomes[0]!.unplaced.find(isUntold);
-    }
-  }
-  if (!onNote) return risks;
+  const cluster = buildClusterModel(input);
+  const scenarios = buildScenarios(cluster, input.drains, facts);
+  const check = startCheck(cluster, facts);
 
-  // The other drains end anyway. One example shows that their pods may still find no free capacity.
-  for (const { name, departure } of byDanger.get(false) ?? []) {
-    if (pending !== undefined) break;
-    if (cluster.effort.steps <= maximumSteps) {
-      pending = rehearseDrain(
-        departure,
-        createScheduler(cluster.hostNamed(name)!, maximumSteps),
-      ).unplaced.find(isUntold);
-    }
-    if (cluster.effort.steps > maximumSteps) skipped.push(name);
-  }
-  if (uncertain.length > 0) {
-    onNote(
-      `the drain of ${listed(uncertain)} depends on where the scheduler puts the first pods; add a node to be sure`,
-    );
-  }
-  if (pending !== undefined) {
-    const { pod, refusals } = pending;
-    onNote(
-      `some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${describeRefusals(refusals)})`,
-    );
-  }
-  if (skipped.length > 0) {
-    onNote(
-      `room for the pods of ${listed(skipped)} was not checked, to save time; check fewer nodes at once`,
-    );
-  }
-  if (abandoned.length > 0) {
-    onNote(
-      `not checked: room for the pods of ${listed(abandoned)}, whose rules take too long to follow`,
-    );
-  }
-  const moves = drains.flatMap(({ departure }) => departure.moves);
-  for (const gap of describeMissingData(cluster, moves)) onNote(`not considered: ${gap}`);
-  onNote(neverConsidered);
-  return risks;
+  // Only a drain that has to wait for a replacement can hang for lack of room.
+  for (const scenario of scenarios.filter(waitsForReplacements)) checkForHang(check, scenario);
+  if (!onNote) return check.risks;
+
+  // The other drains end in any case, so they are simulated only for a note.
+  const otherScenarios = scenarios.filter((scenario) => !waitsForReplacements(scenario));
+  searchForPendingPod(check, otherScenarios);
+
+  for (const note of listNotes(check.caveats, cluster, scenarios)) onNote(note);
+  return check.risks;
 }
 
-function buildSchedulerFacts({
-  nodes,
-  pods: all,
-  volumes,
-  requiredFeatures,
-}: RoomQuestion): SchedulerFacts {
-  const effort = { steps: 0 };
-  const pods = all.filter(isExpected);
-  const byNode = groupBy(pods, ({ spec }) => spec?.nodeName);
-  const podsOn = (name: string): readonly Pod[] => byNode.get(name) ?? [];
-  const hosts = nodes.map((node) => createHost(node, podsOn(nameOf(node))));
-  const byName = new Map(hosts.map((host) => [host.name, host]));
-  const hostNamed = (name: string) => byName.get(name);
-  const find = indexByLabel(pods, effort);
-  const counting = indexCounting(hosts, hostNamed);
-  return {
-    hosts,
-    hostNamed,
-    pods,
-    podsOn,
-    find,
-    ...counting,
-    volumes: volumesByClaim(volumes),
-    requiredFeatures,
-    effort,
+function startCheck(cluster: ClusterModel, facts: DrainFacts): RoomCheck {
+  const caveats: Caveats = {
+    uncertainNodes: [],
+    skippedNodes: [],
+    abandonedNodes: [],
+    pendingPod: undefined,
   };
+  return { cluster, facts, risks: [], caveats };
 }
 
-const describeRefusals = (refusals: Refusals): string =>
-  [...refusals].map(([why, count]) => `${why} on ${counted(count, 'node')}`).join(', ');
+/** Forecasts one drain, and adds the result to the risks or the caveats of the check. */
+function checkForHang(check: RoomCheck, scenario: DrainScenario): void {
+  const { cluster, facts, risks, caveats } = check;
+  const nodeName = scenario.node.name;
+  if (isOutOfSteps(cluster) || risks.length >= maximumRisks) {
+    caveats.skippedNodes.push(nodeName);
+    return;
+  }
 
-/** One for each budget. */
-function describeNoRoomRisks(
-  node: string,
-  stuck: DrainOutcome['stuck'],
+  const forecast = forecastDrain(check, scenario);
+  switch (forecast.kind) {
+    case 'hangs':
+      risks.push(...describeRisks(nodeName, forecast.blockedPods, facts));
+      break;
+    case 'uncertain':
+      caveats.uncertainNodes.push(nodeName);
+      break;
+    case 'ends':
+      caveats.pendingPod ??= findPendingPod(forecast.firstResult, facts);
+      break;
+    case 'abandoned':
+      caveats.abandonedNodes.push(nodeName);
+      break;
+  }
+}
+
+function forecastDrain({ cluster, facts }: RoomCheck, scenario: DrainScenario): DrainForecast {
+  const stepLimit = cluster.effort.steps + maximumStepsPerDrain;
+  const results = simulateVariations(cluster, scenario, stepLimit);
+  if (cluster.effort.steps > stepLimit) return { kind: 'abandoned' };
+
+  // A pod is left out if no other node could take its replacement even with enough room.
+  // `checkDrain` already reports such a deadlock as `IMPOSSIBLE_BUDGET`.
+  const hangs = results
+    .map(({ blockedPods }) => blockedPods.filter(({ pod }) => !facts.deadlockOf(pod)))
+    .filter((blockedPods) => blockedPods.length > 0);
+
+  const [firstHang] = hangs;
+  if (firstHang === undefined) return { kind: 'ends', firstResult: results[0]! };
+  if (hangs.length < minimumHangingShare * results.length) return { kind: 'uncertain' };
+  return { kind: 'hangs', blockedPods: firstHang };
+}
+
+/** Simulates drains until one leaves a pod Pending. The note needs only a single example. */
+function searchForPendingPod(check: RoomCheck, scenarios: readonly DrainScenario[]): void {
+  const { cluster, facts, caveats } = check;
+  for (const scenario of scenarios) {
+    if (caveats.pendingPod !== undefined) return;
+
+    if (!isOutOfSteps(cluster)) {
+      caveats.pendingPod = findPendingPod(simulateOnce(cluster, scenario, maximumSteps), facts);
+    }
+    // The steps can also run out during the simulation, which then has not checked all pods.
+    if (isOutOfSteps(cluster)) caveats.skippedNodes.push(scenario.node.name);
+  }
+}
+
+/**
+ * Finds a pod that the drain would leave Pending. Skips pods that have no node even now, and pods
+ * with a local volume, which `checkDrain` reports as `LOCAL_DATA`.
+ */
+function findPendingPod(result: SimulationResult, facts: DrainFacts): UnschedulablePod | undefined {
+  return result.unschedulablePods.find(
+    ({ pod }) => Boolean(pod.spec?.nodeName) && facts.localClaims(pod).length === 0,
+  );
+}
+
+const isOutOfSteps = ({ effort }: ClusterModel): boolean => effort.steps > maximumSteps;
+
+/** Returns one risk for each budget, which names the first pod that the budget blocks. */
+function describeRisks(
+  nodeName: string,
+  blockedPods: readonly BlockedPod[],
   { drainTimeoutMilliseconds = Infinity }: DrainFacts,
 ): readonly DrainRisk[] {
-  const unless =
-    drainTimeoutMilliseconds < Infinity ? ', until it times out and deletes the pod' : '';
-  return [...groupBy(stuck, ({ budget }) => budget)].map(([budget, [{ pod, refusals }]]) => ({
-    node,
-    pod: podName(pod),
-    kind: 'NO_ROOM',
-    effect: 'delays',
-    detail:
-      `cannot leave: its disruption budget ${budgetName(budget)} waits for a replacement that fits on no other node (${describeRefusals(refusals)}), ` +
-      `so the drain will not end without more room${unless}`,
-    help: refusals.has(spreadRefusal)
-      ? 'add a node or relax the spread; a cordoned node counts for it unless it has nodeTaintsPolicy: Honor'
-      : 'unless an autoscaler or preemption makes room, add a node or let the PodDisruptionBudget allow more disruptions',
-  }));
-}
+  const deletesPodsAtTimeout = drainTimeoutMilliseconds < Infinity;
+  const ending = deletesPodsAtTimeout ? ', until it times out and deletes the pod' : '';
 
-/** What the objects themselves show to be missing. */
-function describeMissingData(cluster: SchedulerFacts, moves: readonly Move[]): readonly string[] {
-  const { hosts, hostNamed, pods, volumes, unlisted } = cluster;
-  const nodeNames = new Set(pods.map(({ spec }) => spec?.nodeName ?? ''));
-  const lacksPods = (budget: PodDisruptionBudget): boolean =>
-    (budget.status?.currentHealthy ?? 0) > podsUnder(budget, cluster.find).length;
-  const budgets = [...groupBy(moves, ({ budget }) => budget).keys()];
-  const gap = (count: number, noun: string, sentence: (some: string) => string) =>
-    count === 0 ? [] : sentence(counted(count, noun));
-  const unknownNodes = countWhere(
-    [...nodeNames],
-    (name) => name !== '' && hostNamed(name) === undefined,
-  );
-  const unknownSizes = countWhere(hosts, ({ allocatable }) => allocatable === undefined);
-  const unreadablePods = countWhere(pods, (pod) => !isReadable(pod));
-  const unknownVolumes = countWhere(moves, ({ pod }) =>
-    volumeClaimsOf(pod).some((claim) => !volumes.has(claim)),
-  );
-  const byNamespaceLabels = countWhere(pods, (pod) =>
-    antiAffinityOf(pod).some(needsNamespaceLabels),
-  );
-  return [
-    gap(unknownNodes, 'node', (some) => `${some} that pods run on, but that could not be read`),
-    gap(
-      countWhere(budgets, lacksPods),
-      'disruption budget',
-      (some) => `pods of ${some} that could not be read`,
-    ),
-    gap(
-      unknownSizes,
-      'node',
-      (some) => `the size of ${some} without a readable status.allocatable`,
-    ),
-    gap(
-      unlisted.size,
-      'resource',
-      (some) =>
-        `${some} that pods use but their nodes do not list (${listed([...unlisted].sort())})`,
-    ),
-    gap(
-      unreadablePods,
-      'pod',
-      (some) => `the requests and rules of ${some} with an incomplete or malformed spec`,
-    ),
-    gap(
-      unknownVolumes,
-      'pod',
-      (some) => `the PersistentVolumes of ${some}, which could not be read`,
-    ),
-    gap(
-      byNamespaceLabels,
-      'pod',
-      (some) => `the anti-affinity of ${some}, where it selects namespaces by label`,
-    ),
-  ].flat();
+  const podsByBudget = groupBy(blockedPods, ({ budget }) => budget);
+  return [...podsByBudget.values()].map(([firstPod]) => {
+    const { pod, budget, rejections } = firstPod;
+    return {
+      node: nodeName,
+      pod: podName(pod),
+      kind: 'NO_ROOM',
+      effect: 'delays',
+      detail:
+        `cannot leave: its disruption budget ${budgetName(budget)} waits for a replacement that fits on no other node (${describeRejections(rejections)}), ` +
+        `so the drain will not end without more room${ending}`,
+      help: rejections.has(spreadRejection)
+        ? 'add a node or relax the spread; a cordoned node counts for it unless it has nodeTaintsPolicy: Honor'
+        : 'unless an autoscaler or preemption makes room, add a node or let the PodDisruptionBudget allow more disruptions',
+    };
+  });
 }

@@ -1,147 +1,227 @@
-// A small model of kube-scheduler. It filters as the real one does, but scores only roughly. A pod
-// stands for its own replacement.
+// A small model of kube-scheduler. It filters nodes as the real scheduler does, but scores them
+// only roughly. No new pods are created: an evicted pod is scheduled again as its own replacement.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, countWhere } from '../../objects/helpers.js';
-import {
-  type Host,
-  indexSearches,
-  type SearchFacts,
-  findShortage,
-  type Space,
-  spaceAfter,
-} from './hosts.js';
-import type { Needs } from './needs.js';
-import { indexAntiAffinity, indexSpreads, type Layout, type PodFinder } from './pod-rules.js';
-import type { Counting } from './unlisted.js';
+import { createAntiAffinityFilter } from './anti-affinity.js';
+import type { ClusterModel } from './cluster-model.js';
+import { addRejections, type Filter, type PodLocations, type Rejections } from './filter.js';
+import { noRequirements, type PodRequirements, readRequirements } from './needs.js';
+import { findShortage, type FreeCapacity, type NodeInfo, subtractPods } from './node-info.js';
+import { countRejectionsOfOtherNodes, findMatchingNode, getOrStartSearch } from './node-search.js';
+import { createSpreadFilters } from './topology-spread.js';
+import { dropUnlistedRequests } from './unlisted-resources.js';
 
-/** How many nodes each reason rules out. */
-export type Refusals = ReadonlyMap<string, number>;
-
-/** The cluster during one drain. */
-export interface Scheduler {
-  readonly remove: (pod: Pod) => void;
-  /** Puts a pod on a node, or says why none takes it. */
-  readonly place: (pod: Pod) => Refusals | undefined;
-  /** Whether a pod has found only few nodes, so that another order might end differently. */
-  readonly wasTight: () => boolean;
+interface SchedulerOptions {
+  /** This node counts as cordoned, and gets no pod. */
+  readonly drainedNode: NodeInfo;
+  readonly strategy: SchedulingStrategy;
+  /**
+   * Once `Effort.steps` exceeds this limit, every pod is reported as scheduled, so that the
+   * simulation ends at once. The caller must then not conclude that the pods fit.
+   */
+  readonly stepLimit: number;
 }
 
-export interface SchedulerFacts extends SearchFacts, Counting {
+/** How the scheduler chooses among the feasible nodes, which are those that pass all filters. */
+type SchedulingStrategy =
+  | { readonly kind: 'first-feasible' }
+  /** `random` returns numbers between 0 and 1, which vary the scores a little. */
+  | { readonly kind: 'highest-score'; readonly random: () => number };
+
+/** The state of the scheduler during one simulated drain. */
+export interface Scheduler extends SchedulerOptions {
+  readonly cluster: ClusterModel;
+  /** The new node of each evicted pod. The value is undefined until the pod is scheduled. */
+  readonly movedPods: Map<Pod, NodeInfo | undefined>;
+  /** The nodes that have been given a pod. All other nodes are still as in `cluster`. */
+  readonly changedNodes: Map<NodeInfo, NodeUsage>;
+  /**
+   * Whether a pod was scheduled with fewer than `feasibleNodesToScore` nodes to choose from. Room
+   * is then short, so the drain might end differently with another order of the pods.
+   */
+  hadFewFeasibleNodes: boolean;
+}
+
+interface NodeUsage {
+  readonly capacity: FreeCapacity;
   readonly pods: readonly Pod[];
-  readonly podsOn: (node: string) => readonly Pod[];
-  readonly hostNamed: (name: string) => Host | undefined;
-  readonly find: PodFinder;
 }
 
-/**
- * Like the real one in a large cluster, it stops looking once it has enough nodes to choose from.
- */
-const enoughChoices = 8;
-
-/** From 0 to 1, as the strategy LeastAllocated scores. */
-function emptiness({ allocatable }: Host, { free }: Space, { requests }: Needs): number {
-  const left = (name: string): number =>
-    ((free?.get(name) ?? 0) - (requests.get(name) ?? 0)) / (allocatable?.get(name) || Infinity);
-  return (left('cpu') + left('memory')) / 2;
+/** The pod that is being scheduled. */
+interface IncomingPod {
+  readonly pod: Pod;
+  readonly requirements: PodRequirements;
 }
 
-/** By default, the scheduler prefers nodes with fewer pods of the same workload. */
-const siblingPenalty = 0.2;
-/** Stands for the scores that are not modeled. */
-const noise = 0.1;
+interface Unschedulable {
+  readonly kind: 'unschedulable';
+  readonly rejections: Rejections;
+}
 
-/**
- * Without `random`, a pod takes the first node that it fits on. After `lastStep`, every pod is
- * taken to fit, so that the rehearsal ends at once. Its outcome then means nothing.
- */
-export function createSchedulers(
-  facts: SchedulerFacts,
-): (drained: Host, lastStep: number, random?: () => number) => Scheduler {
-  const { hosts, pods, podsOn, hostNamed, find, countedNeeds, effort } = facts;
-  const searchFor = indexSearches(facts);
-  const antiAffinityRules = indexAntiAffinity(pods, find, effort);
-  const spreadRules = indexSpreads(hosts, find, effort);
+type SchedulingResult = { readonly kind: 'scheduled' } | Unschedulable;
 
-  return (drained, lastStep, random) => {
-    const moved = new Map<Pod, Host | undefined>();
-    const filled = new Map<Host, { readonly space: Space; readonly pods: readonly Pod[] }>();
-    const spaceOf = (host: Host): Space => filled.get(host)?.space ?? host.space();
-    const podsOf = (host: Host): readonly Pod[] => filled.get(host)?.pods ?? podsOn(host.name);
-    const layout: Layout = {
-      drained,
-      hostOf: (pod) => (moved.has(pod) ? moved.get(pod) : hostNamed(pod.spec?.nodeName ?? '')),
-    };
-    let wasTight = false;
+type FilterResult =
+  | { readonly kind: 'feasible'; readonly nodes: readonly NodeInfo[] }
+  | Unschedulable;
 
-    function filter(
-      pod: Pod,
-      needs: Needs,
-    ): { readonly choices: readonly Host[]; readonly refusals?: Refusals } {
-      const search = searchFor(pod, needs);
-      const rules = [
-        (host: Host) => findShortage(spaceOf(host), needs),
-        ...antiAffinityRules(pod, layout),
-        ...spreadRules(pod, needs.spreads, layout),
-      ];
-      const choices: Host[] = [];
-      const refusals = new Map<string, number>();
-      const count = (refusal: string, more: number) =>
-        refusals.set(refusal, (refusals.get(refusal) ?? 0) + more);
-      for (let index = 0; choices.length < (random ? enoughChoices : 1); index += 1) {
-        const host = search.at(index);
-        if (host === undefined) break;
-        if (host === drained) continue;
-        effort.steps += 1;
-        const refusal = rules.reduce(
-          (found: string | undefined, rule) => found ?? rule(host),
-          undefined,
-        );
-        if (refusal === undefined) choices.push(host);
-        else count(refusal, 1);
-      }
-      if (choices.length > 0) return { choices };
-      const ofDrained = search.findRefusal(drained);
-      for (const [refusal, all] of search.refusals) {
-        const others = all - Number(refusal === ofDrained);
-        if (others > 0) count(refusal, others);
-      }
-      return { choices, refusals };
-    }
+/** Like kube-scheduler in a large cluster, the model stops filtering once it has enough nodes. */
+const feasibleNodesToScore = 8;
+/** What each pod of the same controller takes off a node's score. An empty node scores up to 1. */
+const penaltyPerReplica = 0.2;
+/** The most that chance adds to a score. Chance replaces the scores that are not modeled. */
+const maximumScoreNoise = 0.1;
 
-    function best(choices: readonly Host[], pod: Pod, needs: Needs): Host {
-      if (random === undefined) return choices[0]!;
-      const owner = controllerOf(pod)?.uid;
-      const siblingsOn = (host: Host): number =>
-        needs.spreads.length > 0
-          ? 0
-          : countWhere(podsOf(host), (each) => controllerOf(each)?.uid === owner);
-      const scores = choices.map(
-        (host) =>
-          emptiness(host, spaceOf(host), needs) -
-          siblingPenalty * siblingsOn(host) +
-          noise * random(),
-      );
-      return choices[scores.indexOf(Math.max(...scores))] ?? choices[0]!;
-    }
-
-    function place(pod: Pod): Refusals | undefined {
-      if (effort.steps > lastStep) return undefined;
-      const needs = countedNeeds(pod);
-      const { choices, refusals } = filter(pod, needs);
-      if (refusals !== undefined) return refusals;
-      wasTight ||= choices.length < enoughChoices;
-      const host = best(choices, pod, needs);
-      moved.set(pod, host);
-      filled.set(host, { space: spaceAfter(spaceOf(host), [needs]), pods: [...podsOf(host), pod] });
-      return undefined;
-    }
-
-    return {
-      remove: (pod) => {
-        moved.set(pod, undefined);
-      },
-      place,
-      wasTight: () => wasTight,
-    };
+export function createScheduler(cluster: ClusterModel, options: SchedulerOptions): Scheduler {
+  return {
+    ...options,
+    cluster,
+    movedPods: new Map(),
+    changedNodes: new Map(),
+    hadFewFeasibleNodes: false,
   };
+}
+
+/** Takes a pod off the drained node, so that it no longer counts for the rules of other pods. */
+export function removePod(scheduler: Scheduler, pod: Pod): void {
+  scheduler.movedPods.set(pod, undefined);
+}
+
+/** Puts a pod on a feasible node, or says why there is none. */
+export function schedulePod(scheduler: Scheduler, pod: Pod): SchedulingResult {
+  const { cluster, stepLimit } = scheduler;
+  if (cluster.effort.steps > stepLimit) return { kind: 'scheduled' };
+
+  const incoming = readIncomingPod(cluster, pod);
+  const filtered = findFeasibleNodes(scheduler, incoming);
+  if (filtered.kind === 'unschedulable') return filtered;
+
+  if (filtered.nodes.length < feasibleNodesToScore) scheduler.hadFewFeasibleNodes = true;
+  bindPod(scheduler, incoming, selectNode(scheduler, incoming, filtered.nodes));
+  return { kind: 'scheduled' };
+}
+
+function readIncomingPod(cluster: ClusterModel, pod: Pod): IncomingPod {
+  const requirements = readRequirements(pod) ?? noRequirements;
+  const node = initialNodeOf(cluster, pod);
+  const requests = dropUnlistedRequests(cluster.resourceIndex, requirements.requests, node);
+  return { pod, requirements: { ...requirements, requests } };
+}
+
+/**
+ * Filters the nodes in two stages. The shared search yields the nodes that could take the pod
+ * before the drain. Those then have to pass the filters that depend on the pods moved so far.
+ */
+function findFeasibleNodes(scheduler: Scheduler, incoming: IncomingPod): FilterResult {
+  const { cluster, drainedNode, strategy } = scheduler;
+  const search = getOrStartSearch(cluster, incoming.pod, incoming.requirements);
+  const filters = createFilters(scheduler, incoming);
+  const wantedCount = strategy.kind === 'first-feasible' ? 1 : feasibleNodesToScore;
+
+  const feasibleNodes: NodeInfo[] = [];
+  const rejections = new Map<string, number>();
+  for (let position = 0; feasibleNodes.length < wantedCount; position += 1) {
+    const node = findMatchingNode(search, position);
+    if (node === undefined) break;
+    if (node === drainedNode) continue;
+
+    cluster.effort.steps += 1;
+    const reason = runFilters(filters, node);
+    if (reason === undefined) feasibleNodes.push(node);
+    else addRejections(rejections, reason, 1);
+  }
+  if (feasibleNodes.length > 0) return { kind: 'feasible', nodes: feasibleNodes };
+
+  for (const [reason, count] of countRejectionsOfOtherNodes(search, drainedNode)) {
+    addRejections(rejections, reason, count);
+  }
+  return { kind: 'unschedulable', rejections };
+}
+
+function createFilters(scheduler: Scheduler, incoming: IncomingPod): readonly Filter[] {
+  const { cluster, drainedNode } = scheduler;
+  const { pod, requirements } = incoming;
+  const locations: PodLocations = {
+    drainedNode,
+    nodeOf: (otherPod) => currentNodeOf(scheduler, otherPod),
+  };
+  return [
+    (node) => findShortage(freeCapacityOf(scheduler, node), requirements),
+    createAntiAffinityFilter(cluster.antiAffinityIndex, pod, locations),
+    ...createSpreadFilters(cluster.topologyIndex, pod, requirements.spreadConstraints, locations),
+  ];
+}
+
+/** Returns the reason of the first filter that rejects the node. */
+function runFilters(filters: readonly Filter[], node: NodeInfo): string | undefined {
+  for (const filter of filters) {
+    const reason = filter(node);
+    if (reason !== undefined) return reason;
+  }
+  return undefined;
+}
+
+/** Chooses one of the feasible nodes, of which there has to be at least one. */
+function selectNode(
+  scheduler: Scheduler,
+  incoming: IncomingPod,
+  feasibleNodes: readonly NodeInfo[],
+): NodeInfo {
+  const { strategy } = scheduler;
+  const firstNode = feasibleNodes[0]!;
+  if (strategy.kind === 'first-feasible') return firstNode;
+
+  const scores = feasibleNodes.map(
+    (node) => scoreNode(scheduler, incoming, node) + maximumScoreNoise * strategy.random(),
+  );
+  // If a node's pods use CPU or memory that it does not list, its score is NaN and none is highest.
+  return feasibleNodes[scores.indexOf(Math.max(...scores))] ?? firstNode;
+}
+
+/**
+ * Scores a node by the share of its CPU and memory that would stay free, like kube-scheduler's
+ * strategy LeastAllocated, and by how many replicas of the pod it has already.
+ */
+function scoreNode(scheduler: Scheduler, incoming: IncomingPod, node: NodeInfo): number {
+  const { resources } = freeCapacityOf(scheduler, node);
+  function freeShareOf(resource: string): number {
+    const requested = incoming.requirements.requests.get(resource) ?? 0;
+    const remaining = (resources?.get(resource) ?? 0) - requested;
+    // Dividing by Infinity gives a share of 0 to a node that offers none of the resource.
+    return remaining / (node.allocatable?.get(resource) || Infinity);
+  }
+  const leastAllocatedScore = (freeShareOf('cpu') + freeShareOf('memory')) / 2;
+
+  // By default, kube-scheduler prefers nodes with fewer pods of the same workload. That default
+  // does not apply to a pod with spread constraints of its own.
+  if (incoming.requirements.spreadConstraints.length > 0) return leastAllocatedScore;
+  const controllerUid = controllerOf(incoming.pod)?.uid;
+  const replicaCount = countWhere(
+    currentPodsOn(scheduler, node),
+    (pod) => controllerOf(pod)?.uid === controllerUid,
+  );
+  return leastAllocatedScore - penaltyPerReplica * replicaCount;
+}
+
+function bindPod(scheduler: Scheduler, { pod, requirements }: IncomingPod, node: NodeInfo): void {
+  scheduler.movedPods.set(pod, node);
+  scheduler.changedNodes.set(node, {
+    capacity: subtractPods(freeCapacityOf(scheduler, node), [requirements]),
+    pods: [...currentPodsOn(scheduler, node), pod],
+  });
+}
+
+function initialNodeOf(cluster: ClusterModel, pod: Pod): NodeInfo | undefined {
+  return cluster.nodesByName.get(pod.spec?.nodeName ?? '');
+}
+
+function currentNodeOf({ cluster, movedPods }: Scheduler, pod: Pod): NodeInfo | undefined {
+  return movedPods.has(pod) ? movedPods.get(pod) : initialNodeOf(cluster, pod);
+}
+
+function currentPodsOn({ cluster, changedNodes }: Scheduler, node: NodeInfo): readonly Pod[] {
+  return changedNodes.get(node)?.pods ?? cluster.podsOn(node.name);
+}
+
+function freeCapacityOf({ changedNodes }: Scheduler, node: NodeInfo): FreeCapacity {
+  return changedNodes.get(node)?.capacity ?? node.initialCapacity();
 }

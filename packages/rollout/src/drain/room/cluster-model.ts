@@ -1,0 +1,60 @@
+// Indexes the objects of the cluster once for all simulated drains of a check. A simulation fills
+// the caches of these indexes, but keeps the pods that it moves in its own `Scheduler`.
+import type { Node, Pod } from '@gardener-inplace/api';
+import { groupBy } from '@gardener-inplace/api/helpers';
+import { nameOf } from '../../objects/helpers.js';
+import { isExpected } from '../budgets.js';
+import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
+import { type AntiAffinityIndex, indexAntiAffinity } from './anti-affinity.js';
+import type { Effort } from './effort.js';
+import { createNodeInfo, type NodeInfo } from './node-info.js';
+import type { NodeSearchIndex } from './node-search.js';
+import { indexPods, type PodIndex } from './pod-index.js';
+import { indexTopology, type TopologyIndex } from './topology-spread.js';
+import { indexResources, type ResourceIndex } from './unlisted-resources.js';
+
+export interface ClusterModelInput {
+  readonly nodes: readonly Node[];
+  readonly pods: readonly Pod[];
+  readonly volumes: readonly PersistentVolume[];
+  /** Returns the features that a node has to declare for a pod. */
+  readonly requiredFeatures: (pod: Pod) => readonly string[];
+}
+
+/** The cluster as the scheduler sees it before any drain has begun. */
+export interface ClusterModel extends NodeSearchIndex {
+  readonly nodesByName: ReadonlyMap<string, NodeInfo>;
+  /** The pods that have not finished and are not terminating. The model ignores all others. */
+  readonly pods: readonly Pod[];
+  readonly podsOn: (nodeName: string) => readonly Pod[];
+  readonly podIndex: PodIndex;
+  readonly resourceIndex: ResourceIndex;
+  readonly antiAffinityIndex: AntiAffinityIndex;
+  readonly topologyIndex: TopologyIndex;
+}
+
+export function buildClusterModel(input: ClusterModelInput): ClusterModel {
+  const effort: Effort = { steps: 0 };
+
+  const pods = input.pods.filter(isExpected);
+  const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
+  const podsOn = (nodeName: string): readonly Pod[] => podsByNode.get(nodeName) ?? [];
+  const podIndex = indexPods(pods, effort);
+
+  const nodes = input.nodes.map((node) => createNodeInfo(node, podsOn(nameOf(node))));
+
+  return {
+    nodes,
+    nodesByName: new Map(nodes.map((node) => [node.name, node])),
+    pods,
+    podsOn,
+    volumes: volumesByClaim(input.volumes),
+    requiredFeatures: input.requiredFeatures,
+    podIndex,
+    resourceIndex: indexResources(nodes),
+    antiAffinityIndex: indexAntiAffinity(pods, podIndex, effort),
+    topologyIndex: indexTopology(nodes, podIndex, effort),
+    searches: new Map(),
+    effort,
+  };
+}
