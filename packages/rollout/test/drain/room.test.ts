@@ -381,6 +381,84 @@ describe('the room for the pods of a drain', () => {
     ).toContain('times out and deletes the pod');
   });
 
+  it.each<{ rule: string; given: Given; help: string }>([
+    { rule: 'more capacity', given: { web: cpus('2') }, help: 'unless an autoscaler' },
+    { rule: 'a looser spread', given: { web: spread() }, help: 'add a node or relax the spread' },
+  ])('advises $rule if that is what lacks', ({ given, help }) => {
+    expect(check(given).risks).toMatchObject([{ help: expect.stringContaining(help) }]);
+  });
+
+  it('leaves a pod that no other node could ever take to the check of its budget', () => {
+    expect(check({ on: 'aa', web: { nodeSelector: { host: 'a' } } }).risks).toEqual([]);
+  });
+
+  it('goes to the pods with the highest priority first', () => {
+    // Node b has room for one pod. The drain ends only if the first replica of `web` gets it.
+    const withPriority = (priority: number): Given => ({
+      on: 'aab',
+      web: cpus('2', { priority }),
+      nodes: [host('a'), host('b')],
+      others: replicas('db', 'a', cpus('2', { priority: 5 })),
+    });
+    expect({
+      lower: check(withPriority(4)).risks.length,
+      higher: check(withPriority(6)).risks.length,
+    }).toEqual({ lower: 1, higher: 0 });
+  });
+
+  it.each<{ rule: string; given: Given; isNoted: boolean }>([
+    {
+      rule: 'names a pod whose drain waits for no replacement',
+      given: { on: 'abbcc', web: cpus('2') },
+      isNoted: true,
+    },
+    {
+      rule: 'names the last pod of a drain that waits for a replacement',
+      given: { on: 'aabbc', web: cpus('2') },
+      isNoted: true,
+    },
+    {
+      rule: 'keeps its example if the pods of a later drain fit',
+      given: {
+        on: 'b',
+        nodeNames: ['a', 'b'],
+        others: replicas('db', 'a', cpus('5')),
+      },
+      isNoted: true,
+    },
+    {
+      rule: 'does not name a pod without a controller, which is not replaced',
+      given: {
+        on: 'b',
+        others: replicas('db', 'a', cpus('5'), { metadata: { ownerReferences: [] } }),
+      },
+      isNoted: false,
+    },
+    {
+      rule: 'does not name a pod that has no node even now',
+      given: {
+        on: 'ab',
+        maxUnavailable: 2,
+        others: replicas('web', ' ', cpus('5'), { metadata: { name: 'large' } }),
+      },
+      isNoted: false,
+    },
+    {
+      rule: 'does not name a pod with a local volume',
+      given: { on: 'c', web: mounts, nodeNames: ['c'], persistentVolumes: [disk('two')] },
+      isNoted: false,
+    },
+  ])('has a note on Pending pods that $rule', ({ given, isNoted }) => {
+    expect(check(given).notes.some((note) => note.includes('may stay Pending'))).toBe(isNoted);
+  });
+
+  it('is checked for a caller that takes no notes', () => {
+    expect(check({ web: cpus('2'), onNote: undefined })).toMatchObject({
+      risks: [{ pod: expect.stringContaining('shop/web-') }],
+      notes: [],
+    });
+  });
+
   it('always names what it never considers', () => {
     expect(check({}).notes).toEqual([expect.stringContaining('not considered: an autoscaler')]);
   });
