@@ -34,7 +34,7 @@ function whyRolloutCancels(rollout: RolloutContext, member: RolloutNode): string
   return mayGetFix ? undefined : cancelReason;
 }
 
-/** Says why a drain that only tries a workload ends. A stop alone does not end such a drain. */
+/** Says why a drain that only tries a workload ends. Such a drain may go on despite a stop. */
 function whyWorkloadTrialEnds(rollout: RolloutContext, member: RolloutNode): string | undefined {
   const { cancelReason, workloadTrial } = rollout.starts().drains;
   const mayTrialGoOn = workloadTrial === member.name;

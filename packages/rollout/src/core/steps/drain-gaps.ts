@@ -1,117 +1,190 @@
-// Only time in which evictions were attempted counts toward a forced drain. A program that is down
-// cannot record its downtime, so a running one regularly notes that it is evicting. Time that no
-// note covers is a gap.
+// Measures the gaps of a drain: the periods in which no evictions were attempted. Gaps do not count
+// toward a timeout that deletes pods, because the pods had no chance to leave in them.
+//
+// A program that is down cannot record its downtime. So a running program regularly writes the time
+// to `askedAt` in the drain's note, and a period without such writes is a gap.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { evictionIntervalMilliseconds, hasDrainLimit } from '../../drain/force.js';
 import { overriddenBudgets } from '../../drain/override.js';
 import { type EvictionAnswer, whyLeaving } from '../../drain/plan.js';
-import { own } from '../../objects/helpers.js';
-import { isoTime, minute } from '../../objects/time.js';
+import { type Interval, isoTime, minute } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
+import { lastResponseOf } from './drain-pod-facts.js';
 
-/** Keeps the note small. */
-const mostGaps = 8;
+/** The note holds at most this many gaps, so that it stays small. */
+const maximumGaps = 8;
+const shortestToleranceMilliseconds = minute;
+const longestToleranceMilliseconds = 2 * minute;
 
-/** Times are milliseconds. */
+/** A period without eviction attempts. Its times are in milliseconds since the epoch. */
 interface Gap {
   readonly from: number;
   readonly to: number;
 }
 
+/** When a drain has attempted evictions, as far as its timeout depends on that. */
 export interface EvictionAttempts {
-  /** False while evictions fail before anything has decided about the pod. */
+  /** False while evictions fail before a budget or admission control has decided about the pod. */
   readonly areEvictionsDecided: boolean;
-  /** The last gap has not ended, so the time of force is not known. */
+  /** The last gap has not ended, so it is not known when pods will be deleted. */
   readonly isInGap: boolean;
   /**
-   * Moves a moment forward by the gaps since then, so that a timeout which starts there leaves them
-   * out. In milliseconds.
+   * Moves a time forward by the length of the gaps after it, in milliseconds. A timeout that counts
+   * from the result leaves those gaps out.
    */
   readonly skipGaps: (moment: number) => number;
-  /** What to note along with the next evictions, if a note is due. */
-  readonly note?: Pick<DrainNote, 'askedAt' | 'gaps'>;
+  /** What to store in the note along with the next evictions. Undefined if no write is due. */
+  readonly noteChanges?: Pick<DrainNote, 'askedAt' | 'gaps'> | undefined;
 }
 
-/** What the timeout of a drain depends on. */
-interface DrainSoFar {
-  /** When the first pod could be evicted, in milliseconds. */
-  readonly begun: number;
-  readonly note: DrainNote;
-  readonly remaining: readonly Pod[];
-  /** Milliseconds. */
+/** The facts that gaps are measured from. All times and durations are in milliseconds. */
+interface GapInput {
+  /** The current time. */
+  readonly time: number;
+  /** When the first pod could be evicted. */
+  readonly startedAt: number;
   readonly timeout: number;
+  readonly note: DrainNote;
+  /** The pods that still have to leave. */
+  readonly remaining: readonly Pod[];
 }
 
+/** Finds the gaps of a drain, and what has to be stored so that later plans can find them too. */
 export function observeEvictionAttempts(
-  { cluster, policy, now }: RolloutContext,
+  rollout: RolloutContext,
   member: RolloutNode,
-  drain: DrainSoFar,
+  drain: GapInput,
 ): EvictionAttempts {
-  const { begun, note, remaining, timeout } = drain;
-  const mayEndByForce =
-    hasDrainLimit(policy, member.settings) || Boolean(overriddenBudgets(policy));
-  if (!mayEndByForce) {
+  if (!mayTimeoutDeletePods(rollout, member)) {
     return { areEvictionsDecided: true, isInGap: false, skipGaps: (moment) => moment };
   }
 
-  const answers = remaining
-    .flatMap((pod) =>
-      whyLeaving(pod) === undefined ? (own(cluster.evictions, pod.metadata?.uid ?? '') ?? []) : [],
-    )
-    .filter(({ retryAt }) => Date.parse(retryAt) >= begun);
-  const areEvictionsDecided = answers.every(isEvictionDecided);
-  const time = Date.parse(now);
-  const askedAt = note.askedAt === undefined ? begun : Math.max(begun, Date.parse(note.askedAt));
-  // A note is due after half of this, so a change of leader or a slow plan leaves no gap.
-  const tolerance = Math.min(Math.max(timeout / 2, minute), 2 * minute);
-  // The evictions that went with the last note count as one attempt, so even a program that keeps
-  // restarting reaches the timeout. There is no note yet if force was only just allowed, but this
-  // process has counted its attempts.
-  const recent = answers.filter(({ retryAt }) => Date.parse(retryAt) > time - tolerance);
-  const attempts =
-    note.askedAt === undefined
-      ? Math.max(0, ...recent.map((answer) => (answer.attempts ?? 0) - 1))
-      : 1;
-  const from = askedAt + attempts * evictionIntervalMilliseconds;
-  const isInGap =
-    remaining.length > 0 && time > from && (!areEvictionsDecided || time - askedAt > tolerance);
-  const noted = (note.gaps ?? []).map((gap) => ({
-    from: Date.parse(gap.from),
-    to: Date.parse(gap.to),
-  }));
-  const gaps = isInGap ? limitGaps([...noted, { from, to: time }]) : noted;
-  const skipGaps = (moment: number): number =>
-    gaps.reduce((sum, gap) => sum + Math.max(0, gap.to - Math.max(gap.from, moment)), moment);
+  const responses = listResponses(rollout, drain);
+  const areEvictionsDecided = responses.every(isEvictionDecided);
 
-  const isDue = remaining.length > 0 && areEvictionsDecided && time - askedAt >= tolerance / 2;
-  if (!isDue) return { areEvictionsDecided, isInGap, skipGaps };
-  const written = gaps.map((gap) => ({ from: isoTime(gap.from), to: isoTime(gap.to) }));
-  return {
+  const openGap = findOpenGap(drain, responses);
+  const isInGap = openGap !== undefined;
+  const storedGaps = readGaps(drain.note);
+  const gaps = isInGap ? limitGaps([...storedGaps, openGap]) : storedGaps;
+
+  const attempts: EvictionAttempts = {
     areEvictionsDecided,
     isInGap,
-    skipGaps,
-    note: { askedAt: now, ...(isInGap && { gaps: written }) },
+    skipGaps: (moment) => skipGaps(gaps, moment),
   };
+  if (!areEvictionsDecided || !isNoteDue(drain)) return attempts;
+
+  // The new `askedAt` ends an open gap, so that gap has to be stored with it.
+  const askedAt = rollout.now;
+  const noteChanges = isInGap ? { askedAt, gaps: gaps.map(formatGap) } : { askedAt };
+  return { ...attempts, noteChanges };
+}
+
+/** Whether the settings let the timeout delete pods. Other drains need not measure their gaps. */
+function mayTimeoutDeletePods({ policy }: RolloutContext, member: RolloutNode): boolean {
+  // `onDrainTimeout: force` counts as an override of all budgets.
+  return hasDrainLimit(policy, member.settings) || Boolean(overriddenBudgets(policy));
+}
+
+/** Lists the responses that this drain has got for the pods that have not begun to leave. */
+function listResponses(
+  rollout: RolloutContext,
+  { remaining, startedAt }: GapInput,
+): readonly EvictionAnswer[] {
+  return remaining
+    .filter((pod) => whyLeaving(pod) === undefined)
+    .map((pod) => lastResponseOf(rollout, pod))
+    .filter((response) => response !== undefined)
+    .filter(({ retryAt }) => Date.parse(retryAt) >= startedAt);
 }
 
 /**
- * Whether a budget or admission control has decided about the pod, unlike with a missing right,
- * throttling, or an error of a proxy or the server. A webhook that is down refuses by its
- * `failurePolicy`, and may itself be waiting for the node.
+ * Whether a budget or admission control has decided about the pod. A missing permission, throttling
+ * and an error of a proxy or the server are not decisions. A webhook that is down does decide: it
+ * refuses by its `failurePolicy`, and may itself be waiting for the node.
  */
-const isEvictionDecided = ({ outcome, detail }: EvictionAnswer): boolean =>
-  ['accepted', 'blocked', 'several-budgets'].includes(outcome) ||
-  isAdmissionDenial(detail) ||
-  detail.includes('failed calling webhook');
+function isEvictionDecided({ outcome, detail }: EvictionAnswer): boolean {
+  if (['accepted', 'blocked', 'several-budgets'].includes(outcome)) return true;
+  return isAdmissionDenial(detail) || detail.includes('failed calling webhook');
+}
 
 /**
- * Joins the two oldest gaps if there are too many. Their time is kept and moved later, which can
- * only delay force.
+ * Finds the gap that lasts until now, if there is one. A gap is open while the note is overdue, or
+ * while evictions fail without a decision.
+ */
+function findOpenGap(drain: GapInput, responses: readonly EvictionAnswer[]): Gap | undefined {
+  const { time, remaining } = drain;
+  if (remaining.length === 0) return undefined;
+
+  const notedAt = lastNotedAttemptTime(drain);
+  const isNoteOverdue = time - notedAt > chooseTolerance(drain);
+  if (!isNoteOverdue && responses.every(isEvictionDecided)) return undefined;
+
+  const from = notedAt + countKnownAttempts(drain, responses) * evictionIntervalMilliseconds;
+  return time > from ? { from, to: time } : undefined;
+}
+
+/** Counts the attempts since `lastNotedAttemptTime`. Their time is not part of the open gap. */
+function countKnownAttempts(drain: GapInput, responses: readonly EvictionAnswer[]): number {
+  // The evictions that were sent with the last note count as one attempt. So even a program that
+  // keeps restarting reaches the timeout.
+  if (drain.note.askedAt !== undefined) return 1;
+
+  // Nothing is noted yet if the settings have only just begun to allow deletions. But if this
+  // process is still evicting, its responses say how often it has retried.
+  const recentSince = drain.time - chooseTolerance(drain);
+  const retries = responses
+    .filter(({ retryAt }) => Date.parse(retryAt) > recentSince)
+    .map(({ attempts = 0 }) => attempts - 1);
+  return Math.max(0, ...retries);
+}
+
+/**
+ * Whether it is time to note that evictions are being attempted. That is after half of the
+ * tolerance, so that a change of leader or a slow plan leaves no gap.
+ */
+function isNoteDue(drain: GapInput): boolean {
+  if (drain.remaining.length === 0) return false;
+  return drain.time - lastNotedAttemptTime(drain) >= chooseTolerance(drain) / 2;
+}
+
+/** Returns when an attempt was last noted, or else when the first pod could be evicted. */
+function lastNotedAttemptTime({ note, startedAt }: GapInput): number {
+  return note.askedAt === undefined ? startedAt : Math.max(startedAt, Date.parse(note.askedAt));
+}
+
+/** Chooses how old `askedAt` may get before a gap opens: half of the timeout, within bounds. */
+function chooseTolerance({ timeout }: GapInput): number {
+  const tolerance = Math.max(timeout / 2, shortestToleranceMilliseconds);
+  return Math.min(tolerance, longestToleranceMilliseconds);
+}
+
+/** Adds to a time the part of each gap that lies after it. */
+function skipGaps(gaps: readonly Gap[], moment: number): number {
+  let result = moment;
+  for (const { from, to } of gaps) result += Math.max(0, to - Math.max(from, moment));
+  return result;
+}
+
+/**
+ * Joins the two oldest gaps if there are too many. The first one keeps its length and moves up to
+ * the second, which can only delay a deletion.
  */
 function limitGaps(gaps: readonly Gap[]): readonly Gap[] {
-  const [first, second, ...rest] = gaps;
-  if (gaps.length <= mostGaps || first === undefined || second === undefined) return gaps;
-  return [{ from: second.from - Math.max(0, first.to - first.from), to: second.to }, ...rest];
+  if (gaps.length <= maximumGaps) return gaps;
+
+  const [first, second, ...laterGaps] = gaps;
+  if (first === undefined || second === undefined) return gaps;
+  const firstLength = Math.max(0, first.to - first.from);
+  return [{ from: second.from - firstLength, to: second.to }, ...laterGaps];
+}
+
+function readGaps({ gaps }: DrainNote): readonly Gap[] {
+  return (gaps ?? []).map(({ from, to }) => ({ from: Date.parse(from), to: Date.parse(to) }));
+}
+
+function formatGap({ from, to }: Gap): Interval {
+  return { from: isoTime(from), to: isoTime(to) };
 }

@@ -1,108 +1,142 @@
-// When a drain without progress waits longer than the default timeout, because giving the node back
-// would only repeat the disruption.
+// Decides how long a drain may make no progress. The default timeout is extended in two cases, in
+// which giving the node back would only repeat the disruption: a new pod blocks every drain of the
+// node, or an operator is restarting its pods one by one.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { covers } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { parseDrainRefusal } from '../../node/history.js';
-import { controllerOf, isTerminating, own, podName } from '../../objects/helpers.js';
+import { controllerOf, isTerminating, podName } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
+import { findBudgetedEviction, keepsResponses, lastResponseOf } from './drain-pod-facts.js';
 
+/** The default timeout of two hours grows to at most 16 hours. */
+const maximumDoublings = 3;
 /** How long an operator may wait for one restarted pod to catch up before it restarts the next. */
 const catchUpMilliseconds = 8 * 60 * minute;
-/**
- * Pods that were created closer together were deployed together, which says nothing about their
- * operator.
- */
-const deployMilliseconds = 30 * minute;
+/** Pods that were created within this time of each other were deployed together, not restarted. */
+const deploymentMilliseconds = 30 * minute;
 
-/** Times are milliseconds. */
-interface Standstill {
+/** The facts that the idle timeout depends on. All times and durations are in milliseconds. */
+interface IdleTimeoutInput {
+  /** The pods that still have to leave. */
   readonly remaining: readonly Pod[];
   readonly note: DrainNote;
+  /** When the drain last made progress. */
   readonly progressAt: number;
-  /** The drain's timeout. */
-  readonly idleTimeout: number;
+  /** The drain's timeout before any extension. */
+  readonly timeout: number;
 }
 
-/**
- * How long the drain may make no progress, in milliseconds. A timeout that the user has configured
- * is never extended.
- */
+/** Chooses how long the drain may make no progress, in milliseconds. */
 export function chooseIdleTimeout(
   rollout: RolloutContext,
   member: RolloutNode,
-  { remaining, note, progressAt, idleTimeout }: Standstill,
+  { remaining, note, progressAt, timeout }: IdleTimeoutInput,
 ): number {
-  const { policy } = rollout;
-  const isDefault =
-    (policy.onDrainTimeout ?? 'give-back') === 'give-back' &&
-    !policy.isDrainTimeoutStated &&
-    !member.settings.drainTimeout;
-  if (!isDefault) return idleTimeout;
-  const operated = remaining.filter((pod) => isLeftToOperator(rollout, member.name, pod, note));
-  // Whenever the node is given back, a new job lands on it, or an operator still restarts the pod
-  // that it was asked for.
-  const { at = '', count = 0 } = parseDrainRefusal(member.node) ?? {};
-  const isNew = (pod: Pod): boolean =>
-    podCreationTime(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
-  const hasNewPod = remaining.some(
-    (pod) => isNew(pod) && (!isReplaced(pod) || operated.includes(pod)),
-  );
-  const restarts = operated.flatMap((pod) => restartsBeside(rollout, member.name, pod));
-  // Later restarts do not count, so the wait has an end.
-  const caughtUpAt = Math.min(progressAt, Math.max(...restarts)) + catchUpMilliseconds;
-  return Math.max(idleTimeout * (hasNewPod ? 2 ** Math.min(count, 3) : 1), caughtUpAt - progressAt);
+  if (!mayExtendTimeout(rollout, member)) return timeout;
+
+  const operatorPods = remaining.filter((pod) => isLeftToOperator(rollout, member, pod, note));
+  const doubledTimeout = timeout * 2 ** countDoublings(member, remaining, operatorPods);
+
+  const restarts = operatorPods.flatMap((pod) => listPeerRestarts(rollout, member, pod));
+  if (restarts.length === 0) return doubledTimeout;
+
+  // A restart after the last progress counts as if it had happened then, so the wait has an end.
+  const lastRestartAt = Math.min(Math.max(...restarts), progressAt);
+  const caughtUpAt = lastRestartAt + catchUpMilliseconds;
+  return Math.max(doubledTimeout, caughtUpAt - progressAt);
 }
 
-const podCreationTime = ({ metadata }: Pod): number =>
-  Date.parse(metadata?.creationTimestamp ?? '');
+/** Whether the timeout gives the node back, and is not one that a user has configured. */
+function mayExtendTimeout({ policy }: RolloutContext, { settings }: RolloutNode): boolean {
+  const givesBack = (policy.onDrainTimeout ?? 'give-back') === 'give-back';
+  const isConfigured = policy.isDrainTimeoutStated === true || Boolean(settings.drainTimeout);
+  return givesBack && !isConfigured;
+}
 
 /**
- * Whether the pod is refused in the way of operators that restart their pods themselves: by a
- * webhook or a disruption budget that allows no eviction. They manage pods that have an identity,
- * so not those of a Deployment. Strimzi's Drain Cleaner is one.
+ * Counts how often the timeout is doubled: once for each canceled drain, if the node has got a new
+ * job or a new pod of an operator since the last one. Each time the node is given back, a job can
+ * land on it, or the operator can finish the restart that the eviction asked for. With the same
+ * timeout, every drain would then fail on a new pod.
+ */
+function countDoublings(
+  member: RolloutNode,
+  remaining: readonly Pod[],
+  operatorPods: readonly Pod[],
+): number {
+  const canceledDrain = parseDrainRefusal(member.node);
+  if (canceledDrain === undefined) return 0;
+
+  const givenBackAt = Date.parse(canceledDrain.at) - clocksDifferByMilliseconds;
+  const newPods = remaining.filter((pod) => creationTimeOf(pod) >= givenBackAt);
+  const hasNewObstacle = newPods.some((pod) => endsByItself(pod) || operatorPods.includes(pod));
+  return hasNewObstacle ? Math.min(canceledDrain.count, maximumDoublings) : 0;
+}
+
+/**
+ * Whether an operator seems to refuse the pod's eviction in order to restart the pod itself. Such
+ * operators refuse through a webhook, as Strimzi's Drain Cleaner does, or through a disruption
+ * budget that allows no eviction.
  */
 function isLeftToOperator(
-  { cluster, disruptions }: RolloutContext,
-  node: string,
+  rollout: RolloutContext,
+  member: RolloutNode,
   pod: Pod,
-  { refusal }: DrainNote,
+  note: DrainNote,
 ): boolean {
-  const kind = controllerOf(pod)?.kind;
-  if (kind === undefined || kind === 'ReplicaSet' || !isReplaced(pod) || isTerminating(pod)) {
-    return false;
-  }
-  const answer =
-    own(cluster.evictions, pod.metadata?.uid ?? '') ??
-    (refusal?.pod === podName(pod) ? refusal : undefined);
-  if (isAdmissionDenial(answer?.detail ?? '')) return true;
-  const eviction = disruptions.on(node).find((each) => each.pod === pod);
+  if (!mayBelongToOperator(pod) || isTerminating(pod)) return false;
+
+  const storedRefusal = note.refusal?.pod === podName(pod) ? note.refusal : undefined;
+  const response = lastResponseOf(rollout, pod) ?? storedRefusal;
+  if (response !== undefined && isAdmissionDenial(response.detail)) return true;
+
+  const eviction = findBudgetedEviction(rollout, member, pod);
   if (eviction?.blocker !== undefined) return eviction.blocker.code === 'IMPOSSIBLE_BUDGET';
-  // The budget allows evictions again, which is what the drain was waiting for. The drain must not
-  // time out before the next attempt to evict the pod.
-  if (answer !== undefined) return answer.outcome === 'blocked';
-  return cluster.evictions === undefined && eviction !== undefined;
+
+  // No budget blocks the pod now. If a budget refused the last eviction, it has just opened, which
+  // is what the drain was waiting for. The drain must not time out before the next eviction.
+  if (response !== undefined) return response.outcome === 'blocked';
+  // A caller without responses has to assume such a refusal for every pod that has a budget.
+  return !keepsResponses(rollout) && eviction !== undefined;
+}
+
+/** Operators restart long-running pods that have an identity. Those of a Deployment have none. */
+function mayBelongToOperator(pod: Pod): boolean {
+  const kind = controllerOf(pod)?.kind;
+  if (kind === undefined || kind === 'ReplicaSet') return false;
+  return !endsByItself(pod);
 }
 
 /**
- * When other pods of the same controller or budget were restarted. That shows that such pods can
- * leave, and what this one may wait for.
+ * Lists when other pods of the same controller or disruption budget were restarted. A restart shows
+ * that the operator does move its pods, and this pod may be waiting for the restarted one.
  */
-function restartsBeside(
-  { cluster, disruptions }: RolloutContext,
-  node: string,
+function listPeerRestarts(
+  rollout: RolloutContext,
+  member: RolloutNode,
   pod: Pod,
 ): readonly number[] {
-  const budgets = disruptions.on(node).find((each) => each.pod === pod)?.budgets ?? [];
+  const { pods, otherPods } = rollout.cluster;
+  const budgets = findBudgetedEviction(rollout, member, pod)?.budgets ?? [];
   const isPeer = (other: Pod): boolean =>
     controllerOf(other)?.uid === controllerOf(pod)?.uid ||
     budgets.some((budget) => covers(budget, other));
-  return [...(cluster.pods ?? []), ...(cluster.otherPods ?? [])]
-    .filter((other) => Boolean(other.spec?.nodeName) && isPeer(other))
-    .map(podCreationTime)
-    .filter((created) => created > podCreationTime(pod) + deployMilliseconds);
+
+  const deployedBy = creationTimeOf(pod) + deploymentMilliseconds;
+  return [...(pods ?? []), ...(otherPods ?? [])]
+    .filter((other) => isScheduled(other) && isPeer(other))
+    .map(creationTimeOf)
+    .filter((createdAt) => createdAt > deployedBy);
 }
+
+/** Whether the pod runs to completion, as that of a Job does. */
+const endsByItself = (pod: Pod): boolean => !isReplaced(pod);
+
+const isScheduled = ({ spec }: Pod): boolean => Boolean(spec?.nodeName);
+
+const creationTimeOf = ({ metadata }: Pod): number => Date.parse(metadata?.creationTimestamp ?? '');

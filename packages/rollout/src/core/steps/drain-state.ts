@@ -1,0 +1,86 @@
+// Gathers what one plan knows about the drain of a node: which pods are left, what the timeout will
+// do, and whether pods are deleted instead of evicted.
+import type { Pod } from '@gardener-inplace/api';
+import { type ForceReason, forceReason } from '../../drain/force.js';
+import { podsToDrain } from '../../drain/pods.js';
+import { isoTime } from '../../objects/time.js';
+import { selectedPods } from '../../policy/pod-selector.js';
+import type { RolloutNode } from '../node.js';
+import type { RolloutContext } from '../types.js';
+import { type DrainClock, observeClock } from './drain-clock.js';
+import { findStuckPods } from './drain-stuck-pods.js';
+import {
+  computeDeadlines,
+  type Deadlines,
+  decideTimeoutAction,
+  findAllowedDeletion,
+  type RemainingPods,
+  type TimeoutAction,
+} from './drain-timeout.js';
+
+/** What one plan knows about the drain of a node. */
+export interface DrainState {
+  readonly member: RolloutNode;
+  /** When the drain began, RFC 3339. */
+  readonly since: string;
+  readonly clock: DrainClock;
+  /** The node's pods that match `drainPodSelector`, including those that never have to leave. */
+  readonly selected: readonly Pod[];
+  readonly remaining: RemainingPods;
+  /** The remaining pods that the timeout must not delete. */
+  readonly protectedPods: ReadonlySet<Pod>;
+  readonly onTimeout: TimeoutAction;
+  readonly deadlines: Deadlines;
+  /**
+   * When a timeout that deletes pods begins to count, RFC 3339. That is the start of the drain,
+   * moved forward by the time in which no evictions were attempted.
+   */
+  readonly timeoutStart: string;
+  /** Why pods are deleted instead of evicted. Undefined if they are not. */
+  readonly force: ForceReason | undefined;
+}
+
+/** Observes the drain that began at `since` (RFC 3339). */
+export function observeDrain(
+  rollout: RolloutContext,
+  member: RolloutNode,
+  since: string,
+): DrainState {
+  const selected = selectedPods(rollout.podsOn(member.name), rollout.disruptions.facts.podSelector);
+  const pods = podsToDrain(selected, since);
+  const clock = observeClock(rollout, member, since, pods);
+  const remaining = { all: pods, stuck: findStuckPods(rollout, member, pods, clock) };
+
+  const onTimeout = decideTimeoutAction(rollout, member, remaining, clock);
+  const deletion = findAllowedDeletion(onTimeout, clock);
+  const deletablePods = deletion?.pods ?? [];
+
+  const timeoutStart = isoTime(clock.evictionAttempts.skipGaps(clock.startedAt));
+  const force = forceReason({
+    isRequested: member.settings.isDrainForced === true,
+    node: member.node,
+    since: timeoutStart,
+    now: rollout.now,
+    // A timeout that may not delete pods never forces the drain.
+    timeoutMilliseconds: deletion === undefined ? Infinity : clock.timeout,
+    isMeltdown: rollout.isMeltdown,
+  });
+
+  return {
+    member,
+    since,
+    clock,
+    selected,
+    remaining,
+    protectedPods: new Set(pods.filter((pod) => !deletablePods.includes(pod))),
+    onTimeout,
+    deadlines: computeDeadlines(onTimeout, clock),
+    timeoutStart,
+    force,
+  };
+}
+
+/** Whether a user asked for force or the node is unhealthy. No pod is protected then. */
+export function isForcedUnconditionally({ force }: DrainState): boolean {
+  return force !== undefined && force !== 'deadline';
+}
