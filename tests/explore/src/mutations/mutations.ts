@@ -280,7 +280,7 @@ export const mutations: readonly Mutation[] = [
     'take up no slot that a dead process recorded',
     '9 progress',
     select,
-    ['=> pendingGrant(rollout, each))', '=> undefined)'],
+    ['=> isClaimPending(rollout, member))', '=> false)'],
     {
       faults: 1,
     },
@@ -313,7 +313,7 @@ export const mutations: readonly Mutation[] = [
     ['driver.lostNodeDeadline', '() => Date.UTC(2030, 0)'],
     { faults: 1, deadlines: true },
   ),
-  mutation('judge a canary by the cache', '11 canary', select, ['starts?.reliesOn ?? []', '[]'], {
+  mutation('judge a canary by the cache', '11 canary', select, ['starts?.reliesOn', '[]'], {
     nodes: 2,
     faults: 1,
     lag: 1,

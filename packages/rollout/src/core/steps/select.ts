@@ -1,293 +1,222 @@
-import { marks, type Node, resources } from '@gardener-inplace/api';
-import { isControlPlaneNode, isMoment } from '@gardener-inplace/api/helpers';
+// Decides which slots the pool's record holds next, and which nodes are claimed once that record is
+// stored. The gates choose the nodes that start. This step adds the claims that a crash, a pause or
+// another orchestrator has left unwritten, and removes the slots that are no longer in use.
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot, type Phase, transitionFor } from '@gardener-inplace/node-state';
-import {
-  isMarkedReadyByGardener,
-  isUpdatedByGardenlet,
-  poolNamedIn,
-  readMarks,
-} from '@gardener-inplace/node-state/internal';
-import { closedBy } from '../../node/closed.js';
 import { claimTime } from '../../node/history.js';
-import { annotateNode, type Write } from '../../objects/write.js';
-import { nameOf, own } from '../../objects/helpers.js';
+import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
-import { answerLifetime } from '../calls/checks.js';
+import type { Write } from '../../objects/write.js';
 import { controlPlaneBlocker } from '../gates/candidates.js';
 import { winsTie } from '../gates/control-plane.js';
-import { neighbourBlocker } from '../gates/neighbours.js';
-import { requestGate, silenceBlocker } from '../gates/gates.js';
-import { hasOnlyJobs } from '../gates/pod-marks.js';
-import { outsideWindow } from '../gates/policy.js';
-import { stagingFailure } from '../gates/staging.js';
-import { missesWindow } from '../gates/window.js';
-import { hasManualSelection, type RolloutNode } from '../node.js';
+import type { RolloutNode } from '../node.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
-import { waitsForNextCanary } from '../proof/state.js';
-import type { RolloutProgress } from '../record/progress.js';
-import { type PoolRecord, type Slot, slotId } from '../record/record.js';
 import type { Starts } from '../outcome.js';
-import type { RolloutPool } from '../types.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { PoolRecord, Slot } from '../record/record.js';
 import { isDrainedElsewhere, markNode, type UpdateContext } from './driver.js';
+import { choosePendingClaimTime, isClaimPending } from './pending-claims.js';
+import { reviewSlots } from './slot-review.js';
+import { isTooLate } from './slot-withdrawal.js';
+
+/**
+ * How long a control plane node that has won a tie keeps its slot without a claim. The other pools
+ * withdraw their slots within moments, unless they are paused.
+ */
+const tieTimeoutMilliseconds = minute;
+
+/** How many new failures a plan describes. The record holds all of them. */
+const maxDescribedFailures = 3;
 
 /** A slot that is granted now, with the write that claims its node. */
 export interface Grant<N extends RolloutNode = RolloutNode> {
   readonly node: N;
   readonly slot: Slot;
+  /** The write that claims the node. The list is empty if the node refuses writes. */
   readonly writes: readonly Write[];
 }
 
 /**
- * What the driver has to store, and whom to claim afterwards. In that order, a crash leaves a slot
- * that the next plan takes up, and never a claim that no record knows.
+ * What the driver has to store, and which nodes it claims afterwards. The record must be stored
+ * first. A crash in between then leaves a slot that the next plan takes up, and never a claim that
+ * is missing from the record.
  */
 export interface Selection<N extends RolloutNode = RolloutNode> {
-  /** Slots that may leave the record once their write has succeeded, by node name. */
+  /**
+   * The slots that are being closed, by node name. Each may leave the record once its request has
+   * succeeded.
+   */
   readonly closing: ReadonlyMap<string, Write>;
-  /** The slots that stay, and the new ones. */
+  /** The slots that stay in the record, and the new ones. */
   readonly selected: PoolRecord['selected'];
+  /** The progress to store together with the slots. */
   readonly progress: RolloutProgress | undefined;
+  /** The nodes to claim: first those whose claim was pending, then those that start now. */
   readonly grants: readonly Grant<N>[];
-  /** Unreleased slots that become failures with this record. */
+  /** Messages about the degraded or lost nodes that this record is the first to count as failed. */
   readonly failures: readonly string[];
+  /** The nodes whose health the selection depends on. See `Decision.reliesOn`. */
   readonly reliesOn: readonly string[];
 }
 
-/** @param mayGrant false to bring the record up to date and nothing else */
+/** What a plan does about the pending claims. A claim that has to wait is in neither list. */
+interface PendingClaims<N extends RolloutNode> {
+  /** The claims that are written now. */
+  readonly grants: readonly Grant<N>[];
+  /** The nodes that lose their slot instead. */
+  readonly withdrawn: ReadonlySet<N>;
+}
+
+/**
+ * Decides the next slots and claims of a pool. A paused pool claims no node, but its progress is
+ * still brought up to date.
+ *
+ * @param mayGrant false to only remove the slots that are no longer in use. The progress then stays
+ *   as it is stored.
+ */
 export function selectNodes<N extends RolloutNode>(
   rollout: UpdateContext<N>,
   mayGrant = true,
 ): Selection<N> {
-  const isGranting = mayGrant && !rollout.isPaused;
-  const pending = isGranting
-    ? rollout.nodes.map((each) => pendingGrant(rollout, each)).filter((each) => each !== undefined)
-    : [];
-  const unsafe = pending.filter(
-    ({ node }) => !holdsSlot(node.phase) && controlPlaneBlocker(rollout, node) !== undefined,
-  );
-  const isWithdrawn = (granted: Grant<N>): boolean =>
-    isTooLate(rollout, granted) || (unsafe.includes(granted) && !waitsOutTie(rollout, granted));
-  const withdrawn = new Set(pending.filter(isWithdrawn).map(({ node }) => node));
-  const starts = mayGrant && needsStarts(rollout) ? rollout.starts() : undefined;
-  const added = isGranting ? nodesNamed(rollout, starts?.start ?? []) : [];
-  const grants = [
-    ...pending.filter((each) => !withdrawn.has(each.node) && !unsafe.includes(each)),
-    ...added.map((each) => grant(rollout, each, claimTime(each.marks, rollout.now))),
-  ];
-  const peers = grants.some(({ node }) => isControlPlaneNode(node.node))
-    ? rollout.controlPlane()!.keys()
-    : [];
-  const { kept, closing } = reviewSlots(rollout, withdrawn);
+  const mayClaim = mayGrant && !rollout.isPaused;
+  const pending: PendingClaims<N> = mayClaim
+    ? decidePendingClaims(rollout)
+    : { grants: [], withdrawn: new Set() };
+
+  const starts = mayGrant && isRolloutUnderWay(rollout) ? rollout.starts() : undefined;
+  const newGrants = mayClaim && starts !== undefined ? grantNewSlots(rollout, starts) : [];
+  const grants = [...pending.grants, ...newGrants];
+  const reliesOn = listNodesReliedOn(rollout, starts, grants);
+
+  const { kept, closing } = reviewSlots(rollout, pending.withdrawn);
+  const selected = new Map(kept);
+  for (const { node, slot } of grants) selected.set(node.name, slot);
+
   return {
     closing,
-    selected: Object.fromEntries([
-      ...kept,
-      ...grants.map(({ node, slot }) => [node.name, slot] as const),
-    ]),
+    selected: Object.fromEntries(selected),
     progress: starts === undefined ? rollout.record?.progress : starts.progress,
     grants,
-    failures: starts === undefined ? [] : newFailures(rollout, starts),
-    reliesOn: [...new Set([...(starts?.reliesOn ?? []), ...peers])],
+    failures: starts === undefined ? [] : describeNewFailures(rollout, starts),
+    reliesOn,
   };
 }
 
-const needsStarts = ({ record, nodes }: UpdateContext): boolean =>
+const isRolloutUnderWay = ({ record, nodes }: UpdateContext): boolean =>
   record?.progress !== undefined || nodes.some(({ phase }) => phase !== 'Idle');
 
-function nodesNamed<N extends RolloutNode>(
-  { nodes }: RolloutPool<N>,
-  names: readonly string[],
-): readonly N[] {
-  if (names.length === 0) return [];
-  const byName = new Map(nodes.map((each) => [each.name, each]));
-  return names.map((name) => byName.get(name)).filter((each) => each !== undefined);
+/** Decides for each pending claim whether it is written now, has to wait, or loses its slot. */
+function decidePendingClaims<N extends RolloutNode>(rollout: UpdateContext<N>): PendingClaims<N> {
+  const pending = rollout.nodes
+    .filter((member) => isClaimPending(rollout, member))
+    .map((member) => grantSlot(rollout, member, choosePendingClaimTime(rollout, member)));
+  const blockedByControlPlane = pending.filter(({ node }) => wouldRiskQuorum(rollout, node));
+
+  const grants: Grant<N>[] = [];
+  const withdrawn = new Set<N>();
+  for (const grant of pending) {
+    if (isTooLate(rollout, grant.node, grant.slot)) {
+      withdrawn.add(grant.node);
+    } else if (!blockedByControlPlane.includes(grant)) {
+      grants.push(grant);
+    } else if (!keepsSlotInTie(rollout, grant)) {
+      withdrawn.add(grant.node);
+    }
+  }
+  return { grants, withdrawn };
 }
 
-function phaseToResume<N extends RolloutNode>(rollout: UpdateContext<N>, member: N): Phase {
-  // A drain that its controller has left starts again from the beginning.
-  if (member.phase === 'Draining' && !isDrainedElsewhere(rollout, member)) return 'Selected';
-  return member.phase === 'Updating' ? 'Ready' : member.phase;
+/**
+ * Whether a control plane node must not begin its drain, because etcd could lose its majority. A
+ * node whose update has already begun is not held back here.
+ */
+const wouldRiskQuorum = (rollout: UpdateContext, member: RolloutNode): boolean =>
+  !holdsSlot(member.phase) && controlPlaneBlocker(rollout, member) !== undefined;
+
+/**
+ * Whether a blocked control plane node keeps its slot, without a claim, until the others have lost
+ * theirs. Pools that store such slots at the same moment block each other. If they all withdrew
+ * their slots, they could collide again for ever.
+ */
+function keepsSlotInTie(rollout: UpdateContext, { node, slot }: Grant): boolean {
+  const isSlotRecent = Date.parse(rollout.now) < Date.parse(slot.since) + tieTimeoutMilliseconds;
+  if (!isSlotRecent) return false;
+
+  const controlPlane = rollout.controlPlane();
+  return controlPlane !== undefined && winsTie(controlPlane, node.name);
 }
 
-function grant<N extends RolloutNode>(
+/** Grants a slot to each node that the gates let start, in the order that they chose. */
+function grantNewSlots<N extends RolloutNode>(
+  rollout: UpdateContext<N>,
+  starts: Starts,
+): readonly Grant<N>[] {
+  // Most plans start no node, and need not index the pool.
+  if (starts.start.length === 0) return [];
+
+  const membersByName = new Map(rollout.nodes.map((member) => [member.name, member]));
+  return starts.start
+    .map((name) => membersByName.get(name))
+    .filter((member) => member !== undefined)
+    .map((member) => grantSlot(rollout, member, claimTime(member.marks, rollout.now)));
+}
+
+/**
+ * Builds a node's slot, and the write that claims the node. The node must have a target.
+ *
+ * @param since the start time of the slot and of the claim, in RFC 3339
+ */
+function grantSlot<N extends RolloutNode>(
   rollout: UpdateContext<N>,
   member: N,
   since: string,
 ): Grant<N> {
   const claim = { target: member.target!, since };
-  const phase = phaseToResume(rollout, member);
-  const effects =
-    transitionFor(phase, holdsSlot(phase) ? 'taken-over' : 'slot-granted', 'orchestrator')?.then ??
-    [];
-  const writes =
-    own(rollout.cluster.unwritable, member.name) === undefined
-      ? markNode(rollout, member, effects, { claim })
-      : [];
-  return { node: member, slot: { uid: member.node.metadata?.uid ?? '', ...claim }, writes };
+  const slot = { uid: member.node.metadata?.uid ?? '', ...claim };
+  const refusesWrites = own(rollout.cluster.unwritable, member.name) !== undefined;
+  if (refusesWrites) return { node: member, slot, writes: [] };
+
+  const phase = choosePhaseToClaimFrom(rollout, member);
+  const event = holdsSlot(phase) ? 'taken-over' : 'slot-granted';
+  const effects = transitionFor(phase, event, 'orchestrator')?.then ?? [];
+  return { node: member, slot, writes: markNode(rollout, member, effects, { claim }) };
+}
+
+/** Chooses the phase whose row in the table of transitions has the right effects for the claim. */
+function choosePhaseToClaimFrom(rollout: UpdateContext, member: RolloutNode): Phase {
+  // If no machine controller continues a drain that Gardener began, we drain from the beginning.
+  if (member.phase === 'Draining' && !isDrainedElsewhere(rollout, member)) return 'Selected';
+
+  // The table has no `taken-over` row for `Updating`. The one for `Ready` lets the agent go on.
+  if (member.phase === 'Updating') return 'Ready';
+  return member.phase;
 }
 
 /**
- * A slot that the record grants and the node does not show yet, or an update that another
- * orchestrator began.
+ * Lists the nodes whose health the selection depends on. A control plane node may be claimed only
+ * while the others are healthy, so its claim depends on the whole control plane.
  */
-function pendingGrant<N extends RolloutNode>(
-  rollout: UpdateContext<N>,
-  member: N,
-): Grant<N> | undefined {
-  const { name, node, marks: nodeMarks, phase } = member;
-  // A success without a claim no longer needs one.
-  if (phase === 'Idle' || phase === 'Succeeded' || nodeMarks.claim !== undefined) return undefined;
-  if (
-    member.isUpdated ||
-    member.target === undefined ||
-    member.isGoing ||
-    isUpdatedByGardenlet(node)
-  ) {
-    return undefined;
+function listNodesReliedOn(
+  rollout: UpdateContext,
+  starts: Starts | undefined,
+  grants: readonly Grant[],
+): readonly string[] {
+  const names = new Set(starts?.reliesOn);
+  if (grants.some((grant) => isControlPlaneNode(grant.node.node))) {
+    for (const name of rollout.controlPlane()?.keys() ?? []) names.add(name);
   }
-  const slot = own(rollout.record?.selected, name);
-  const isRecorded =
-    slot !== undefined &&
-    slot.uid === node.metadata?.uid &&
-    nodeMarks.lastUpdate !== slotId(slot) &&
-    isUnused(rollout, member, slot);
-  // A claim that is younger than the other orchestrator's ready mark would revoke it.
-  const ordered =
-    (phase === 'Ready' || phase === 'Updating') && isMarkedReadyByGardener(nodeMarks)
-      ? nodeMarks.reasonSince
-      : undefined;
-  const isTakenUp = phase === 'Draining' || phase === 'Failed' || ordered !== undefined;
-  if (!isTakenUp && (!isRecorded || holdsSlot(phase))) return undefined;
-  return grant(
-    rollout,
-    member,
-    ordered ??
-      (slot !== undefined && isMoment(slot.since) ? slot.since : claimTime(nodeMarks, rollout.now)),
-  );
+  return [...names];
 }
 
-/** A slot for a target that the driver does not know is a leftover. */
-const isUnused = ({ driver }: UpdateContext, member: RolloutNode, { target }: Slot): boolean =>
-  !member.isUpdated &&
-  (target === member.target || driver.isKnownTarget?.(member, target) === true);
-
-/**
- * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside,
- * the window closed or a check stale, or a marked job may have landed on it.
- */
-function isTooLate(rollout: UpdateContext, { node: member, slot }: Grant): boolean {
-  const { driver, cluster, policy, rules, setAside, podsOn, starts, now } = rollout;
-  const { name, node, phase } = member;
-  if (holdsSlot(phase)) return false;
-  if (own(cluster.unwritable, name) !== undefined) return true;
-  const others = new Map(
-    [...rollout.away()].filter(([other]) => other !== name || !member.isAvailable),
+/** Describes the degraded or lost nodes that count as failed now, but not in the stored record. */
+function describeNewFailures({ record }: UpdateContext, starts: Starts): readonly string[] {
+  const tracks = record?.progress?.tracked ?? [];
+  const alreadyFailed = new Set(
+    tracks.filter(({ hasFailed }) => hasFailed).map(({ name }) => name),
   );
-  if (
-    (requestGate(node, { setAside, now }) ??
-      neighbourBlocker({ policy, gates: driver.gates, podsOn, now }, node, others)) !== undefined
-  ) {
-    return true;
-  }
-  if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, member)) !== undefined) {
-    return true;
-  }
-  const { progress, blocker, drains } = starts();
-  const isSpared = drains.fixes.includes(name) || drains.workloadTrial === name;
-  if ((progress?.ill ?? drains.cancelReason) !== undefined && !isSpared) return true;
-  if (
-    progress !== undefined &&
-    waitsForNextCanary(progress, name) &&
-    !isSpared &&
-    member.isOnRequest !== true
-  ) {
-    return true;
-  }
-  if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) {
-    return true;
-  }
-  if (hasManualSelection(member)) return false;
-  const context = {
-    rules: rules(),
-    shootInfo: cluster.shootInfo,
-    podsOn,
-    now,
-    time: Date.parse(now),
-  };
-  if (closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
-  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') {
-    return !isSpared && !progress?.canaries.includes(name);
-  }
-  if (progress === undefined) return false;
-  return (
-    outsideWindow(context, progress) !== undefined ||
-    missesWindow(context, progress, member, slot.since)
-  );
-}
 
-/**
- * The slot stays unused until the other control plane nodes have lost theirs, which takes moments
- * unless their pool is paused.
- */
-const waitsOutTie = ({ controlPlane, now }: UpdateContext, { node, slot }: Grant): boolean =>
-  Date.parse(now) < Date.parse(slot.since) + minute && winsTie(controlPlane()!, node.name);
-
-/**
- * A slot that is not in use leaves the record only after a write or a live read has shown that its
- * claim cannot arrive any more.
- */
-function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>) {
-  const members = new Map(
-    nodesNamed(rollout, [...rollout.slots.keys()]).map((each) => [each.name, each]),
-  );
-  const kept = new Map<string, Slot>();
-  const closing = new Map<string, Write>();
-  for (const [name, slot] of rollout.slots) {
-    const member = members.get(name);
-    const node = member?.node ?? rollout.cluster.nodes.find((each) => nameOf(each) === name);
-    const claim = member === undefined && node ? readMarks(node).claim : undefined;
-    const isInUse =
-      member === undefined
-        ? claim !== undefined
-        : holdsSlot(member.phase) || isUnused(rollout, member, slot);
-    // Another pool has taken the node over, or has made this claim and closes it.
-    const isOthers =
-      (claim?.target ?? slot.target) !== slot.target ||
-      (!isInUse && poolNamedIn(slot.target) !== poolNamedIn(rollout.id));
-    if (rollout.driver.isRecurring === true && isOthers && node !== undefined) continue;
-    if (node === undefined) {
-      closing.set(name, {
-        store: 'target',
-        resource: resources.nodes,
-        object: { name },
-        verb: 'check-gone',
-        uid: slot.uid,
-      });
-    } else if (member !== undefined && withdrawn.has(member)) {
-      closing.set(name, closeSlot(node, slot));
-    } else if (node.metadata?.uid !== slot.uid) {
-      continue;
-    } else if (isInUse || isUpdatedByGardenlet(node)) {
-      kept.set(name, slot);
-    } else {
-      closing.set(name, closeSlot(node, slot));
-    }
-  }
-  return { kept, closing };
-}
-
-/** The claim may still be on its way from a former leader. Any write to the node makes it fail. */
-const closeSlot = (node: Node, slot: Slot): Write =>
-  annotateNode(node, { [marks.lastUpdate]: slotId(slot) });
-
-function newFailures({ record }: RolloutPool, { unreleasedSlots }: Starts): readonly string[] {
-  const known = new Set(
-    record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name),
-  );
-  const failed = [...unreleasedSlots].filter(
-    ([name, { isFailed }]) => isFailed && !known.has(name),
-  );
-  return failed
-    .slice(0, 3)
+  return [...starts.unreleasedSlots]
+    .filter(([name, { isFailed }]) => isFailed && !alreadyFailed.has(name))
+    .slice(0, maxDescribedFailures)
     .map(([name, unreleasedSlot]) => unreleasedSlotBlocker(name, unreleasedSlot).detail);
 }
