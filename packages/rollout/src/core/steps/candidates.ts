@@ -1,7 +1,9 @@
-import { marks } from '@gardener-inplace/api';
+// Makes outdated nodes candidates, and releases the nodes that turn out to be up to date before
+// their update has started.
+import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { transitionFor } from '@gardener-inplace/node-state';
-import { hasGardenerBegunDrain } from '@gardener-inplace/node-state/internal';
+import { type Effect, transitionFor } from '@gardener-inplace/node-state';
+import { type ExtraEffect, hasGardenerBegunDrain } from '@gardener-inplace/node-state/internal';
 import { findCondition } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
@@ -10,60 +12,90 @@ import { staysProtected } from './release.js';
 import { planCandidateTaint } from './soft-taints.js';
 
 /**
- * Makes outdated nodes candidates, and lets those go that turn out to need no update before theirs
- * has started.
+ * Decides which nodes become candidates, and which stop being candidates without an update.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
-export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (member) => {
-    const { name, marks: nodeMarks, phase, target } = member;
-    if (target === undefined) return undefined;
-    if (!member.isUpdated) {
-      return phase === 'Idle' && !member.isPaused && !member.isLeaving
-        ? markCandidate(rollout, member)
-        : undefined;
-    }
-    // machine-controller-manager protects updated nodes from the autoscaler too. What it left
-    // behind goes with the rollout.
-    if (phase === 'Idle' && !staysProtected(rollout, member)) {
-      return decide(
-        'release',
-        `Node/${name}`,
-        'the node is no longer being updated',
-        markNode(rollout, member, ['release autoscaler']),
-      );
-    }
-    const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
-    // A drain that a machine controller has begun cannot be canceled.
-    if (
-      !hasNotStarted ||
-      nodeMarks.claim?.target === target ||
-      isDrainedElsewhere(rollout, member)
-    ) {
-      return undefined;
-    }
-    if (!hasGardenerBegunDrain(nodeMarks)) return letGo(rollout, member);
-    const why = 'the machine controller would otherwise keep draining the node';
-    return decide(
-      'repair',
-      `Node/${name}`,
-      why,
-      markNode(rollout, member, ['cordon', 'start over']),
-    );
+export function planCandidates(rollout: UpdateContext): readonly Decision[] {
+  return decideEach(rollout.nodes, (member) => {
+    // Without a target, the driver is not ready to update the node.
+    if (member.target === undefined) return undefined;
+    return member.isUpdated ? planUpToDateNode(rollout, member) : planOutdatedNode(rollout, member);
   });
+}
+
+/** Makes an idle node a candidate, unless the node is paused or is leaving the pool. */
+function planOutdatedNode(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  if (member.phase !== 'Idle') return undefined;
+  if (member.isPaused || member.isLeaving) return undefined;
+
+  const row = transitionFor('Idle', 'template-changed', 'orchestrator')!;
+  const effects: (Effect | ExtraEffect)[] = [...row.then];
+  // The hosts of a recurring pool ask one by one, so each node notes since when it has waited.
+  if (rollout.driver.isRecurring === true) effects.push('join queue');
+  effects.push(...planCandidateTaint(rollout, member));
+
+  return decide('candidate', `Node/${member.name}`, row.why, markNode(rollout, member, effects));
+}
+
+/** Removes what an up-to-date node still has of an update that it does not need. */
+function planUpToDateNode(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  if (member.phase === 'Idle') return endAutoscalerProtection(rollout, member);
+  if (!canDropUpdate(rollout, member)) return undefined;
+  if (hasGardenerBegunDrain(member.marks)) return resetGardenerDrain(rollout, member);
+  return releaseWithoutUpdate(rollout, member);
+}
 
 /**
- * The owner of a node that was rebooted outside its window has to learn that the pool did not do
- * it.
+ * Lets the autoscaler remove an idle node again. machine-controller-manager protects updated nodes
+ * too, so a rollout that we take over from it leaves such annotations behind.
  */
-function letGo(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+function endAutoscalerProtection(
+  rollout: UpdateContext,
+  member: RolloutNode,
+): Decision | undefined {
+  if (staysProtected(rollout, member)) return undefined;
+
+  const writes = markNode(rollout, member, ['release autoscaler']);
+  return decide('release', `Node/${member.name}`, 'the node is no longer being updated', writes);
+}
+
+/** Whether the update that an up-to-date node waits for, or is drained for, can be dropped. */
+function canDropUpdate(rollout: UpdateContext, member: RolloutNode): boolean {
+  const { phase, target } = member;
+  const isBeforeReadyMark = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
+  if (!isBeforeReadyMark) return false;
+
+  // A claim for the current target is not left over from a change that was reverted.
+  if (member.marks.claim?.target === target) return false;
+
+  // A drain that a running machine controller has begun cannot be canceled.
+  return !isDrainedElsewhere(rollout, member);
+}
+
+/**
+ * Resets the condition of a drain that Gardener began and no longer runs. A machine controller
+ * follows that condition even without the labels, so it would drain the released node again.
+ *
+ * Only the condition shows that the cordon is Gardener's. So we take the cordon over as well, which
+ * lets a later plan remove it when it releases the node.
+ */
+function resetGardenerDrain(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const why = 'the machine controller would otherwise keep draining the node';
+  const writes = markNode(rollout, member, ['cordon', 'start over']);
+  return decide('repair', `Node/${member.name}`, why, writes);
+}
+
+/**
+ * Returns the node to the phase `Idle`. In a recurring pool, the reason also names the likely
+ * cause: if a node was rebooted outside its window, its owner needs to know that the pool did not
+ * do that.
+ */
+function releaseWithoutUpdate(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const decision = transition(rollout, member, ['release', 'template-reverted']);
   if (decision === undefined || rollout.driver.isRecurring !== true) return decision;
-  const changedAt = findCondition(member.node, 'Ready')?.lastTransitionTime ?? '';
-  const wasDown =
-    Date.parse(changedAt) > Date.parse(annotationsOf(member.node)[marks.waitingSince] ?? '');
-  const cause = wasDown
+
+  const cause = wasDownWhileWaiting(member.node)
     ? "it has been down meanwhile, so something else may have rebooted it without a drain, such as the host's own updater"
     : 'a request was withdrawn, the pool has changed, or something else has updated or rebooted the host';
   return {
@@ -72,13 +104,11 @@ function letGo(rollout: UpdateContext, member: RolloutNode): Decision | undefine
   };
 }
 
-function markCandidate(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;
-  const queue = rollout.driver.isRecurring === true ? (['join queue'] as const) : [];
-  return decide(
-    'candidate',
-    `Node/${member.name}`,
-    why,
-    markNode(rollout, member, [...then, ...queue, ...planCandidateTaint(rollout, member)]),
-  );
+/** Whether the node's condition `Ready` has changed since the node became a candidate. */
+function wasDownWhileWaiting(node: Node): boolean {
+  const readyChangedAt = findCondition(node, 'Ready')?.lastTransitionTime;
+  const waitingSince = annotationsOf(node)[marks.waitingSince];
+  if (readyChangedAt === undefined || waitingSince === undefined) return false;
+
+  return Date.parse(readyChangedAt) > Date.parse(waitingSince);
 }

@@ -1,7 +1,9 @@
+// Decides which nodes have the soft taint. That is the `PreferNoSchedule` taint of nodes that wait
+// for their update. It steers evicted pods to updated nodes, so that they have to move only once.
 import {
+  type ExtraEffect,
   hasSoftTaint,
   hasTaintOfRollout,
-  type ExtraEffect,
   taintOwnerOf,
 } from '@gardener-inplace/node-state/internal';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
@@ -9,49 +11,73 @@ import type { RolloutNode } from '../node.js';
 import { isLeftOut } from '../record/set-aside.js';
 import { markNode, type UpdateContext } from './driver.js';
 
-/**
- * An outdated node has the taint if the rollout is going to drain it. A hold, a pause or a manual
- * pool only delays that.
- */
-const needsTaint = (
-  { setAside }: UpdateContext,
-  { name, isLeaving, settings }: RolloutNode,
-): boolean => !isLeaving && (settings.staysTainted === true || !isLeftOut(setAside, name));
+/** The value of the annotation `tainted-by` on a candidate that has no soft taint of ours. */
+const noTaintOwner = '';
 
-/** What the patch that makes a node a candidate does about its taint. */
+interface TaintChange {
+  readonly effect: ExtraEffect;
+  readonly why: string;
+}
+
+/**
+ * Corrects the soft taints of the pool's nodes. The taint usually comes and goes in the same patch
+ * as the candidate label, so this step covers only the cases in which there is no such patch.
+ */
+export function planSoftTaints(rollout: UpdateContext): readonly Decision[] {
+  return decideEach(rollout.nodes, (member) => {
+    const change = chooseTaintChange(rollout, member);
+    if (change === undefined) return undefined;
+
+    const writes = markNode(rollout, member, [change.effect]);
+    return decide('configure', `Node/${member.name}`, change.why, writes);
+  });
+}
+
+/** Returns the effects on the soft taint for the patch that makes a node a candidate. */
 export function planCandidateTaint(
   rollout: UpdateContext,
   member: RolloutNode,
 ): readonly ExtraEffect[] {
-  // machine-controller-manager taints before it labels. Without an owner, its taint goes with the
-  // rollout.
+  // machine-controller-manager taints a node before it labels it, and records no owner. Such a
+  // taint is removed with the rollout. `add soft taint` would mark it as foreign, so it would stay.
   if (member.settings.isTaintedByManager === true && hasSoftTaint(member.node)) return [];
-  return [needsTaint(rollout, member) ? 'add soft taint' : 'suspend soft taint'];
+
+  return needsSoftTaint(rollout, member) ? ['add soft taint'] : ['suspend soft taint'];
+}
+
+function chooseTaintChange(rollout: UpdateContext, member: RolloutNode): TaintChange | undefined {
+  const { node, phase } = member;
+  const owner = taintOwnerOf(node);
+
+  // An idle node has our annotation only if another program or a user removed its candidate label.
+  if (phase === 'Idle') {
+    if (owner === undefined) return undefined;
+    return { effect: 'remove soft taint', why: 'the node no longer waits for an update' };
+  }
+
+  if (!needsSoftTaint(rollout, member)) {
+    if (!hasTaintOfRollout(node, member.marks)) return undefined;
+    return { effect: 'suspend soft taint', why: 'the rollout goes on without the node' };
+  }
+
+  // If someone else has removed our taint, the annotation still names us as its owner. That taint
+  // is not put back, because two programs could undo each other's writes for ever.
+  const isSuspended = owner === noTaintOwner && !hasSoftTaint(node);
+  if (phase !== 'Candidate' || !isSuspended) return undefined;
+  return {
+    effect: 'add soft taint',
+    why: 'new pods should avoid a node that waits for its update',
+  };
 }
 
 /**
- * The taint comes and goes with the candidate label. These are the cases that have no such patch. A
- * taint that someone else removed is not put back, because two programs could undo each other's
- * writes for ever.
+ * Whether an outdated node should have the taint, because the rollout is going to drain it. A hold,
+ * a pause or a manual pool only delays the drain, so the node is tainted in those cases too.
  */
-export const planSoftTaints = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (member) => {
-    const { name, node, phase } = member;
-    const change = (why: string, effect: ExtraEffect) =>
-      decide('configure', `Node/${name}`, why, markNode(rollout, member, [effect]));
-    const owner = taintOwnerOf(node);
-    if (phase === 'Idle') {
-      return owner === undefined
-        ? undefined
-        : change('the node no longer waits for an update', 'remove soft taint');
-    }
-    if (!needsTaint(rollout, member)) {
-      return hasTaintOfRollout(node, member.marks)
-        ? change('the rollout goes on without the node', 'suspend soft taint')
-        : undefined;
-    }
-    const isDue = phase === 'Candidate' && owner === '' && !hasSoftTaint(node);
-    return isDue
-      ? change('new pods should avoid a node that waits for its update', 'add soft taint')
-      : undefined;
-  });
+function needsSoftTaint({ setAside }: UpdateContext, member: RolloutNode): boolean {
+  if (member.isLeaving) return false;
+
+  // gardenlet requires the taint on every outdated node of a Shoot, even on one that is set aside.
+  if (member.settings.staysTainted === true) return true;
+  return !isLeftOut(setAside, member.name);
+}

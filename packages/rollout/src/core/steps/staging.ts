@@ -1,46 +1,90 @@
+// Writes and removes the annotation that asks a node's agent to stage its update, which means to
+// download it before the drain. gates/staging.ts decides which agents are asked.
 import { marks } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
-import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { isUnanswered, requestText, withdrawn } from '../../node/staging-requests.js';
+import { annotateNode, decideEach, type Decision } from '../../objects/write.js';
 import { isAsked } from '../gates/staging.js';
+import type { RolloutNode } from '../node.js';
 import { needsSlot } from '../observe/nodes.js';
 import type { UpdateContext } from './driver.js';
 
+interface RequestChange {
+  /** The new value of the request's annotation. Null removes the annotation. */
+  readonly value: string | null;
+  readonly why: string;
+}
+
 /**
- * Asks the agents of the next nodes to stage their update, and removes our requests that the agent
- * has left behind.
+ * Asks the agents of the next nodes to stage their update, and takes back our requests that are
+ * obsolete or unanswered.
  */
 export function planStaging(rollout: UpdateContext): readonly Decision[] {
-  const { policy, now } = rollout;
-  return decideEach(rollout.nodes, (member) => {
-    const { name, node, phase } = member;
-    const { report, request } = stagingOf(node);
-    const write = (why: string, value: string | null) =>
-      decide('configure', `Node/${name}`, why, [
-        annotateNode(node, {
-          [rollout.driver.requestKeyOf?.(member) ?? marks.stagingRequest]: value,
-        }),
-      ])!;
-    if (report === undefined || (member.isUpdated && phase === 'Idle')) {
-      return request?.owner === policy.owner
-        ? write('the node has nothing to stage', null)
-        : undefined;
-    }
-    // A recurring pool asks another node instead, so agents that return must not all stage at once.
-    if (rollout.driver.isRecurring === true && isAsked(node) && isUnanswered(node, now)) {
-      return write(
-        'the agent has not answered the request to stage',
-        requestText(node, policy.owner, now, withdrawn),
-      );
-    }
-    if (!needsSlot(rollout, member) || isAsked(node)) return undefined;
-    const starts = rollout.starts();
-    if (!starts.toStage?.includes(name)) return undefined;
-    const decision = write(
-      'the node stages its update before the drain',
-      requestText(node, policy.owner, now),
-    );
-    // The request may rely on a soak that has just ended.
-    return starts.reliesOn.length > 0 ? { ...decision, reliesOn: starts.reliesOn } : decision;
+  return decideEach(rollout.nodes, (member) => planRequest(rollout, member));
+}
+
+function planRequest(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const { report, request } = stagingOf(member.node);
+
+  // A node has no report if its agent does not stage, or has applied the staged config since.
+  const isUpdateOver = member.isUpdated && member.phase === 'Idle';
+  if (report === undefined || isUpdateOver) {
+    const hasOurRequest = request?.owner === rollout.policy.owner;
+    return hasOurRequest ? removeRequest(rollout, member) : undefined;
+  }
+
+  if (isAsked(member.node)) return withdrawUnansweredRequest(rollout, member);
+  return requestStagingIfDue(rollout, member);
+}
+
+function removeRequest(rollout: UpdateContext, member: RolloutNode): Decision {
+  return changeRequest(rollout, member, { value: null, why: 'the node has nothing to stage' });
+}
+
+/**
+ * Withdraws a request that the agent has left unanswered. A recurring pool then asks another node
+ * instead. If the old requests stayed valid, agents that come back would all stage at once.
+ */
+function withdrawUnansweredRequest(
+  rollout: UpdateContext,
+  member: RolloutNode,
+): Decision | undefined {
+  const { driver, policy, now } = rollout;
+  if (driver.isRecurring !== true || !isUnanswered(member.node, now)) return undefined;
+
+  return changeRequest(rollout, member, {
+    value: requestText(member.node, policy.owner, now, withdrawn),
+    why: 'the agent has not answered the request to stage',
   });
+}
+
+/** Asks the agent of a waiting node to stage its update, if the gates have chosen that node. */
+function requestStagingIfDue(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  if (!needsSlot(rollout, member)) return undefined;
+
+  const { toStage, reliesOn } = rollout.starts();
+  if (!toStage?.includes(member.name)) return undefined;
+
+  const decision = changeRequest(rollout, member, {
+    value: requestText(member.node, rollout.policy.owner, rollout.now),
+    why: 'the node stages its update before the drain',
+  });
+  // The request may be allowed only because a soak has just ended. It then depends on the health of
+  // the canaries, as a start does.
+  return reliesOn.length > 0 ? { ...decision, reliesOn } : decision;
+}
+
+function changeRequest(
+  { driver }: UpdateContext,
+  member: RolloutNode,
+  { value, why }: RequestChange,
+): Decision {
+  // A node in several InPlacePools has one such annotation for each pool.
+  const key = driver.requestKeyOf?.(member) ?? marks.stagingRequest;
+  return {
+    kind: 'configure',
+    subject: `Node/${member.name}`,
+    why,
+    writes: [annotateNode(member.node, { [key]: value })],
+  };
 }
