@@ -1,6 +1,7 @@
-// The first part of a drain under `loadBalancerDelay`: the node leaves its load balancers while its
-// pods still serve.
-import { marks } from '@gardener-inplace/api';
+// The first part of a drain if the policy sets `loadBalancerDelay`. Many load balancers ignore a
+// cordon, so the node gets the label `exclude-from-external-load-balancers`, and its pods keep
+// serving until the delay is over. The annotation `drain-not-before` stores when that is.
+import { marks, type Node } from '@gardener-inplace/api';
 import {
   exclusionMarks,
   exclusionOf,
@@ -9,87 +10,120 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import { endOfDelay, takesTraffic } from '../../node/load-balancers.js';
 import { minute, timestamp } from '../../objects/time.js';
-import type { Write } from '../../objects/write.js';
+import { annotateNode, type Write } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 
-/** Another leader's clock may be this far ahead. */
-const leaderClockSkew = minute;
+/** How far ahead of our clock that of an earlier leader may have been. */
+const clockSkewMilliseconds = minute;
 
-/** No pod is evicted, and no update starts. */
+/** A drain's wait for the load balancers. Meanwhile no pod is evicted, and no update starts. */
 export interface LoadBalancerWait {
-  /** When it ends, RFC 3339. Undefined until the node has its label. */
+  /** The end of the wait as the Node stores it, in RFC 3339. Undefined until it is stored. */
   readonly until: string | undefined;
+  /** The patch that begins or shortens the wait, if one is due. */
   readonly writes: readonly Write[];
 }
 
 /**
- * Undefined if the drain may go on.
+ * Decides whether a drain has to wait for the node's load balancers. Returns undefined if the drain
+ * may evict pods now.
  *
- * @param since when the drain began
+ * @param drainSince when the drain began, in RFC 3339
  */
 export function loadBalancerWait(
   rollout: RolloutContext,
   member: RolloutNode,
-  since: string,
+  drainSince: string,
 ): LoadBalancerWait | undefined {
+  const { node } = member;
+
   // A node that is down gets no traffic anyway.
-  if (!member.isReady || member.settings.isDrainForced === true) return undefined;
+  if (!member.isReady) return undefined;
+  if (member.settings.isDrainForced === true) return undefined;
+
   const time = Date.parse(rollout.now);
-  const delay = rollout.rules().loadBalancerDelay;
-  const end = endOfDelay(member.node);
-  if (delay > 0 && needsLabel(rollout, member, since)) {
-    return { until: undefined, writes: [waitUntil(member, time + delay, exclusionMarks)] };
+  const delayMilliseconds = rollout.rules().loadBalancerDelay;
+  const endOfFullDelay = time + delayMilliseconds;
+  if (delayMilliseconds > 0 && shouldBeginWait(rollout, member, drainSince)) {
+    return { until: undefined, writes: [excludeFromLoadBalancers(node, endOfFullDelay)] };
   }
-  if (end === undefined || end <= time) return undefined;
-  const isShortened = end > time + delay + leaderClockSkew;
-  return { until: timestamp(end), writes: isShortened ? [waitUntil(member, time + delay)] : [] };
+
+  const storedEnd = endOfDelay(node);
+  if (storedEnd === undefined || storedEnd <= time) return undefined;
+
+  // If a user has shortened the delay in the policy, a wait that has begun is shortened too.
+  const endsTooLate = storedEnd > endOfFullDelay + clockSkewMilliseconds;
+  const writes = endsTooLate ? [annotateNode(node, delayAnnotation(endOfFullDelay))] : [];
+  return { until: timestamp(storedEnd), writes };
 }
 
 /**
- * The label follows the cordon in a write of its own. Of several nodes that start together, the
- * last one to be cordoned then sees the cordons of the others, whichever pools they are in. So one
- * node always stays in the load balancers.
- */
-function needsLabel(
-  { cluster, disruptions }: RolloutContext,
-  { node, marks: nodeMarks }: RolloutNode,
-  since: string,
-): boolean {
-  const end = endOfDelay(node);
-  if (exclusionOf(node) !== undefined) return hasOwnExclusion(node) && end === undefined;
-  // A label that somebody removed is not put back, because two programs could undo each other's
-  // writes for ever.
-  const wasRemoved = end !== undefined && end > Date.parse(since);
-  if (wasRemoved || !nodeMarks.cordoned) return false;
-  return (
-    cluster.nodes.some(takesTraffic) || disruptions.facts.otherNodes?.().some(takesTraffic) === true
-  );
-}
-
-/**
- * For a node that is past its drain and has lost our label, as with a conductor that was evicted
- * from it. Nothing waits for that.
+ * Returns the write that excludes a node again after its drain, if one is due. A conductor removes
+ * its label when it stops, as it does when its own pod is evicted from the node. The node's pods
+ * have left already, so there is no new delay.
  */
 export function exclusionWrites(rollout: RolloutContext, member: RolloutNode): readonly Write[] {
-  const isDue =
-    rollout.rules().loadBalancerDelay > 0 &&
-    endOfDelay(member.node) === undefined &&
-    needsLabel(rollout, member, rollout.now);
-  return isDue ? [waitUntil(member, Date.parse(rollout.now), exclusionMarks)] : [];
+  const hasDelay = rollout.rules().loadBalancerDelay > 0;
+  if (!hasDelay) return [];
+
+  // If the annotation is still there, the label is either in place or was removed by another party.
+  if (endOfDelay(member.node) !== undefined) return [];
+  if (!needsExclusion(rollout, member)) return [];
+
+  return [excludeFromLoadBalancers(member.node, Date.parse(rollout.now))];
 }
 
-function waitUntil(
-  { node }: RolloutNode,
-  end: number,
-  changes: Partial<typeof exclusionMarks> = {},
-): Write {
-  const { resourceVersion } = node.metadata ?? {};
-  const annotations = { ...changes.annotations, [marks.drainNotBefore]: timestamp(end) };
+function shouldBeginWait(
+  rollout: RolloutContext,
+  member: RolloutNode,
+  drainSince: string,
+): boolean {
+  // A drain sets the label only once. If we put back a label that another program has removed, the
+  // two could undo each other's writes forever.
+  const storedEnd = endOfDelay(member.node);
+  const hasBegunInThisDrain = storedEnd !== undefined && storedEnd > Date.parse(drainSince);
+  return !hasBegunInThisDrain && needsExclusion(rollout, member);
+}
+
+/** Whether to write the exclusion label and its annotations to the node. */
+function needsExclusion(rollout: RolloutContext, member: RolloutNode): boolean {
+  const { node } = member;
+
+  // A label that another party has set needs no wait. Ours needs one if it has no valid end time.
+  const hasLabel = exclusionOf(node) !== undefined;
+  if (hasLabel) return hasOwnExclusion(node) && endOfDelay(node) === undefined;
+
+  // One node must always stay in the load balancers. That is why the label follows the cordon in a
+  // write of its own: if several nodes start together, in any pools, the last one to be cordoned
+  // sees the cordons of the others, and is not excluded.
+  return member.marks.cordoned && canAnyNodeTakeTraffic(rollout);
+}
+
+/** Whether the load balancers have a node left, in this pool or outside it. */
+function canAnyNodeTakeTraffic({ cluster, disruptions }: RolloutContext): boolean {
+  if (cluster.nodes.some(takesTraffic)) return true;
+
+  const otherNodes = disruptions.facts.otherNodes?.() ?? [];
+  return otherNodes.some(takesTraffic);
+}
+
+/**
+ * Returns the patch that sets the label, marks it as ours, and stores the end of the wait.
+ *
+ * @param endTime in milliseconds since the epoch
+ */
+function excludeFromLoadBalancers(node: Node, endTime: number): Write {
+  const resourceVersion = node.metadata?.resourceVersion;
+  const precondition = resourceVersion === undefined ? {} : { resourceVersion };
   const metadata = {
-    ...(resourceVersion !== undefined && { resourceVersion }),
-    ...changes,
-    annotations,
+    ...precondition,
+    labels: exclusionMarks.labels,
+    annotations: { ...exclusionMarks.annotations, ...delayAnnotation(endTime) },
   };
   return nodePatch(node, { subresource: undefined, body: { metadata } });
+}
+
+function delayAnnotation(endTime: number): Record<string, string> {
+  return { [marks.drainNotBefore]: timestamp(endTime) };
 }
