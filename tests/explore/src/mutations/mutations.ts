@@ -129,7 +129,7 @@ export const mutations: readonly Mutation[] = [
     'mark ready without a live look at the pods',
     '2 order',
     'rollout/core/steps/update.ts',
-    ['...checkDrained(name, claim.since, rollout.policy.drainPodSelector),', ''],
+    ['...checkDrained(member.name, claim.since, rollout.policy.drainPodSelector),', ''],
     {
       faults: 1,
       lag: 1,
@@ -157,14 +157,14 @@ export const mutations: readonly Mutation[] = [
     'mark a node ready for a template that was reverted',
     '4 target: n1 is marked ready for v2 although v1',
     'rollout/core/steps/update.ts',
-    [') return member.isUpdated ? undefined : retarget', ' && !member.isUpdated) return retarget'],
+    ['if (hasTargetChanged) {', 'if (hasTargetChanged && !member.isUpdated) {'],
     { faults: 1 },
   ),
   mutation(
     'mark a node ready while a new template has no set yet',
     '4 target: n1 is marked ready for v2 although v3',
     'rollout/core/steps/update.ts',
-    ['if (member.target === undefined) return undefined;', ''],
+    ['if (member.target === undefined) return false;', ''],
     { faults: 1 },
   ),
   mutation(
@@ -269,7 +269,7 @@ export const mutations: readonly Mutation[] = [
     'never give up on an agent',
     '9 progress',
     'rollout/core/steps/update.ts',
-    ['if (!isOver || ', 'if (true || '],
+    ['if (hasTimedOut && ', 'if (false && '],
     {
       agent: 'silent',
       deadlines: true,

@@ -39,7 +39,7 @@ export const nodesMutations: readonly Mutation[] = [
     'planNodes marks a node ready for an earlier target',
     '4 target: n1 is marked ready',
     'rollout/core/steps/update.ts',
-    ['if (isOutdatedClaim(member)) return', 'if (false) return'],
+    ['if (hasTargetChanged) {', 'if (false) {'],
     pool({}),
   ),
   mutation(

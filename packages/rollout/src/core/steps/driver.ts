@@ -1,8 +1,11 @@
-// What the steps of an update ask of a driver, and how they write to a node.
+// What the steps of an update need from a driver, and how they write to a Node. A driver holds what
+// differs between kinds of pool, such as whether each node has a Machine.
 import {
   type Claim,
   type Effect,
   type NodeEvent,
+  type Phase,
+  type Transition,
   transitionFor,
 } from '@gardener-inplace/node-state';
 import {
@@ -17,91 +20,140 @@ import { decide, type Decision, type DecisionKind, type Write } from '../../obje
 import type { RolloutNode } from '../node.js';
 import type { Driver, RolloutContext } from '../types.js';
 
-/** What a node's success is worth. */
-export type Success =
-  | { readonly is: 'confirmed'; readonly target: string }
-  /** Its agent recorded an update to something other than the claimed target. */
-  | { readonly is: 'for another target' }
-  /** It was for a target that is no longer wanted. */
-  | { readonly is: 'outdated' }
-  | { readonly is: 'unconfirmed' };
-
-/** The points of an update that a driver may mirror on objects of its own. */
-export type Milestone = 'drained' | 'overdue' | 'failed' | 'succeeded' | 'released';
+/** A rollout in which we claim, drain and release the nodes ourselves. */
+export type UpdateContext<N extends RolloutNode = RolloutNode> = RolloutContext<N, UpdateDriver<N>>;
 
 /**
- * A driver whose nodes we claim and drain. The optional parts are for drivers with objects beside
- * the nodes.
+ * The driver of such a rollout. The optional members are for drivers that manage other objects
+ * besides the Nodes, such as Machines.
  */
 export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Driver<N> {
-  /** Whether a slot for another target than the node's is still to be taken up. */
+  /**
+   * Whether a stored slot for `target` may still be used, although the node now has another target.
+   * Default: no, so the slot counts as left over.
+   */
   isKnownTarget?(node: N, target: string): boolean;
-  /** Whether a provider's machine controller drains the nodes that are labelled as selected. */
+  /** Whether a provider's machine controller drains the nodes that are labeled as selected. */
   readonly hasMachineController?: boolean | undefined;
+  /** Checks which target a node in the phase `Succeeded` has reached. */
   judgeSuccess(node: N): Success;
+  /** Explains why `judgeSuccess` has returned `unconfirmed` for the node. */
   whyUnconfirmed(node: N): Blocker;
-  /** Whether the driver has stored that the node reached this target, so that the marks can go. */
+  /**
+   * Whether the driver has stored that the node reached `target`. Until then only the node's marks
+   * show the success, so the node is not released.
+   */
   hasStored(node: N, target: string): boolean;
   /**
-   * Writes that precede the node's own at this point. If there are some for `overdue`, the node is
-   * not marked as failed.
+   * Returns the writes that record a milestone on the driver's own objects. They are sent before
+   * the write to the Node. For `overdue` they replace that write, so the Node gets no failure mark.
    */
   mirror?(node: N, milestone: Milestone): readonly Write[];
-  /** What the driver records while the agent is at work. */
+  /** Decides what the driver records while the node waits for its agent's result. */
   whileUpdating?(node: N): Decision | undefined;
-  /** The name under which the node has this pool's request to stage. */
+  /**
+   * Returns the key of the annotation by which this pool asks the node for staging. Default:
+   * `marks.stagingRequest`.
+   */
   requestKeyOf?(node: N): string;
   /** Whether the driver has a reason of its own to protect the node from the autoscaler. */
   isProtected?(node: N): boolean;
 }
 
-export type UpdateContext<N extends RolloutNode = RolloutNode> = RolloutContext<N, UpdateDriver<N>>;
+/** A driver's verdict on the success that a node's agent has reported. */
+export type Success =
+  /** The node has reached `target`. The pool may have moved on to a newer target since. */
+  | { readonly is: 'confirmed'; readonly target: string }
+  /** The success belongs to another update than the one that the node was claimed for. */
+  | { readonly is: 'for another target' }
+  /** The success is for a target that the pool no longer wants. */
+  | { readonly is: 'outdated' }
+  /** Nothing shows yet that the node has reached its target. */
+  | { readonly is: 'unconfirmed' };
 
-/** Two drains of one node would disrupt its pods twice. */
-export const isDrainedElsewhere = ({ driver }: UpdateContext, { marks }: RolloutNode): boolean =>
-  driver.hasMachineController === true && isDrainedByMachineController(marks);
+/**
+ * The points in a node's update that a driver may record on its own objects, for example as the
+ * phase of a Machine. `overdue` means that `updateTimeout` has passed without a result.
+ */
+export type Milestone = 'drained' | 'overdue' | 'failed' | 'succeeded' | 'released';
 
-export const mirror = (
+/**
+ * Whether a provider's machine controller drains the node. We must then leave the drain to it,
+ * because two drains of one node would disrupt its pods twice.
+ */
+export function isDrainedElsewhere({ driver }: UpdateContext, { marks }: RolloutNode): boolean {
+  return driver.hasMachineController === true && isDrainedByMachineController(marks);
+}
+
+/** Returns the writes that record a milestone on the driver's own objects, if it has any. */
+export function milestoneWrites(
   { driver }: UpdateContext,
   member: RolloutNode,
   milestone: Milestone,
-): readonly Write[] => driver.mirror?.(member, milestone) ?? [];
-
-type Marked = Pick<RolloutNode, 'node' | 'marks'> & Partial<Pick<RolloutNode, 'selection'>>;
-
-/** The write that gives a node the effects of a transition. Empty if it has them. */
-export function markNode(
-  { policy, now, id: pool }: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
-  { node, marks, selection }: Marked,
-  effects: readonly (Effect | ExtraEffect)[],
-  facts: { claim?: Claim; message?: string; obstacle?: Obstacle | undefined } = {},
 ): readonly Write[] {
-  const { vocabulary, owner } = policy;
-  const keepsSelection = selection === 'by-person';
-  const patch = encodeEffects(node, marks, effects, {
-    vocabulary,
-    owner,
-    now,
-    pool,
-    keepsSelection,
-    isPlanned: true,
-    ...facts,
-  });
-  return patch === undefined ? [] : [nodePatch(node, patch)];
+  return driver.mirror?.(member, milestone) ?? [];
+}
+
+/** The values that some effects write to the Node. */
+interface EffectValues {
+  /** The new claim, for the effect `claim`. */
+  readonly claim?: Claim;
+  /** The explanation for users, for the effects `add failure` and `remember refusal`. */
+  readonly message?: string;
+  /** What kept a pod on the node, for the effect `remember refusal`. */
+  readonly obstacle?: Obstacle | undefined;
 }
 
 /**
- * The decision that takes a node through a row of the transition table. Undefined if its phase has
- * no such row, or nothing changes.
+ * Decides to send `event` to a node, and applies the matching row of node-state's `transitions`.
+ * `kind` becomes the kind of the decision. Returns undefined if the node's phase does not allow the
+ * event, or if the Node would not change.
  */
 export function transition(
   rollout: RolloutContext,
   member: RolloutNode,
-  [kind, event]: readonly [DecisionKind, NodeEvent],
-  facts?: Parameters<typeof markNode>[3],
+  [kind, event]: readonly [kind: DecisionKind, event: NodeEvent],
+  values?: EffectValues,
 ): Decision | undefined {
   const row = transitionFor(member.phase, event, 'orchestrator');
-  return (
-    row && decide(kind, `Node/${member.name}`, row.why, markNode(rollout, member, row.then, facts))
-  );
+  if (row === undefined) return undefined;
+
+  return decide(kind, `Node/${member.name}`, row.why, markNode(rollout, member, row.then, values));
+}
+
+/**
+ * Looks up a row of node-state's `transitions`, for a step that adjusts the row's effects or adds
+ * other writes. `then` lists the effects, and `why` is the reason that users see.
+ *
+ * @throws Error if the phase does not allow the event, which is a bug in the caller
+ */
+export function requireTransition(phase: Phase, event: NodeEvent): Transition {
+  const row = transitionFor(phase, event, 'orchestrator');
+  if (row === undefined) throw new Error(`the phase ${phase} does not allow the event ${event}`);
+  return row;
+}
+
+/** A Node with its decoded marks. A node that has left the pool has no `selection`. */
+type NodeWithMarks = Pick<RolloutNode, 'node' | 'marks'> & Partial<Pick<RolloutNode, 'selection'>>;
+
+/**
+ * Returns the patch that applies effects, such as `cordon`, to a Node. The list is empty if the
+ * Node needs no change.
+ */
+export function markNode(
+  { policy, now, id }: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
+  { node, marks, selection }: NodeWithMarks,
+  effects: readonly (Effect | ExtraEffect)[],
+  values: EffectValues = {},
+): readonly Write[] {
+  const patch = encodeEffects(node, marks, effects, {
+    vocabulary: policy.vocabulary,
+    owner: policy.owner,
+    now,
+    pool: id,
+    keepsSelection: selection === 'by-person',
+    isPlanned: true,
+    ...values,
+  });
+  return patch === undefined ? [] : [nodePatch(node, patch)];
 }

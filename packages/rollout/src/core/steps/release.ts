@@ -1,5 +1,7 @@
+// Returns nodes to service. A release removes our marks, our cordon and the annotation that
+// protects the node from the cluster autoscaler.
 import type { Node } from '@gardener-inplace/api';
-import { type Effect, transitionFor } from '@gardener-inplace/node-state';
+import type { Effect } from '@gardener-inplace/node-state';
 import { readMarks } from '@gardener-inplace/node-state/internal';
 import { hasShownLife } from '../../node/heartbeats.js';
 import { taintOfUpdate } from '../../node/taints.js';
@@ -8,72 +10,92 @@ import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import { isCompared, isFitForRelease } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
-import { markNode, mirror, type UpdateContext } from './driver.js';
+import { markNode, milestoneWrites, requireTransition, type UpdateContext } from './driver.js';
 
-/**
- * Returns a node to service once the driver has stored its success: our marks, our cordon and our
- * autoscaler annotation go.
- */
-export const planReleases = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (member) => {
-    const target = member.isGoing ? undefined : reachedTarget(rollout, member);
-    if (target === undefined || !rollout.driver.hasStored(member, target)) return undefined;
-    const row = transitionFor('Succeeded', 'move-seen', 'orchestrator')!;
-    const effects = staysProtected(rollout, member)
-      ? row.then.filter((effect) => effect !== 'release autoscaler')
-      : row.then;
-    return decide('release', `Node/${member.name}`, row.why, [
-      ...mirror(rollout, member, 'released'),
-      ...markNode(
-        rollout,
-        member,
-        rollout.policy.taintAfterUpdate ? [...effects, 'taint'] : effects,
-      ),
-    ]);
+/** Releases each node that has finished its update, once the driver has stored the success. */
+export function planReleases(rollout: UpdateContext): readonly Decision[] {
+  return decideEach(rollout.nodes, (member) => {
+    // A node that is being deleted does not return to service.
+    if (member.isGoing) return undefined;
+
+    const target = reachedTarget(rollout, member);
+    if (target === undefined) return undefined;
+
+    // The release removes the marks that show the success, so the driver must store it first.
+    if (!rollout.driver.hasStored(member, target)) return undefined;
+
+    return releaseUpdatedNode(rollout, member);
   });
-
-/**
- * The target of a finished update, which may no longer be the wanted one. A node that is not
- * healthy has not finished.
- */
-export function reachedTarget(rollout: UpdateContext, member: RolloutNode): string | undefined {
-  if (member.phase !== 'Succeeded' || member.marks.ready || !isSettled(rollout, member)) {
-    return undefined;
-  }
-  const success = rollout.driver.judgeSuccess(member);
-  return success.is === 'confirmed' ? success.target : undefined;
 }
 
-/** Whether a node is healthy, alive, and free of the taints that its update caused. */
-export const isSettled = (rollout: UpdateContext, member: RolloutNode): boolean =>
-  isFitForRelease(rollout, member) &&
-  hasShownLife(rollout.cluster.heartbeats, member.node, member.marks) &&
-  awaitedTaint(rollout, member) === undefined;
+/**
+ * Returns the target that a node has reached, or undefined if its update is not finished. The pool
+ * may have a newer target by now.
+ */
+export function reachedTarget(rollout: UpdateContext, member: RolloutNode): string | undefined {
+  // `planUpdates` acknowledges a success by removing the ready mark.
+  const hasAcknowledgedSuccess = member.phase === 'Succeeded' && !member.marks.ready;
+  if (!hasAcknowledgedSuccess || !isSettled(rollout, member)) return undefined;
+
+  const verdict = rollout.driver.judgeSuccess(member);
+  return verdict.is === 'confirmed' ? verdict.target : undefined;
+}
 
 /**
- * A taint that keeps a node cordoned after its update. A node with a baseline is compared after the
- * uncordon instead.
+ * Whether a node has recovered from its update: it is healthy enough to be uncordoned, its kubelet
+ * has run since the update ended, and no new taint delays its release.
  */
-export const awaitedTaint = (rollout: UpdateContext, member: RolloutNode): string | undefined =>
-  member.marks.claim === undefined || isCompared(rollout, member)
-    ? undefined
-    : taintOfUpdate(member.node, member.marks, member.settings.wantedTaints, rollout.now);
+export function isSettled(rollout: UpdateContext, member: RolloutNode): boolean {
+  return (
+    isFitForRelease(rollout, member) &&
+    hasShownLife(rollout.cluster.heartbeats, member.node, member.marks) &&
+    awaitedTaint(rollout, member) === undefined
+  );
+}
 
-/**
- * Whether the node stays protected from the autoscaler although the update is over. A soaking
- * canary is empty, so it would be removed first.
- */
-export const staysProtected = (
+/** Returns the key of a taint that appeared during the update and delays the release, if any. */
+export function awaitedTaint(rollout: UpdateContext, member: RolloutNode): string | undefined {
+  // The claim records when the update began, and which taints the node had before.
+  if (member.marks.claim === undefined) return undefined;
+
+  // A node with a baseline does not wait here. It is compared with its baseline after the release.
+  if (isCompared(rollout, member)) return undefined;
+
+  return taintOfUpdate(member.node, member.marks, member.settings.wantedTaints, rollout.now);
+}
+
+function releaseUpdatedNode(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const { why, then } = requireTransition('Succeeded', 'move-seen');
+
+  const effects = staysProtected(rollout, member)
+    ? then.filter((effect) => effect !== 'release autoscaler')
+    : [...then];
+  if (rollout.policy.taintAfterUpdate) effects.push('taint');
+
+  return decide('release', `Node/${member.name}`, why, [
+    ...milestoneWrites(rollout, member, 'released'),
+    ...markNode(rollout, member, effects),
+  ]);
+}
+
+/** Whether the node must stay protected from the cluster autoscaler although its update is over. */
+export function staysProtected(
   { driver, record, starts }: UpdateContext,
   member: RolloutNode,
-): boolean =>
-  driver.isProtected?.(member) === true ||
-  driver.unreadable !== undefined ||
-  ((record?.progress?.canaries.length ?? 0) > 0 && starts().soaking.includes(member.name));
+): boolean {
+  if (driver.isProtected?.(member) === true) return true;
+
+  // While the pool's objects cannot be read, we cannot tell whether the node is a canary.
+  if (driver.unreadable !== undefined) return true;
+
+  // A soaking canary is empty after its drain, so the autoscaler would remove it first.
+  const hasCanaries = (record?.progress?.canaries.length ?? 0) > 0;
+  return hasCanaries && starts().soaking.includes(member.name);
+}
 
 /**
- * Takes our marks off a node that has left the pool. The ready mark goes first, so that no agent
- * begins meanwhile.
+ * Releases a node in any phase, for example because it has left the pool. The caller must make sure
+ * that the node may take pods again.
  */
 export function giveBack(
   rollout: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
@@ -81,13 +103,13 @@ export function giveBack(
   why: string,
 ): Decision | undefined {
   const marks = readMarks(node);
+
+  // The ready mark is removed first, so that no agent starts on a node that is being uncordoned.
+  // The next plan removes the rest.
   const effects: readonly Effect[] = marks.ready
     ? ['close gate']
     : ['clear marks', 'uncordon', 'release autoscaler', 'remember update'];
-  return decide(
-    'release',
-    `Node/${nameOf(node)}`,
-    why,
-    markNode(rollout, { node, marks }, effects),
-  );
+
+  const writes = markNode(rollout, { node, marks }, effects);
+  return decide('release', `Node/${nameOf(node)}`, why, writes);
 }

@@ -1,252 +1,307 @@
-import { marks } from '@gardener-inplace/api';
-import { isControlPlaneNode, isMoment } from '@gardener-inplace/api/helpers';
-import { transitionFor } from '@gardener-inplace/node-state';
+// Takes a selected node through its update: drain it, set the ready mark that lets its agent start,
+// wait for the agent, and handle the result. Before that, select.ts claims and cordons the node.
+// Afterwards, release.ts returns it to service.
+//
+// Each plan takes one step. The next plan reads from the node's phase where to continue.
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import type { Claim, Effect } from '@gardener-inplace/node-state';
 import {
+  type ExtraEffect,
   hasRetryRequest,
-  isAgentUpdatingHost,
   hasAttemptEndedSinceClaim,
 } from '@gardener-inplace/node-state/internal';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { claimTime } from '../../node/history.js';
-import { cancelsDrain } from '../../node/hold.js';
-import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
-import { minute, parseTimeout } from '../../objects/time.js';
-import { awaitedTrial, whyCanceled, whyUnwanted } from './cancel-drain.js';
-import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
+import { decide, decideEach, type Decision } from '../../objects/write.js';
+import { parseTimeout } from '../../objects/time.js';
+import { quorumBlocker } from '../gates/control-plane.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
-import { planDrainStep } from './drain.js';
-import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } from './driver.js';
+import { awaitedTrial } from './cancel-drain.js';
+import { type Drain, planDrainStep } from './drain.js';
+import {
+  isDrainedElsewhere,
+  markNode,
+  milestoneWrites,
+  requireTransition,
+  transition,
+  type UpdateContext,
+} from './driver.js';
+import { findCancelReason } from './give-back.js';
+import { answerRebootRequest, controlPlaneNodeNames, isWaitingToReboot } from './reboot.js';
 
-/** Takes every node that holds a slot one step further: drain, ready mark, deadline, result. */
-export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (member) => {
-    if (member.isGoing) return undefined;
-    if (member.phase === 'Draining') {
-      return whyStopped(rollout, member) === undefined ? drain(rollout, member) : undefined;
-    }
-    if (member.phase === 'Updating' && rebootRequest(member) !== undefined) {
-      return answerReboot(rollout, member);
-    }
-    if (member.phase === 'Ready' || member.phase === 'Updating') {
-      return watchDeadline(rollout, member);
-    }
-    if (member.phase === 'Failed') {
-      return acceptFailure(rollout, member) ?? answerReboot(rollout, member);
-    }
-    return member.phase === 'Succeeded' ? acceptSuccess(rollout, member) : undefined;
-  });
+export { planCanceledDrains, planCancellationsByHold } from './give-back.js';
 
-const whyStopped = (rollout: UpdateContext, member: RolloutNode): string | undefined =>
-  member.marks.claim === undefined || isDrainedElsewhere(rollout, member)
-    ? undefined
-    : whyCanceled(rollout, member);
+/** Plans the next step for each node that has a slot. */
+export function planUpdates(rollout: UpdateContext): readonly Decision[] {
+  return decideEach(rollout.nodes, (member) => planNextStep(rollout, member));
+}
 
-const cancelTransition = () => transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
+/** Picks the step by the node's phase. A step returns undefined if it has nothing to write now. */
+function planNextStep(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  // The node is being deleted, which would cut its update short.
+  if (member.isGoing) return undefined;
 
-function cancelDrain(
+  switch (member.phase) {
+    case 'Idle':
+    case 'Candidate':
+    case 'Selected':
+      return undefined;
+
+    case 'Draining':
+      return continueDrain(rollout, member);
+
+    case 'Ready':
+      if (hasTargetConfiguration(rollout, member)) return succeedWithoutAgent(rollout, member);
+      return waitForAgent(rollout, member);
+
+    case 'Updating':
+      if (isWaitingToReboot(member)) return answerRebootRequest(rollout, member);
+      return waitForAgent(rollout, member);
+
+    case 'Succeeded':
+      return handleSuccess(rollout, member);
+
+    case 'Failed':
+      // If the node has failed by its timeout, its agent may still be running and ask to reboot.
+      return handleFailure(rollout, member) ?? answerRebootRequest(rollout, member);
+  }
+}
+
+// Step 1: drain the node
+
+/** Brings the claim up to date, evicts the node's pods, and then sets the ready mark. */
+function continueDrain(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  // Without a claim, Gardener has begun this drain, and we have not taken it over.
+  const { claim } = member.marks;
+  if (claim === undefined) return undefined;
+
+  // `planCanceledDrains` gives the node back.
+  if (findCancelReason(rollout, member) !== undefined) return undefined;
+
+  const hasTargetChanged = isOutdatedClaim(member);
+  if (hasTargetChanged) {
+    // If the pool has returned to the node's version, `planCandidates` cancels the drain.
+    return member.isUpdated ? undefined : claimForCurrentTarget(rollout, member);
+  }
+  if (hasAttemptEndedSinceClaim(member.marks)) return renewClaim(rollout, member, claim);
+
+  if (isDrainedElsewhere(rollout, member)) return undefined;
+  if (hasTargetConfiguration(rollout, member)) return succeedWithoutAgent(rollout, member);
+
+  // Evicted pods could come back to a node without a cordon. `planRepairs` restores the cordon.
+  if (!member.marks.cordoned) return undefined;
+
+  const drain = planDrainStep(rollout, member);
+  if (drain === undefined) return undefined;
+  if (drain.loadBalancers !== undefined) return leaveLoadBalancers(member, drain);
+  if (!drain.plan.isDrained) return evictPods(rollout, member, drain);
+
+  if (!mayStartUpdate(rollout, member)) return undefined;
+  return markReady(rollout, member, claim);
+}
+
+function leaveLoadBalancers({ name }: RolloutNode, drain: Drain): Decision | undefined {
+  const why = 'the node leaves its load balancers before its pods go';
+  return decide('drain', `Node/${name}`, why, drain.before);
+}
+
+function evictPods(
+  { now }: UpdateContext,
+  { name }: RolloutNode,
+  drain: Drain,
+): Decision | undefined {
+  const { why, writes } = drainWrites(drain.plan, now);
+  return decide('drain', `Node/${name}`, why, [...drain.before, ...writes, ...drain.after]);
+}
+
+// Step 2: let the agent start
+
+/** Whether a drained node may get its ready mark now. If not, it stays cordoned and waits. */
+function mayStartUpdate(rollout: UpdateContext, member: RolloutNode): boolean {
+  // The pool's template has changed, and the driver cannot name the new target yet. The node would
+  // be updated to the old one.
+  if (member.target === undefined) return false;
+
+  // etcd cannot spare this control plane node now.
+  if (quorumBlocker(rollout, member) !== undefined) return false;
+
+  // The new version may be bad. A trial of it has no stored outcome yet, or a workload has just
+  // begun to fail on an updated node.
+  return awaitedTrial(rollout, member) === undefined;
+}
+
+/** Sets the ready mark, after a check against the API server that the node is still empty. */
+function markReady(
   rollout: UpdateContext,
   member: RolloutNode,
-  cause: string,
+  claim: Claim,
 ): Decision | undefined {
-  const effects = cancelTransition().then.filter((effect) => effect !== 'remember refusal');
-  return decide(
-    'give-up',
-    `Node/${member.name}`,
-    `${cause}; the node is uncordoned without an update`,
-    markNode(rollout, member, effects),
-  );
+  const { why, then } = requireTransition('Draining', 'drained');
+  const isControlPlane = isControlPlaneNode(member.node);
+
+  // Another control plane node may fail during the update, so the agent must ask before it reboots.
+  const effects: (Effect | ExtraEffect)[] = [...then];
+  const hasPeers = isControlPlane && controlPlaneNodeNames(rollout).length > 1;
+  if (hasPeers) effects.push('ask before reboot');
+
+  const decision = decide('mark-ready', `Node/${member.name}`, why, [
+    ...checkDrained(member.name, claim.since, rollout.policy.drainPodSelector),
+    ...milestoneWrites(rollout, member, 'drained'),
+    ...markNode(rollout, member, effects),
+  ]);
+  if (decision === undefined || !isControlPlane) return decision;
+
+  // A cache may still show a failed peer as healthy. `reliesOn` makes the caller read these nodes
+  // from the API server.
+  return { ...decision, reliesOn: controlPlaneNodeNames(rollout) };
+}
+
+/** Whether the node already runs the configuration that its agent would apply. */
+function hasTargetConfiguration({ driver }: UpdateContext, member: RolloutNode): boolean {
+  return driver.appliedConfiguration?.(member) === 'wanted';
 }
 
 /**
- * The only step in a pool whose policy or record cannot be read: a user must still be able to
- * cancel a drain and get the node back.
+ * Reports the success in place of the agent. An agent never reports a configuration that it has
+ * applied before, so the node would otherwise wait until its timeout.
  */
-export const planCancellationsByHold = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (member) => {
-    const isOurDrain =
-      member.phase === 'Draining' && member.marks.claim !== undefined && !member.isGoing;
-    const cause =
-      isOurDrain && cancelsDrain(member.node, rollout.now)
-        ? whyUnwanted(rollout, member)
-        : undefined;
-    return cause === undefined ? undefined : cancelDrain(rollout, member, cause);
-  });
+function succeedWithoutAgent(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  return transition(rollout, member, ['acknowledge', 'already-updated']);
+}
+
+// Step 3: wait for the agent
+
+/** Waits for the agent's result, and fails the update if none comes within `updateTimeout`. */
+function waitForAgent(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  // The timeout counts from the ready mark. If that time is missing, `planRepairs` writes it.
+  const readySince = readyMarkSince(member.marks);
+  if (readySince === undefined) return undefined;
+
+  const elapsedMilliseconds = Date.parse(rollout.now) - Date.parse(readySince);
+  const timeoutMilliseconds = parseTimeout(
+    member.settings.updateTimeout,
+    rollout.policy.updateTimeoutMilliseconds,
+  );
+  const hasTimedOut = elapsedMilliseconds > timeoutMilliseconds;
+  if (hasTimedOut && !isWaitingForConfiguration(rollout, member)) {
+    return failOverdueUpdate(rollout, member);
+  }
+
+  return rollout.driver.whileUpdating?.(member);
+}
 
 /**
- * Gives back the nodes whose pods do not leave, or whose drain is canceled: a cordon for nothing
- * only costs capacity.
+ * Whether the agent has nothing to apply yet, because the pool's configuration may still be that of
+ * the former target. Such a wait is not a failure of the node.
  */
-export const planCanceledDrains = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (member) => {
-    if (member.phase !== 'Draining' || member.isGoing || isDrainedElsewhere(rollout, member)) {
-      return undefined;
-    }
-    const cause = whyStopped(rollout, member);
-    if (cause !== undefined) return cancelDrain(rollout, member, cause);
-    const { plan, canceledDrain } = planDrainStep(rollout, member) ?? {};
-    if (canceledDrain === undefined) return undefined;
-    const { why, then } = cancelTransition();
-    // A user's selection stays, so that the node gets its next turn like any other.
-    const effects = then.filter(
-      (effect) => effect !== 'remove selected' || !hasManualSelection(member),
-    );
-    return decide(
-      'give-up',
-      `Node/${member.name}`,
-      `${plan?.givenUp}; ${why}`,
-      markNode(rollout, member, effects, canceledDrain),
-    );
-  });
-
-export const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): boolean =>
-  claim !== undefined && target !== undefined && claim.target !== target;
-
-function drain(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const { name, marks: nodeMarks } = member;
-  const { claim } = nodeMarks;
-  if (claim === undefined) return undefined;
-  // If the pool has returned to the node's version, `planCandidates` cancels the drain.
-  if (isOutdatedClaim(member)) return member.isUpdated ? undefined : retarget(rollout, member);
-  if (hasAttemptEndedSinceClaim(nodeMarks)) {
-    return transition(rollout, member, ['select', 'run-over'], {
-      claim: { target: claim.target, since: claimTime(nodeMarks, rollout.now) },
-    });
-  }
-  if (isDrainedElsewhere(rollout, member)) return undefined;
-  if (rollout.driver.appliedConfiguration?.(member) === 'wanted') {
-    return finishAtOnce(rollout, member);
-  }
-  if (!nodeMarks.cordoned) return undefined;
-  const { plan, before, after, loadBalancers } = planDrainStep(rollout, member)!;
-  if (loadBalancers !== undefined) {
-    return decide(
-      'drain',
-      `Node/${name}`,
-      'the node leaves its load balancers before its pods go',
-      before,
-    );
-  }
-  if (!plan.isDrained) {
-    const { why, writes } = drainWrites(plan, rollout.now);
-    return decide('drain', `Node/${name}`, why, [...before, ...writes, ...after]);
-  }
-  // The template has changed, and the claim can follow only once the driver is ready for the new
-  // one.
-  if (member.target === undefined) return undefined;
-  if ((quorumBlocker(rollout, member) ?? awaitedTrial(rollout, member)) !== undefined) {
-    return undefined;
-  }
-  const hasPeers = isControlPlaneNode(member.node) && rollout.controlPlane()!.size > 1;
-  const row = transitionFor('Draining', 'drained', 'orchestrator')!;
-  const decision = decide('mark-ready', `Node/${name}`, row.why, [
-    ...checkDrained(name, claim.since, rollout.policy.drainPodSelector),
-    ...mirror(rollout, member, 'drained'),
-    ...markNode(rollout, member, hasPeers ? [...row.then, 'ask before reboot'] : row.then),
-  ])!;
-  return isControlPlaneNode(member.node)
-    ? { ...decision, reliesOn: [...rollout.controlPlane()!.keys()] }
-    : decision;
+function isWaitingForConfiguration({ driver }: UpdateContext, member: RolloutNode): boolean {
+  return member.phase === 'Ready' && driver.appliedConfiguration?.(member) === 'stale';
 }
 
-/** The wait may be long and is not the update's fault, so its timeout starts again afterwards. */
-function answerReboot(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const request = rebootRequest(member);
-  const { now } = rollout;
-  const answer = (why: string, notes: Record<string, string>) =>
-    decide('configure', `Node/${member.name}`, why, [annotateNode(member.node, notes)])!;
-  if (request === undefined || !isAgentUpdatingHost(member)) return undefined;
-  if (!isMoment(request) || Date.parse(request) > Date.parse(now) + minute) {
-    return answer('its agent asks to reboot', { [marks.reboot]: `seen ${now}` });
+function failOverdueUpdate(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const { why, then } = requireTransition(member.phase, 'deadline-passed');
+
+  // If the driver can record the failure on its own objects, the Node's marks stay as they are, so
+  // that the agent can still finish.
+  const driverWrites = milestoneWrites(rollout, member, 'overdue');
+  const writes = driverWrites.length > 0 ? driverWrites : markNode(rollout, member, then);
+  return decide('fail-overdue', `Node/${member.name}`, why, writes);
+}
+
+// Step 4: handle the result
+
+/** Acknowledges a success, unless the driver finds that the node has not reached its target. */
+function handleSuccess(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  switch (rollout.driver.judgeSuccess(member).is) {
+    case 'confirmed':
+      return acknowledgeResult(rollout, member, 'succeeded');
+
+    case 'unconfirmed':
+      // A node that we have claimed keeps its ready mark until its success is confirmed. Without a
+      // claim, the success is acknowledged at once, but the release still waits for confirmation.
+      if (member.marks.claim !== undefined) return undefined;
+      return acknowledgeResult(rollout, member, 'succeeded');
+
+    case 'outdated':
+      return claimForCurrentTarget(rollout, member);
+
+    case 'for another target':
+      return rejectSuccess(rollout, member);
   }
-  if (rebootBlocker(rollout, member) !== undefined) return undefined;
-  const notes = {
-    [marks.reboot]: 'agreed',
-    ...(member.marks.readySince && { [marks.readySince]: now }),
-  };
-  return {
-    ...answer('the other control plane nodes are alive, so it may reboot', notes),
-    reliesOn: [...(rollout.controlPlane()?.keys() ?? [])],
-  };
 }
 
-/** An agent never reports a configuration that it has applied before. */
-const finishAtOnce = (rollout: UpdateContext, member: RolloutNode): Decision | undefined =>
-  transition(rollout, member, ['acknowledge', 'already-updated']);
+/**
+ * Discards a success for the wrong target, and drains the node again. The next attempt may reach
+ * the right target. After too many rejections the update fails instead, so that a user notices.
+ */
+function rejectSuccess(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const { attempt, claim, rejectedResults } = member.marks;
+  const isLimitReached = rejectedResults >= rollout.policy.maximumRejectedResults;
+  if (!isLimitReached) return transition(rollout, member, ['repair', 'result-rejected']);
 
-function watchDeadline(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const { policy, driver, now } = rollout;
-  const { name, marks: nodeMarks, phase, settings } = member;
-  const applied = phase === 'Ready' ? driver.appliedConfiguration?.(member) : undefined;
-  if (applied === 'wanted') return finishAtOnce(rollout, member);
-  const since = readyMarkSince(nodeMarks);
-  if (since === undefined) return undefined;
-  const isOver =
-    Date.parse(now) - Date.parse(since) >
-    parseTimeout(settings.updateTimeout, policy.updateTimeoutMilliseconds);
-  if (!isOver || applied === 'stale') return driver.whileUpdating?.(member);
-  const row = transitionFor(phase, 'deadline-passed', 'orchestrator')!;
-  const recorded = mirror(rollout, member, 'overdue');
-  return decide(
-    'fail-overdue',
-    `Node/${name}`,
-    row.why,
-    recorded.length > 0 ? recorded : markNode(rollout, member, row.then),
-  );
+  const reportedTarget = attempt?.target ?? 'no target';
+  const claimedTarget = claim?.target ?? 'no target';
+  const message = `The agent keeps reporting success for ${reportedTarget} instead of ${claimedTarget}`;
+  return transition(rollout, member, ['repair', 'rejected-too-often'], { message });
 }
 
-function acceptFailure(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  if (!hasManualSelection(member) && isOutdatedClaim(member)) return retarget(rollout, member);
-  const retry =
-    hasRetryRequest(member.node) && member.marks.claim !== undefined
-      ? retarget(rollout, member)
-      : undefined;
-  if (retry !== undefined) return { ...retry, why: 'a user asked for a retry' };
+/** Retries a failed update for a new target or on a user's request. Otherwise it stays failed. */
+function handleFailure(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  // A new target may fix the failure. In a manual pool, the retry is left to the user.
+  if (!hasManualSelection(member) && isOutdatedClaim(member)) {
+    return claimForCurrentTarget(rollout, member);
+  }
+
+  if (hasRetryRequest(member.node) && member.marks.claim !== undefined) {
+    const retry = claimForCurrentTarget(rollout, member);
+    if (retry !== undefined) return { ...retry, why: 'a user asked for a retry' };
+  }
+
   // The ready mark of an overdue node stays, so that a late success still counts.
-  return member.isOverdue ? undefined : acknowledge(rollout, member, 'failed');
+  if (member.isOverdue) return undefined;
+  return acknowledgeResult(rollout, member, 'failed');
 }
 
-function acceptSuccess(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const success = rollout.driver.judgeSuccess(member);
-  if (success.is === 'for another target') return reject(rollout, member);
-  if (success.is === 'outdated') return retarget(rollout, member);
-  return success.is === 'unconfirmed' && member.marks.claim !== undefined
-    ? undefined
-    : acknowledge(rollout, member, 'succeeded');
-}
-
-function acknowledge(
+/** Lets the driver record the result, and removes the ready mark so that no new attempt starts. */
+function acknowledgeResult(
   rollout: UpdateContext,
   member: RolloutNode,
   result: 'failed' | 'succeeded',
 ): Decision | undefined {
-  const row = transitionFor(member.phase, 'acknowledged', 'orchestrator')!;
-  const writes = [
-    ...mirror(rollout, member, result),
-    ...(member.marks.ready ? markNode(rollout, member, row.then) : []),
-  ];
-  return decide('acknowledge', `Node/${member.name}`, row.why, writes);
+  const { why, then } = requireTransition(member.phase, 'acknowledged');
+
+  const writes = [...milestoneWrites(rollout, member, result)];
+  if (member.marks.ready) writes.push(...markNode(rollout, member, then));
+  return decide('acknowledge', `Node/${member.name}`, why, writes);
+}
+
+// Back to step 1: a new claim starts the drain again, and the node keeps its slot
+
+/** Whether the pool's target has changed since the node was claimed. */
+export function isOutdatedClaim({ marks: { claim }, target }: RolloutNode): boolean {
+  if (claim === undefined || target === undefined) return false;
+  return claim.target !== target;
+}
+
+/** Claims the node for the pool's current target, as soon as the driver can name that target. */
+function claimForCurrentTarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const { target } = member;
+  if (target === undefined) return undefined;
+
+  const claim = { target, since: claimTime(member.marks, rollout.now) };
+  return transition(rollout, member, ['select', 'retargeted'], { claim });
 }
 
 /**
- * Another run may reach the right target, but after a few the node fails, so that a user notices.
+ * Claims the node again for the same target, after the result of its attempt was removed. A claim
+ * allows only one attempt, so a ready mark for the old claim would count as stale.
  */
-function reject(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const { attempt, claim, rejectedResults } = member.marks;
-  const event =
-    rejectedResults >= rollout.policy.maximumRejectedResults
-      ? 'rejected-too-often'
-      : 'result-rejected';
-  const message = `The agent keeps reporting success for ${attempt?.target ?? 'no target'} instead of ${claim?.target ?? 'no target'}`;
-  return transition(rollout, member, ['repair', event], { message });
-}
-
-/** Claims the node for the wanted target, and drains it again. */
-function retarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const { target, marks: nodeMarks } = member;
-  return target === undefined
-    ? undefined
-    : transition(rollout, member, ['select', 'retargeted'], {
-        claim: { target, since: claimTime(nodeMarks, rollout.now) },
-      });
+function renewClaim(
+  rollout: UpdateContext,
+  member: RolloutNode,
+  { target }: Claim,
+): Decision | undefined {
+  const claim = { target, since: claimTime(member.marks, rollout.now) };
+  return transition(rollout, member, ['select', 'run-over'], { claim });
 }

@@ -1,0 +1,79 @@
+// Answers the agent of a control plane node that asks for permission to reboot. Another control
+// plane node may have failed since the update began, and etcd could then lose its quorum.
+//
+// Both sides write the annotation `marks.reboot`. Its values are, in order:
+//   ask        We write this with the ready mark.
+//   asked      The agent writes this before it reboots, and waits.
+//   seen TIME  We have seen the request. The other control plane nodes must be alive after TIME.
+//   agreed     They are alive, so the agent may reboot.
+import { marks } from '@gardener-inplace/api';
+import { isMoment } from '@gardener-inplace/api/helpers';
+import { isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
+import { minute } from '../../objects/time.js';
+import { annotateNode, type Decision } from '../../objects/write.js';
+import { rebootBlocker, rebootRequest } from '../gates/control-plane.js';
+import type { RolloutNode } from '../node.js';
+import type { RolloutContext } from '../types.js';
+
+/** How far the time in `seen TIME` may be ahead of our clock before we replace it. */
+const clockSkewMilliseconds = minute;
+
+/** Writes our next answer to the node's agent. Returns undefined if no answer is due now. */
+export function answerRebootRequest(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): Decision | undefined {
+  const request = rebootRequest(member);
+  if (request === undefined || !isAgentUpdatingHost(member)) return undefined;
+
+  if (!hasUsableTime(request, rollout.now)) return confirmRequest(rollout, member);
+  if (rebootBlocker(rollout, member) !== undefined) return undefined;
+  return permitReboot(rollout, member);
+}
+
+/** Whether the node's agent has asked to reboot, and has no permission yet. */
+export function isWaitingToReboot(member: RolloutNode): boolean {
+  return rebootRequest(member) !== undefined;
+}
+
+/** Lists the cluster's control plane nodes. The list is empty if none of them is in this pool. */
+export function controlPlaneNodeNames(rollout: RolloutContext): readonly string[] {
+  return [...(rollout.controlPlane()?.keys() ?? [])];
+}
+
+/**
+ * Whether the request has the time at which we saw it. A time far in the future does not count,
+ * because the reboot would have to wait for heartbeats from after that time.
+ *
+ * @param request `asked`, or the TIME of `seen TIME`
+ */
+function hasUsableTime(request: string, now: string): boolean {
+  if (!isMoment(request)) return false;
+
+  const isInFuture = Date.parse(request) > Date.parse(now) + clockSkewMilliseconds;
+  return !isInFuture;
+}
+
+function confirmRequest({ now }: RolloutContext, member: RolloutNode): Decision {
+  return {
+    kind: 'configure',
+    subject: `Node/${member.name}`,
+    why: 'its agent asks to reboot',
+    writes: [annotateNode(member.node, { [marks.reboot]: `seen ${now}` })],
+  };
+}
+
+function permitReboot(rollout: RolloutContext, member: RolloutNode): Decision {
+  const annotations: Record<string, string> = { [marks.reboot]: 'agreed' };
+
+  // The wait may have been long and is not the update's fault, so `updateTimeout` starts again.
+  if (member.marks.readySince) annotations[marks.readySince] = rollout.now;
+
+  return {
+    kind: 'configure',
+    subject: `Node/${member.name}`,
+    why: 'the other control plane nodes are alive, so it may reboot',
+    writes: [annotateNode(member.node, annotations)],
+    reliesOn: controlPlaneNodeNames(rollout),
+  };
+}
