@@ -76,7 +76,7 @@ function continueDrain(rollout: UpdateContext, member: RolloutNode): Decision | 
   const { claim } = member.marks;
   if (claim === undefined) return undefined;
 
-  // `planCanceledDrains` gives the node back.
+  // A canceled drain goes no further. `planCanceledDrains` gives the node back.
   if (findCancelReason(rollout, member) !== undefined) return undefined;
 
   const hasTargetChanged = isOutdatedClaim(member);
