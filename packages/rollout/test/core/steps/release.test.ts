@@ -131,6 +131,11 @@ describe('a release', () => {
   it.each<Partial<Situation> & { rule: string; isProtected: boolean }>([
     { rule: 'ends the protection from the autoscaler', isProtected: false },
     { rule: 'keeps it for a soaking canary', rollout: canary(['a']), isProtected: true },
+    {
+      rule: 'ends it if the record names no canary',
+      rollout: { ...canary(['a']), record: recordWith({}) },
+      isProtected: false,
+    },
     { rule: 'ends it for a canary whose soak is over', rollout: canary([]), isProtected: false },
     {
       rule: 'keeps it if the driver wants that',

@@ -86,6 +86,7 @@ export function outcomeOf([decision]: readonly (Decision | undefined)[]) {
     why,
     reliesOn,
     verbs: writes.map(({ verb }) => verb),
+    resourceVersion: metadata?.resourceVersion,
     labels: metadata?.labels,
     annotations: metadata?.annotations,
     spec,

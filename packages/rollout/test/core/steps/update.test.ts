@@ -185,7 +185,7 @@ describe('a drain with a loadBalancerDelay of two minutes', () => {
     annotations: { [marks.excludedByUs]: 'true' },
   });
   const endingAt = (time: string) => ({ [marks.drainNotBefore]: `2026-12-01T${time}Z` });
-  const waitsAnew = { kind: 'drain', annotations: endingAt('12:32:00') };
+  const waitsAnew = { kind: 'drain', resourceVersion: '1', annotations: endingAt('12:32:00') };
   const goesOn = { kind: 'mark-ready' };
 
   it.each<Row>([
