@@ -10,7 +10,7 @@ import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import { countWhere, isTerminating, memoized, podName } from '../objects/helpers.js';
 import { type RefusalCause, refusalHelp } from './budget-help.js';
 import { createLabelMatcher } from './matcher.js';
-import { staysBecause } from './pods.js';
+import { hasFinished, staysBecause } from './pods.js';
 
 // Why an eviction is refused
 
@@ -333,12 +333,12 @@ function computeDesiredHealthy(
 }
 
 /** Whether the pod counts as one of a budget's replicas: it is not terminating or finished. */
-export function isExpected(pod: Pod): boolean {
-  const hasFinished = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
-  return !isTerminating(pod) && !hasFinished;
-}
+export const isExpected = (pod: Pod): boolean => !isTerminating(pod) && !hasFinished(pod);
 
-/** Whether the pod counts toward a budget's `currentHealthy`. A pod without a status does. */
+/**
+ * Whether the pod counts toward a budget's `currentHealthy`. Unlike the disruption controller, this
+ * function also counts a pod that has no status or no `Ready` condition.
+ */
 export function isHealthyForBudget(pod: Pod): boolean {
   const phase = pod.status?.phase ?? 'Running';
   if (isTerminating(pod) || phase !== 'Running') return false;

@@ -27,8 +27,9 @@ export interface DeadlockFacts {
   /** Returns when the node's drain began, or undefined if it has not begun. */
   readonly drainSince?: ((node: string) => string | undefined) | undefined;
   /**
-   * Whether the node's drain ends by deleting pods, because of a configured limit or because the
-   * node is broken.
+   * Whether the node's drain has a limit at which it deletes pods, even if their budget is used up.
+   * That limit is a configured timeout or number of attempts without `onDrainTimeout`, or it comes
+   * from the node being broken. `onDrainTimeout: force` does not count.
    */
   readonly hasLimit?: (node: string) => boolean;
 }
@@ -94,9 +95,9 @@ export function assessReplacement(context: DeadlockContext, pod: Pod): Replaceme
   if (context.podCount === 1) return ordinaryOutlook;
 
   // Losing another node during the drain must not count as a deadlock. Otherwise an ordinary budget
-  // would fall under `drainDespiteImpossibleBudgets`, and its pods would be deleted. A drain that
-  // ends by deletion is the opposite case: there a deadlock saves pods that have local volumes.
-  if (isUnderWay && !endsByDeletion(context)) return ordinaryOutlook;
+  // would fall under `drainDespiteImpossibleBudgets`, and its pods would be deleted. A drain with a
+  // limit keeps looking, because only a deadlock saves pods with local volumes from that limit.
+  if (isUnderWay && !hasDeletionLimit(context)) return ordinaryOutlook;
 
   const isDeadlocked =
     isStranded(context, pod) && countStrandedPods(context) > context.maxDisruptions;
@@ -226,8 +227,8 @@ const countStrandedPods = (context: DeadlockContext): number =>
   countWhere(context.replicas, (replica) => isStranded(context, replica));
 
 /**
- * Whether the pod's replacement cannot run until the drained node is back. For a drain that ends by
- * deletion, only a local volume counts, because a lack of nodes does not keep it from ending.
+ * Whether the pod's replacement cannot run until the drained node is back. If the drain has a
+ * limit, only a local volume counts, so the limit still deletes pods that merely lack another node.
  */
 function isStranded(
   context: DeadlockContext,
@@ -235,7 +236,7 @@ function isStranded(
   unavailableNodes?: ReadonlySet<string>,
 ): boolean {
   if (hasTiedVolume(context, pod)) return true;
-  if (endsByDeletion(context)) return false;
+  if (hasDeletionLimit(context)) return false;
   return !mayFindHost(context, pod, unavailableNodes);
 }
 
@@ -260,9 +261,11 @@ function hasTiedVolume(context: DeadlockContext, pod: Pod): boolean {
   return volumeClaimsOf(pod).some((claim) => context.index.claimsTiedTo(node).has(claim));
 }
 
-const endsByDeletion = ({ index, nodeName }: DeadlockContext): boolean =>
+const hasDeletionLimit = ({ index, nodeName }: DeadlockContext): boolean =>
   index.facts.hasLimit?.(nodeName) === true;
 
-/** Returns the drained node, or an empty object if it is not among `facts.nodes`. */
+/** Replaces a node that is not among `facts.nodes`. `claimsTiedTo` caches by object identity. */
+const unlistedNode: Node = {};
+
 const nodeOf = ({ index, nodeName }: DeadlockContext): Node =>
-  index.nodesByName.get(nodeName) ?? {};
+  index.nodesByName.get(nodeName) ?? unlistedNode;

@@ -79,7 +79,7 @@ function addRequirement(constraint: LabelConstraint, { operator, values = [] }: 
       constraint.allowedValues = new Set();
       break;
     default:
-      // An unknown operator selects nothing: the label is required, but may have no value.
+      // An unknown operator selects nothing: the label is required, but no value is allowed.
       constraint.isRequired = true;
       constraint.allowedValues = new Set();
   }

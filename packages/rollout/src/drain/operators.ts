@@ -1,5 +1,5 @@
-// Recognizes the operators whose PodDisruptionBudgets need special treatment. Apart from
-// `kueue.ts`, no other part of a drain knows an operator by name.
+// Recognizes the operators whose PodDisruptionBudgets need special treatment. No other rule
+// about budgets knows an operator by name.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 
 /**

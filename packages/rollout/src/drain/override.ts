@@ -79,7 +79,8 @@ function findSparedBudget(
   // evictions until the node's own drain uses it up, so the time at which it blocked means nothing.
   if (!isPermanentBlocker(blocker)) return undefined;
 
-  // A switchover can make the budget of a primary look new, but waiting never helps against it.
+  // The budget of a CloudNativePG primary never allows an eviction, however recently it began to
+  // block.
   if (isCloudNativePgPod(pod)) return undefined;
 
   return budgets.find((budget) => blockingSince(budget) > rolloutStart);

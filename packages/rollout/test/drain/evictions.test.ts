@@ -243,7 +243,7 @@ describe('a deadlock', () => {
       expected: true,
     },
     {
-      rule: 'does not exist for lack of nodes if the drain ends by deletion',
+      rule: 'does not exist for lack of nodes if the drain has a limit',
       facts: { hasLimit: () => true },
       expected: false,
     },
@@ -253,7 +253,7 @@ describe('a deadlock', () => {
       expected: false,
     },
     {
-      rule: 'arises then for local disks, if the drain ends by deletion',
+      rule: 'arises then for local disks, if the drain has a limit',
       facts: {
         ...running,
         nodes: [drainedNode()],
