@@ -110,7 +110,10 @@ function findNodeProblems(node: Node): readonly NodeProblem[] {
 
 /** The limits of one drain. */
 export interface DrainLimits {
-  /** The time for one attempt to drain the node: the drain timeout, or a minute under force. */
+  /**
+   * The time for one attempt to drain the node. It is the drain timeout, or one minute if the drain
+   * is forced by a user's request or by its timeout.
+   */
   readonly attemptMilliseconds: number;
   /** Number of eviction attempts before a pod is deleted. */
   readonly evictions: number;
@@ -158,7 +161,7 @@ interface MachineDrainSettings {
 
 /**
  * Whether a user has set a timeout or a number of eviction attempts after which pods are deleted.
- * These settings mean that only as long as `onDrainTimeout` is not set.
+ * If `onDrainTimeout` is set, it decides about deletions instead, and the result is false.
  */
 export function hasDrainLimit(
   policy: ResolvedPolicy,
@@ -171,8 +174,8 @@ export function hasDrainLimit(
 }
 
 /**
- * Computes the longest grace period that a drain respects, in milliseconds. That is the timeout if
- * the drain deletes pods at its timeout, and `Infinity` otherwise.
+ * Computes the longest grace period that a drain respects, in milliseconds. That is the timeout
+ * under `onDrainTimeout: force` or a configured limit, and `Infinity` otherwise.
  */
 export function longestGrace(policy: ResolvedPolicy, machine: MachineDrainSettings = {}): number {
   const deletesPods = policy.onDrainTimeout === 'force' || hasDrainLimit(policy, machine);

@@ -183,8 +183,9 @@ function formatJobTitle(job: JobId, pods: readonly Pod[]): string {
 }
 
 /**
- * Finds the controller that represents a whole pod group or training job. Users know such a job by
- * that controller, as `MPIJob mpi` for example. Any other job already has the kind that they know.
+ * Finds the controller that represents a whole pod group or training job, because users know such a
+ * job by its controller, such as `MPIJob mpi`. Undefined for other jobs, whose kind is already that
+ * of a Kubernetes object.
  */
 function findControllerOfGroup({ kind, name }: JobId, pods: readonly Pod[]): JobId | undefined {
   const controllers = pods.map(controllerOf);

@@ -79,12 +79,12 @@ export interface DrainPlan {
   /** Why pods are deleted instead of evicted. Undefined if the drain is not forced. */
   readonly force: ForceReason | undefined;
   readonly limits: DrainLimits;
-  /** Pods to evict now. */
+  /** Pods to evict now. Pods that `maximumParallel` holds back are in none of the lists. */
   readonly evict: readonly Pod[];
   /**
    * Pods to delete with their own grace period, so that it ends before the drain times out. If the
    * caller ignores this list, they appear in `evict` or `remove` at the latest one grace period
-   * after the timeout. For a critical pod, the timeout counts twice.
+   * after the timeout. For a critical pod, that is one grace period after twice the timeout.
    */
   readonly end: readonly Pod[];
   /**
@@ -203,7 +203,7 @@ function mustLeaveFirst(pod: Pod, { held }: DrainInput): boolean {
   if (heldPod?.isAskedFirst !== true || whyLeaving(pod) !== undefined) return false;
 
   // A critical pod is evicted out of turn only if it is protected, because a refusal can then
-  // cancel the drain. That does no harm: its budget allows no eviction, so the pod stays anyway.
+  // cancel the drain. The early eviction does no harm: the pod's budget refuses it anyway.
   return heldPod.isGuarded || !isCritical(pod);
 }
 
@@ -296,7 +296,8 @@ function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
 
 /**
  * Whether the drain is forced without regard to protected pods, grace periods or the turn of
- * critical pods. Only a drain that has timed out respects those, and it needs its `time` for that.
+ * critical pods. That holds for every reason except `deadline`, and also for `deadline` if the
+ * caller has not given the drain's `time`.
  */
 function removesAllPodsAtOnce({ force, timeout }: ObservedDrain): boolean {
   if (force === 'deadline') return timeout === undefined;
@@ -391,7 +392,8 @@ function areAttemptsUsedUp(lastEviction: EvictionAnswer, drain: ObservedDrain): 
   // of attempts that fit into this drain.
   const attempts = Math.min(lastEviction.attempts ?? 0, countEvictionIntervals(drain));
 
-  // Throttling and errors are not refusals, so they never lead to a deletion before the timeout.
+  // Only an eviction that was blocked, or accepted without effect, can be the last attempt. Other
+  // responses, such as throttling and server errors, leave the deletion to the timeout.
   const wasDecided = lastEviction.outcome === 'blocked' || lastEviction.outcome === 'accepted';
   return wasDecided && attempts >= drain.limits.evictions;
 }

@@ -10,7 +10,7 @@ export const mirrorAnnotation = 'kubernetes.io/config.mirror';
 export const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 /**
- * The tolerance for comparing one of our timestamps with one of the API server. It allows for clock
+ * The tolerance for comparing our timestamps with those of the API server. It allows for clock
  * skew, and for the API server's timestamps being whole seconds.
  */
 export const clocksDifferByMilliseconds = 5000;

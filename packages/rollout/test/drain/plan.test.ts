@@ -142,7 +142,7 @@ describe('shortly before the timeout, a refused pod', () => {
   checkRules([
     { rule: 'is evicted while there is time', ...refused(), second: 539, step: 'evict' },
     {
-      rule: 'is deleted its grace period and 30 seconds ahead',
+      rule: 'is deleted once only its grace period and 30 seconds are left',
       ...refused(),
       second: 540,
       step: 'end',
@@ -198,7 +198,7 @@ describe('after the timeout, a pod', () => {
       step: 'remove',
     },
     { rule: 'gets a first eviction if it has a budget', ...late, ...withBudget, step: 'evict' },
-    { rule: 'is deleted with grace instead if it has none', ...timedOut, second: 629, step: 'end' },
+    { rule: 'is deleted with grace if it has no budget', ...timedOut, second: 629, step: 'end' },
     {
       rule: 'is evicted if the caller has ignored that for a grace period',
       ...timedOut,
@@ -250,7 +250,7 @@ describe('after the timeout, a pod', () => {
       step: 'remove',
     },
     {
-      rule: 'is removed, protected or not, if the drain has no time',
+      rule: 'is removed despite its protection if the caller gives no `time`',
       ...late,
       ...noTime,
       ...protection,
@@ -450,7 +450,7 @@ describe('the evictions of one plan', () => {
     { rule: 'are not limited in a stalled drain', pods, asksAll: true, evicted: ['a', 'b', 'c'] },
     { rule: 'leave room for a moving pod', pods: [...pods, pod('vm', moving)], evicted: ['a'] },
     {
-      rule: 'leave no room for it once it terminates',
+      rule: 'are not reduced by a moving pod that is terminating',
       pods: [...pods, movedAway],
       evicted: ['a', 'b'],
     },
