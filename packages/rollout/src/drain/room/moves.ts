@@ -120,7 +120,8 @@ function findBudgetThatAwaitsReplacement(
   // A pod that can end by itself may never need a replacement.
   if (!isReplaced(pod)) return undefined;
 
-  // More room does not help a pod with several budgets, because the API server never evicts it.
+  // More room does not help a pod with several budgets. The API server refuses to evict such a pod
+  // while it runs, whatever the budgets allow.
   const [budget, secondBudget] = facts.budgetsOf(pod);
   if (budget === undefined || secondBudget !== undefined) return undefined;
 

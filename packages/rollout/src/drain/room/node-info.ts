@@ -112,7 +112,10 @@ export function subtractPods(
   return { resources, usedHostPorts };
 }
 
-/** A node that does not list the resource `pods` takes any number of pods. */
+/**
+ * Returns what is left of the resource `pods`. If a node does not list it, the model assumes no
+ * limit, whereas kube-scheduler would put no pod there.
+ */
 const freePodCapacity = (resources: ResourceAmounts): number => resources.get('pods') ?? Infinity;
 
 /**

@@ -51,7 +51,7 @@ interface NodeCriteria {
 /** If every pod had different requests, an unlimited number of searches would fill the memory. */
 const maximumSearches = 5000;
 
-/** Returns the search for a pod. Continues that of an earlier pod with the same criteria. */
+/** Returns the search for a pod. Pods with the same criteria get the same search. */
 export function getOrStartSearch(
   index: NodeSearchIndex,
   pod: Pod,
@@ -83,7 +83,10 @@ function startSearch({ nodes, effort }: NodeSearchIndex, criteria: NodeCriteria)
   };
 }
 
-/** Returns the match at a position, counted from 0. Returns undefined if there are too few. */
+/**
+ * Returns the matching node at a position, counted from 0, and checks further nodes as needed.
+ * Returns undefined if too few nodes match.
+ */
 export function findMatchingNode(search: NodeSearch, position: number): NodeInfo | undefined {
   while (search.matchingNodes.length <= position) {
     const node = search.uncheckedNodes.next().value;

@@ -72,7 +72,7 @@ export function roomRisks(input: RoomCheckInput, facts: DrainFacts): readonly Dr
   for (const scenario of scenarios.filter(waitsForReplacements)) checkForHang(check, scenario);
   if (!onNote) return check.risks;
 
-  // The other drains end in any case, so they are simulated only for a note.
+  // The other drains need no room in order to end, so they are simulated only for a note.
   const otherScenarios = scenarios.filter((scenario) => !waitsForReplacements(scenario));
   searchForPendingPod(check, otherScenarios);
 

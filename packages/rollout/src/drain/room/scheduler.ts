@@ -1,5 +1,6 @@
-// A small model of kube-scheduler. It filters nodes as the real scheduler does, but scores them
-// only roughly. No new pods are created: an evicted pod is scheduled again as its own replacement.
+// A small model of kube-scheduler. It has most of the real filters (`notes.ts` lists what it leaves
+// out), but scores nodes only roughly. No new pods are created: an evicted pod is scheduled again
+// as its own replacement.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, countWhere } from '../../objects/helpers.js';
 import { createAntiAffinityFilter } from './anti-affinity.js';
@@ -64,11 +65,14 @@ type FilterResult =
   | { readonly kind: 'feasible'; readonly nodes: readonly NodeInfo[] }
   | Unschedulable;
 
-/** Like kube-scheduler in a large cluster, the model stops filtering once it has enough nodes. */
+/**
+ * The model stops filtering once it has this many feasible nodes. kube-scheduler also stops early
+ * in a large cluster, but not before it has 100 (`numFeasibleNodesToFind`, schedule_one.go).
+ */
 const feasibleNodesToScore = 8;
 /** What each pod of the same controller takes off a node's score. An empty node scores up to 1. */
 const penaltyPerReplica = 0.2;
-/** The most that chance adds to a score. Chance replaces the scores that are not modeled. */
+/** The largest random amount that is added to a score, in place of the scores not modeled. */
 const maximumScoreNoise = 0.1;
 
 export function createScheduler(cluster: ClusterModel, options: SchedulerOptions): Scheduler {
@@ -173,7 +177,8 @@ function selectNode(
   const scores = feasibleNodes.map(
     (node) => scoreNode(scheduler, incoming, node) + maximumScoreNoise * strategy.random(),
   );
-  // If a node's pods use CPU or memory that it does not list, its score is NaN and none is highest.
+  // A node scores NaN if its pods use CPU or memory that it does not list. The maximum is then NaN
+  // too, and `indexOf` finds no node.
   return feasibleNodes[scores.indexOf(Math.max(...scores))] ?? firstNode;
 }
 
@@ -191,8 +196,9 @@ function scoreNode(scheduler: Scheduler, incoming: IncomingPod, node: NodeInfo):
   }
   const leastAllocatedScore = (freeShareOf('cpu') + freeShareOf('memory')) / 2;
 
-  // By default, kube-scheduler prefers nodes with fewer pods of the same workload. That default
-  // does not apply to a pod with spread constraints of its own.
+  // By default, kube-scheduler prefers nodes with fewer pods of the same workload, unless the pod
+  // has spread constraints of its own (`initPreScoreState`, podtopologyspread/scoring.go). The
+  // model does not score `ScheduleAnyway` constraints, so a pod with only those keeps the default.
   if (incoming.requirements.spreadConstraints.length > 0) return leastAllocatedScore;
   const controllerUid = controllerOf(incoming.pod)?.uid;
   const replicaCount = countWhere(

@@ -150,7 +150,10 @@ function listBlockedPods(
   return blockedPods;
 }
 
-/** Orders the pods by descending priority, and pods of the same priority at random. */
+/**
+ * Orders the pods by descending priority, as kube-scheduler's queue does (plugin PrioritySort).
+ * Pods of the same priority get a random order.
+ */
 function shuffleWithinPriority(
   moves: readonly PodMove[],
   random: () => number,

@@ -66,9 +66,13 @@ describe('the filter for resources', () => {
       otherPods: [pod('db', 'b', requesting({ cpu: '5' }))],
       result: 'b',
     },
-    { rule: 'gives away the last pod', otherNodes: [nodeWith('b', { pods: '1' })], result: 'b' },
     {
-      rule: 'rejects a node that has all its pods',
+      rule: 'accepts a node with room for exactly one more pod',
+      otherNodes: [nodeWith('b', { pods: '1' })],
+      result: 'b',
+    },
+    {
+      rule: 'rejects a node that is at its limit of pods',
       otherNodes: [nodeWith('b', { pods: '1' })],
       otherPods: [pod('db', 'b')],
       result: { 'too many pods': 1 },
@@ -350,7 +354,7 @@ describe('of two feasible nodes, the scheduler chooses', () => {
       result: 'c',
     },
     {
-      rule: 'the emptier one despite a replica, if the pod has a spread of its own',
+      rule: 'the emptier one despite a replica, if the pod has a required spread',
       spec: { topologySpreadConstraints: [{ topologyKey: 'zone', maxSkew: 5 }] },
       otherNodes,
       otherPods: [pod('web', 'b'), pod('db', 'c', oneCpu)],
