@@ -7,11 +7,16 @@ import { covers } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { parseDrainRefusal } from '../../node/history.js';
-import { controllerOf, isTerminating, podName } from '../../objects/helpers.js';
+import { controllerOf, isTerminating } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
-import { findBudgetedEviction, keepsResponses, lastResponseOf } from './drain-pod-facts.js';
+import {
+  findBudgetedEviction,
+  keepsResponses,
+  lastResponseOf,
+  storedRefusalOf,
+} from './drain-pod-facts.js';
 
 /** The default timeout of two hours grows to at most 16 hours. */
 const maximumDoublings = 3;
@@ -91,8 +96,7 @@ function isLeftToOperator(
 ): boolean {
   if (!mayBelongToOperator(pod) || isTerminating(pod)) return false;
 
-  const storedRefusal = note.refusal?.pod === podName(pod) ? note.refusal : undefined;
-  const response = lastResponseOf(rollout, pod) ?? storedRefusal;
+  const response = lastResponseOf(rollout, pod) ?? storedRefusalOf(note, pod);
   if (response !== undefined && isAdmissionDenial(response.detail)) return true;
 
   const eviction = findBudgetedEviction(rollout, member, pod);

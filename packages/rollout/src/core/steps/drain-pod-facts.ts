@@ -1,9 +1,10 @@
 // Looks up what a plan knows about the eviction of one pod: how the API server responded to the
 // last attempt, and what the pod's disruption budgets allow now.
 import type { Pod } from '@gardener-inplace/api';
+import type { DrainNote } from '@gardener-inplace/node-state/internal';
 import type { Eviction } from '../../drain/evictions.js';
 import type { EvictionAnswer } from '../../drain/plan.js';
-import { own } from '../../objects/helpers.js';
+import { own, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 
@@ -12,9 +13,14 @@ export function lastResponseOf({ cluster }: RolloutContext, pod: Pod): EvictionA
   return own(cluster.evictions, pod.metadata?.uid ?? '');
 }
 
+/** Returns the refusal that the drain's note stores, if it is about this pod. */
+export function storedRefusalOf({ refusal }: DrainNote, pod: Pod): DrainNote['refusal'] {
+  return refusal?.pod === podName(pod) ? refusal : undefined;
+}
+
 /**
- * Whether the planner's caller keeps eviction responses. A program that only reads the cluster has
- * none, so a missing response does not tell it that no eviction was refused.
+ * Whether the planner's caller keeps eviction responses. Some callers do not, such as programs that
+ * only read the cluster. For them, a missing response does not mean that no eviction was refused.
  */
 export function keepsResponses({ cluster }: RolloutContext): boolean {
   return cluster.evictions !== undefined;

@@ -10,19 +10,30 @@ import type { StuckPod } from '../gates/canceled-drains.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import type { DrainClock } from './drain-clock.js';
-import { findBudgetedEviction, keepsResponses, lastResponseOf } from './drain-pod-facts.js';
+import {
+  findBudgetedEviction,
+  keepsResponses,
+  lastResponseOf,
+  storedRefusalOf,
+} from './drain-pod-facts.js';
 import { isInformative, shortenDetail } from './drain-progress.js';
 
-/** After this long without progress, a drain counts as stalled. */
-export const stalledAfterMilliseconds = minute;
+/**
+ * After this long without progress, critical pods stop waiting for a refused pod, and a caller
+ * without responses assumes that the running pods are refused.
+ */
+export const shortIdleMilliseconds = minute;
 /** A response is out of date once the next eviction has been due for this long. */
 const responseLifetimeMilliseconds = minute;
 /** How long after its deadline a drain may wait to retry an eviction that a budget has refused. */
 const lastTryMilliseconds = minute;
 /** How long a terminating pod may outlast its grace period. */
 const terminationMarginMilliseconds = minute;
-/** A pod that still runs after more accepted evictions than this is not going to leave. */
-const maximumAcceptedEvictions = 2;
+/**
+ * A pod that still runs after an accepted eviction is stuck if it has had more attempts than this.
+ * The count includes earlier attempts that were blocked.
+ */
+const toleratedAttempts = 2;
 
 /** Returns those of the pods that are stuck, each with the cause. */
 export function findStuckPods(
@@ -72,13 +83,13 @@ function whyPodStays(
     return isTerminatingInTime(pod, clock) ? undefined : leavingReason;
   }
 
-  // A caller that keeps responses has no current refusal of this pod, so the next eviction decides.
+  // No current response shows a refusal. If responses are kept, the next eviction will tell.
   return keepsResponses(rollout) ? undefined : inferReasonFromNote(pod, clock);
 }
 
-/** Whether the eviction was not accepted, or was accepted again and again without any effect. */
+/** Whether the eviction was not accepted, or the pod still runs after several attempts. */
 function hasEvictionFailed({ outcome, attempts = 0 }: EvictionAnswer): boolean {
-  return outcome !== 'accepted' || attempts > maximumAcceptedEvictions;
+  return outcome !== 'accepted' || attempts > toleratedAttempts;
 }
 
 /**
@@ -137,8 +148,9 @@ function isTerminatingInTime({ metadata }: Pod, { time }: DrainClock): boolean {
 
 /** Says why a pod is stuck according to the drain's note, for a caller that has no responses. */
 function inferReasonFromNote(pod: Pod, { note, time, progressAt }: DrainClock): string | undefined {
-  if (note.refusal?.pod === podName(pod)) return note.refusal.detail;
+  const refusal = storedRefusalOf(note, pod);
+  if (refusal !== undefined) return refusal.detail;
 
-  const hasStalled = note.at !== undefined && time - progressAt >= stalledAfterMilliseconds;
-  return hasStalled ? 'it has not left' : undefined;
+  const isIdle = note.at !== undefined && time - progressAt >= shortIdleMilliseconds;
+  return isIdle ? 'it has not left' : undefined;
 }

@@ -63,13 +63,13 @@ describe('a pod in a drain that times out at minute 10', () => {
       expected: 'pod shop/web: no',
     },
     {
-      rule: 'is not stuck after two accepted evictions',
+      rule: 'is not stuck if its second attempt was accepted',
       now: 5,
       responses: { web: response(5, { outcome: 'accepted', attempts: 2 }) },
       expected: undefined,
     },
     {
-      rule: 'is stuck after three accepted evictions',
+      rule: 'is stuck if it still runs although its third attempt was accepted',
       now: 5,
       responses: { web: response(5, { outcome: 'accepted', attempts: 3 }) },
       expected: 'pod shop/web: no',
@@ -320,7 +320,12 @@ describe('a drain whose evictions have been refused until now', () => {
       pods: [pod('web', { graceEndsAt: 1 })],
       expected: { force: 'deadline', atOnce: ['web'] },
     },
-    { rule: 'deletes nothing long before a limit', now: 8.9, policy: limit, expected: {} },
+    {
+      rule: 'deletes nothing while a limit leaves more time than the pod needs',
+      now: 8.9,
+      policy: limit,
+      expected: {},
+    },
     {
       rule: 'deletes early enough for the grace period under a limit',
       now: 9,
@@ -488,8 +493,8 @@ describe('the deadline of a drain that made progress at minute 3', () => {
   it.each<Row<number>>([
     { rule: 'counts from the progress under give-back', policy: giveBack, expected: 13 },
     { rule: 'never comes under wait', policy: wait, expected: Infinity },
-    { rule: 'counts from the progress under force, without gaps', policy: force, expected: 15 },
-    { rule: 'counts from the start under a limit, without gaps', policy: limit, expected: 12 },
+    { rule: 'counts from the progress under force, plus the gaps', policy: force, expected: 15 },
+    { rule: 'counts from the start under a limit, plus the gaps', policy: limit, expected: 12 },
     { rule: 'is not known during a gap', now: 12, policy: limit, expected: Infinity },
     {
       rule: 'ignores gaps on an unreachable node under force',
