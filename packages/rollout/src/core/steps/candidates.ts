@@ -2,12 +2,18 @@
 // their update has started.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { type Effect, transitionFor } from '@gardener-inplace/node-state';
+import type { Effect } from '@gardener-inplace/node-state';
 import { type ExtraEffect, hasGardenerBegunDrain } from '@gardener-inplace/node-state/internal';
 import { findCondition } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
-import { isDrainedElsewhere, markNode, transition, type UpdateContext } from './driver.js';
+import {
+  isDrainedElsewhere,
+  markNode,
+  requireTransition,
+  transition,
+  type UpdateContext,
+} from './driver.js';
 import { staysProtected } from './release.js';
 import { planCandidateTaint } from './soft-taints.js';
 
@@ -29,9 +35,10 @@ function planOutdatedNode(rollout: UpdateContext, member: RolloutNode): Decision
   if (member.phase !== 'Idle') return undefined;
   if (member.isPaused || member.isLeaving) return undefined;
 
-  const row = transitionFor('Idle', 'template-changed', 'orchestrator')!;
+  const row = requireTransition('Idle', 'template-changed');
   const effects: (Effect | ExtraEffect)[] = [...row.then];
-  // The hosts of a recurring pool ask one by one, so each node notes since when it has waited.
+  // The nodes of a recurring pool become outdated at different times, so each node records when
+  // it began to wait.
   if (rollout.driver.isRecurring === true) effects.push('join queue');
   effects.push(...planCandidateTaint(rollout, member));
 
@@ -66,7 +73,8 @@ function canDropUpdate(rollout: UpdateContext, member: RolloutNode): boolean {
   const isBeforeReadyMark = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
   if (!isBeforeReadyMark) return false;
 
-  // A claim for the current target is not left over from a change that was reverted.
+  // A claim for the current target is for an update that the node still needs. For example, a
+  // half-updated node is updated back after a revert, although its Machine counts as up to date.
   if (member.marks.claim?.target === target) return false;
 
   // A drain that a running machine controller has begun cannot be canceled.

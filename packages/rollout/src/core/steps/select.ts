@@ -71,8 +71,8 @@ interface PendingClaims<N extends RolloutNode> {
  * Decides the next slots and claims of a pool. A paused pool claims no node, but its progress is
  * still brought up to date.
  *
- * @param mayGrant false to only remove the slots that are no longer in use. The progress then stays
- *   as it is stored.
+ * @param mayGrant false to only bring the record's slots up to date. No node is claimed then, and
+ *   the progress stays as it is stored.
  */
 export function selectNodes<N extends RolloutNode>(
   rollout: UpdateContext<N>,
@@ -203,6 +203,7 @@ function listNodesReliedOn(
 ): readonly string[] {
   const names = new Set(starts?.reliesOn);
   if (grants.some((grant) => isControlPlaneNode(grant.node.node))) {
+    // `controlPlane()` is undefined only if the pool has no control plane node.
     for (const name of rollout.controlPlane()?.keys() ?? []) names.add(name);
   }
   return [...names];

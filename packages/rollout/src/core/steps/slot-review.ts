@@ -129,7 +129,7 @@ function decideSlotAction(rollout: UpdateContext, observed: ObservedSlot): SlotA
   if (node.metadata?.uid !== slot.uid) return 'drop';
   if (isInUse) return 'keep';
 
-  // Closing the slot takes a write to the node, which has to wait until gardenlet is done with it.
+  // Closing the slot takes a write, and we must not write to a node while gardenlet updates it.
   return isUpdatedByGardenlet(node) ? 'keep' : 'close';
 }
 

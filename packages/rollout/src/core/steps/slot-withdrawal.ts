@@ -122,7 +122,10 @@ const hasJobsToWaitFor = (timing: TimingContext, { node }: RolloutNode): boolean
 const hasCanaryProblem = ({ blocker }: Starts): boolean =>
   blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED';
 
-/** Whether the node may start while a canary is unhealthy or has failed. A canary itself may. */
+/**
+ * Whether the node may start while a canary is unhealthy or has failed. Another canary may, unless
+ * `isHeldBackByHealth` has stopped it already, as it does after a failed canary.
+ */
 function mayStartDespiteCanaryProblem(starts: Starts, member: RolloutNode): boolean {
   const isCanary = starts.progress?.canaries.includes(member.name) === true;
   return isCanary || isFixOrWorkloadTrial(starts, member);

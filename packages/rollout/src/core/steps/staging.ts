@@ -69,8 +69,7 @@ function requestStagingIfDue(rollout: UpdateContext, member: RolloutNode): Decis
     value: requestText(member.node, rollout.policy.owner, rollout.now),
     why: 'the node stages its update before the drain',
   });
-  // The request may be allowed only because a soak has just ended. It then depends on the health of
-  // the canaries, as a start does.
+  // If a soak has just ended, the request depends on the health of the canaries, as a start does.
   return reliesOn.length > 0 ? { ...decision, reliesOn } : decision;
 }
 

@@ -216,6 +216,7 @@ describe('an unused slot', () => {
   const afterFault = progress({ harms: [fault] });
   const withChecks = { progress: progress({ checks: [] }) };
   const canaryFailed = blocked('CANARY_FAILED', 'canary b failed');
+  const canaryUnhealthy = blocked('CANARY_UNHEALTHY', 'canary b is cordoned');
   const job = pod('a', {
     metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },
     spec: { restartPolicy: 'Never' },
@@ -342,12 +343,12 @@ describe('an unused slot', () => {
     },
     {
       rule: 'is withdrawn if a canary is unhealthy',
-      starts: { blocker: blocked('CANARY_UNHEALTHY', 'canary b is cordoned') },
+      starts: { blocker: canaryUnhealthy },
       outcome: 'closed',
     },
     {
-      rule: 'is used by a canary although another has failed',
-      starts: { blocker: canaryFailed, progress: progress({ canaries: ['a', 'b'] }) },
+      rule: 'is used by a canary although another is unhealthy',
+      starts: { blocker: canaryUnhealthy, progress: progress({ canaries: ['a', 'b'] }) },
       outcome: 'claimed',
     },
     {
