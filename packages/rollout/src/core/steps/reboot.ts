@@ -36,11 +36,6 @@ export function isWaitingToReboot(member: RolloutNode): boolean {
   return rebootRequest(member) !== undefined;
 }
 
-/** Lists the cluster's control plane nodes. The list is empty if none of them is in this pool. */
-export function controlPlaneNodeNames(rollout: RolloutContext): readonly string[] {
-  return [...(rollout.controlPlane()?.keys() ?? [])];
-}
-
 /**
  * Whether the request has the time at which we saw it. A time far in the future does not count,
  * because the reboot would have to wait for heartbeats from after that time.
@@ -74,6 +69,6 @@ function permitReboot(rollout: RolloutContext, member: RolloutNode): Decision {
     subject: `Node/${member.name}`,
     why: 'the other control plane nodes are alive, so it may reboot',
     writes: [annotateNode(member.node, annotations)],
-    reliesOn: controlPlaneNodeNames(rollout),
+    reliesOn: [...(rollout.controlPlane()?.keys() ?? [])],
   };
 }

@@ -28,7 +28,7 @@ import {
   type UpdateContext,
 } from './driver.js';
 import { findCancelReason } from './give-back.js';
-import { answerRebootRequest, controlPlaneNodeNames, isWaitingToReboot } from './reboot.js';
+import { answerRebootRequest, isWaitingToReboot } from './reboot.js';
 
 export { planCanceledDrains, planCancellationsByHold } from './give-back.js';
 
@@ -139,10 +139,11 @@ function markReady(
 ): Decision | undefined {
   const { why, then } = requireTransition('Draining', 'drained');
   const isControlPlane = isControlPlaneNode(member.node);
+  const controlPlaneNodes = isControlPlane ? requireControlPlaneNodes(rollout) : [];
 
   // Another control plane node may fail during the update, so the agent must ask before it reboots.
   const effects: (Effect | ExtraEffect)[] = [...then];
-  const hasPeers = isControlPlane && controlPlaneNodeNames(rollout).length > 1;
+  const hasPeers = controlPlaneNodes.length > 1;
   if (hasPeers) effects.push('ask before reboot');
 
   const decision = decide('mark-ready', `Node/${member.name}`, why, [
@@ -154,7 +155,18 @@ function markReady(
 
   // A cache may still show a failed peer as healthy. `reliesOn` makes the caller read these nodes
   // from the API server.
-  return { ...decision, reliesOn: controlPlaneNodeNames(rollout) };
+  return { ...decision, reliesOn: controlPlaneNodes };
+}
+
+/**
+ * Lists the names of the cluster's control plane nodes, for a pool that has one of them.
+ *
+ * @throws Error if they are unknown. An empty list would let a node reboot without asking.
+ */
+function requireControlPlaneNodes(rollout: UpdateContext): readonly string[] {
+  const controlPlane = rollout.controlPlane();
+  if (controlPlane === undefined) throw new Error('the pool has no control plane node');
+  return [...controlPlane.keys()];
 }
 
 /** Whether the node already runs the configuration that its agent would apply. */
