@@ -22,9 +22,6 @@ interface Repair {
   readonly effects: readonly (Effect | ExtraEffect)[];
 }
 
-/** Looks for one kind of problem, and returns its repair if the node has that problem. */
-type RepairRule = (member: RolloutNode, rollout: UpdateContext) => Repair | undefined;
-
 /** Plans at most one repair for each node. Later plans repair a node's other problems. */
 export function planRepairs(rollout: UpdateContext): readonly Decision[] {
   return decideEach(rollout.nodes, (member) => {
@@ -36,35 +33,26 @@ export function planRepairs(rollout: UpdateContext): readonly Decision[] {
   });
 }
 
+/** Returns the repair for the first problem that the node has. */
 function findRepair(rollout: UpdateContext, member: RolloutNode): Repair | undefined {
-  for (const rule of repairRules) {
-    const repair = rule(member, rollout);
-    if (repair !== undefined) return repair;
-  }
-  return undefined;
+  return (
+    // This rule comes first, because later rules would take the claim for that of a running update,
+    // and would cordon the node again.
+    leftoverClaim(member) ??
+    // Marks by which an agent or a machine controller could begin to work on the node.
+    staleReadyMark(member) ??
+    strayReadyCondition(member) ??
+    missingReadyTime(member) ??
+    straySelectedLabel(rollout, member) ??
+    // Leftovers on a node that should be in service.
+    leftoverCordon(rollout, member) ??
+    leftoverExclusion(member) ??
+    // What a node has lost during its update.
+    missingCordon(member) ??
+    missingCandidateLabel(member) ??
+    missingExclusionLabel(member)
+  );
 }
-
-/** The first rule that finds a problem decides. */
-const repairRules: readonly RepairRule[] = [
-  // This rule comes first, because later rules would take the claim for that of a running update,
-  // and would cordon the node again.
-  leftoverClaim,
-
-  // Marks by which an agent or a machine controller could begin to work on the node.
-  staleReadyMark,
-  strayReadyCondition,
-  missingReadyTime,
-  straySelectedLabel,
-
-  // Leftovers on a node that should be in service.
-  leftoverCordon,
-  leftoverExclusion,
-
-  // What a node has lost during its update.
-  missingCordon,
-  missingCandidateLabel,
-  missingExclusionLabel,
-];
 
 /** machine-controller-manager does not know our claim, so the claim outlasts its cleanup. */
 function leftoverClaim({ marks }: RolloutNode): Repair | undefined {
@@ -117,9 +105,9 @@ function missingReadyTime({ marks, phase }: RolloutNode): Repair | undefined {
  * A provider's machine controller drains every candidate that is labeled as selected. In an
  * automatic pool we drain the node ourselves, and set that label only after the drain.
  */
-function straySelectedLabel(member: RolloutNode, rollout: UpdateContext): Repair | undefined {
+function straySelectedLabel(rollout: UpdateContext, member: RolloutNode): Repair | undefined {
   if (hasManualSelection(member) || !member.marks.selected) return undefined;
-  if (!shouldRemoveSelectedLabel(member, rollout)) return undefined;
+  if (!shouldRemoveSelectedLabel(rollout, member)) return undefined;
 
   return {
     why: 'the selected label would make the machine controller drain the node',
@@ -128,8 +116,8 @@ function straySelectedLabel(member: RolloutNode, rollout: UpdateContext): Repair
 }
 
 function shouldRemoveSelectedLabel(
-  { phase, marks }: RolloutNode,
   { driver }: UpdateContext,
+  { phase, marks }: RolloutNode,
 ): boolean {
   const hasMachineController = driver.hasMachineController === true;
 
@@ -143,7 +131,7 @@ function shouldRemoveSelectedLabel(
 }
 
 /** Our cordon must not outlast the node's slot. A cordon with another owner is left alone. */
-function leftoverCordon(member: RolloutNode, rollout: UpdateContext): Repair | undefined {
+function leftoverCordon(rollout: UpdateContext, member: RolloutNode): Repair | undefined {
   const { marks, phase } = member;
   if (phase !== 'Idle' && phase !== 'Candidate') return undefined;
   if (marks.claim !== undefined || hasSlotInPool(rollout, member)) return undefined;
@@ -187,7 +175,10 @@ function mustStayCordoned({ marks, phase }: RolloutNode): boolean {
   return marks.claim !== undefined && phase !== 'Succeeded';
 }
 
-/** A claimed node must have the candidate label for as long as it needs the update. */
+/**
+ * Our own update goes on without the candidate label. But Gardener's controllers do not know our
+ * claim, and only the label shows them that the node still needs an update.
+ */
 function missingCandidateLabel({ marks, isUpdated }: RolloutNode): Repair | undefined {
   const needsLabel = marks.claim !== undefined && !isUpdated;
   if (!needsLabel || marks.candidate) return undefined;
