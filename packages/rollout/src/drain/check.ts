@@ -102,7 +102,8 @@ export function checkDrain(
   return [
     ...[...drains.values()].flatMap((pods) => findPodRisks(pods, facts)),
     ...roomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
-    // `withoutOversized` may have removed the containers, which name the devices of a job.
+    // Jobs are checked on the original pods. `withoutOversized` removes the containers of a large
+    // pod, and those name the devices that a job uses.
     ...jobRisks(checkedObjects.pods, nodeNames, facts.now),
   ];
 }

@@ -32,7 +32,10 @@ export interface PodReaderOptions {
 /** The options of one reader, and the values that its pods share. */
 interface ReaderState extends PodReaderOptions {
   readonly intern: Interner;
-  /** Node names repeat across workloads. In `intern`, other values would soon displace them. */
+  /**
+   * Node names repeat throughout a list of pods. They have their own interner, because `intern`
+   * forgets all its values whenever it is full.
+   */
   readonly internNodeName: Interner;
 }
 

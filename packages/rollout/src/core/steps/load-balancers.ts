@@ -14,7 +14,7 @@ import { annotateNode, type Write } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 
-/** How far ahead of our clock that of an earlier leader may have been. */
+/** An earlier leader may have stored the end of a wait by a clock that was this far ahead. */
 const clockSkewMilliseconds = minute;
 
 /** A drain's wait for the load balancers. Meanwhile no pod is evicted, and no update starts. */
@@ -40,6 +40,8 @@ export function loadBalancerWait(
 
   // A node that is down gets no traffic anyway.
   if (!member.isReady) return undefined;
+
+  // A user who forces the drain asks for the pods to be deleted at once.
   if (member.settings.isDrainForced === true) return undefined;
 
   const time = Date.parse(rollout.now);

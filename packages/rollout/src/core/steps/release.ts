@@ -85,7 +85,7 @@ export function staysProtected(
 ): boolean {
   if (driver.isProtected?.(member) === true) return true;
 
-  // While the pool's objects cannot be read, we cannot tell whether the node is a canary.
+  // The record names the canaries. If it cannot be read or trusted, this node may be one of them.
   if (driver.unreadable !== undefined) return true;
 
   // A soaking canary is empty after its drain, so the autoscaler would remove it first.
