@@ -53,11 +53,11 @@ function budgetChangeHelp({ pod, budget, cause }: RefusedEviction): string {
   }
 
   // Operators such as Rook block evictions on purpose, so the advice begins with that caveat.
-  return `unless an operator manages the PodDisruptionBudget and opens it during the drain, ${openingHelp(pod, budget)}`;
+  return `unless an operator manages the PodDisruptionBudget and opens it during the drain, ${relaxBudgetHelp(pod, budget)}`;
 }
 
 /** Says how to relax a budget that allows no eviction even if all its pods are healthy. */
-export function openingHelp(pod: Pod, { spec = {}, status = {} }: PodDisruptionBudget): string {
+export function relaxBudgetHelp(pod: Pod, { spec = {}, status = {} }: PodDisruptionBudget): string {
   const { expectedPods = 1, desiredHealthy = 1 } = status;
   const outageWarning = expectedPods === 1 ? ' and accept an outage' : '';
 

@@ -56,9 +56,9 @@ export function evictionBlocker(
   }
 
   if (isEvictableAsUnhealthy(pod, budget)) return undefined;
-  if (!isImpossible(budget) && allowedBy(budget) !== 0) return undefined;
+  if (!isImpossible(budget) && allowedDisruptions(budget) !== 0) return undefined;
 
-  const permanentReason = permanentRefusal(budget);
+  const permanentReason = describePermanentRefusal(budget);
   return {
     pod: podName(pod),
     budgets: [budgetName(budget)],
@@ -104,7 +104,7 @@ export const describeDrainBlocker = ({ pod, detail, budgets }: DrainBlocker): st
  * Says why a budget will allow no eviction even after its pods have recovered, in words that
  * complete "allows no eviction". Returns undefined if their recovery is enough.
  */
-export function permanentRefusal(budget: PodDisruptionBudget): string | undefined {
+export function describePermanentRefusal(budget: PodDisruptionBudget): string | undefined {
   switch (classifyRefusal(budget)) {
     case 'sync-failed':
       return `because Kubernetes cannot compute it (${findSyncFailure(budget)?.message ?? 'SyncFailed'})`;
@@ -219,7 +219,7 @@ const labelIndexKey = (namespace: string, [key, value]: [string, string]): strin
  * Returns how many evictions a budget allows now. Returns undefined if that is unknown, because the
  * status is missing or older than the spec.
  */
-export function allowedBy(budget: PodDisruptionBudget): number | undefined {
+export function allowedDisruptions(budget: PodDisruptionBudget): number | undefined {
   if (findSyncFailure(budget) !== undefined) return 0;
   return hasCurrentStatus(budget) ? budget.status?.disruptionsAllowed : undefined;
 }
@@ -262,7 +262,7 @@ const findSyncFailure = ({ status }: PodDisruptionBudget): Condition | undefined
 function lacksReplicaCount(budget: PodDisruptionBudget): boolean {
   const { expectedPods, currentHealthy = 0 } = budget.status ?? {};
   const hasOnlyUncountedPods = expectedPods === 0 && currentHealthy > 0;
-  return hasOnlyUncountedPods && allowedBy(budget) === 0;
+  return hasOnlyUncountedPods && allowedDisruptions(budget) === 0;
 }
 
 /** Whether a budget demands that all its pods are healthy, whether or not they are now. */
@@ -295,10 +295,13 @@ function findDisruptionAllowed(
  * The disruption controller counts the replicas of the pods' owners (`getExpectedPodCount`,
  * disruption.go). The owners are not known here, so the estimate counts the pods themselves.
  */
-export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): PodDisruptionBudget {
-  if (allowedBy(budget) !== undefined) return budget;
+export function withEstimatedStatus(
+  budget: PodDisruptionBudget,
+  pods: readonly Pod[],
+): PodDisruptionBudget {
+  if (allowedDisruptions(budget) !== undefined) return budget;
 
-  const expectedPods = pods.filter(createCoverageTest(budget)).filter(isExpected);
+  const expectedPods = pods.filter(createCoverageTest(budget)).filter(isExpectedByBudget);
   const desiredHealthy = computeDesiredHealthy(budget, expectedPods.length);
   if (desiredHealthy === undefined) return budget;
 
@@ -333,7 +336,7 @@ function computeDesiredHealthy(
 }
 
 /** Whether the pod counts as one of a budget's replicas: it is not terminating or finished. */
-export const isExpected = (pod: Pod): boolean => !isTerminating(pod) && !hasFinished(pod);
+export const isExpectedByBudget = (pod: Pod): boolean => !isTerminating(pod) && !hasFinished(pod);
 
 /**
  * Whether the pod counts toward a budget's `currentHealthy`. Unlike the disruption controller, this

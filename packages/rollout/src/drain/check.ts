@@ -15,19 +15,19 @@ import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import { indexBudgets, isHealthyForBudget } from './budgets.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
 import { type Eviction, indexEvictions } from './evictions.js';
-import { longestGrace } from './force.js';
-import { jobRisks } from './jobs.js';
+import { longestGraceMilliseconds } from './force.js';
+import { findJobRisks } from './jobs.js';
 import { indexLocalClaims, readVolumes } from './local-volumes.js';
 import {
-  bindingBlocker,
-  type Override,
+  blockerAfterOverride,
+  type BudgetOverride,
   overriddenBudgets,
   permanentDrainBlocker,
 } from './override.js';
 import { podsToDrain } from './pods.js';
 import { assessPod, type DrainFacts, type DrainRisk, type ReadyReplicas } from './risks.js';
-import { withoutOversized } from './room/oversized.js';
-import { roomRisks } from './room/room.js';
+import { replaceOversizedPods } from './room/oversized.js';
+import { findRoomRisks } from './room/room.js';
 
 /** Which nodes `checkDrain` looks at, and what it may assume about their drain. */
 export interface DrainCheckOptions {
@@ -90,21 +90,21 @@ export function checkDrain(
   }
   const cluster = {
     ...checkedObjects,
-    pods: withoutOversized(checkedObjects.pods, onNote),
+    pods: replaceOversizedPods(checkedObjects.pods, onNote),
     volumes: readVolumes(persistentVolumes ?? checkedObjects.volumes),
   };
   requireKnownNodes(options.nodeNames, cluster.nodes);
 
-  const facts = drainFacts(cluster, options);
+  const facts = gatherDrainFacts(cluster, options);
   const nodeNames = new Set(options.nodeNames);
   const drains = listLeavingPodsByNode(nodeNames, cluster.pods, policy?.drainPodSelector);
 
   return [
     ...[...drains.values()].flatMap((pods) => findPodRisks(pods, facts)),
-    ...roomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
-    // Jobs are checked on the original pods. `withoutOversized` removes the containers of a large
+    ...findRoomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
+    // Jobs are checked on the original pods. `replaceOversizedPods` removes the containers of a large
     // pod, and those name the devices that a job uses.
-    ...jobRisks(checkedObjects.pods, nodeNames, facts.now),
+    ...findJobRisks(checkedObjects.pods, nodeNames, facts.now),
   ];
 }
 
@@ -166,7 +166,7 @@ interface ClusterObjects extends NodeObjects {
 }
 
 /** Indexes a cluster's objects, so that the checks can look up what they need for each pod. */
-export function drainFacts(
+export function gatherDrainFacts(
   { nodes, pods, budgets, volumes = [] }: ClusterObjects,
   options: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts {
@@ -188,7 +188,7 @@ export function drainFacts(
 
   return {
     drainTimeoutMilliseconds:
-      drainTimeoutMilliseconds ?? (policy && longestGrace(resolvePolicy(policy))),
+      drainTimeoutMilliseconds ?? (policy && longestGraceMilliseconds(resolvePolicy(policy))),
     now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
     budgetsOf: indexBudgets(budgets),
     deadlockOf: (pod) => evictionOf(pod)?.deadlock,
@@ -200,15 +200,15 @@ export function drainFacts(
 }
 
 /** Whether a budget would block the eviction forever, and the policy overrides that budget. */
-function isBlockerOverridden(eviction: Eviction | undefined, override: Override): boolean {
+function isBlockerOverridden(eviction: Eviction | undefined, override: BudgetOverride): boolean {
   if (eviction === undefined || permanentDrainBlocker(eviction) === undefined) return false;
-  return bindingBlocker(eviction, override) === undefined;
+  return blockerAfterOverride(eviction, override) === undefined;
 }
 
 /** Returns a function that finds the ready replicas of a pod's workload. */
 function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
   const replicasByWorkload = new Map<string, ReadyReplicas>();
-  for (const [workload, replicas] of groupBy(pods.filter(isHealthyForBudget), replicatedBy)) {
+  for (const [workload, replicas] of groupBy(pods.filter(isHealthyForBudget), workloadKeyOf)) {
     const nodes = new Set(replicas.map(podNodeName));
     replicasByWorkload.set(workload, { count: replicas.length, nodes });
   }
@@ -216,7 +216,7 @@ function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
   return (pod) => {
     // The eviction of a pod that is not ready takes no ready replica from its workload.
     if (!isHealthyForBudget(pod)) return undefined;
-    const workload = replicatedBy(pod);
+    const workload = workloadKeyOf(pod);
     return workload === undefined ? undefined : replicasByWorkload.get(workload);
   };
 }
@@ -226,7 +226,7 @@ function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
  * The ReplicaSets of one Deployment count as one workload. Their names differ only in the template
  * hash at the end, so the key leaves that hash out.
  */
-export function replicatedBy(pod: Pod): string | undefined {
+export function workloadKeyOf(pod: Pod): string | undefined {
   const owner = controllerOf(pod);
   if (owner?.name === undefined) return undefined;
 

@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/api';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { inOrder, readableBudget, readablePod } from '../objects/read.js';
-import { withStatus } from './budgets.js';
+import { withEstimatedStatus } from './budgets.js';
 import { readVolumes } from './local-volumes.js';
 
 /** What the owner of a Shoot can read in its cluster. */
@@ -46,7 +46,7 @@ export function readNodeObjects(
   return {
     nodes: inOrder(withoutDuplicates(namedNodes)),
     pods: distinctPods,
-    budgets: inOrder(distinctBudgets).map((budget) => withStatus(budget, distinctPods)),
+    budgets: inOrder(distinctBudgets).map((budget) => withEstimatedStatus(budget, distinctPods)),
     volumes: readVolumes(volumes),
   };
 }

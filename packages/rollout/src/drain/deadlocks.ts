@@ -3,7 +3,7 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { controllerOf, countWhere, memoized, nameOf, podName } from '../objects/helpers.js';
-import { openingHelp } from './budget-help.js';
+import { relaxBudgetHelp } from './budget-help.js';
 import {
   budgetName,
   type DrainBlocker,
@@ -143,7 +143,7 @@ function assessImpossibleBudget(context: DeadlockContext, pod: Pod): Replacement
 
   const deadlock = buildDeadlock(context, pod, {
     detail: 'its disruption budget allows no eviction, and no other node could take over',
-    help: `${addNodeHelp}, then ${openingHelp(pod, context.budget)}`,
+    help: `${addNodeHelp}, then ${relaxBudgetHelp(pod, context.budget)}`,
   });
   return { ...ordinaryOutlook, deadlock };
 }

@@ -3,7 +3,12 @@
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, lazy, memoized, podName } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
-import { allowedBy, budgetName, type DrainBlocker, isPermanentBlocker } from './budgets.js';
+import {
+  allowedDisruptions,
+  budgetName,
+  type DrainBlocker,
+  isPermanentBlocker,
+} from './budgets.js';
 import {
   type BudgetShortage,
   type Eviction,
@@ -12,12 +17,12 @@ import {
   indexEvictions,
   Reservations,
 } from './evictions.js';
-import { bindingBlocker, type Override } from './override.js';
+import { blockerAfterOverride, type BudgetOverride } from './override.js';
 
 export interface DisruptionFacts extends EvictionFacts {
   /** The nodes that are being drained or are about to be, in any pool. */
   readonly draining: readonly string[];
-  readonly override: Override;
+  readonly override: BudgetOverride;
   /**
    * Whether a drain can be canceled. If it cannot, every eviction is reserved in its budgets. Then
    * even a budget without a current status lets only one node start.
@@ -53,7 +58,7 @@ export function indexDisruptions(facts: DisruptionFacts): Disruptions {
     ...evictions,
     facts,
     reservations: createReservations,
-    binding: (eviction) => bindingBlocker(eviction, override),
+    binding: (eviction) => blockerAfterOverride(eviction, override),
     short: (node) => findUsedUpBudget(evictions.on(node)) ?? runningDrains().shortage(node),
   };
 }
@@ -63,7 +68,8 @@ export function indexDisruptions(facts: DisruptionFacts): Disruptions {
  * budgets, if its budget never allows an eviction, or if that budget has no current status.
  */
 const needsReservation = ({ blocker, budgets }: Eviction): boolean =>
-  !isPermanentBlocker(blocker) && budgets.every((budget) => allowedBy(budget) !== undefined);
+  !isPermanentBlocker(blocker) &&
+  budgets.every((budget) => allowedDisruptions(budget) !== undefined);
 
 function findUsedUpBudget(evictions: readonly Eviction[]): BudgetShortage | undefined {
   const refused = evictions.find(({ blocker }) => blocker?.code === 'BUDGET_USED_UP');

@@ -4,7 +4,7 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { isTerminating, memoized, nameOf, podName } from '../objects/helpers.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import {
-  allowedBy,
+  allowedDisruptions,
   budgetName,
   type DrainBlocker,
   evictionBlocker,
@@ -71,7 +71,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
   const index: EvictionIndex = { coveredOn, deadlockIndex };
   const on = memoized((node: string) =>
     podsToEvictOn(node)
-      .filter(({ pod, budgets }) => asks(pod, budgets))
+      .filter(({ pod, budgets }) => needsBudgetConsent(pod, budgets))
       .map((podToEvict) => assessEviction(index, node, podToEvict)),
   );
   return { coveredOn, on };
@@ -123,7 +123,7 @@ function findOutlook(
   if (budget === undefined || budgets.length > 1) return ordinaryOutlook;
 
   const maxDisruptions = maximumDisruptions(budget);
-  if (maxDisruptions === undefined || !isReplaced(pod)) return ordinaryOutlook;
+  if (maxDisruptions === undefined || !needsReplacement(pod)) return ordinaryOutlook;
 
   const podsOnNode = coveredOn(nodeName).get(budget) ?? [];
   const context: DeadlockContext = {
@@ -132,13 +132,13 @@ function findOutlook(
     budget,
     maxDisruptions,
     podCount: podsOnNode.length,
-    replicas: podsOnNode.filter(isReplaced),
+    replicas: podsOnNode.filter(needsReplacement),
   };
   return assessReplacement(context, pod);
 }
 
 /** Whether the pod's eviction needs the consent of `budgets`, which are those that cover it. */
-export function asks(pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean {
+export function needsBudgetConsent(pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean {
   if (!isSubjectToBudgets(pod)) return false;
   // The API server rejects a pod with several budgets before it looks at the pod's health.
   if (budgets.length > 1) return true;
@@ -149,7 +149,7 @@ export function asks(pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean
  * Whether the pod runs until it is evicted, and then needs a replacement. A pod whose
  * `restartPolicy` is not `Always` may end by itself, and then needs none.
  */
-export const isReplaced = ({ spec }: Pod): boolean =>
+export const needsReplacement = ({ spec }: Pod): boolean =>
   (spec?.restartPolicy ?? 'Always') === 'Always';
 
 /**
@@ -159,7 +159,7 @@ export const isReplaced = ({ spec }: Pod): boolean =>
 export function maximumDisruptions(budget: PodDisruptionBudget): number | undefined {
   // Rook replaces this budget after the first eviction.
   if (isRookOsdBudget(budget)) return undefined;
-  if (allowedBy(budget) === undefined) return undefined;
+  if (allowedDisruptions(budget) === undefined) return undefined;
 
   const { expectedPods = 0, desiredHealthy } = budget.status ?? {};
   if (expectedPods <= 0 || desiredHealthy === undefined) return undefined;
@@ -218,7 +218,7 @@ export class Reservations {
   private fitsIn(budget: PodDisruptionBudget, eviction: Eviction): boolean {
     // A budget that allows no eviction, or has no current status, still lets one drain through
     // here. The eviction's `blocker` reports a budget that allows none.
-    const allowed = Math.max(1, allowedBy(budget) ?? 1);
+    const allowed = Math.max(1, allowedDisruptions(budget) ?? 1);
     return this.reservedIn(budget) + eviction.room(this.unavailableNodes) <= allowed;
   }
 

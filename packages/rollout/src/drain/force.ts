@@ -177,7 +177,10 @@ export function hasDrainLimit(
  * Computes the longest grace period that a drain respects, in milliseconds. That is the timeout
  * under `onDrainTimeout: force` or a configured limit, and `Infinity` otherwise.
  */
-export function longestGrace(policy: ResolvedPolicy, machine: MachineDrainSettings = {}): number {
+export function longestGraceMilliseconds(
+  policy: ResolvedPolicy,
+  machine: MachineDrainSettings = {},
+): number {
   const deletesPods = policy.onDrainTimeout === 'force' || hasDrainLimit(policy, machine);
   if (!deletesPods) return Infinity;
   return parseTimeout(machine.drainTimeout, policy.drainTimeoutMilliseconds);

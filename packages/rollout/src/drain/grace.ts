@@ -11,7 +11,7 @@ export interface DrainTime {
 
 /** The default of `terminationGracePeriodSeconds` in Kubernetes. */
 const defaultGraceSeconds = 30;
-export const usualGraceMilliseconds = 1000 * defaultGraceSeconds;
+export const defaultGraceMilliseconds = 1000 * defaultGraceSeconds;
 
 /**
  * How much earlier a pod is deleted than its grace period requires. A draining pool is reconciled
@@ -23,7 +23,7 @@ const deletionMarginMilliseconds = 30_000;
  * Reads a pod's grace period, in milliseconds. The request that deletes a pod can override the
  * period in its spec, so for a terminating pod the period of the deletion counts.
  */
-export function graceOf({ metadata, spec }: Pod): number {
+export function graceMillisecondsOf({ metadata, spec }: Pod): number {
   const seconds = metadata?.deletionGracePeriodSeconds ?? spec?.terminationGracePeriodSeconds;
   return 1000 * (seconds ?? defaultGraceSeconds);
 }
@@ -42,7 +42,7 @@ export function isGracePeriodOver(pod: Pod, now: string, time: DrainTime): boole
   const graceEnd = parseTime(pod.metadata?.deletionTimestamp);
   if (graceEnd === undefined) return true;
 
-  const deletedAt = graceEnd - graceOf(pod);
+  const deletedAt = graceEnd - graceMillisecondsOf(pod);
   return Date.parse(now) >= deletedAt + allowedGraceMilliseconds(pod, time);
 }
 
@@ -51,7 +51,7 @@ export function isGracePeriodOver(pod: Pod, now: string, time: DrainTime): boole
  * out. However long that period is, the first half of the timeout is left for evictions.
  */
 export function isGracefulDeletionDue(pod: Pod, now: string, time: DrainTime): boolean {
-  const neededMilliseconds = graceOf(pod) + deletionMarginMilliseconds;
+  const neededMilliseconds = graceMillisecondsOf(pod) + deletionMarginMilliseconds;
   const leadMilliseconds = Math.min(neededMilliseconds, time.timeoutMilliseconds / 2);
   return Date.parse(now) >= deadlineOf(time) - leadMilliseconds;
 }
@@ -71,5 +71,5 @@ function deadlineOf({ since, timeoutMilliseconds }: DrainTime): number {
 
 /** The pod's grace period, capped at the drain timeout. */
 function allowedGraceMilliseconds(pod: Pod, { timeoutMilliseconds }: DrainTime): number {
-  return Math.min(graceOf(pod), timeoutMilliseconds);
+  return Math.min(graceMillisecondsOf(pod), timeoutMilliseconds);
 }

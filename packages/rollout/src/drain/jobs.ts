@@ -13,7 +13,7 @@ import {
 } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
 import { kueueGroupKey } from './kueue.js';
-import { hasOwnMark, staysBecause } from './pods.js';
+import { hasOurDoNotDisturbAnnotation, staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
 
 /** What identifies a job within its namespace. */
@@ -37,7 +37,7 @@ interface JobPod {
  * @param pods the pods of all nodes, because a job may also run on nodes that are not drained
  * @param now RFC 3339. Without it, the age of the jobs is unknown.
  */
-export function jobRisks(
+export function findJobRisks(
   pods: readonly Pod[],
   nodeNames: ReadonlySet<string>,
   now: string | undefined,
@@ -105,7 +105,7 @@ const groupLabels: readonly GroupLabel[] = [
 ];
 
 /** The annotation in which the Volcano scheduler names a pod's group. */
-export const groupAnnotation = 'scheduling.k8s.io/group-name';
+export const volcanoGroupAnnotation = 'scheduling.k8s.io/group-name';
 
 /**
  * Matches the kinds of controller whose work comes to an end, such as `TFJob` or `TaskRun`. The
@@ -135,7 +135,7 @@ function findLabeledGroup({ metadata }: Pod): JobId | undefined {
 }
 
 function findVolcanoGroup({ metadata }: Pod): JobId | undefined {
-  const name = metadata?.annotations?.[groupAnnotation];
+  const name = metadata?.annotations?.[volcanoGroupAnnotation];
 
   // Volcano also gives each ordinary workload a group, named `podgroup-UID`. That is not a job.
   if (!name || name.startsWith('podgroup-')) return undefined;
@@ -251,7 +251,7 @@ function helpForJob({ pods, nodeNames }: RunningJob): string {
   if (nodeNames.length > 1) {
     return 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
   }
-  if (pods.every(hasOwnMark)) {
+  if (pods.every(hasOurDoNotDisturbAnnotation)) {
     return 'an eviction loses its unsaved work; set podHoldTimeout to the time that it still needs';
   }
   return 'an eviction loses its unsaved work; the annotation inplace.gardener.cloud/do-not-disturb=true on its pods gives it podHoldTimeout to finish';

@@ -19,7 +19,7 @@ export interface PersistentVolume {
 type VolumeSpec = PersistentVolume['spec'];
 
 /** The shape against which a list of PersistentVolumes is checked. */
-export const volumeList = list(
+export const volumeListShape = list(
   object({
     spec: object({
       claimRef: object({ namespace: text, name: text }),
@@ -31,7 +31,7 @@ export const volumeList = list(
 
 /** Checks a caller's PersistentVolumes, and leaves out the parts that are malformed. */
 export function readVolumes(volumes: unknown): readonly PersistentVolume[] {
-  return readAs<PersistentVolume[]>(volumes, volumeList).value ?? [];
+  return readAs<PersistentVolume[]>(volumes, volumeListShape).value ?? [];
 }
 
 /** Maps each volume claim, as `namespace/name`, to the spec of its PersistentVolume. */

@@ -7,7 +7,7 @@ import type { Eviction } from './evictions.js';
 import { isCloudNativePgPod } from './operators.js';
 
 /** The disruption budgets that the user chose to override because they never allow a drain. */
-export interface Override {
+export interface BudgetOverride {
   /**
    * A list names the budgets as `namespace/name`. `true` means all budgets, except those that began
    * to block during this rollout. `false` and undefined mean none.
@@ -21,7 +21,10 @@ export interface Override {
 }
 
 /** Returns the eviction's permanent blocker, unless the policy overrides that blocker. */
-export function bindingBlocker(eviction: Eviction, override: Override): DrainBlocker | undefined {
+export function blockerAfterOverride(
+  eviction: Eviction,
+  override: BudgetOverride,
+): DrainBlocker | undefined {
   const blocker = permanentDrainBlocker(eviction);
   if (blocker === undefined) return undefined;
 
@@ -54,7 +57,7 @@ export function permanentDrainBlocker({ blocker, deadlock }: Eviction): DrainBlo
 export function overriddenBudgets(
   policy: Pick<PoolPolicy, 'onDrainTimeout' | 'drainDespiteImpossibleBudgets'>,
   canGiveBack = true,
-): Override['budgets'] {
+): BudgetOverride['budgets'] {
   const { onDrainTimeout, drainDespiteImpossibleBudgets } = policy;
   if (onDrainTimeout === 'force') return true;
 

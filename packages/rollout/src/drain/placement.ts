@@ -42,7 +42,7 @@ export function indexHosts(listNodes: () => readonly Node[]): (pod: Pod) => read
   const hosts = lazy(() => listNodes().map((node) => ({ node, taints: permanentTaints(node) })));
   const findHostNames = (pod: Pod): readonly string[] =>
     hosts()
-      .filter(({ node, taints }) => isSelectedBy(pod, node) && toleratesAll(pod, taints))
+      .filter(({ node, taints }) => podSelectsNode(pod, node) && toleratesAll(pod, taints))
       .map(({ node }) => nameOf(node));
 
   // The replicas of a workload have the same constraints, so they share one search.
@@ -56,7 +56,7 @@ export function indexHosts(listNodes: () => readonly Node[]): (pod: Pod) => read
 }
 
 /** Whether a node matches the node selector and required node affinity of the pod's replacement. */
-export function isSelectedBy(pod: Pod, node: Node): boolean {
+export function podSelectsNode(pod: Pod, node: Node): boolean {
   const matchLabels = replacementSelector(pod);
   if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {})) {
     return false;
@@ -66,7 +66,7 @@ export function isSelectedBy(pod: Pod, node: Node): boolean {
   return terms === undefined || terms.some((term) => termSelectsNode(term, node));
 }
 
-/** Returns all that `isSelectedBy` reads from a pod, for use in a cache key. */
+/** Returns all that `podSelectsNode` reads from a pod, for use in a cache key. */
 export const nodeSelectionKey = (pod: Pod): unknown => [
   replacementSelector(pod),
   requiredAffinity(pod),

@@ -4,10 +4,10 @@ import type { Input, ObjectMeta, Pod, PodVolume } from '@gardener-inplace/api';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { plainList, readObject } from '../objects/read.js';
 import { createInterner, type Interner } from './interner.js';
-import { deviceFields, groupAnnotation, identifyJob } from './jobs.js';
+import { deviceFields, identifyJob, volcanoGroupAnnotation } from './jobs.js';
 import { schedulingFailure } from './placement.js';
 import { safeToEvictAnnotations } from './risks.js';
-import { placementFields } from './room/needs.js';
+import { trimToSchedulingFields } from './room/needs.js';
 import { trimPod } from './trim-pod.js';
 
 /** What `createPodReader` keeps beyond the fields of `trimPod`. */
@@ -142,7 +142,7 @@ function buildMetadata(
 const drainCheckAnnotations = [
   safeToEvictAnnotations.allVolumes,
   safeToEvictAnnotations.listedVolumes,
-  groupAnnotation,
+  volcanoGroupAnnotation,
 ];
 
 function withDrainCheckAnnotations(trimmed: Annotations, all: Annotations): Annotations {
@@ -171,7 +171,7 @@ function buildSpec(reader: ReaderState, source: PodSource): object | undefined {
     volumes: buildVolumes(reader, source),
     ...(keepsJobFields && intern(deviceFields(whole))),
     // These fields replace the `containers` of a job. Their requests include the job's devices.
-    ...(keepsPlacement && intern(placementFields(whole, affinity))),
+    ...(keepsPlacement && intern(trimToSchedulingFields(whole, affinity))),
   };
 }
 

@@ -13,7 +13,7 @@ export const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', eff
  * The tolerance for comparing our timestamps with those of the API server. It allows for clock
  * skew, and for the API server's timestamps being whole seconds.
  */
-export const clocksDifferByMilliseconds = 5000;
+export const clockSkewMilliseconds = 5000;
 
 /**
  * Lists the pods that must leave a node before its update, highest priority first, then by
@@ -75,7 +75,7 @@ export function hasFinished({ status }: Pod): boolean {
  */
 function hasReturnedDespiteCordon(pod: Pod, cordonedSince: string): boolean {
   const createdAt = Date.parse(pod.metadata?.creationTimestamp ?? '');
-  const isNewerThanCordon = createdAt > Date.parse(cordonedSince) - clocksDifferByMilliseconds;
+  const isNewerThanCordon = createdAt > Date.parse(cordonedSince) - clockSkewMilliseconds;
   return isNewerThanCordon && toleratesCordon(pod);
 }
 
@@ -102,14 +102,14 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
  * Pod annotation, set by the pod's own controller. The pod is being moved, as when KubeVirt
  * migrates a virtual machine.
  */
-export const evictionInProgress = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
+export const evictionInProgressAnnotation = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
 
 /**
  * Whether the pod's own controller has started to move it. A refused eviction is expected
  * meanwhile, and another eviction might start a second move.
  */
 export function isMoving({ metadata }: Pod): boolean {
-  return metadata?.annotations?.[evictionInProgress] !== undefined;
+  return metadata?.annotations?.[evictionInProgressAnnotation] !== undefined;
 }
 
 // Pods that ask not to be evicted
@@ -152,7 +152,10 @@ interface DoNotDisturbAnnotation {
  *
  * @param now in milliseconds since 1970. If given, an annotation that has expired is ignored.
  */
-export function doNotDisturbMark(pod: Pod, now?: number): DoNotDisturbAnnotation | undefined {
+export function findDoNotDisturbAnnotation(
+  pod: Pod,
+  now?: number,
+): DoNotDisturbAnnotation | undefined {
   const annotations = pod.metadata?.annotations;
   const permanent = permanentAnnotations.find(({ key, value }) => annotations?.[key] === value);
   if (permanent !== undefined) return { ...permanent, end: Infinity };
@@ -179,6 +182,6 @@ function readKarpenterDuration({ metadata, status }: Pod): DoNotDisturbAnnotatio
 }
 
 /** Whether the pod has our `do-not-disturb` annotation. Those of the autoscalers do not count. */
-export function hasOwnMark({ metadata }: Pod): boolean {
+export function hasOurDoNotDisturbAnnotation({ metadata }: Pod): boolean {
   return metadata?.annotations?.[doNotDisturbAnnotation] === 'true';
 }

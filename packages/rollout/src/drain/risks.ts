@@ -4,10 +4,10 @@ import type { Pod, PodDisruptionBudget, PodVolume } from '@gardener-inplace/api'
 import { durationText } from '@gardener-inplace/api/helpers';
 import { controllerOf, isTerminating } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
-import { openingHelp } from './budget-help.js';
-import { type DrainBlocker, evictionBlocker, permanentRefusal } from './budgets.js';
-import { graceOf } from './grace.js';
-import { doNotDisturbMark } from './pods.js';
+import { relaxBudgetHelp } from './budget-help.js';
+import { describePermanentRefusal, type DrainBlocker, evictionBlocker } from './budgets.js';
+import { graceMillisecondsOf } from './grace.js';
+import { findDoNotDisturbAnnotation } from './pods.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
 export interface DrainRisk {
@@ -201,12 +201,12 @@ function checkBudget(pod: Pod, facts: DrainFacts): PodRisk | undefined {
       kind: 'IMPOSSIBLE_BUDGET',
       effect: 'delays',
       detail: `${refusal} until its operator lets the pod go`,
-      help: `most operators do so during the drain; if this one does not, ${openingHelp(pod, budget)}`,
+      help: `most operators do so during the drain; if this one does not, ${relaxBudgetHelp(pod, budget)}`,
     };
   }
 
   // A budget that is only used up also blocks, if it will still refuse once its pods are healthy.
-  const permanentReason = permanentRefusal(budget);
+  const permanentReason = describePermanentRefusal(budget);
   if (permanentReason !== undefined) {
     return {
       kind: 'IMPOSSIBLE_BUDGET',
@@ -244,7 +244,7 @@ function canOperatorMove(pod: Pod, facts: DrainFacts): boolean {
 function checkDoNotDisturb(pod: Pod, { now }: DrainFacts): PodRisk | undefined {
   // Without a current time, an annotation with a duration counts as not yet expired.
   const time = Date.parse(now ?? '') || undefined;
-  const mark = doNotDisturbMark(pod, time);
+  const mark = findDoNotDisturbAnnotation(pod, time);
   if (mark === undefined) return undefined;
 
   return {
@@ -274,7 +274,7 @@ const longGraceMilliseconds = 10 * minute;
 
 /** Reports a grace period that the drain timeout cuts short, or that makes the drain slow. */
 function checkGracePeriod(pod: Pod, facts: DrainFacts): PodRisk | undefined {
-  const grace = graceOf(pod);
+  const grace = graceMillisecondsOf(pod);
   const timeout = facts.drainTimeoutMilliseconds;
   if (timeout !== undefined && grace > timeout) {
     return {

@@ -15,7 +15,12 @@ import { readablePod } from '../objects/read.js';
 import { podPriority } from './critical-pods.js';
 import { kueueAnnotations } from './kueue.js';
 import { requiredAffinity } from './placement.js';
-import { doNotDisturbMark, evictionInProgress, mirrorAnnotation, staysBecause } from './pods.js';
+import {
+  evictionInProgressAnnotation,
+  findDoNotDisturbAnnotation,
+  mirrorAnnotation,
+  staysBecause,
+} from './pods.js';
 import { isAttachable } from './volumes.js';
 
 /**
@@ -26,7 +31,7 @@ import { isAttachable } from './volumes.js';
  */
 export function trimPod(pod: ObjectInput<Pod>): Pod {
   const { metadata = {}, spec, status } = readablePod(pod);
-  const doNotDisturb = doNotDisturbMark({ metadata, ...(status && { status }) });
+  const doNotDisturb = findDoNotDisturbAnnotation({ metadata, ...(status && { status }) });
 
   // Only a pod that a drain moves needs its rules for finding another node. A DaemonSet's pods
   // never move, and each has an affinity of its own, which a cache could not share among them.
@@ -103,7 +108,11 @@ function filterCompactly<T>(
   return kept?.length ? kept.slice() : undefined;
 }
 
-const annotationsReadByPlans = new Set([mirrorAnnotation, evictionInProgress, ...kueueAnnotations]);
+const annotationsReadByPlans = new Set([
+  mirrorAnnotation,
+  evictionInProgressAnnotation,
+  ...kueueAnnotations,
+]);
 
 /** Keeps the annotations that plans read, and the one by which the pod asks not to be evicted. */
 function trimAnnotations(

@@ -14,7 +14,7 @@ interface DrainWrites {
 }
 
 /** Builds the evictions and deletions of a drain plan, and gives the reason for them. */
-export function drainWrites(plan: DrainPlan, now: string): DrainWrites {
+export function buildDrainWrites(plan: DrainPlan, now: string): DrainWrites {
   const why = explainWrites(plan);
 
   const evictions = plan.evict.map(buildEviction);
@@ -97,7 +97,7 @@ function addressOf(pod: Pod): PodAddress {
  * @param podSelector the policy's `drainPodSelector`. With `none`, no pod has to leave, so there is
  *   nothing to check.
  */
-export function checkDrained(
+export function buildDrainedCheck(
   nodeName: string,
   cordonedSince: string,
   podSelector: string | undefined,

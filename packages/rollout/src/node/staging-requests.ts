@@ -22,7 +22,7 @@ export const requestText = (
  * In place of a checksum. An agent removes a request for another config, and so shows that it is
  * alive again.
  */
-export const withdrawn = 'withdrawn';
+export const withdrawnChecksum = 'withdrawn';
 
 /** A live agent answers within seconds. */
 export const agentResponseMilliseconds = minute;
@@ -33,5 +33,8 @@ export const agentResponseMilliseconds = minute;
 export function isUnanswered(node: Node, now: string): boolean {
   const staging = stagingOf(node);
   const isLate = Date.parse(now) >= (askedAt(staging) ?? Infinity) + agentResponseMilliseconds;
-  return staging.report?.state === 'waiting' && (isLate || staging.request?.checksum === withdrawn);
+  return (
+    staging.report?.state === 'waiting' &&
+    (isLate || staging.request?.checksum === withdrawnChecksum)
+  );
 }

@@ -1,5 +1,5 @@
 import { marks, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
-import { withStatus } from '../drain/budgets.js';
+import { withEstimatedStatus } from '../drain/budgets.js';
 import { type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { isBudgetRaised } from '../drivers/machines/budget.js';
 import { planRollout } from '../drivers/machines/forecast.js';
@@ -104,7 +104,7 @@ export function forecastPool(
     nodes: [],
     pods: options.pods ?? view.snapshot.pods ?? [],
   });
-  const budgets = (view.snapshot.budgets ?? []).map((budget) => withStatus(budget, pods));
+  const budgets = (view.snapshot.budgets ?? []).map((budget) => withEstimatedStatus(budget, pods));
   const drainTimeout = (policy: PoolPolicy): number =>
     parseTimeout(
       view.members[0]?.machine.spec.drainTimeout,
@@ -150,7 +150,9 @@ function buildInPlacePoolForecast(
     nodes: [],
     pods: options.pods ?? snapshot.pods,
   });
-  const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
+  const budgets = snapshot.budgets.map((budget) =>
+    withEstimatedStatus(readableBudget(budget), pods),
+  );
   const afterEndsAt =
     options.afterEndsAt === undefined
       ? undefined
@@ -177,7 +179,9 @@ function buildNodesForecast(
     nodes: [],
     pods: options.pods ?? snapshot.pods,
   });
-  const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
+  const budgets = snapshot.budgets.map((budget) =>
+    withEstimatedStatus(readableBudget(budget), pods),
+  );
   const policy = withParsedWindow({ ...(options.policy ?? own), ...options.changes });
   const context = createNodesRollout(
     { ...snapshot, pods, budgets },

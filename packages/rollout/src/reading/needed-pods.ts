@@ -12,7 +12,7 @@ import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { followedNodes } from '../core/record/record.js';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
-import { doNotDisturbMark, staysBecause } from '../drain/pods.js';
+import { findDoNotDisturbAnnotation, staysBecause } from '../drain/pods.js';
 import { lastUpdateTimes, parseDrainRefusal } from '../node/history.js';
 import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, readPoolNode } from '../node/pool-node.js';
@@ -212,7 +212,8 @@ async function readUntilOneIsFree(
 ) {
   const budgetsOf = indexBudgets(budgets);
   const resists = (pod: Pod): boolean =>
-    doNotDisturbMark(pod) !== undefined || evictionBlocker(pod, budgetsOf(pod)) !== undefined;
+    findDoNotDisturbAnnotation(pod) !== undefined ||
+    evictionBlocker(pod, budgetsOf(pod)) !== undefined;
   const isAlike = ({ zone, phase, away, node }: PoolNode): boolean =>
     zone === subject.zone &&
     phase === subject.phase &&

@@ -1,6 +1,6 @@
 import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, indexBudgets, isHealthyForBudget } from '../drain/budgets.js';
-import { replicatedBy } from '../drain/check.js';
+import { allowedDisruptions, indexBudgets, isHealthyForBudget } from '../drain/budgets.js';
+import { workloadKeyOf } from '../drain/check.js';
 import { indexPods } from '../drain/disruptions.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { staysBecause } from '../drain/pods.js';
@@ -64,11 +64,11 @@ export async function readReplicasElsewhere(lists: PodLists, pods: readonly Pod[
   const replicated = pods.filter(
     (pod) => isHealthyForBudget(pod) && staysBecause(pod) === undefined && !runsToCompletion(pod),
   );
-  const [...firsts] = groupBy(replicated, replicatedBy);
+  const [...firsts] = groupBy(replicated, workloadKeyOf);
   const alone = (): readonly Pod[] => {
     const serving = groupBy(
       lists.isComplete ? [] : lists.pods.filter(isHealthyForBudget),
-      replicatedBy,
+      workloadKeyOf,
     );
     return firsts.flatMap(([key, [pod]]) =>
       serving.get(key)?.every(({ spec }) => spec?.nodeName === pod!.spec?.nodeName) ? pod! : [],
@@ -194,7 +194,8 @@ export function readBudgetPods(
     status: { currentHealthy = 0, expectedPods = 0 } = {},
   }: PodDisruptionBudget) => currentHealthy < expectedPods;
   const isNeeded = (budget: PodDisruptionBudget): boolean =>
-    allowedBy(budget) === undefined || (allowedBy(budget) === 0 && isLacking(budget));
+    allowedDisruptions(budget) === undefined ||
+    (allowedDisruptions(budget) === 0 && isLacking(budget));
   const needed = lists.isComplete ? [] : pods.flatMap(indexBudgets(budgets.filter(isNeeded)));
   return lists.read(buildBudgetQueries(needed), usualReplicas);
 }
@@ -212,7 +213,8 @@ export async function readUnevictable(
   all: readonly PodDisruptionBudget[],
 ): Promise<void> {
   const budgets = lists.isComplete ? [] : all.filter(({ spec }) => spec?.selector !== undefined);
-  const isRefusing = (budget: PodDisruptionBudget): boolean => (allowedBy(budget) ?? 0) === 0;
+  const isRefusing = (budget: PodDisruptionBudget): boolean =>
+    (allowedDisruptions(budget) ?? 0) === 0;
   const tiedClaims = indexTiedClaims(
     budgets.every(isRefusing) ? [] : readVolumes(await lists.source.volumes()),
   );

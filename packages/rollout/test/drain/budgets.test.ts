@@ -1,16 +1,16 @@
 import type { LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { openingHelp } from '../../src/drain/budget-help.js';
+import { relaxBudgetHelp } from '../../src/drain/budget-help.js';
 import {
-  allowedBy,
+  allowedDisruptions,
   allowsEvictionsSince,
   budgetName,
+  describePermanentRefusal,
   drainBlockers,
   evictionBlocker,
   exhaustedSince,
   indexBudgets,
-  permanentRefusal,
-  withStatus,
+  withEstimatedStatus,
 } from '../../src/drain/budgets.js';
 import { readNodeObjects } from '../../src/drain/cluster.js';
 import { covers, isImpossible } from '../../src/drain.js';
@@ -231,7 +231,7 @@ describe('a refusal', () => {
       reason: undefined,
     },
   ])('$rule', ({ status, reason }) => {
-    expect(permanentRefusal(webBudget(status))).toBe(reason);
+    expect(describePermanentRefusal(webBudget(status))).toBe(reason);
   });
 
   const repair =
@@ -325,7 +325,7 @@ describe('the advice for a budget that needs all its pods', () => {
       help: `run at least 4 replicas, or ${lower}`,
     },
   ])('$rule', ({ budget, help }) => {
-    expect(openingHelp(replica, budget)).toBe(help);
+    expect(relaxBudgetHelp(replica, budget)).toBe(help);
   });
 });
 
@@ -343,11 +343,11 @@ describe('the status of a budget', () => {
       allowed: 0,
     },
   ])('$rule', ({ status, allowed }) => {
-    expect(allowedBy(webBudget(status))).toBe(allowed);
+    expect(allowedDisruptions(webBudget(status))).toBe(allowed);
   });
 
   it('does not count without any generation', () => {
-    expect(allowedBy({ status: { disruptionsAllowed: 1 } })).toBeUndefined();
+    expect(allowedDisruptions({ status: { disruptionsAllowed: 1 } })).toBeUndefined();
   });
 
   const time = '2026-12-01T12:00:00Z';
@@ -404,10 +404,10 @@ describe('the estimated status of a budget from a manifest', () => {
       disruptionsAllowed: 0,
     },
   ])('$rule', ({ limit, desiredHealthy, disruptionsAllowed }) => {
-    const budget = withStatus(manifest(limit), [readyPod, readyPod, readyPod]);
+    const budget = withEstimatedStatus(manifest(limit), [readyPod, readyPod, readyPod]);
     expect({
       desiredHealthy: budget.status?.desiredHealthy,
-      disruptionsAllowed: allowedBy(budget),
+      disruptionsAllowed: allowedDisruptions(budget),
     }).toEqual({ desiredHealthy, disruptionsAllowed });
   });
 
@@ -432,7 +432,7 @@ describe('the estimated status of a budget from a manifest', () => {
   ])(
     'counts a pod $kind as $expectedPods expected, $currentHealthy healthy',
     ({ pod, expectedPods, currentHealthy }) => {
-      expect(withStatus(manifest({ minAvailable: 1 }), [pod]).status).toMatchObject({
+      expect(withEstimatedStatus(manifest({ minAvailable: 1 }), [pod]).status).toMatchObject({
         expectedPods,
         currentHealthy,
       });
@@ -444,7 +444,7 @@ describe('the estimated status of a budget from a manifest', () => {
     { rule: 'has no limit', budget: manifest({}) },
     { rule: 'has an invalid limit', budget: manifest({ minAvailable: 'half' }) },
   ])('is left out if the budget $rule', ({ budget }) => {
-    expect(withStatus(budget, [readyPod])).toBe(budget);
+    expect(withEstimatedStatus(budget, [readyPod])).toBe(budget);
   });
 
   it.each([

@@ -3,10 +3,10 @@ import { describe, expect, it } from '@jest/globals';
 import {
   checkDrain,
   type DrainCheckOptions,
-  drainFacts,
   findPodRisks,
-  replicatedBy,
+  gatherDrainFacts,
   summarizeRisks,
+  workloadKeyOf,
 } from '../../src/drain/check.js';
 import type { NodeObjects } from '../../src/drain/cluster.js';
 import { type DrainFacts, type DrainRisk, runsToCompletion } from '../../src/drain/risks.js';
@@ -331,7 +331,7 @@ describe('the drain timeout of checkDrain', () => {
 });
 
 it('the facts of a cluster have no deadlock for a node without pods', () => {
-  const facts = drainFacts({ nodes: [node('a')], pods: [], budgets: [budget(2, 0)] });
+  const facts = gatherDrainFacts({ nodes: [node('a')], pods: [], budgets: [budget(2, 0)] });
   expect(facts.deadlockOf(pod('a'))).toBeUndefined();
 });
 
@@ -500,11 +500,11 @@ describe("the key of a pod's workload", () => {
     { rule: 'keeps any other suffix', hash: 'xyz', key: 'shop/ReplicaSet/web-abc' },
   ])('$rule', ({ hash, key }) => {
     const metadata = { ...ownedBy('ReplicaSet', 'web-abc'), labels: { 'pod-template-hash': hash } };
-    expect(replicatedBy(pod('a', { metadata }))).toBe(key);
+    expect(workloadKeyOf(pod('a', { metadata }))).toBe(key);
   });
 
   it('is undefined without a controller', () => {
-    expect(replicatedBy({})).toBeUndefined();
+    expect(workloadKeyOf({})).toBeUndefined();
   });
 });
 

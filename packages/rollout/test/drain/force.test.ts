@@ -6,7 +6,7 @@ import {
   forceReason,
   hasDrainLimit,
   hasForceCondition,
-  longestGrace,
+  longestGraceMilliseconds,
 } from '../../src/drain/force.js';
 import { type PoolPolicy, resolvePolicy } from '../../src/policy/policy.js';
 
@@ -169,7 +169,7 @@ describe('the settings of a drain', () => {
   ])('$rule', ({ policy = {}, machine = {}, hasLimit, grace }) => {
     expect({
       hasLimit: hasDrainLimit(resolvePolicy(policy), machine),
-      grace: longestGrace(resolvePolicy(policy), machine),
+      grace: longestGraceMilliseconds(resolvePolicy(policy), machine),
     }).toEqual({ hasLimit, grace });
   });
 });

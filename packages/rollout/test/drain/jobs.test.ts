@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { identifyJob, jobRisks } from '../../src/drain/jobs.js';
+import { findJobRisks, identifyJob } from '../../src/drain/jobs.js';
 import { checkDrain } from '../../src/index.js';
 import { createPodReader } from '../../src/reading.js';
 import { node, ownedBy, pod } from '../support/builders.js';
@@ -254,6 +254,6 @@ describe('the risk of a running job', () => {
       risk: { help: expect.stringContaining('hold its nodes') },
     },
   ])('$rule', ({ pods, risk }) => {
-    expect(jobRisks(pods, new Set(['a']), now)).toMatchObject([risk]);
+    expect(findJobRisks(pods, new Set(['a']), now)).toMatchObject([risk]);
   });
 });

@@ -2,7 +2,7 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { DrainBlocker } from '../../src/drain/budgets.js';
 import type { Eviction } from '../../src/drain/evictions.js';
-import { bindingBlocker, overriddenBudgets } from '../../src/drain/override.js';
+import { blockerAfterOverride, overriddenBudgets } from '../../src/drain/override.js';
 
 const rolloutStart = '2026-12-01T12:00:00Z';
 const duringRollout = '2026-12-01T12:00:01Z';
@@ -85,7 +85,7 @@ describe('a blocker', () => {
       holds: true,
     },
   ])('$rule', ({ changes, budgets, holds }) => {
-    expect(bindingBlocker(eviction(changes), { budgets }) !== undefined).toBe(holds);
+    expect(blockerAfterOverride(eviction(changes), { budgets }) !== undefined).toBe(holds);
   });
 });
 
@@ -140,15 +140,15 @@ describe('an override of all budgets', () => {
       isSpared: true,
     },
   ])('$rule', ({ changes, isSpared }) => {
-    expect(bindingBlocker(eviction(changes), override) !== undefined).toBe(isSpared);
+    expect(blockerAfterOverride(eviction(changes), override) !== undefined).toBe(isSpared);
   });
 
   it('spares no budget if the start of the rollout is unknown', () => {
-    expect(bindingBlocker(eviction(newBudget), { budgets: true })).toBeUndefined();
+    expect(blockerAfterOverride(eviction(newBudget), { budgets: true })).toBeUndefined();
   });
 
   it('says how to override a budget that it spares', () => {
-    expect(bindingBlocker(eviction(newBudget), override)?.help).toBe(
+    expect(blockerAfterOverride(eviction(newBudget), override)?.help).toBe(
       'it began to block during this rollout, so wait until it allows a disruption again, or list apps/web in drainDespiteImpossibleBudgets',
     );
   });

@@ -2,8 +2,8 @@ import { marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import {
   indexHosts,
-  isSelectedBy,
   permanentTaints,
+  podSelectsNode,
   schedulingFailure,
 } from '../../src/drain/placement.js';
 
@@ -53,7 +53,7 @@ describe('a node with 8 GPUs', () => {
     },
     { rule: 'does not fit an empty term', spec: affinity({}), fits: false },
   ])('$rule', ({ spec, fits }) => {
-    expect(isSelectedBy({ spec }, node)).toBe(fits);
+    expect(podSelectsNode({ spec }, node)).toBe(fits);
   });
 });
 

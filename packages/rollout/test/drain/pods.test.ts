@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { drainBlockers, staysBecause } from '../../src/drain.js';
-import { doNotDisturbMark, podsToDrain, tolerates } from '../../src/drain/pods.js';
+import { findDoNotDisturbAnnotation, podsToDrain, tolerates } from '../../src/drain/pods.js';
 import { leftAttached, leftInUse } from '../../src/drain/volumes.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive } from '../support/pool-driver.js';
@@ -224,7 +224,7 @@ describe("Karpenter's do-not-disrupt annotation", () => {
     { rule: 'is ignored if its duration is 0', value: '0s', status: {}, now: noon, end: undefined },
   ])('$rule', ({ value, status, now, end }) => {
     const pod = { metadata: { annotations: { 'karpenter.sh/do-not-disrupt': value } }, status };
-    expect(doNotDisturbMark(pod, now)?.end).toBe(end);
+    expect(findDoNotDisturbAnnotation(pod, now)?.end).toBe(end);
   });
 });
 

@@ -1,7 +1,7 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { DrainPlan } from '../../src/drain/plan.js';
-import { checkDrained, drainWrites } from '../../src/drain/writes.js';
+import { buildDrainedCheck, buildDrainWrites } from '../../src/drain/writes.js';
 
 const now = '2026-12-01T12:00:00Z';
 const pod = (name: string, ...conditions: Condition[]): Pod => ({
@@ -18,7 +18,7 @@ const emptyPlan: DrainPlan = {
   waiting: [],
   volumes: [],
 };
-const writesFor = (plan: Partial<DrainPlan>) => drainWrites({ ...emptyPlan, ...plan }, now);
+const writesFor = (plan: Partial<DrainPlan>) => buildDrainWrites({ ...emptyPlan, ...plan }, now);
 
 describe('the writes of a drain', () => {
   it('evict first, then delete with a grace period, then without one', () => {
@@ -101,7 +101,7 @@ describe('the check that a node is empty', () => {
     },
     { rule: 'is skipped if no pod is drained', selector: 'none', expected: [] },
   ])('$rule', ({ selector, expected }) => {
-    const writes = checkDrained('a', now, selector);
+    const writes = buildDrainedCheck('a', now, selector);
     expect(
       writes.map(({ store: _store, resource: _resource, ...request }) => request),
     ).toStrictEqual(expected);

@@ -129,7 +129,7 @@ export const mutations: readonly Mutation[] = [
     'mark ready without a live look at the pods',
     '2 order',
     'rollout/core/steps/update.ts',
-    ['...checkDrained(member.name, claim.since, rollout.policy.drainPodSelector),', ''],
+    ['...buildDrainedCheck(member.name, claim.since, rollout.policy.drainPodSelector),', ''],
     {
       faults: 1,
       lag: 1,

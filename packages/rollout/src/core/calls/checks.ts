@@ -24,7 +24,7 @@ export interface Probe {
  * Callers repeat a check after half of this, so a check that answers within its timeout is never
  * without a fresh answer.
  */
-export const answerLifetime = 20_000;
+export const checkResultLifetimeMilliseconds = 20_000;
 
 /** The detail of a call's answer is stored, so it is kept short and on one line. */
 export const shortenDetail = ({ detail }: CallAnswer): string =>
@@ -44,8 +44,8 @@ export function buildProbes(
     // A caller may take the time first, and its answers a little later.
     if (
       answer !== undefined &&
-      age > -answerLifetime &&
-      age <= answerLifetime + timeoutOfAction(action)
+      age > -checkResultLifetimeMilliseconds &&
+      age <= checkResultLifetimeMilliseconds + timeoutOfAction(action)
     ) {
       return {
         ...probe,

@@ -1,7 +1,7 @@
 import { budgetName, describeDrainBlocker } from '../../drain/budgets.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { indexEvictions, Reservations } from '../../drain/evictions.js';
-import { bindingBlocker } from '../../drain/override.js';
+import { blockerAfterOverride } from '../../drain/override.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { ForecastInput } from './input.js';
@@ -39,7 +39,7 @@ export function modelBudgets({
         const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP';
         const blocker = isStuck
           ? eviction.blocker
-          : bindingBlocker(eviction, { budgets: drains?.override.budgets });
+          : blockerAfterOverride(eviction, { budgets: drains?.override.budgets });
         if (blocker !== undefined) {
           return blocked('DRAIN_IMPOSSIBLE', describeDrainBlocker(blocker), blocker);
         }

@@ -12,7 +12,7 @@ import { type Limit, minReadyWait } from '../gates/limit.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
-import { isOutdatedClaim } from '../steps/update.js';
+import { hasOutdatedClaim } from '../steps/update.js';
 import type { RolloutContext, StartInput } from '../types.js';
 import { recovered } from './assumptions.js';
 import { type ForecastGates, forecastGates, permanentGateBlocker } from './gates.js';
@@ -162,7 +162,7 @@ const isRetried = (member: RolloutNode): boolean =>
   member.phase === 'Failed' &&
   !hasManualSelection(member) &&
   !member.isPaused &&
-  isOutdatedClaim(member);
+  hasOutdatedClaim(member);
 
 function updateFacts(rollout: UpdateContext, member: RolloutNode): Partial<ForecastNode> {
   const { marks, phase, isUpdated } = member;
@@ -184,7 +184,7 @@ function updateFacts(rollout: UpdateContext, member: RolloutNode): Partial<Forec
   return {
     since,
     stage: success && 'over',
-    again: isOutdatedClaim(member) ? { obstacle } : undefined,
+    again: hasOutdatedClaim(member) ? { obstacle } : undefined,
   };
 }
 

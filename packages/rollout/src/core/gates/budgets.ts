@@ -5,13 +5,13 @@ import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
 import {
   describeDrainBlocker,
+  describePermanentRefusal,
   exhaustedSince,
   hasUnreadyCondition,
-  permanentRefusal,
 } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasDrainLimit } from '../../drain/force.js';
-import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { clockSkewMilliseconds } from '../../drain/pods.js';
 import { lastUpdateTimes, parseDrainRefusal, updateTimes } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, listed, memoized } from '../../objects/helpers.js';
@@ -69,7 +69,7 @@ function futile({ disruptions, policy }: RolloutContext, member: RolloutNode): B
 /** Whether a budget that is used up may still refuse the pod once the running updates are over. */
 const outlastsUpdates = ({ pod, budgets, blocker }: Eviction): boolean =>
   blocker?.code === 'BUDGET_USED_UP' &&
-  (hasUnreadyCondition(pod) || budgets.some(permanentRefusal));
+  (hasUnreadyCondition(pod) || budgets.some(describePermanentRefusal));
 
 /** How long after an update its evicted pods may take to become ready again. */
 const recoveryMilliseconds = 30 * minute;
@@ -158,9 +158,7 @@ export function updatesAround({ nodes, slots, cluster }: RolloutPool): UpdatesAr
     })
     .sort((a, b) => b.ended - a.ended);
   const covering = (time: number) =>
-    finished.find(
-      ({ begun, ended }) => time >= begun - clocksDifferByMilliseconds && time <= ended,
-    );
+    finished.find(({ begun, ended }) => time >= begun - clockSkewMilliseconds && time <= ended);
   return {
     running: [
       ...[...slots.keys()].filter((name) => !idle.has(name)),

@@ -6,11 +6,11 @@ import {
   type Obstacle,
   type CapacitySummary,
 } from '@gardener-inplace/node-state/internal';
-import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
+import { allowedDisruptions, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasForceCondition } from '../../drain/force.js';
 import { permanentTaints } from '../../drain/placement.js';
-import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
+import { clockSkewMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { formatRefusal, parseDrainRefusal, backoffUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, countWhere, isTerminating, nameOf, podName } from '../../objects/helpers.js';
@@ -83,7 +83,7 @@ function isClosedByDrain({ blocker, budgets }: Eviction, drainStart: string): bo
   if (closedAt === undefined) return blocker?.code === 'BUDGET_USED_UP';
   return (
     blocker?.code !== 'SEVERAL_BUDGETS' &&
-    closedAt >= Date.parse(drainStart) - clocksDifferByMilliseconds
+    closedAt >= Date.parse(drainStart) - clockSkewMilliseconds
   );
 }
 
@@ -132,7 +132,8 @@ function roomAround(
 function tightBudgetOn({ disruptions }: RolloutContext, node: string, name: string | undefined) {
   const tight = [...disruptions.coveredOn(node)].find(
     ([budget, pods]) =>
-      (name ?? budgetName(budget)) === budgetName(budget) && pods.length > (allowedBy(budget) ?? 0),
+      (name ?? budgetName(budget)) === budgetName(budget) &&
+      pods.length > (allowedDisruptions(budget) ?? 0),
   );
   return tight?.[0];
 }

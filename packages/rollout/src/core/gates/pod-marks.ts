@@ -1,5 +1,9 @@
 import type { Node, Pod } from '@gardener-inplace/api';
-import { doNotDisturbMark, hasOwnMark, staysBecause } from '../../drain/pods.js';
+import {
+  findDoNotDisturbAnnotation,
+  hasOurDoNotDisturbAnnotation,
+  staysBecause,
+} from '../../drain/pods.js';
 import { nameOf, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { StartContext } from '../types.js';
@@ -12,8 +16,8 @@ type PodMarkContext = Pick<StartContext, 'rules' | 'time' | 'podsOn'>;
  */
 const asksToStay = (pod: Pod, { rules, time }: PodMarkContext): boolean =>
   rules.policy.podHoldTimeout === undefined
-    ? hasOwnMark(pod)
-    : doNotDisturbMark(pod, time) !== undefined;
+    ? hasOurDoNotDisturbAnnotation(pod)
+    : findDoNotDisturbAnnotation(pod, time) !== undefined;
 
 /** Whether the drain would evict a pod although it asks not to be. */
 const isMarkedPod = (pod: Pod, context: PodMarkContext): boolean =>
@@ -28,13 +32,14 @@ export const markedPod = (context: StartContext, node: Node): Pod | undefined =>
 /** Why a node that has a marked pod waits. */
 export function markCause(context: StartContext, node: Node): string {
   const pod = markedPod(context, node)!;
-  const { key, value } = doNotDisturbMark(pod)!;
+  const { key, value } = findDoNotDisturbAnnotation(pod)!;
   return `pod ${podName(pod)} has the annotation ${key}=${value}`;
 }
 
 /** The pods of Jobs and other batch systems are never restarted once they have succeeded. */
 const podEndsByItself = (pod: Pod): boolean =>
-  (pod.spec?.restartPolicy ?? 'Always') !== 'Always' || doNotDisturbMark(pod)!.end < Infinity;
+  (pod.spec?.restartPolicy ?? 'Always') !== 'Always' ||
+  findDoNotDisturbAnnotation(pod)!.end < Infinity;
 
 /** Whether the node has marked pods, and all of them end by themselves. */
 export function hasOnlyJobs(context: PodMarkContext, node: Node): boolean {
@@ -50,7 +55,8 @@ export const markEnd = (context: StartContext, node: Node): number =>
   context
     .podsOn(nameOf(node))
     .reduce(
-      (end, pod) => (isMarkedPod(pod, context) ? Math.max(end, doNotDisturbMark(pod)!.end) : end),
+      (end, pod) =>
+        isMarkedPod(pod, context) ? Math.max(end, findDoNotDisturbAnnotation(pod)!.end) : end,
       0,
     );
 

@@ -1,9 +1,9 @@
 // A disruption budget that a drain has used up may allow disruptions again just because the node is
 // back in service. The next drain would then use it up again.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, covers, allowsEvictionsSince } from '../../drain/budgets.js';
-import { isReplaced } from '../../drain/evictions.js';
-import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { allowedDisruptions, allowsEvictionsSince, covers } from '../../drain/budgets.js';
+import { needsReplacement } from '../../drain/evictions.js';
+import { clockSkewMilliseconds } from '../../drain/pods.js';
 import { landedAt } from '../../objects/pod-status.js';
 import { minute, parseTime } from '../../objects/time.js';
 import type { CanceledDrain } from '../node.js';
@@ -32,7 +32,7 @@ export function wouldCloseAgain(
   if (needsThisNode || openedAt === undefined) {
     // No replacement can be counted on, so all pods have to leave at once.
     const pods = rollout.disruptions.coveredOn(name).get(budget) ?? [];
-    return pods.length > (allowedBy(budget) ?? 0);
+    return pods.length > (allowedDisruptions(budget) ?? 0);
   }
   // An opening that took longer may have been a recovery, but not if the next drain has ended in
   // the same way.
@@ -44,5 +44,5 @@ export function wouldCloseAgain(
 
 function hasReturnedAfterUncordon(pod: Pod, uncordonedAt: number): boolean {
   const delay = (landedAt(pod) ?? -Infinity) - uncordonedAt;
-  return isReplaced(pod) && delay >= -clocksDifferByMilliseconds && delay <= reactionMilliseconds;
+  return needsReplacement(pod) && delay >= -clockSkewMilliseconds && delay <= reactionMilliseconds;
 }

@@ -1,8 +1,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { isCritical } from '../../drain/critical-pods.js';
-import { longestGrace } from '../../drain/force.js';
-import { graceOf, usualGraceMilliseconds } from '../../drain/grace.js';
+import { longestGraceMilliseconds } from '../../drain/force.js';
+import { defaultGraceMilliseconds, graceMillisecondsOf } from '../../drain/grace.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { staysBecause } from '../../drain/pods.js';
 import { blocked } from '../../objects/blocker.js';
@@ -47,9 +47,12 @@ export function graceOn(
 ): { time: number; pod: Pod } | undefined {
   if (isAlwaysOpen(policy)) return undefined;
   const timeFor = (pod: Pod): number =>
-    Math.min(graceOf(pod), (Date.parse(pod.metadata?.deletionTimestamp ?? '') || Infinity) - time);
+    Math.min(
+      graceMillisecondsOf(pod),
+      (Date.parse(pod.metadata?.deletionTimestamp ?? '') || Infinity) - time,
+    );
   const slow = selectedPods(podsOn(nameOf(member.node)), policy.drainPodSelector)
-    .filter((pod) => timeFor(pod) > usualGraceMilliseconds && staysBecause(pod) === undefined)
+    .filter((pod) => timeFor(pod) > defaultGraceMilliseconds && staysBecause(pod) === undefined)
     .sort((a, b) => timeFor(b) - timeFor(a));
   if (slow.length === 0) return undefined;
   // Critical pods begin to stop once the others are gone.
@@ -60,12 +63,12 @@ export function graceOn(
   const timeout =
     member.settings.isDrainForced === true
       ? 0
-      : longestGrace(resolvePolicy(policy), member.settings);
+      : longestGraceMilliseconds(resolvePolicy(policy), member.settings);
   return timeout > 0 ? { time: Math.min(inTurn, timeout), pod: slow[0]! } : undefined;
 }
 
 const graceText = (pod: Pod): string =>
-  `pod ${podName(pod)} has a grace period of ${durationText(graceOf(pod))}`;
+  `pod ${podName(pod)} has a grace period of ${durationText(graceMillisecondsOf(pod))}`;
 
 /**
  * Judges single nodes against the windows. Nodes with the same grace period share one look at the

@@ -1,9 +1,14 @@
 // Pods of one disruption budget leave a node in turn, so most healthy drains meet a refusal. This
 // distinguishes those from a drain that is stuck. It changes only what users are shown.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, covers, hasUnreadyCondition, permanentRefusal } from '../../drain/budgets.js';
+import {
+  allowedDisruptions,
+  covers,
+  describePermanentRefusal,
+  hasUnreadyCondition,
+} from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
-import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { clockSkewMilliseconds } from '../../drain/pods.js';
 import { findCondition, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
@@ -35,7 +40,7 @@ export function awaitsItsTurn(
   const changedAt = Date.parse(
     findCondition(budget, 'DisruptionAllowed')?.lastTransitionTime ?? '',
   );
-  const isDuringDrain = changedAt >= Date.parse(drainStart ?? '') - clocksDifferByMilliseconds;
+  const isDuringDrain = changedAt >= Date.parse(drainStart ?? '') - clockSkewMilliseconds;
   return isDuringDrain && Math.abs(Date.parse(facts.now) - changedAt) <= startupAllowance;
 }
 
@@ -44,7 +49,8 @@ export function awaitsItsTurn(
  * recovering.
  */
 function isSound({ unplaced }: BudgetTurnFacts, budget: PodDisruptionBudget): boolean {
-  if (allowedBy(budget) === undefined || permanentRefusal(budget) !== undefined) return false;
+  if (allowedDisruptions(budget) === undefined || describePermanentRefusal(budget) !== undefined)
+    return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
   return currentHealthy >= desiredHealthy && !unplaced().some((pod) => covers(budget, pod));
 }

@@ -1,7 +1,7 @@
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { summarizeRisks, findPodRisks } from '../../drain/check.js';
-import { longestGrace } from '../../drain/force.js';
+import { longestGraceMilliseconds } from '../../drain/force.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain, staysBecause } from '../../drain/pods.js';
 import { hasShownLife } from '../../node/heartbeats.js';
@@ -26,8 +26,8 @@ import { isFitForRelease } from '../observe/nodes.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { setAsideBlocker } from '../record/set-aside.js';
-import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
-import { awaitedTaint } from '../steps/release.js';
+import { isDrainLeftToMachineController, type UpdateContext } from '../steps/driver.js';
+import { findAwaitedTaint } from '../steps/release.js';
 import type { Starts } from '../outcome.js';
 import type { RolloutContext } from '../types.js';
 import {
@@ -129,7 +129,7 @@ export function phaseReason(
   if (wait !== undefined) return wait;
   if (phase === 'Idle' && member.isUpdated) return doneReason(rollout, member);
   if (phase === 'Draining') {
-    return isDrainedElsewhere(rollout, member)
+    return isDrainLeftToMachineController(rollout, member)
       ? untilDrained(rollout, member, reasons.machineController)
       : drainReason(rollout, member);
   }
@@ -226,7 +226,7 @@ function releaseReason(rollout: UpdateContext, member: RolloutNode): Blocker {
       advice({ type: 'inspect', node: member.name }),
     );
   }
-  const taint = awaitedTaint(rollout, member);
+  const taint = findAwaitedTaint(rollout, member);
   return taint === undefined
     ? reasons.move
     : blocked(
@@ -249,7 +249,7 @@ export function notesOn(
   const pods = selectedPods(podsOn(name), policy.drainPodSelector);
   // The node's blocker covers budgets. Replicas and features cannot be judged from one pool.
   const risks = findPodRisks(podsToDrain(pods, claim?.since), {
-    drainTimeoutMilliseconds: longestGrace(
+    drainTimeoutMilliseconds: longestGraceMilliseconds(
       isDrainedByManager ? { ...policy, onDrainTimeout: 'force' } : policy,
       settings,
     ),

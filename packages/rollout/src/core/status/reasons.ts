@@ -5,7 +5,7 @@ import { describeDrainBlocker } from '../../drain/budgets.js';
 import { isUnreachable } from '../../drain/force.js';
 import { permanentDrainBlocker } from '../../drain/override.js';
 import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
-import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
+import { clockSkewMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { holdBlocker } from '../../node/hold.js';
 import {
@@ -27,8 +27,8 @@ import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
-import { awaitedTrial, whyUnwanted } from '../steps/cancel-drain.js';
-import { blamedPod, type Drain, planDrainStep, whyStuck } from '../steps/drain.js';
+import { drainedNodeBlocker, whyUpdateIsUnwanted } from '../steps/cancel-drain.js';
+import { choosePodToBlame, describeStuckPod, type Drain, planDrainStep } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 import { allAwaitTheirTurn, inTurnAdvice } from './budget-turns.js';
 
@@ -137,7 +137,7 @@ export const waitReason = (blocker: Blocker): Blocker =>
 export function drainReason(rollout: RolloutContext, member: RolloutNode): Blocker {
   const drain = planDrainStep(rollout, member);
   if (drain === undefined) return blocked('SLOT', 'its selection is about to be stored');
-  const unwanted = whyUnwanted(rollout, member);
+  const unwanted = whyUpdateIsUnwanted(rollout, member);
   if (unwanted !== undefined) return blocked('DRAIN', `${unwanted}, so it is uncordoned next`);
   const { plan, deadline, loadBalancers } = drain;
   if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
@@ -158,7 +158,7 @@ export function drainReason(rollout: RolloutContext, member: RolloutNode): Block
       : blocked('START', 'drained, and about to get the new target');
   }
   if (plan.isDrained) {
-    return quorumBlocker(rollout, member) ?? awaitedTrial(rollout, member) ?? reasons.drained;
+    return quorumBlocker(rollout, member) ?? drainedNodeBlocker(rollout, member) ?? reasons.drained;
   }
   const until = futureDeadline(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
   return { ...(until !== undefined && { until }), ...podsReason(rollout, member, drain) };
@@ -185,13 +185,13 @@ function podsReason(rollout: RolloutContext, member: RolloutNode, drain: Drain):
       ? force
       : `; without progress, the drain is canceled at ${shownTime(plan.asksUntil)}`;
   const refused = plan.force === undefined ? refusal : undefined;
-  const blamed = blamedPod(rollout, stuck);
+  const blamed = choosePodToBlame(rollout, stuck);
   const blocker = plan.force === undefined ? blamed?.eviction?.blocker : undefined;
   if (blocker !== undefined) {
     const help = unplacedClause(rollout, blamed!.eviction) === '' ? blocker.help : makeRoomHelp;
     return blocked(
       blocker.code,
-      `${whyStuck(rollout, blamed!, refused)}${end}`,
+      `${describeStuckPod(rollout, blamed!, refused)}${end}`,
       ordinary ?? { help },
     );
   }
@@ -242,7 +242,7 @@ function returnedPod(
   member: RolloutNode,
 ): Pod | undefined {
   const since = drainStartOf(member);
-  const cordonedAt = Date.parse(since ?? '') + clocksDifferByMilliseconds;
+  const cordonedAt = Date.parse(since ?? '') + clockSkewMilliseconds;
   const leaving = podsToDrain(
     selectedPods(podsOn(member.name), disruptions.facts.podSelector),
     since,

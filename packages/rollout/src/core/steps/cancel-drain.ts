@@ -10,14 +10,17 @@ import { planDrainStep } from './drain.js';
 
 /** Says why the node's drain is canceled. The result is undefined if the drain goes on. */
 export function whyCanceled(rollout: RolloutContext, member: RolloutNode): string | undefined {
-  return whyUnwanted(rollout, member) ?? whyRolloutCancels(rollout, member);
+  return whyUpdateIsUnwanted(rollout, member) ?? whyRolloutCancels(rollout, member);
 }
 
 /**
  * Says why the node's update is no longer wanted. This also applies to a node that a user has
  * selected. It does not apply to a node that may be half updated, which must not return to service.
  */
-export function whyUnwanted({ now }: RolloutContext, member: RolloutNode): string | undefined {
+export function whyUpdateIsUnwanted(
+  { now }: RolloutContext,
+  member: RolloutNode,
+): string | undefined {
   if (hasOpenAttempt(member.marks)) return undefined;
   if (cancelsDrain(member.node, now)) return 'a hold has canceled its drain';
   if (member.needsNoUpdate === true) return 'it has become up to date during its drain';
@@ -51,10 +54,13 @@ function whyWorkloadTrialEnds(rollout: RolloutContext, member: RolloutNode): str
  * fail. The node waits until the outcome of its trial is in the record, because only a stored
  * outcome is based on pods that were read from the server.
  */
-export function awaitedTrial(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+export function drainedNodeBlocker(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): Blocker | undefined {
   const isTrial =
     isDrainedForCanaryTrial(rollout, member) || isDrainedForWorkloadTrial(rollout, member);
-  if (!isTrial) return waitForSuspectedFailure(rollout, member);
+  if (!isTrial) return suspectedFailureBlocker(rollout, member);
 
   const trialBlocker = rollout.starts().drains.trial;
   if (trialBlocker !== undefined) return trialBlocker;
@@ -68,7 +74,7 @@ export function awaitedTrial(rollout: RolloutContext, member: RolloutNode): Bloc
  * Returns the blocker that keeps a node from its update while a workload has begun to fail on an
  * updated node. A node does not wait if a stop would not cancel its drain either.
  */
-export function waitForSuspectedFailure(
+export function suspectedFailureBlocker(
   rollout: RolloutContext,
   member: RolloutNode,
 ): Blocker | undefined {

@@ -8,13 +8,13 @@ import { findCondition } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import {
-  isDrainedElsewhere,
+  isDrainLeftToMachineController,
   markNode,
+  planTransition,
   requireTransition,
-  transition,
   type UpdateContext,
 } from './driver.js';
-import { staysProtected } from './release.js';
+import { staysProtectedFromAutoscaler } from './release.js';
 import { planCandidateTaint } from './soft-taints.js';
 
 /**
@@ -61,7 +61,7 @@ function endAutoscalerProtection(
   rollout: UpdateContext,
   member: RolloutNode,
 ): Decision | undefined {
-  if (staysProtected(rollout, member)) return undefined;
+  if (staysProtectedFromAutoscaler(rollout, member)) return undefined;
 
   const writes = markNode(rollout, member, ['release autoscaler']);
   return decide('release', `Node/${member.name}`, 'the node is no longer being updated', writes);
@@ -78,7 +78,7 @@ function canDropUpdate(rollout: UpdateContext, member: RolloutNode): boolean {
   if (member.marks.claim?.target === target) return false;
 
   // A drain that a running machine controller has begun cannot be canceled.
-  return !isDrainedElsewhere(rollout, member);
+  return !isDrainLeftToMachineController(rollout, member);
 }
 
 /**
@@ -100,7 +100,7 @@ function resetGardenerDrain(rollout: UpdateContext, member: RolloutNode): Decisi
  * do that.
  */
 function releaseWithoutUpdate(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const decision = transition(rollout, member, ['release', 'template-reverted']);
+  const decision = planTransition(rollout, member, ['release', 'template-reverted']);
   if (decision === undefined || rollout.driver.isRecurring !== true) return decision;
 
   const cause = wasDownWhileWaiting(member.node)

@@ -49,12 +49,12 @@ export function planOpenings(rollout: UpdateContext): readonly Decision[] {
     if (waitingForJobs.includes(member.name)) return undefined;
 
     const isStarting = starts.start.includes(member.name) || isAboutToBeCordoned(rollout, member);
-    return isStarting ? undefined : opening(rollout, member.node);
+    return isStarting ? undefined : planNodeOpening(rollout, member.node);
   });
 }
 
 /** Removes our taint from one node, which may have left the pool. Another owner's taint stays. */
-export function opening(
+export function planNodeOpening(
   { policy }: Pick<RolloutContext, 'policy'>,
   node: Node,
 ): Decision | undefined {

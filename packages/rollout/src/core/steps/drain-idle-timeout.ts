@@ -4,8 +4,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { covers } from '../../drain/budgets.js';
-import { isReplaced } from '../../drain/evictions.js';
-import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { needsReplacement } from '../../drain/evictions.js';
+import { clockSkewMilliseconds } from '../../drain/pods.js';
 import { parseDrainRefusal } from '../../node/history.js';
 import { controllerOf, isTerminating } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
@@ -77,7 +77,7 @@ function countDoublings(
   const canceledDrain = parseDrainRefusal(member.node);
   if (canceledDrain === undefined) return 0;
 
-  const givenBackAt = Date.parse(canceledDrain.at) - clocksDifferByMilliseconds;
+  const givenBackAt = Date.parse(canceledDrain.at) - clockSkewMilliseconds;
   const newPods = remaining.filter((pod) => creationTimeOf(pod) >= givenBackAt);
   const hasNewObstacle = newPods.some((pod) => endsByItself(pod) || operatorPods.includes(pod));
   return hasNewObstacle ? Math.min(canceledDrain.count, maximumDoublings) : 0;
@@ -139,7 +139,7 @@ function listPeerRestarts(
 }
 
 /** Whether the pod runs to completion, as that of a Job does. */
-const endsByItself = (pod: Pod): boolean => !isReplaced(pod);
+const endsByItself = (pod: Pod): boolean => !needsReplacement(pod);
 
 const isScheduled = ({ spec }: Pod): boolean => Boolean(spec?.nodeName);
 

@@ -36,7 +36,7 @@ export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Drive
   /** Whether a provider's machine controller drains the nodes that are labeled as selected. */
   readonly hasMachineController?: boolean | undefined;
   /** Checks which target a node in the phase `Succeeded` has reached. */
-  judgeSuccess(node: N): Success;
+  judgeSuccess(node: N): SuccessVerdict;
   /** Explains why `judgeSuccess` has returned `unconfirmed` for the node. */
   whyUnconfirmed(node: N): Blocker;
   /**
@@ -61,7 +61,7 @@ export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Drive
 }
 
 /** A driver's verdict on the success that a node's agent has reported. */
-export type Success =
+export type SuccessVerdict =
   /** The node has reached `target`. The pool may have moved on to a newer target since. */
   | { readonly is: 'confirmed'; readonly target: string }
   /** The success belongs to another update than the one that the node was claimed for. */
@@ -81,7 +81,10 @@ export type Milestone = 'drained' | 'overdue' | 'failed' | 'succeeded' | 'releas
  * Whether a provider's machine controller drains the node. We must then leave the drain to it,
  * because two drains of one node would disrupt its pods twice.
  */
-export function isDrainedElsewhere({ driver }: UpdateContext, { marks }: RolloutNode): boolean {
+export function isDrainLeftToMachineController(
+  { driver }: UpdateContext,
+  { marks }: RolloutNode,
+): boolean {
   return driver.hasMachineController === true && isDrainedByMachineController(marks);
 }
 
@@ -109,7 +112,7 @@ interface EffectValues {
  * `kind` becomes the kind of the decision. Returns undefined if the node's phase does not allow the
  * event, or if the Node would not change.
  */
-export function transition(
+export function planTransition(
   rollout: RolloutContext,
   member: RolloutNode,
   [kind, event]: readonly [kind: DecisionKind, event: NodeEvent],

@@ -3,15 +3,20 @@
 import { cancelsDrain } from '../../node/hold.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
-import { whyCanceled, whyUnwanted } from './cancel-drain.js';
+import { whyCanceled, whyUpdateIsUnwanted } from './cancel-drain.js';
 import { planDrainStep } from './drain.js';
-import { isDrainedElsewhere, markNode, requireTransition, type UpdateContext } from './driver.js';
+import {
+  isDrainLeftToMachineController,
+  markNode,
+  requireTransition,
+  type UpdateContext,
+} from './driver.js';
 
 /** Gives back each node whose drain is canceled, or whose pods have not left in time. */
 export function planCanceledDrains(rollout: UpdateContext): readonly Decision[] {
   return decideEach(rollout.nodes, (member) => {
     if (member.phase !== 'Draining' || member.isGoing) return undefined;
-    if (isDrainedElsewhere(rollout, member)) return undefined;
+    if (isDrainLeftToMachineController(rollout, member)) return undefined;
 
     const reason = findCancelReason(rollout, member);
     if (reason !== undefined) return cancelDrain(rollout, member, reason);
@@ -30,7 +35,7 @@ export function planCancellationsByHold(rollout: UpdateContext): readonly Decisi
     if (!cancelsDrain(member.node, rollout.now)) return undefined;
 
     // Even a hold does not cancel the drain of a node that may be half updated.
-    const reason = whyUnwanted(rollout, member);
+    const reason = whyUpdateIsUnwanted(rollout, member);
     if (reason === undefined) return undefined;
     return cancelDrain(rollout, member, reason);
   });
@@ -39,7 +44,8 @@ export function planCancellationsByHold(rollout: UpdateContext): readonly Decisi
 /** Returns why the drain of a node must be canceled, or undefined if the drain continues. */
 export function findCancelReason(rollout: UpdateContext, member: RolloutNode): string | undefined {
   // We cannot cancel a drain that Gardener has begun or is running.
-  if (member.marks.claim === undefined || isDrainedElsewhere(rollout, member)) return undefined;
+  if (member.marks.claim === undefined || isDrainLeftToMachineController(rollout, member))
+    return undefined;
   return whyCanceled(rollout, member);
 }
 

@@ -31,7 +31,7 @@ export interface LoadBalancerWait {
  *
  * @param drainSince when the drain began, in RFC 3339
  */
-export function loadBalancerWait(
+export function planLoadBalancerWait(
   rollout: RolloutContext,
   member: RolloutNode,
   drainSince: string,
@@ -65,7 +65,10 @@ export function loadBalancerWait(
  * its label when it stops, as it does when its own pod is evicted from the node. The node's pods
  * have left already, so there is no new delay.
  */
-export function exclusionWrites(rollout: RolloutContext, member: RolloutNode): readonly Write[] {
+export function planExclusionAfterDrain(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): readonly Write[] {
   const hasDelay = rollout.rules().loadBalancerDelay > 0;
   if (!hasDelay) return [];
 

@@ -18,7 +18,7 @@ export function planReleases(rollout: UpdateContext): readonly Decision[] {
     // A node that is being deleted does not return to service.
     if (member.isGoing) return undefined;
 
-    const target = reachedTarget(rollout, member);
+    const target = findReachedTarget(rollout, member);
     if (target === undefined) return undefined;
 
     // The release removes the marks that show the success, so the driver must store it first.
@@ -32,10 +32,10 @@ export function planReleases(rollout: UpdateContext): readonly Decision[] {
  * Returns the target that a node has reached, or undefined if its update is not finished. The pool
  * may have a newer target by now.
  */
-export function reachedTarget(rollout: UpdateContext, member: RolloutNode): string | undefined {
+export function findReachedTarget(rollout: UpdateContext, member: RolloutNode): string | undefined {
   // `planUpdates` acknowledges a success by removing the ready mark.
   const hasAcknowledgedSuccess = member.phase === 'Succeeded' && !member.marks.ready;
-  if (!hasAcknowledgedSuccess || !isSettled(rollout, member)) return undefined;
+  if (!hasAcknowledgedSuccess || !hasRecoveredFromUpdate(rollout, member)) return undefined;
 
   const verdict = rollout.driver.judgeSuccess(member);
   return verdict.is === 'confirmed' ? verdict.target : undefined;
@@ -45,16 +45,16 @@ export function reachedTarget(rollout: UpdateContext, member: RolloutNode): stri
  * Whether a node has recovered from its update: it is healthy enough to be uncordoned, its kubelet
  * has run since the update ended, and no new taint delays its release.
  */
-export function isSettled(rollout: UpdateContext, member: RolloutNode): boolean {
+export function hasRecoveredFromUpdate(rollout: UpdateContext, member: RolloutNode): boolean {
   return (
     isFitForRelease(rollout, member) &&
     hasShownLife(rollout.cluster.heartbeats, member.node, member.marks) &&
-    awaitedTaint(rollout, member) === undefined
+    findAwaitedTaint(rollout, member) === undefined
   );
 }
 
 /** Returns the key of a taint that appeared during the update and delays the release, if any. */
-export function awaitedTaint(rollout: UpdateContext, member: RolloutNode): string | undefined {
+export function findAwaitedTaint(rollout: UpdateContext, member: RolloutNode): string | undefined {
   // The claim records when the update began, and which taints the node had before.
   if (member.marks.claim === undefined) return undefined;
 
@@ -67,7 +67,7 @@ export function awaitedTaint(rollout: UpdateContext, member: RolloutNode): strin
 function releaseUpdatedNode(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const { why, then } = requireTransition('Succeeded', 'move-seen');
 
-  const effects = staysProtected(rollout, member)
+  const effects = staysProtectedFromAutoscaler(rollout, member)
     ? then.filter((effect) => effect !== 'release autoscaler')
     : [...then];
   if (rollout.policy.taintAfterUpdate) effects.push('taint');
@@ -79,7 +79,7 @@ function releaseUpdatedNode(rollout: UpdateContext, member: RolloutNode): Decisi
 }
 
 /** Whether the node must stay protected from the cluster autoscaler although its update is over. */
-export function staysProtected(
+export function staysProtectedFromAutoscaler(
   { driver, record, starts }: UpdateContext,
   member: RolloutNode,
 ): boolean {
@@ -97,7 +97,7 @@ export function staysProtected(
  * Releases a node in any phase, for example because it has left the pool. The caller must make sure
  * that the node may take pods again.
  */
-export function giveBack(
+export function releaseInAnyPhase(
   rollout: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
   node: Node,
   why: string,

@@ -14,7 +14,7 @@ import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import type { Starts } from '../outcome.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { PoolRecord, Slot } from '../record/record.js';
-import { isDrainedElsewhere, markNode, type UpdateContext } from './driver.js';
+import { isDrainLeftToMachineController, markNode, type UpdateContext } from './driver.js';
 import { choosePendingClaimTime, isClaimPending } from './pending-claims.js';
 import { reviewSlots } from './slot-review.js';
 import { isTooLate } from './slot-withdrawal.js';
@@ -185,7 +185,8 @@ function grantSlot<N extends RolloutNode>(
 /** Chooses the phase whose row in the table of transitions has the right effects for the claim. */
 function choosePhaseToClaimFrom(rollout: UpdateContext, member: RolloutNode): Phase {
   // If no machine controller continues a drain that Gardener began, we drain from the beginning.
-  if (member.phase === 'Draining' && !isDrainedElsewhere(rollout, member)) return 'Selected';
+  if (member.phase === 'Draining' && !isDrainLeftToMachineController(rollout, member))
+    return 'Selected';
 
   // The table has no `taken-over` row for `Updating`. The one for `Ready` lets the agent go on.
   if (member.phase === 'Updating') return 'Ready';

@@ -7,7 +7,7 @@
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { closedBy } from '../../node/closed.js';
 import { own } from '../../objects/helpers.js';
-import { answerLifetime } from '../calls/checks.js';
+import { checkResultLifetimeMilliseconds } from '../calls/checks.js';
 import { requestGate, silenceBlocker } from '../gates/gates.js';
 import { neighbourBlocker } from '../gates/neighbours.js';
 import { hasOnlyJobs } from '../gates/pod-marks.js';
@@ -100,7 +100,7 @@ function areChecksStale({ progress }: Starts, slot: Slot, now: string): boolean 
   if (progress?.checks === undefined) return false;
 
   const slotAgeMilliseconds = Date.parse(now) - Date.parse(slot.since);
-  return slotAgeMilliseconds > answerLifetime;
+  return slotAgeMilliseconds > checkResultLifetimeMilliseconds;
 }
 
 const createTimingContext = ({ rules, cluster, podsOn, now }: UpdateContext): TimingContext => ({

@@ -2,7 +2,7 @@
 // download it before the drain. gates/staging.ts decides which agents are asked.
 import { marks } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
-import { isUnanswered, requestText, withdrawn } from '../../node/staging-requests.js';
+import { isUnanswered, requestText, withdrawnChecksum } from '../../node/staging-requests.js';
 import { annotateNode, decideEach, type Decision } from '../../objects/write.js';
 import { isAsked } from '../gates/staging.js';
 import type { RolloutNode } from '../node.js';
@@ -53,7 +53,7 @@ function withdrawUnansweredRequest(
   if (driver.isRecurring !== true || !isUnanswered(member.node, now)) return undefined;
 
   return changeRequest(rollout, member, {
-    value: requestText(member.node, policy.owner, now, withdrawn),
+    value: requestText(member.node, policy.owner, now, withdrawnChecksum),
     why: 'the agent has not answered the request to stage',
   });
 }

@@ -10,21 +10,21 @@ import {
   hasRetryRequest,
   hasAttemptEndedSinceClaim,
 } from '@gardener-inplace/node-state/internal';
-import { checkDrained, drainWrites } from '../../drain/writes.js';
+import { buildDrainedCheck, buildDrainWrites } from '../../drain/writes.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { claimTime } from '../../node/history.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { parseTimeout } from '../../objects/time.js';
 import { quorumBlocker } from '../gates/control-plane.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
-import { awaitedTrial } from './cancel-drain.js';
+import { drainedNodeBlocker } from './cancel-drain.js';
 import { type Drain, planDrainStep } from './drain.js';
 import {
-  isDrainedElsewhere,
+  isDrainLeftToMachineController,
   markNode,
   milestoneWrites,
+  planTransition,
   requireTransition,
-  transition,
   type UpdateContext,
 } from './driver.js';
 import { findCancelReason } from './give-back.js';
@@ -79,14 +79,14 @@ function continueDrain(rollout: UpdateContext, member: RolloutNode): Decision | 
   // A canceled drain goes no further. `planCanceledDrains` gives the node back.
   if (findCancelReason(rollout, member) !== undefined) return undefined;
 
-  const hasTargetChanged = isOutdatedClaim(member);
+  const hasTargetChanged = hasOutdatedClaim(member);
   if (hasTargetChanged) {
     // If the pool has returned to the node's version, `planCandidates` cancels the drain.
     return member.isUpdated ? undefined : claimForCurrentTarget(rollout, member);
   }
   if (hasAttemptEndedSinceClaim(member.marks)) return renewClaim(rollout, member, claim);
 
-  if (isDrainedElsewhere(rollout, member)) return undefined;
+  if (isDrainLeftToMachineController(rollout, member)) return undefined;
   if (hasTargetConfiguration(rollout, member)) return succeedWithoutAgent(rollout, member);
 
   // Evicted pods could come back to a node without a cordon. `planRepairs` restores the cordon.
@@ -111,7 +111,7 @@ function evictPods(
   { name }: RolloutNode,
   drain: Drain,
 ): Decision | undefined {
-  const { why, writes } = drainWrites(drain.plan, now);
+  const { why, writes } = buildDrainWrites(drain.plan, now);
   return decide('drain', `Node/${name}`, why, [...drain.before, ...writes, ...drain.after]);
 }
 
@@ -128,7 +128,7 @@ function mayStartUpdate(rollout: UpdateContext, member: RolloutNode): boolean {
 
   // The new version may be bad. A trial of it has no stored outcome yet, or a workload has just
   // begun to fail on an updated node.
-  return awaitedTrial(rollout, member) === undefined;
+  return drainedNodeBlocker(rollout, member) === undefined;
 }
 
 /** Sets the ready mark, after a check against the API server that the node is still empty. */
@@ -147,7 +147,7 @@ function markReady(
   if (hasPeers) effects.push('ask before reboot');
 
   const decision = decide('mark-ready', `Node/${member.name}`, why, [
-    ...checkDrained(member.name, claim.since, rollout.policy.drainPodSelector),
+    ...buildDrainedCheck(member.name, claim.since, rollout.policy.drainPodSelector),
     ...milestoneWrites(rollout, member, 'drained'),
     ...markNode(rollout, member, effects),
   ]);
@@ -179,7 +179,7 @@ function hasTargetConfiguration({ driver }: UpdateContext, member: RolloutNode):
  * applied before, so the node would otherwise wait until its timeout.
  */
 function succeedWithoutAgent(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  return transition(rollout, member, ['acknowledge', 'already-updated']);
+  return planTransition(rollout, member, ['acknowledge', 'already-updated']);
 }
 
 // Step 3: wait for the agent
@@ -250,18 +250,18 @@ function handleSuccess(rollout: UpdateContext, member: RolloutNode): Decision | 
 function rejectSuccess(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const { attempt, claim, rejectedResults } = member.marks;
   const isLimitReached = rejectedResults >= rollout.policy.maximumRejectedResults;
-  if (!isLimitReached) return transition(rollout, member, ['repair', 'result-rejected']);
+  if (!isLimitReached) return planTransition(rollout, member, ['repair', 'result-rejected']);
 
   const reportedTarget = attempt?.target ?? 'no target';
   const claimedTarget = claim?.target ?? 'no target';
   const message = `The agent keeps reporting success for ${reportedTarget} instead of ${claimedTarget}`;
-  return transition(rollout, member, ['repair', 'rejected-too-often'], { message });
+  return planTransition(rollout, member, ['repair', 'rejected-too-often'], { message });
 }
 
 /** Retries a failed update for a new target or on a user's request. Otherwise it stays failed. */
 function handleFailure(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   // A new target may fix the failure. In a manual pool, the retry is left to the user.
-  if (!hasManualSelection(member) && isOutdatedClaim(member)) {
+  if (!hasManualSelection(member) && hasOutdatedClaim(member)) {
     return claimForCurrentTarget(rollout, member);
   }
 
@@ -291,7 +291,7 @@ function acknowledgeResult(
 // Back to step 1: a new claim starts the drain again, and the node keeps its slot
 
 /** Whether the pool's target has changed since the node was claimed. */
-export function isOutdatedClaim({ marks: { claim }, target }: RolloutNode): boolean {
+export function hasOutdatedClaim({ marks: { claim }, target }: RolloutNode): boolean {
   if (claim === undefined || target === undefined) return false;
   return claim.target !== target;
 }
@@ -302,7 +302,7 @@ function claimForCurrentTarget(rollout: UpdateContext, member: RolloutNode): Dec
   if (target === undefined) return undefined;
 
   const claim = { target, since: claimTime(member.marks, rollout.now) };
-  return transition(rollout, member, ['select', 'retargeted'], { claim });
+  return planTransition(rollout, member, ['select', 'retargeted'], { claim });
 }
 
 /**
@@ -315,5 +315,5 @@ function renewClaim(
   { target }: Claim,
 ): Decision | undefined {
   const claim = { target, since: claimTime(member.marks, rollout.now) };
-  return transition(rollout, member, ['select', 'run-over'], { claim });
+  return planTransition(rollout, member, ['select', 'run-over'], { claim });
 }

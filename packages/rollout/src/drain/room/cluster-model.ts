@@ -3,7 +3,7 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { nameOf } from '../../objects/helpers.js';
-import { isExpected } from '../budgets.js';
+import { isExpectedByBudget } from '../budgets.js';
 import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
 import { type AntiAffinityIndex, indexAntiAffinity } from './anti-affinity.js';
 import type { Effort } from './effort.js';
@@ -36,7 +36,7 @@ export interface ClusterModel extends NodeSearchIndex {
 export function buildClusterModel(input: ClusterModelInput): ClusterModel {
   const effort: Effort = { steps: 0 };
 
-  const pods = input.pods.filter(isExpected);
+  const pods = input.pods.filter(isExpectedByBudget);
   const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
   const podsOn = (nodeName: string): readonly Pod[] => podsByNode.get(nodeName) ?? [];
   const podIndex = indexPods(pods, effort);

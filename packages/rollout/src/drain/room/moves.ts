@@ -5,8 +5,8 @@ import { groupBy } from '@gardener-inplace/api/helpers';
 import { countWhere, isTerminating, memoized } from '../../objects/helpers.js';
 import { isBackedOff, landedAt } from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';
-import { allowedBy, isHealthyForBudget } from '../budgets.js';
-import { asks, isReplaced, maximumDisruptions } from '../evictions.js';
+import { allowedDisruptions, isHealthyForBudget } from '../budgets.js';
+import { maximumDisruptions, needsBudgetConsent, needsReplacement } from '../evictions.js';
 import { toleratesCordon } from '../pods.js';
 import type { DrainFacts } from '../risks.js';
 import type { ClusterModel } from './cluster-model.js';
@@ -108,7 +108,8 @@ function buildScenario(
 
 function createMove(pod: Pod, facts: DrainFacts): PodMove {
   const budget = findBudgetThatAwaitsReplacement(pod, facts);
-  if (budget !== undefined && asks(pod, [budget])) return { isProtected: true, pod, budget };
+  if (budget !== undefined && needsBudgetConsent(pod, [budget]))
+    return { isProtected: true, pod, budget };
   return { isProtected: false, pod, budget };
 }
 
@@ -118,7 +119,7 @@ function findBudgetThatAwaitsReplacement(
   facts: DrainFacts,
 ): PodDisruptionBudget | undefined {
   // A pod that can end by itself may never need a replacement.
-  if (!isReplaced(pod)) return undefined;
+  if (!needsReplacement(pod)) return undefined;
 
   // More room does not help a pod with several budgets. The API server refuses to evict such a pod
   // while it runs, whatever the budgets allow.
@@ -132,7 +133,7 @@ function findBudgetThatAwaitsReplacement(
 }
 
 function listUnhealthyPods(podIndex: PodIndex, budget: PodDisruptionBudget): readonly Pod[] {
-  const isAtFullHealth = allowedBy(budget) === maximumDisruptions(budget);
+  const isAtFullHealth = allowedDisruptions(budget) === maximumDisruptions(budget);
   if (isAtFullHealth) return [];
   return selectPodsOfBudget(podIndex, budget).filter((pod) => !isHealthyForBudget(pod));
 }
@@ -157,7 +158,7 @@ function countAllowedEvictions(
     unhealthyPodsOf(budget),
     (pod) => pod.spec?.nodeName !== drainedNode.name && isStarting(pod, facts.now),
   );
-  const allowedNow = allowedBy(budget) ?? 0;
+  const allowedNow = allowedDisruptions(budget) ?? 0;
   if (allowedNow !== 0) return allowedNow + startingPodCount;
 
   // `disruptionsAllowed` stops at 0, so it does not show how many healthy pods the budget lacks.

@@ -55,7 +55,10 @@ export function readRequirements(pod: Pod): PodRequirements | undefined {
  *
  * @param trimmedAffinity the other parts of the pod's `affinity` that the cache keeps
  */
-export function placementFields(pod: Pod, trimmedAffinity: object | undefined): object | undefined {
+export function trimToSchedulingFields(
+  pod: Pod,
+  trimmedAffinity: object | undefined,
+): object | undefined {
   const requirements = readRequirements(pod);
   if (requirements === undefined) return undefined;
 

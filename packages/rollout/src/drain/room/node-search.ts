@@ -4,9 +4,9 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import type { PersistentVolume } from '../local-volumes.js';
 import {
-  isSelectedBy,
-  type NodeSelector,
   nodeSelectionKey,
+  type NodeSelector,
+  podSelectsNode,
   termSelectsNode,
   toleratesAll,
 } from '../placement.js';
@@ -130,7 +130,7 @@ function whyRejected(criteria: NodeCriteria, node: NodeInfo): string | undefined
   const { pod, requirements, features, volumeAffinities } = criteria;
   if (node.isDown) return 'not Ready';
   if (!toleratesAll(pod, node.taints)) return 'a cordon or taint';
-  if (!isSelectedBy(pod, node.object)) return 'no match for its node selector';
+  if (!podSelectsNode(pod, node.object)) return 'no match for its node selector';
   if (!declaresAll(node.object, features)) return 'a missing feature';
   if (!canMountAll(node.object, volumeAffinities)) return 'no access to its volume';
   return findShortage(node.initialCapacity(), requirements);

@@ -14,7 +14,7 @@ const maximumRulesPerPod = 20;
 const maximumCharactersPerPod = 20_000;
 
 /** Replaces each pod that is too large to check with a placeholder, and names them in a note. */
-export function withoutOversized(
+export function replaceOversizedPods(
   pods: readonly Pod[],
   onNote: ((note: string) => void) | undefined,
 ): readonly Pod[] {

@@ -56,7 +56,7 @@ const minimumHangingShare = 0.75;
  * Returns a `NO_ROOM` risk for each disruption budget that would make a drain wait forever, because
  * a replacement pod fits on no other node. Each drain is simulated as if it were the only one.
  */
-export function roomRisks(input: RoomCheckInput, facts: DrainFacts): readonly DrainRisk[] {
+export function findRoomRisks(input: RoomCheckInput, facts: DrainFacts): readonly DrainRisk[] {
   const { onNote } = input;
   // A single node may be all that the caller has saved of a larger cluster.
   if (input.nodes.length < 2) {

@@ -4,7 +4,7 @@
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { countWhere, memoized, own } from '../../objects/helpers.js';
-import { isSelectedBy, nodeSelectionKey, toleratesAll } from '../placement.js';
+import { nodeSelectionKey, podSelectsNode, toleratesAll } from '../placement.js';
 import type { Effort } from './effort.js';
 import type { Filter, PodLocations } from './filter.js';
 import type { NodeInfo } from './node-info.js';
@@ -180,7 +180,7 @@ function isEligibleBeforeDrain(context: SpreadContext, node: NodeInfo): boolean 
   const { index, pod, constraint, allTopologyKeys } = context;
   index.effort.steps += 1;
 
-  if (honorsNodeAffinity(constraint) && !isSelectedBy(pod, node.object)) return false;
+  if (honorsNodeAffinity(constraint) && !podSelectsNode(pod, node.object)) return false;
   if (honorsTaints(constraint) && !toleratesAll(pod, node.taints)) return false;
   // kube-scheduler skips a node that lacks the key of any of the pod's constraints
   // (`nodeLabelsMatchSpreadConstraints`, podtopologyspread/common.go).

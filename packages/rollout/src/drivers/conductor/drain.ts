@@ -9,7 +9,7 @@ import {
   hasLostExclusion,
 } from '@gardener-inplace/node-state/internal';
 import { selectedPods } from '../../policy/pod-selector.js';
-import { checkDrained, drainWrites } from '../../drain/writes.js';
+import { buildDrainedCheck, buildDrainWrites } from '../../drain/writes.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { minute } from '../../objects/time.js';
@@ -17,12 +17,12 @@ import type { Write } from '../../objects/write.js';
 import { quorumBlocker } from '../../core/gates/control-plane.js';
 import { requestGate } from '../../core/gates/gates.js';
 import {
-  awaitedTrial,
-  waitForSuspectedFailure,
+  drainedNodeBlocker,
+  suspectedFailureBlocker,
   whyCanceled,
 } from '../../core/steps/cancel-drain.js';
 import { planDrainStep } from '../../core/steps/drain.js';
-import { exclusionWrites } from '../../core/steps/load-balancers.js';
+import { planExclusionAfterDrain } from '../../core/steps/load-balancers.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';
 import type { ObservedNode } from './observe.js';
 import type { ConductorWrite, DrainingWrite } from './types.js';
@@ -123,7 +123,7 @@ export function drainStep(
   const isHandedOver =
     member.step !== undefined && since === undefined && nodeMarks.cordonOwner === view.owner;
   if (isHandedOver && cluster.evictions !== undefined) {
-    return having('note', exclusionWrites(rollout, member));
+    return having('note', planExclusionAfterDrain(rollout, member));
   }
   // After a change of the pool, the node has to pass the gates again: it may have to wait for a new
   // canary.
@@ -169,13 +169,13 @@ export function drainStep(
   const isForced =
     !hasProtectedPod &&
     plan.end.length + plan.remove.length > 0 &&
-    waitForSuspectedFailure(rollout, member) === undefined;
+    suspectedFailureBlocker(rollout, member) === undefined;
   if (
-    !(plan.isDrained ? awaitedTrial(rollout, member) === undefined : isForced) ||
+    !(plan.isDrained ? drainedNodeBlocker(rollout, member) === undefined : isForced) ||
     member.isBeingRemoved ||
     quorumBlocker(rollout, member) !== undefined
   ) {
-    const { writes } = drainWrites({ ...plan, end: [], remove: [] }, now);
+    const { writes } = buildDrainWrites({ ...plan, end: [], remove: [] }, now);
     return [...having('note', before), ...having('drain', writes), ...having('note', after)];
   }
   const note: DrainNote = {
@@ -183,7 +183,7 @@ export function drainStep(
   };
   const pods = rollout.podsOn(name);
   const { podSelector } = disruptions.facts;
-  const check = checkDrained(
+  const check = buildDrainedCheck(
     name,
     since,
     selectedPods(pods, podSelector).length < pods.length ? podSelector : undefined,

@@ -1,7 +1,7 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { drainFacts, findPodRisks } from '../../drain/check.js';
+import { findPodRisks, gatherDrainFacts } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
 import { conductedSince, readyMarkSince } from '../../node/other-programs.js';
@@ -231,7 +231,7 @@ export function reasonContext(
     isDone ? [...rollout.starts().reliesOn, ...unhealthy] : unhealthy;
   return {
     facts: lazy(() =>
-      drainFacts(cluster as NodePool['cluster'], {
+      gatherDrainFacts(cluster as NodePool['cluster'], {
         now,
         ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }),
       }),

@@ -19,7 +19,7 @@ import {
   type Shape,
   text,
 } from '@gardener-inplace/node-state/internal';
-import { volumeList } from '../../drain/local-volumes.js';
+import { volumeListShape } from '../../drain/local-volumes.js';
 import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import { inOrder, readList, type Unreadable } from '../../objects/read.js';
@@ -117,7 +117,7 @@ const facts = {
   ...factShapes,
   awayElsewhere: list(text),
   otherRecords: list(text),
-  volumes: volumeList,
+  volumes: volumeListShape,
   attachedNames: map(text),
   blockers: map(text),
   expected: object({ checksum: text, kubeletVersion: text }),

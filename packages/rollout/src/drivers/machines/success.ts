@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import type { Success } from '../../core/steps/driver.js';
+import type { SuccessVerdict } from '../../core/steps/driver.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { isGrowthOff, templateVersionOf, parseWantedSince } from './template.js';
 import type { Member } from './view.js';
@@ -13,7 +13,7 @@ import type { Member } from './view.js';
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
-export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string): Success {
+export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string): SuccessVerdict {
   const { state, deployment } = member;
   if (state === undefined) return { is: 'unconfirmed' };
   const { attempt, claim } = state.marks;

@@ -12,7 +12,7 @@ import { isoTime, parseTime } from '../../objects/time.js';
 import { annotateNode, decide, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../../core/node.js';
 import { markNode, type UpdateContext } from '../../core/steps/driver.js';
-import { isOutdatedClaim } from '../../core/steps/update.js';
+import { hasOutdatedClaim } from '../../core/steps/update.js';
 
 /**
  * Node annotation, set by `planNodes`. The targets that timed out or were replaced while the node
@@ -45,7 +45,7 @@ export function planBareResult(rollout: UpdateContext, member: RolloutNode): Dec
  * replaced target.
  */
 export const planReplacedTarget = (member: RolloutNode): Decision | undefined =>
-  member.phase === 'Ready' && isOutdatedClaim(member)
+  member.phase === 'Ready' && hasOutdatedClaim(member)
     ? expectLateResult(member, member.marks.claim!.target)
     : undefined;
 

@@ -15,9 +15,9 @@ import { annotateNode, decide, decideEach, type Decision } from '../../objects/w
 import { nameOf } from '../../objects/helpers.js';
 import { resolvePolicy } from '../../policy/policy.js';
 import { rebootRequest } from '../../core/gates/control-plane.js';
-import { opening } from '../../core/steps/closing.js';
+import { planNodeOpening } from '../../core/steps/closing.js';
 import { markNode } from '../../core/steps/driver.js';
-import { giveBack } from '../../core/steps/release.js';
+import { releaseInAnyPhase } from '../../core/steps/release.js';
 
 /** What a finished update leaves on a node. Each names its pool. */
 const traces = [
@@ -87,7 +87,7 @@ export function planOrphanedNodes(
         : [];
       return decide('repair', `Node/${nameOf(node)}`, why, writes);
     }
-    if (isTaken) return opening(rollout, node) ?? giveBack(rollout, node, why);
+    if (isTaken) return planNodeOpening(rollout, node) ?? releaseInAnyPhase(rollout, node, why);
     // A canary stays protected for its soak.
     const release =
       phase === 'Idle' ? markNode(rollout, { node, marks: nodeMarks }, ['release autoscaler']) : [];

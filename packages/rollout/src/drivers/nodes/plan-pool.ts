@@ -25,8 +25,8 @@ import type { Call } from '../../core/record/calls.js';
 import { needsSlot } from '../../core/observe/nodes.js';
 import { budgetWith } from '../../core/status/report.js';
 import { poolVersions } from '../../core/status/versions.js';
-import { whyUnwanted } from '../../core/steps/cancel-drain.js';
-import { giveBack } from '../../core/steps/release.js';
+import { whyUpdateIsUnwanted } from '../../core/steps/cancel-drain.js';
+import { releaseInAnyPhase } from '../../core/steps/release.js';
 import type { Selection } from '../../core/steps/select.js';
 import { buildPoolConditions, wasComplete } from './conditions.js';
 import { formatUnhealthyMark } from './memory.js';
@@ -210,27 +210,27 @@ const cancelUnstartedUpdates = ({
   decideEach(rollout.nodes, (member) => {
     const { name, node, phase, marks: nodeMarks } = member;
     const endOfRequest = requests.whyCanceled(member);
-    if (endOfRequest !== undefined) return giveBack(rollout, node, endOfRequest);
+    if (endOfRequest !== undefined) return releaseInAnyPhase(rollout, node, endOfRequest);
     const isOutdated = parseTarget(nodeMarks.claim?.target)?.revision !== revision;
     const whyUnknown = unknown(name);
     const overlap = whyUnknown?.code === 'POOL_OVERLAP' ? whyUnknown : undefined;
     if (phase === 'Ready' && isOutdated) {
-      return giveBack(rollout, node, 'the pool changed before the update started');
+      return releaseInAnyPhase(rollout, node, 'the pool changed before the update started');
     }
-    if (phase === 'Ready') return overlap && giveBack(rollout, node, overlap.cause);
+    if (phase === 'Ready') return overlap && releaseInAnyPhase(rollout, node, overlap.cause);
     // A node that may be half updated waits behind its cordon.
     if (phase !== 'Draining' || hasOpenAttempt(nodeMarks)) return undefined;
     const refusal =
       overlap ??
       (unacknowledgedSince(node) === undefined ? undefined : whyUnknown) ??
       findRefusal(name);
-    if (refusal !== undefined) return giveBack(rollout, node, refusal.cause);
+    if (refusal !== undefined) return releaseInAnyPhase(rollout, node, refusal.cause);
     if (!isOutdated) return undefined;
     const blocker =
       whyUnknown !== undefined && needsManualAction(whyUnknown)
         ? whyUnknown
         : findPauseReason(member);
-    return blocker && giveBack(rollout, node, blocker.cause);
+    return blocker && releaseInAnyPhase(rollout, node, blocker.cause);
   });
 
 /**
@@ -242,7 +242,7 @@ const cleanUps = ({ rollout, unbackedNodes }: PoolRollout): readonly Decision[] 
     const state = decodeNode(node);
     return isAgentUpdatingHost(state) || isHalfUpdated(state)
       ? undefined
-      : giveBack(rollout, node, 'the node is not in the pool');
+      : releaseInAnyPhase(rollout, node, 'the node is not in the pool');
   });
 
 function decideQueueEntry(
@@ -319,7 +319,7 @@ function withoutEarlySteps(
   const awaitsAgent = (member: RolloutNode): boolean =>
     member.phase === 'Draining' &&
     unacknowledgedSince(member.node) !== undefined &&
-    whyUnwanted(rollout, member) === undefined;
+    whyUpdateIsUnwanted(rollout, member) === undefined;
   const silent = rollout.nodes.filter(awaitsAgent).map(({ name }) => `Node/${name}`);
   const isDrain = ({ kind, subject }: Decision): boolean =>
     ['drain', 'give-up', 'mark-ready'].includes(kind) && silent.includes(subject);

@@ -11,9 +11,9 @@ import type { RolloutNode } from '../../core/node.js';
 import { noProgress, type RolloutProgress } from '../../core/record/progress.js';
 import { type Stall, withClock } from '../../core/record/stall.js';
 import { planCandidates } from '../../core/steps/candidates.js';
-import { planClosings, opening, planOpenings } from '../../core/steps/closing.js';
+import { planClosings, planNodeOpening, planOpenings } from '../../core/steps/closing.js';
 import { markNode, type UpdateContext } from '../../core/steps/driver.js';
-import { giveBack, planReleases, reachedTarget } from '../../core/steps/release.js';
+import { findReachedTarget, planReleases, releaseInAnyPhase } from '../../core/steps/release.js';
 import { planRepairs } from '../../core/steps/repair.js';
 import type { Selection } from '../../core/steps/select.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
@@ -195,10 +195,10 @@ function planNodeDecisions(
     ...decideEach(left, (each) =>
       isAgentUpdatingHost(each)
         ? undefined
-        : giveBack(rollout, each.node, 'the node left the pool'),
+        : releaseInAnyPhase(rollout, each.node, 'the node left the pool'),
     ),
     ...rejoinings(rollout),
-    ...decideEach(closedDepartedNodes(rollout), (node) => opening(rollout, node)),
+    ...decideEach(closedDepartedNodes(rollout), (node) => planNodeOpening(rollout, node)),
     ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planCanceledDrains(rollout),
@@ -225,7 +225,7 @@ function planNodeDecisions(
 
 /** The note outlives the claim, and is how the next plans know that the node is updated. */
 function noteTarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const target = member.isGoing ? undefined : reachedTarget(rollout, member);
+  const target = member.isGoing ? undefined : findReachedTarget(rollout, member);
   if (target === undefined || rollout.driver.hasStored(member, target)) return undefined;
   return decide('move', `Node/${member.name}`, `the node has reached ${target}`, [
     annotateNode(member.node, { [marks.reachedTarget]: target }),

@@ -1,7 +1,7 @@
 // When the success that an agent reports on a node without a Machine counts.
 import type { Node } from '@gardener-inplace/api';
 import type { RolloutNode } from '../../core/node.js';
-import type { Success } from '../../core/steps/driver.js';
+import type { SuccessVerdict } from '../../core/steps/driver.js';
 import type { NodesOptions } from './types.js';
 
 /**
@@ -24,7 +24,7 @@ export function callerAnswer(node: Node, { isUpdated }: NodesOptions): boolean |
 export function judgeNodeSuccess(
   { node, target, marks: { attempt, claim, ready } }: RolloutNode,
   options: NodesOptions,
-): Success {
+): SuccessVerdict {
   const claimed = claim?.target ?? target!;
   const isReported =
     attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));

@@ -8,7 +8,7 @@ import type { RolloutContext } from '../../../src/core/types.js';
 import { indexDisruptions } from '../../../src/drain/disruptions.js';
 import { overriddenBudgets } from '../../../src/drain/override.js';
 import type { EvictionAnswer } from '../../../src/drain/plan.js';
-import { evictionInProgress } from '../../../src/drain/pods.js';
+import { evictionInProgressAnnotation } from '../../../src/drain/pods.js';
 import { type PoolPolicy, resolvePolicy } from '../../../src/policy/policy.js';
 import { resolveRules } from '../../../src/policy/rules.js';
 
@@ -40,7 +40,7 @@ export function pod(name: string, facts: PodFacts = {}): Pod {
       name,
       uid: name,
       labels: { budget },
-      annotations: facts.isMoving ? { [evictionInProgress]: '' } : {},
+      annotations: facts.isMoving ? { [evictionInProgressAnnotation]: '' } : {},
       ownerReferences: [{ apiVersion: 'v1', kind: owner, name, uid: owner, controller: true }],
       creationTimestamp: at(createdAt),
       ...(graceEndsAt !== undefined && { deletionTimestamp: at(graceEndsAt) }),

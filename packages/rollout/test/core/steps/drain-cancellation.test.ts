@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { awaitedTrial, whyCanceled } from '../../../src/core/steps/cancel-drain.js';
+import { drainedNodeBlocker, whyCanceled } from '../../../src/core/steps/cancel-drain.js';
 import { holdAnnotation } from '../../../src/node/hold.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { at, type DrainFacts, draining } from './drain-builders.js';
@@ -161,6 +161,6 @@ describe('a drained node', () => {
     },
   ])('$rule', (row) => {
     const { rollout, member } = draining(row);
-    expect(awaitedTrial(rollout, member)?.cause).toBe(row.expected);
+    expect(drainedNodeBlocker(rollout, member)?.cause).toBe(row.expected);
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import type { Starts } from '../../../src/core/outcome.js';
 import { noProgress, type RolloutProgress } from '../../../src/core/record/progress.js';
-import { giveBack, planReleases } from '../../../src/core/steps/release.js';
+import { planReleases, releaseInAnyPhase } from '../../../src/core/steps/release.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { node, selected, since } from '../../support/builders.js';
 import {
@@ -170,7 +170,7 @@ describe('a node that has left the pool', () => {
       expected: { labels: { [marks.candidate]: null }, spec: { unschedulable: false } },
     },
   ])('$rule', ({ traits, expected }) => {
-    const decision = giveBack(rolloutIn({ node: {} }), node('b', traits), 'it left');
+    const decision = releaseInAnyPhase(rolloutIn({ node: {} }), node('b', traits), 'it left');
     expect(outcomeOf([decision])).toMatchObject(expected);
   });
 });

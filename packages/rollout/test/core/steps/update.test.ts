@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import type { Starts } from '../../../src/core/outcome.js';
-import type { Success, UpdateDriver } from '../../../src/core/steps/driver.js';
+import type { SuccessVerdict, UpdateDriver } from '../../../src/core/steps/driver.js';
 import { planCanceledDrains, planCancellationsByHold } from '../../../src/core/steps/give-back.js';
-import { exclusionWrites } from '../../../src/core/steps/load-balancers.js';
+import { planExclusionAfterDrain } from '../../../src/core/steps/load-balancers.js';
 import { planUpdates } from '../../../src/core/steps/update.js';
 import { holdPatch } from '../../../src/node/hold.js';
 import { blocked } from '../../../src/objects/blocker.js';
@@ -35,7 +35,9 @@ function expectStep({ expected, ...situation }: Row, step = planUpdates): void {
 const applied = (configuration: 'wanted' | 'stale'): Partial<UpdateDriver> => ({
   appliedConfiguration: () => configuration,
 });
-const judged = (verdict: Success): Partial<UpdateDriver> => ({ judgeSuccess: () => verdict });
+const judged = (verdict: SuccessVerdict): Partial<UpdateDriver> => ({
+  judgeSuccess: () => verdict,
+});
 /** A driver that records each milestone with a write whose verb is `create`. */
 const withOwnObjects: Partial<UpdateDriver> = {
   mirror: (_, name) => [
@@ -270,7 +272,7 @@ describe('a drain with a loadBalancerDelay of two minutes', () => {
     { rule: 'does not if the delay was turned off', node: ready, policy: {}, writes: 0 },
   ])('$rule', ({ writes, ...situation }) => {
     const rollout = rolloutIn({ ...withDelay, ...situation });
-    expect(exclusionWrites(rollout, rollout.nodes[0]!)).toHaveLength(writes);
+    expect(planExclusionAfterDrain(rollout, rollout.nodes[0]!)).toHaveLength(writes);
   });
 });
 

@@ -1,6 +1,6 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { drainFacts } from '../../../src/drain/check.js';
+import { gatherDrainFacts } from '../../../src/drain/check.js';
 import { buildClusterModel } from '../../../src/drain/room/cluster-model.js';
 import { buildScenarios, waitsForReplacements } from '../../../src/drain/room/moves.js';
 import { node, pod, since } from '../../support/builders.js';
@@ -31,7 +31,7 @@ function scenarioOfNodeA({ pods, budgets = [budgetWith()], now }: Cluster) {
   const nodes = [node('a'), node('b')];
   const cluster = buildClusterModel({ nodes, pods, volumes: [], requiredFeatures: () => [] });
   const drains = new Map([['a', pods.filter(({ spec }) => spec?.nodeName === 'a')]]);
-  return buildScenarios(cluster, drains, drainFacts({ nodes, pods, budgets }, { now }))[0]!;
+  return buildScenarios(cluster, drains, gatherDrainFacts({ nodes, pods, budgets }, { now }))[0]!;
 }
 
 describe('the moves of a drain', () => {

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { placementFields, readRequirements } from '../../../src/drain/room/needs.js';
+import { readRequirements, trimToSchedulingFields } from '../../../src/drain/room/needs.js';
 
 const podWith = (spec: object): Pod => ({ spec: { containers: [], ...spec } });
 const container = (cpu: string) => ({ resources: { requests: { cpu } } });
@@ -113,7 +113,7 @@ describe('the requirements of a pod', () => {
 describe('the fields that a cache keeps', () => {
   it('have one container for all, and no empty lists', () => {
     const pod = podWith({ containers: [container('1'), container('2')] });
-    expect(placementFields(pod, undefined)).toEqual({
+    expect(trimToSchedulingFields(pod, undefined)).toEqual({
       containers: [{ resources: { requests: { cpu: '3000m' } } }],
     });
   });
@@ -123,7 +123,7 @@ describe('the fields that a cache keeps', () => {
       requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'zone' }],
     };
     const pod = podWith({ affinity: { podAntiAffinity } });
-    expect(placementFields(pod, { nodeAffinity: {} })).toMatchObject({
+    expect(trimToSchedulingFields(pod, { nodeAffinity: {} })).toMatchObject({
       affinity: { nodeAffinity: {}, podAntiAffinity },
     });
   });

@@ -10,7 +10,7 @@ import { parseTimeout } from '../../../objects/time.js';
 import { decide, decideEach, type Decision, type Write } from '../../../objects/write.js';
 import type { ResolvedPolicy } from '../../../policy/policy.js';
 import type { Milestone } from '../../../core/steps/driver.js';
-import { isSettled } from '../../../core/steps/release.js';
+import { hasRecoveredFromUpdate } from '../../../core/steps/release.js';
 import type { MachineNode, StepContext } from '../context.js';
 import type { Member } from '../view.js';
 import { machinePatch, machineStatus } from '../writes.js';
@@ -129,7 +129,7 @@ export const planMachinePhases = (context: StepContext): readonly Decision[] =>
     if (
       phase !== 'Idle' ||
       machinePhase !== 'InPlaceUpdateSuccessful' ||
-      !isSettled(context, machineNode)
+      !hasRecoveredFromUpdate(context, machineNode)
     ) {
       return undefined;
     }

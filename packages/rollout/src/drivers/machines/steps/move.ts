@@ -2,7 +2,7 @@ import { type MachineSet, marks } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import type { Decision, Write } from '../../../objects/write.js';
 import type { ResolvedPolicy } from '../../../policy/policy.js';
-import { reachedTarget } from '../../../core/steps/release.js';
+import { findReachedTarget } from '../../../core/steps/release.js';
 import { isSetEmpty, numberOwned } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { setWithHash } from '../driver.js';
@@ -31,7 +31,7 @@ export function planMoves(context: StepContext): readonly Decision[] {
       if (member.phase !== 'Succeeded' || member.isGoing || isPhaseBehind(member, context.policy)) {
         continue;
       }
-      const to = setWithHash(member, reachedTarget(context, context.nodeOf(member)!));
+      const to = setWithHash(member, findReachedTarget(context, context.nodeOf(member)!));
       if (to === undefined || to === member.set) continue;
       const others = moving.get(to);
       if (others === undefined) moving.set(to, [member]);

@@ -4,8 +4,8 @@ import { claimId } from '@gardener-inplace/node-state/marks';
 import { nameOf, own } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import { slotId } from '../../../core/record/record.js';
-import { opening } from '../../../core/steps/closing.js';
-import { giveBack } from '../../../core/steps/release.js';
+import { planNodeOpening } from '../../../core/steps/closing.js';
+import { releaseInAnyPhase } from '../../../core/steps/release.js';
 import type { StepContext } from '../context.js';
 import { hashOfSet, poolNameOf } from '../template.js';
 import type { PoolView } from '../view.js';
@@ -22,7 +22,9 @@ export function planNodesWithoutMachine(context: StepContext): readonly Decision
   );
   return decideEach(
     view.orphanedNodes.filter((node) => !kept.has(nameOf(node)) && wasOurs(view, node)),
-    (node) => giveBack(context, node, 'its machine left the pool') ?? opening(context, node),
+    (node) =>
+      releaseInAnyPhase(context, node, 'its machine left the pool') ??
+      planNodeOpening(context, node),
   );
 }
 
