@@ -70,11 +70,14 @@ export interface ReplacementOutlook {
    * either. That is normally one, because each replacement gives its disruption back to the budget.
    * A stranded pod does not, so the budget must have a disruption for each stranded pod.
    */
-  readonly room: (unavailableNodes: ReadonlySet<string>) => number;
+  readonly neededDisruptions: (unavailableNodes: ReadonlySet<string>) => number;
 }
 
 /** The outlook of a pod that needs nothing but one disruption from its budget. */
-export const ordinaryOutlook: ReplacementOutlook = { deadlock: undefined, room: () => 1 };
+export const ordinaryOutlook: ReplacementOutlook = {
+  deadlock: undefined,
+  neededDisruptions: () => 1,
+};
 
 const addNodeHelp = "add or uncordon a node that fits the pod's selectors, tolerations and volumes";
 
@@ -170,7 +173,7 @@ function observeDrain(context: DeadlockContext): DrainObservation {
 function drainableOutlook(context: DeadlockContext, pod: Pod): ReplacementOutlook {
   return {
     deadlock: undefined,
-    room: (unavailableNodes) => countNeededDisruptions(context, pod, unavailableNodes),
+    neededDisruptions: (unavailableNodes) => countNeededDisruptions(context, pod, unavailableNodes),
   };
 }
 
@@ -188,7 +191,7 @@ function deadlockedOutlook(context: DeadlockContext, pod: Pod): ReplacementOutlo
     }),
     // The budget never allows more than its maximum. Without this cap, a drain whose deadlock the
     // policy overrides would wait forever to start.
-    room: (unavailableNodes) =>
+    neededDisruptions: (unavailableNodes) =>
       Math.min(maxDisruptions, countNeededDisruptions(context, pod, unavailableNodes)),
   };
 }

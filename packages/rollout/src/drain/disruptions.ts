@@ -34,12 +34,12 @@ export interface DisruptionFacts extends EvictionFacts {
 export interface Disruptions extends Evictions {
   readonly facts: DisruptionFacts;
   /** Returns why waiting will not let a pod leave, unless the policy overrides that blocker. */
-  readonly binding: (eviction: Eviction) => DrainBlocker | undefined;
+  readonly blockerAfterOverride: (eviction: Eviction) => DrainBlocker | undefined;
   /**
    * Finds a pod of the node whose budget is used up, or has too few evictions left after those that
    * the running drains need.
    */
-  readonly short: (node: string) => BudgetShortage | undefined;
+  readonly findShortage: (node: string) => BudgetShortage | undefined;
   /** Returns a new copy of the running drains' reservations, to which the caller may add nodes. */
   readonly reservations: () => Reservations;
 }
@@ -58,8 +58,8 @@ export function indexDisruptions(facts: DisruptionFacts): Disruptions {
     ...evictions,
     facts,
     reservations: createReservations,
-    binding: (eviction) => blockerAfterOverride(eviction, override),
-    short: (node) => findUsedUpBudget(evictions.on(node)) ?? runningDrains().shortage(node),
+    blockerAfterOverride: (eviction) => blockerAfterOverride(eviction, override),
+    findShortage: (node) => findUsedUpBudget(evictions.on(node)) ?? runningDrains().shortage(node),
   };
 }
 

@@ -109,8 +109,8 @@ function groupByBudget(podsToEvict: readonly PodToEvict[]): PodsByBudget {
 function assessEviction(index: EvictionIndex, nodeName: string, podToEvict: PodToEvict): Eviction {
   const { pod, budgets } = podToEvict;
   const blocker = evictionBlocker(pod, budgets);
-  const { deadlock, room } = findOutlook(index, nodeName, podToEvict);
-  return { pod, budgets, blocker, deadlock, room };
+  const { deadlock, neededDisruptions } = findOutlook(index, nodeName, podToEvict);
+  return { pod, budgets, blocker, deadlock, neededDisruptions };
 }
 
 /** Looks for a deadlock, if the pod needs a replacement and has one budget with a known limit. */
@@ -219,7 +219,7 @@ export class Reservations {
     // A budget that allows no eviction, or has no current status, still lets one drain through
     // here. The eviction's `blocker` reports a budget that allows none.
     const allowed = Math.max(1, allowedDisruptions(budget) ?? 1);
-    return this.reservedIn(budget) + eviction.room(this.unavailableNodes) <= allowed;
+    return this.reservedIn(budget) + eviction.neededDisruptions(this.unavailableNodes) <= allowed;
   }
 
   private reservedIn(budget: PodDisruptionBudget): number {

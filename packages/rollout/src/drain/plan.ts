@@ -117,20 +117,20 @@ export interface WaitingPod {
 }
 
 /** The exceptions that the planner makes for a drain that has stalled or was interrupted. */
-interface DrainExceptions {
+export interface DrainExceptions {
   /** Critical pods do not wait for these pods, which may themselves be waiting for them. */
-  readonly passed: readonly Pod[];
+  readonly podsNotWaitedFor: readonly Pod[];
   /**
    * The drain has stalled for so long that it holds back fewer evictions: `maximumParallel` does
    * not apply, critical pods do not wait for volumes, and a protected pod is evicted even while its
    * controller claims to be moving it.
    */
-  readonly asksAll: boolean;
+  readonly isStalled: boolean;
   /**
    * When the timeout starts, RFC 3339. The time in which no eviction was attempted postpones it.
    * Default: the start of the drain.
    */
-  readonly countsFrom?: string;
+  readonly timeoutSince?: string;
 }
 
 /**
@@ -142,7 +142,7 @@ interface DrainExceptions {
  */
 export function planDrain(
   input: DrainInput,
-  exceptions: DrainExceptions = { passed: [], asksAll: false },
+  exceptions: DrainExceptions = { podsNotWaitedFor: [], isStalled: false },
 ): DrainPlan {
   const { force, limits, volumes = [] } = input;
   const remaining = podsToDrain(input.pods, input.time?.since);
@@ -176,7 +176,7 @@ interface ObservedDrain extends Omit<DrainInput, 'pods' | 'time'> {
   /** The pods that must leave before the others. Only the deprecated `isAskedFirst` adds any. */
   readonly firstPods: readonly Pod[];
   readonly mustCriticalPodsWait: boolean;
-  /** The drain has made no progress for a long time. See `asksAll` in `DrainExceptions`. */
+  /** The drain has made no progress for a long time. See `DrainExceptions`. */
   readonly isStalled: boolean;
 }
 
@@ -186,14 +186,14 @@ function observeDrain(
   remaining: readonly Pod[],
 ): ObservedDrain {
   const { time } = input;
-  const { countsFrom } = exceptions;
+  const { timeoutSince } = exceptions;
   return {
     ...input,
     remaining,
-    timeout: time && countsFrom ? { ...time, since: countsFrom } : time,
+    timeout: time && timeoutSince ? { ...time, since: timeoutSince } : time,
     firstPods: remaining.filter((pod) => mustLeaveFirst(pod, input)),
     mustCriticalPodsWait: mustCriticalPodsWait(input, exceptions),
-    isStalled: exceptions.asksAll,
+    isStalled: exceptions.isStalled,
   };
 }
 
@@ -210,10 +210,12 @@ function mustLeaveFirst(pod: Pod, { held }: DrainInput): boolean {
 /** Whether other pods, or the volumes that they have left, may still need the critical pods. */
 function mustCriticalPodsWait(
   { pods, volumes = [], now, time }: DrainInput,
-  { passed, asksAll }: DrainExceptions,
+  { podsNotWaitedFor, isStalled }: DrainExceptions,
 ): boolean {
-  if (volumes.length > 0 && !asksAll) return true;
-  return pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
+  if (volumes.length > 0 && !isStalled) return true;
+  return pods.some(
+    (pod) => !podsNotWaitedFor.includes(pod) && goesBeforeCritical(pod, now, time?.since),
+  );
 }
 
 interface PodsByStep {

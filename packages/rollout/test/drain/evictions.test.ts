@@ -385,7 +385,7 @@ describe('the evictions that a budget must allow at once', () => {
     },
   ])('$rule', ({ facts, expected }) => {
     const [eviction] = cluster({ ...sparesThree, ...facts }).on('a');
-    expect(eviction?.room(new Set(['b']))).toBe(expected);
+    expect(eviction?.neededDisruptions(new Set(['b']))).toBe(expected);
   });
 });
 
@@ -438,7 +438,7 @@ describe('the drain of a node', () => {
     },
   ])('$rule', ({ facts, expected: mustWait }) => {
     const shortage = mustWait ? { pod: 'apps/web-1', budget: 'apps/web' } : undefined;
-    expect(cluster({ ...spread, ...facts }).short('a')).toEqual(shortage);
+    expect(cluster({ ...spread, ...facts }).findShortage('a')).toEqual(shortage);
   });
 
   it('is admitted only if the nodes before it leave enough of its budget', () => {

@@ -24,7 +24,7 @@ const eviction = (changes: Partial<Eviction>): Eviction => ({
   budgets: [createdAt(rolloutStart)],
   blocker: blocker('IMPOSSIBLE_BUDGET'),
   deadlock: undefined,
-  room: () => 1,
+  neededDisruptions: () => 1,
   ...changes,
 });
 

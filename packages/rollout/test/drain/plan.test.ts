@@ -45,13 +45,20 @@ interface Facts extends Partial<Omit<DrainInput, 'time'>> {
   /** The traits of the pod `web`. */
   readonly web?: Pod;
   readonly others?: readonly Pod[];
-  readonly passed?: readonly Pod[];
-  readonly asksAll?: boolean;
-  readonly countsFrom?: string;
+  readonly podsNotWaitedFor?: readonly Pod[];
+  readonly isStalled?: boolean;
+  readonly timeoutSince?: string;
 }
 
-function plan({ second = 100, web, others = [], passed = [], asksAll = false, ...facts }: Facts) {
-  const { time, countsFrom, ...input } = {
+function plan({
+  second = 100,
+  web,
+  others = [],
+  podsNotWaitedFor = [],
+  isStalled = false,
+  ...facts
+}: Facts) {
+  const { time, timeoutSince, ...input } = {
     time: { since: at(0), timeoutMilliseconds: 600_000 },
     ...facts,
   };
@@ -66,7 +73,7 @@ function plan({ second = 100, web, others = [], passed = [], asksAll = false, ..
       ...(time && { time }),
       ...input,
     },
-    { passed, asksAll, ...(countsFrom && { countsFrom }) },
+    { podsNotWaitedFor, isStalled, ...(timeoutSince && { timeoutSince }) },
   );
 }
 
@@ -171,7 +178,7 @@ describe('shortly before the timeout, a refused pod', () => {
     {
       rule: 'is not deleted if the timeout was postponed',
       ...refused(),
-      countsFrom: at(1),
+      timeoutSince: at(1),
       second: 540,
       step: 'evict',
     },
@@ -344,14 +351,14 @@ describe('a pod that its controller is moving', () => {
     {
       rule: 'is evicted in a stalled drain if it is protected',
       web: moving,
-      asksAll: true,
+      isStalled: true,
       ...protection,
       step: 'evict',
     },
     {
       rule: 'is left alone in a stalled drain otherwise',
       web: moving,
-      asksAll: true,
+      isStalled: true,
       step: 'waiting',
     },
   ]);
@@ -374,7 +381,7 @@ describe('a critical pod', () => {
       rule: 'does not wait for a pod that it may pass',
       web: critical,
       others: [app],
-      passed: [app],
+      podsNotWaitedFor: [app],
       step: 'evict',
     },
     { rule: 'waits for volumes', web: critical, volumes: ['v'], step: 'waiting' },
@@ -382,7 +389,7 @@ describe('a critical pod', () => {
       rule: 'does not wait for volumes in a stalled drain',
       web: critical,
       volumes: ['v'],
-      asksAll: true,
+      isStalled: true,
       step: 'evict',
     },
   ]);
@@ -447,7 +454,7 @@ describe('the evictions of one plan', () => {
 
   it.each<Facts & { rule: string; evicted: string[] }>([
     { rule: 'are limited by maximumParallel', pods, evicted: ['a', 'b'] },
-    { rule: 'are not limited in a stalled drain', pods, asksAll: true, evicted: ['a', 'b', 'c'] },
+    { rule: 'are not limited in a stalled drain', pods, isStalled: true, evicted: ['a', 'b', 'c'] },
     { rule: 'leave room for a moving pod', pods: [...pods, pod('vm', moving)], evicted: ['a'] },
     {
       rule: 'are not reduced by a moving pod that is terminating',

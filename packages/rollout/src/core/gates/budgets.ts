@@ -31,7 +31,7 @@ export function budgetBlocker(rollout: RolloutContext, member: RolloutNode): Blo
   if (waiting !== undefined) return waiting;
   const last = whyDrainGoesLast(rollout, member);
   if (last !== undefined) return rollout.mayTry() ? undefined : last;
-  const short = rollout.disruptions.short(member.name);
+  const short = rollout.disruptions.findShortage(member.name);
   const why = 'does not allow all the pods that are tied to the node to leave now';
   return (
     short &&
@@ -51,7 +51,9 @@ function futile({ disruptions, policy }: RolloutContext, member: RolloutNode): B
   for (const eviction of disruptions.on(member.name)) {
     const { blocker, deadlock } = eviction;
     const binding =
-      canGiveBack && deadlock === undefined ? undefined : disruptions.binding(eviction);
+      canGiveBack && deadlock === undefined
+        ? undefined
+        : disruptions.blockerAfterOverride(eviction);
     if (binding !== undefined) {
       return blocked('DRAIN_IMPOSSIBLE', describeDrainBlocker(binding), binding);
     }
@@ -82,7 +84,7 @@ function usedByUpdates(
   { disruptions, updatesAround, now }: RolloutContext,
   { name }: RolloutNode,
 ): Blocker | undefined {
-  const short = disruptions.short(name);
+  const short = disruptions.findShortage(name);
   if (short === undefined) return undefined;
   const { running, endedAfter } = updatesAround();
   if (running.length > 0) {
@@ -181,7 +183,9 @@ export function whyDrainGoesLast(
   for (const eviction of disruptions.on(name)) {
     const isTried =
       eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
-    const blocker = isTried ? eviction.blocker : eviction.blocker && disruptions.binding(eviction);
+    const blocker = isTried
+      ? eviction.blocker
+      : eviction.blocker && disruptions.blockerAfterOverride(eviction);
     if (blocker !== undefined) {
       return blocked('BUDGET_IN_USE', `${describeDrainBlocker(blocker)}; ${last}`, blocker);
     }
@@ -202,7 +206,7 @@ export function mayTry(rollout: RolloutContext): boolean {
   const isAboutToGo = (member: RolloutNode): boolean =>
     rollout.disruptions
       .on(member.name)
-      .every((eviction) => rollout.disruptions.binding(eviction) === undefined) &&
+      .every((eviction) => rollout.disruptions.blockerAfterOverride(eviction) === undefined) &&
     usedByUpdates(rollout, member)?.until !== undefined;
   const isBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
   return !isBusy && !rollout.nodes.some((each) => each.state === 'waiting' && isAboutToGo(each));

@@ -247,7 +247,8 @@ export function canceledDrainBlocker(
   const eviction = rollout.disruptions
     .on(candidate.name)
     .find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
-  const remedy = eviction && (rollout.disruptions.binding(eviction) ?? eviction.blocker)?.help;
+  const remedy =
+    eviction && (rollout.disruptions.blockerAfterOverride(eviction) ?? eviction.blocker)?.help;
   const help = `${remedy ?? 'check the pod and what refused it'}; ${atOnce}`;
   return blocked(
     'DRAIN_IMPOSSIBLE',

@@ -22,7 +22,7 @@ export function planClosings(
 ): readonly Decision[] {
   const namesToClose = closedNames(progress, now).filter((name) => {
     // The claim cordons the node anyway, and a second patch would conflict with it.
-    const isClaimedNow = grants.some(({ node }) => node.name === name);
+    const isClaimedNow = grants.some(({ member }) => member.name === name);
     const refusesWrites = own(cluster.unwritable, name) !== undefined;
     return !isClaimedNow && !refusesWrites;
   });

@@ -30,7 +30,7 @@ const maxDescribedFailures = 3;
 
 /** A slot that is granted now, with the write that claims its node. */
 export interface Grant<N extends RolloutNode = RolloutNode> {
-  readonly node: N;
+  readonly member: N;
   readonly slot: Slot;
   /** The write that claims the node. The list is empty if the node refuses writes. */
   readonly writes: readonly Write[];
@@ -90,7 +90,7 @@ export function selectNodes<N extends RolloutNode>(
 
   const { kept, closing } = reviewSlots(rollout, pending.withdrawn);
   const selected = new Map(kept);
-  for (const { node, slot } of grants) selected.set(node.name, slot);
+  for (const { member, slot } of grants) selected.set(member.name, slot);
 
   return {
     closing,
@@ -110,17 +110,17 @@ function decidePendingClaims<N extends RolloutNode>(rollout: UpdateContext<N>): 
   const pending = rollout.nodes
     .filter((member) => isClaimPending(rollout, member))
     .map((member) => grantSlot(rollout, member, choosePendingClaimTime(rollout, member)));
-  const blockedByControlPlane = pending.filter(({ node }) => wouldRiskQuorum(rollout, node));
+  const blockedByControlPlane = pending.filter(({ member }) => wouldRiskQuorum(rollout, member));
 
   const grants: Grant<N>[] = [];
   const withdrawn = new Set<N>();
   for (const grant of pending) {
-    if (isTooLate(rollout, grant.node, grant.slot)) {
-      withdrawn.add(grant.node);
+    if (isTooLate(rollout, grant.member, grant.slot)) {
+      withdrawn.add(grant.member);
     } else if (!blockedByControlPlane.includes(grant)) {
       grants.push(grant);
     } else if (!keepsSlotInTie(rollout, grant)) {
-      withdrawn.add(grant.node);
+      withdrawn.add(grant.member);
     }
   }
   return { grants, withdrawn };
@@ -138,12 +138,12 @@ const wouldRiskQuorum = (rollout: UpdateContext, member: RolloutNode): boolean =
  * theirs. Pools that store such slots at the same moment block each other. If they all withdrew
  * their slots, they could collide again for ever.
  */
-function keepsSlotInTie(rollout: UpdateContext, { node, slot }: Grant): boolean {
+function keepsSlotInTie(rollout: UpdateContext, { member, slot }: Grant): boolean {
   const isSlotRecent = Date.parse(rollout.now) < Date.parse(slot.since) + tieTimeoutMilliseconds;
   if (!isSlotRecent) return false;
 
   const controlPlane = rollout.controlPlane();
-  return controlPlane !== undefined && winsTie(controlPlane, node.name);
+  return controlPlane !== undefined && winsTie(controlPlane, member.name);
 }
 
 /** Grants a slot to each node that the gates let start, in the order that they chose. */
@@ -174,12 +174,12 @@ function grantSlot<N extends RolloutNode>(
   const claim = { target: member.target!, since };
   const slot = { uid: member.node.metadata?.uid ?? '', ...claim };
   const refusesWrites = own(rollout.cluster.unwritable, member.name) !== undefined;
-  if (refusesWrites) return { node: member, slot, writes: [] };
+  if (refusesWrites) return { member, slot, writes: [] };
 
   const phase = choosePhaseToClaimFrom(rollout, member);
   const event = holdsSlot(phase) ? 'taken-over' : 'slot-granted';
   const effects = transitionFor(phase, event, 'orchestrator')?.then ?? [];
-  return { node: member, slot, writes: markNode(rollout, member, effects, { claim }) };
+  return { member, slot, writes: markNode(rollout, member, effects, { claim }) };
 }
 
 /** Chooses the phase whose row in the table of transitions has the right effects for the claim. */
@@ -203,7 +203,7 @@ function listNodesReliedOn(
   grants: readonly Grant[],
 ): readonly string[] {
   const names = new Set(starts?.reliesOn);
-  if (grants.some((grant) => isControlPlaneNode(grant.node.node))) {
+  if (grants.some((grant) => isControlPlaneNode(grant.member.node))) {
     // `controlPlane()` is undefined only if the pool has no control plane node.
     for (const name of rollout.controlPlane()?.keys() ?? []) names.add(name);
   }

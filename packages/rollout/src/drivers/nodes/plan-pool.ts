@@ -307,7 +307,10 @@ function withoutEarlySteps(
   decisions: readonly Decision[],
 ): readonly Decision[] {
   const { record, rollout, sharing, foreign } = poolRollout;
-  const isEarly = ({ node: { name, node, phase }, slot }: Selection['grants'][number]): boolean => {
+  const isEarly = ({
+    member: { name, node, phase },
+    slot,
+  }: Selection['grants'][number]): boolean => {
     const isStored = own(record?.selected, name)?.since === slot.since;
     if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isStored;
     const unavailable = [...rollout.away().keys()].filter((other) => other !== name);

@@ -214,8 +214,8 @@ function planNodeDecisions(
         write.verb === 'patch' ? [write] : [],
       ),
     ),
-    ...decideEach(grants, ({ node, writes }) =>
-      decide('select', `Node/${node.name}`, "it is the node's turn, so it is cordoned", writes),
+    ...decideEach(grants, ({ member, writes }) =>
+      decide('select', `Node/${member.name}`, "it is the node's turn, so it is cordoned", writes),
     ),
     ...planStaging(rollout),
     ...planClosings(rollout, { progress, grants }),

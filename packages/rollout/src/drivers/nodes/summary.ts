@@ -109,7 +109,7 @@ export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remar
     lines,
     starts,
     stop: isDepartedNodeAtWork ? notGivenBack(awaited) : stop,
-    starting: selection.grants.map(({ node }) => node.name),
+    starting: selection.grants.map(({ member }) => member.name),
     unfinished: awaited.length > 0 ? notGivenBack(awaited) : emptyPoolBlocker,
     chore:
       awaited.length === 0 || awaited.some(isAgentUpdatingHost)

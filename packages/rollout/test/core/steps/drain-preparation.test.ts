@@ -99,7 +99,7 @@ const closedBy = (value: string): MemberTraits => ({
 const listedAsClosed = (name: string) => progress({ closed: [{ name, since: now }] });
 
 describe('a node that the progress lists as closed', () => {
-  const grantTo = (name: string) => ({ node: member({}, name), slot: slot(), writes: [] });
+  const grantTo = (name: string) => ({ member: member({}, name), slot: slot(), writes: [] });
 
   it.each<PoolTraits & { rule: string; claimed?: string[]; tainted: string[] }>([
     {

@@ -42,7 +42,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
   const isStored = (text: string): boolean =>
     text ===
     (stored ?? formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected: {} }));
-  const starting = grants.map(({ node }) => node.name);
+  const starting = grants.map(({ member }) => member.name);
   const text = withClock(
     judgeMachines(context, starting).clock,
     view.record?.stall,
@@ -60,7 +60,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
   const closings = planClosings(context, { progress, grants });
   const claims = [...buildClaimWrites(view, grants), ...closings.flatMap(({ writes }) => writes)];
   if (record.length === 0 && claims.length === 0) return retries;
-  const names = grants.flatMap(({ node, writes }) => (writes.length === 0 ? [] : node.name));
+  const names = grants.flatMap(({ member, writes }) => (writes.length === 0 ? [] : member.name));
   const notes = [...failures, ...closings.map(({ subject, why }) => `${subject}: ${why}`)];
   const kindWithoutSelection = failures.length > 0 ? 'judge' : 'record';
   return [
@@ -88,7 +88,9 @@ function buildClaimWrites(
 ): readonly Write[] {
   const claims = grants.flatMap(({ writes }) => writes);
   const others = deployments.filter(
-    (each) => each.object !== holder && grants.some(({ node }) => node.member.deployment === each),
+    (each) =>
+      each.object !== holder &&
+      grants.some(({ member: machineNode }) => machineNode.member.deployment === each),
   );
   return claims.length === 0
     ? []
