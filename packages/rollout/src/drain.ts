@@ -7,7 +7,7 @@ export {
   evictionIntervalMilliseconds,
   type ForceReason,
 } from './drain/force.js';
-export type { DrainInput, DrainPlan, WaitingPod } from './drain/plan.js';
+export type { DrainInput, DrainPlan, WaitingPod } from './drain/plan-types.js';
 export {
   covers,
   drainBlockers,

@@ -41,7 +41,7 @@ export type { NodeReport, PoolWarning } from './core/status/report.js';
 export type { PoolStatus } from './core/status/status.js';
 export { checkDrain, type DrainCheckOptions } from './drain/check.js';
 export type { NodeObjects } from './drain/cluster.js';
-export type { EvictionAnswer } from './drain/plan.js';
+export type { EvictionAnswer } from './drain/plan-types.js';
 export type { DrainRisk } from './drain/risks.js';
 export {
   explainNodePool,

@@ -1,7 +1,7 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Disruptions } from '../drain/disruptions.js';
 import type { PersistentVolume } from '../drain/local-volumes.js';
-import type { EvictionAnswer } from '../drain/plan.js';
+import type { EvictionAnswer } from '../drain/plan-types.js';
 import type { Heartbeats } from '../node/heartbeats.js';
 import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
 import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';

@@ -5,7 +5,7 @@ import type { Addressed } from '@gardener-inplace/node-state/internal';
 import { nameOf } from '../objects/helpers.js';
 import type { Write } from '../objects/write.js';
 import type { ForceReason } from './force.js';
-import type { DrainPlan } from './plan.js';
+import type { DrainPlan } from './plan-types.js';
 
 interface DrainWrites {
   /** The reason in words, for a log or an Event. */

@@ -15,6 +15,7 @@ import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import * as budgetRules from '../drain/budgets.js';
 import * as force from '../drain/force.js';
+import type { DrainInput, DrainPlan } from '../drain/plan-types.js';
 import * as plan from '../drain/plan.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import * as podRules from '../drain/pods.js';
@@ -116,13 +117,13 @@ export function forceReason(input: Input<ForceInput>): force.ForceReason | undef
  * calls this for you. To see what a drain would do before it starts, use `checkDrain`.
  */
 export function planDrain(
-  options: InputOptions<plan.DrainInput, 'pods' | 'evictions' | 'now' | 'time'>,
-): plan.DrainPlan {
+  options: InputOptions<DrainInput, 'pods' | 'evictions' | 'now' | 'time'>,
+): DrainPlan {
   requireOptions('planDrain', options, ['pods', 'evictions', 'limits', 'maximumParallel']);
   const { pods, ...rest } = options;
   const now = requireTimestamp(options.now, 'planDrain: now');
   return plan.planDrain({
-    ...toPlain<Omit<plan.DrainInput, 'pods'>>(rest),
+    ...toPlain<Omit<DrainInput, 'pods'>>(rest),
     pods: pods.map(readablePod),
     now,
   });

@@ -1,11 +1,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import {
-  type DrainInput,
-  type EvictionAnswer,
-  isLeftForLast,
-  planDrain,
-} from '../../src/drain/plan.js';
+import type { DrainInput, EvictionAnswer } from '../../src/drain/plan-types.js';
+import { planDrain } from '../../src/drain/plan.js';
+import { isLeftForLast } from '../../src/drain/pod-step.js';
 
 // The drain begins at second 0 and times out at second 600. A pod has 30 seconds of grace.
 const at = (second: number): string =>

@@ -1,6 +1,6 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import type { DrainPlan } from '../../src/drain/plan.js';
+import type { DrainPlan } from '../../src/drain/plan-types.js';
 import { buildDrainedCheck, buildDrainWrites } from '../../src/drain/writes.js';
 
 const now = '2026-12-01T12:00:00Z';

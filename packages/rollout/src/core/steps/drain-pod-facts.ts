@@ -3,7 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { DrainNote } from '@gardener-inplace/node-state/internal';
 import type { Eviction } from '../../drain/evictions.js';
-import type { EvictionAnswer } from '../../drain/plan.js';
+import type { EvictionAnswer } from '../../drain/plan-types.js';
 import { own, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';

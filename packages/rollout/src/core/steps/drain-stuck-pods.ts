@@ -3,7 +3,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describeDrainBlocker } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
-import { type EvictionAnswer, whyLeaving } from '../../drain/plan.js';
+import type { EvictionAnswer } from '../../drain/plan-types.js';
+import { whyLeaving } from '../../drain/pod-step.js';
 import { isTerminating, podName } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import type { StuckPod } from '../gates/canceled-drains.js';

@@ -1,5 +1,5 @@
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import type { EvictionAnswer } from '../../drain/plan.js';
+import type { EvictionAnswer } from '../../drain/plan-types.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';

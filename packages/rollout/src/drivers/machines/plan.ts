@@ -1,5 +1,5 @@
 import { requireTimestamp } from '@gardener-inplace/api';
-import type { DrainPlan } from '../../drain/plan.js';
+import type { DrainPlan } from '../../drain/plan-types.js';
 import type { Decision } from '../../objects/write.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { compatible, requeueDelay } from '../../core/create.js';

@@ -20,7 +20,7 @@ import {
   text,
 } from '@gardener-inplace/node-state/internal';
 import { volumeListShape } from '../../drain/local-volumes.js';
-import type { EvictionAnswer } from '../../drain/plan.js';
+import type { EvictionAnswer } from '../../drain/plan-types.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import { inOrder, readList, type Unreadable } from '../../objects/read.js';
 import { factShapes } from '../../objects/shapes.js';

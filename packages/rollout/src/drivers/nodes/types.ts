@@ -7,7 +7,7 @@ import type {
   PodDisruptionBudget,
 } from '@gardener-inplace/api';
 import type { Phase } from '@gardener-inplace/node-state';
-import type { EvictionAnswer } from '../../drain/plan.js';
+import type { EvictionAnswer } from '../../drain/plan-types.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Decision } from '../../objects/write.js';

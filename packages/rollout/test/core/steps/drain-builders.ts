@@ -7,7 +7,7 @@ import type { RolloutProgress } from '../../../src/core/record/progress.js';
 import type { RolloutContext } from '../../../src/core/types.js';
 import { indexDisruptions } from '../../../src/drain/disruptions.js';
 import { overriddenBudgets } from '../../../src/drain/override.js';
-import type { EvictionAnswer } from '../../../src/drain/plan.js';
+import type { EvictionAnswer } from '../../../src/drain/plan-types.js';
 import { evictionInProgressAnnotation } from '../../../src/drain/pods.js';
 import { type PoolPolicy, resolvePolicy } from '../../../src/policy/policy.js';
 import { resolveRules } from '../../../src/policy/rules.js';

@@ -1,0 +1,224 @@
+// Decides whether one pod of a draining node is evicted, deleted or waited for, and says why it
+// waits. `plan.ts` does this for each pod that has to leave.
+import type { Pod } from '@gardener-inplace/api';
+import { isTerminating, own, podName } from '../objects/helpers.js';
+import { isCritical } from './critical-pods.js';
+import { evictionIntervalMilliseconds } from './force.js';
+import {
+  type DrainTime,
+  isDeletedWithoutGrace,
+  isGracefulDeletionDue,
+  isGracefulDeletionOverdue,
+  isGracePeriodOver,
+} from './grace.js';
+import type { DrainInput, DrainPlan, EvictionAnswer, WaitingPod } from './plan-types.js';
+import { isMoving } from './pods.js';
+
+/** The input of a plan, with the facts that are the same for all pods. */
+export interface ObservedDrain extends Omit<DrainInput, 'pods' | 'time'> {
+  /** The pods that have to leave, highest priority first. */
+  readonly remaining: readonly Pod[];
+  /** The start and the length of the timeout. Undefined if the caller has not given them. */
+  readonly timeout: DrainTime | undefined;
+  /** The pods that must leave before the others. Only the deprecated `isAskedFirst` adds any. */
+  readonly firstPods: readonly Pod[];
+  readonly mustCriticalPodsWait: boolean;
+  /** The drain has made no progress for a long time. See `DrainExceptions`. */
+  readonly isStalled: boolean;
+}
+
+/** What happens to a pod now. The strings name the lists of a `DrainPlan`. */
+type PodStep =
+  | 'evict'
+  /** Delete the pod with its grace period. */
+  | 'end'
+  /** Delete the pod without a grace period. */
+  | 'remove'
+  /** Send no request for the pod. */
+  | WaitingPod;
+
+/** Decides whether a pod is evicted, deleted or waited for. The first rule that applies wins. */
+export function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
+  // Not even force helps with a pod that only its finalizers keep.
+  if (isDeletedWithoutGrace(pod)) return wait(pod, describeTermination(pod));
+  if (removesAllPodsAtOnce(drain)) return 'remove';
+
+  if (isTerminating(pod)) return decideForTerminatingPod(pod, drain);
+  if (isLeftToItsController(pod, drain)) return decideForMovingPod(pod, drain);
+
+  // This comes before the timeout, so that critical pods leave last even when pods are deleted.
+  if (waitsAsCriticalPod(pod, drain)) return wait(pod, criticalPodMessage);
+
+  const timeout = timeoutFor(pod, drain);
+  if (timeout !== undefined && isDeletionDue(pod, drain, timeout)) {
+    return decideDeletion(pod, drain, timeout);
+  }
+
+  const [firstPod] = drain.firstPods;
+  if (firstPod !== undefined && !drain.firstPods.includes(pod)) {
+    return wait(pod, `stays until pod ${podName(firstPod)} may leave`);
+  }
+  return decideEviction(pod, drain);
+}
+
+/**
+ * Whether the drain is forced without regard to protected pods, grace periods or the turn of
+ * critical pods. That holds for every reason except `deadline`, and also for `deadline` if the
+ * caller has not given the drain's `time`.
+ */
+function removesAllPodsAtOnce({ force, timeout }: ObservedDrain): boolean {
+  if (force === 'deadline') return timeout === undefined;
+  return force !== undefined;
+}
+
+/** Waits for a terminating pod until both the drain's timeout and its grace period are over. */
+function decideForTerminatingPod(pod: Pod, drain: ObservedDrain): PodStep {
+  const timeout = timeoutFor(pod, drain);
+  const isTimedOut = timeout !== undefined && hasTimedOut(drain);
+  if (isTimedOut && isGracePeriodOver(pod, drain.now, timeout)) return 'remove';
+  return wait(pod, describeTermination(pod));
+}
+
+/**
+ * Whether the pod is not evicted because its own controller is moving it. A stalled drain evicts a
+ * protected pod all the same: the timeout does not delete that pod, and the move may never end.
+ */
+function isLeftToItsController(pod: Pod, drain: ObservedDrain): boolean {
+  if (!isMoving(pod)) return false;
+  return !drain.isStalled || !isProtected(pod, drain);
+}
+
+/** Waits for a pod that its own controller is moving, until the drain times out. */
+function decideForMovingPod(pod: Pod, drain: ObservedDrain): PodStep {
+  if (hasTimedOut(drain) && !isProtected(pod, drain)) return 'remove';
+  return wait(pod, movingPodMessage);
+}
+
+/** Whether the pod is critical, and its turn has not come yet. */
+function waitsAsCriticalPod(pod: Pod, drain: ObservedDrain): boolean {
+  if (!isCritical(pod) || drain.firstPods.includes(pod)) return false;
+  return drain.mustCriticalPodsWait;
+}
+
+/** Whether the drain has timed out, or has just enough time left for the pod's grace period. */
+function isDeletionDue(pod: Pod, drain: ObservedDrain, timeout: DrainTime): boolean {
+  return hasTimedOut(drain) || isGracefulDeletionDue(pod, drain.now, timeout);
+}
+
+/** Decides how a running pod leaves when the drain has no time left to retry its eviction. */
+function decideDeletion(pod: Pod, drain: ObservedDrain, timeout: DrainTime): PodStep {
+  if (needsEvictionBeforeDeletion(pod, drain, timeout)) return 'evict';
+  return keepsGracePeriod(pod, drain, timeout) ? 'end' : 'remove';
+}
+
+/** Whether the pod still gets one eviction before it is deleted, however short the timeout is. */
+function needsEvictionBeforeDeletion(pod: Pod, drain: ObservedDrain, timeout: DrainTime): boolean {
+  if (lastEvictionOf(pod, drain) !== undefined) return false;
+
+  // During the drain's first eviction interval, every pod is evicted. If the caller keeps no
+  // responses, that has to suffice, because its pods always look as if they were never evicted.
+  if (countEvictionIntervals(drain) < 1) return true;
+  if (drain.isForgetful === true) return false;
+
+  // Without a disruption budget, a deletion with the grace period has the same effect as an
+  // eviction. So the eviction is skipped, unless the time for such a deletion has passed.
+  const hasBudget = drain.held?.has(podName(pod)) === true;
+  return hasBudget || isGracefulDeletionOverdue(pod, drain.now, timeout);
+}
+
+/** Whether a pod that is deleted because of the timeout still gets its grace period. */
+function keepsGracePeriod(pod: Pod, drain: ObservedDrain, timeout: DrainTime): boolean {
+  if (!hasTimedOut(drain)) return true;
+
+  // The turn of a critical pod may come only after the timeout, so it gets twice as much time.
+  if (isCritical(pod)) {
+    const doubled = { ...timeout, timeoutMilliseconds: 2 * timeout.timeoutMilliseconds };
+    return !isGracefulDeletionOverdue(pod, drain.now, doubled);
+  }
+
+  // Any other pod keeps its grace period only if the deletion takes the place of its eviction.
+  if (lastEvictionOf(pod, drain) !== undefined) return false;
+  return !isGracefulDeletionOverdue(pod, drain.now, timeout);
+}
+
+/** Evicts a pod, waits for the next retry, or deletes the pod if its attempts are used up. */
+function decideEviction(pod: Pod, drain: ObservedDrain): PodStep {
+  const lastEviction = lastEvictionOf(pod, drain);
+  if (lastEviction === undefined) return 'evict';
+
+  if (Date.parse(drain.now) < Date.parse(lastEviction.retryAt)) {
+    return { pod: podName(pod), why: lastEviction.detail, answer: lastEviction.outcome };
+  }
+  if (areAttemptsUsedUp(lastEviction, drain) && !isProtected(pod, drain)) return 'remove';
+  return 'evict';
+}
+
+/** Whether a pod has had as many eviction attempts as the limits of the drain allow. */
+function areAttemptsUsedUp(lastEviction: EvictionAnswer, drain: ObservedDrain): boolean {
+  // The count may include refusals from an earlier drain of the node. So it is capped at the number
+  // of attempts that fit into this drain.
+  const attempts = Math.min(lastEviction.attempts ?? 0, countEvictionIntervals(drain));
+
+  // Only an eviction that was blocked, or accepted without effect, can be the last attempt. Other
+  // responses, such as throttling and server errors, leave the deletion to the timeout.
+  const wasDecided = lastEviction.outcome === 'blocked' || lastEviction.outcome === 'accepted';
+  return wasDecided && attempts >= drain.limits.evictions;
+}
+
+/** Counts the full eviction intervals since the timeout started. `Infinity` if that is unknown. */
+function countEvictionIntervals({ now, timeout }: ObservedDrain): number {
+  if (timeout === undefined) return Infinity;
+  return Math.floor((Date.parse(now) - Date.parse(timeout.since)) / evictionIntervalMilliseconds);
+}
+
+/**
+ * Whether the pod is safe from deletion at the timeout and after its eviction attempts. All pods
+ * are safe while they wait for a protected pod that must leave first.
+ */
+function isProtected(pod: Pod, { held, firstPods }: ObservedDrain): boolean {
+  const isGuarded = (each: Pod): boolean => held?.get(podName(each))?.isGuarded === true;
+  return isGuarded(pod) || firstPods.some(isGuarded);
+}
+
+/** The timeout at which the pod is deleted. A protected pod has none. */
+const timeoutFor = (pod: Pod, drain: ObservedDrain): DrainTime | undefined =>
+  isProtected(pod, drain) ? undefined : drain.timeout;
+
+const hasTimedOut = ({ force }: ObservedDrain): boolean => force === 'deadline';
+
+export const lastEvictionOf = (
+  pod: Pod,
+  { evictions }: ObservedDrain,
+): EvictionAnswer | undefined => own(evictions, pod.metadata?.uid ?? '');
+
+// Why a pod waits
+
+const criticalPodMessage =
+  'is critical, so it stays until the other pods and their volumes are gone';
+const movingPodMessage = 'its own controller is moving it';
+
+function wait(pod: Pod, why: string): WaitingPod {
+  return { pod: podName(pod), why, answer: undefined };
+}
+
+/** Whether the plan holds back the pod's eviction because the pod is critical. */
+export function isLeftForLast({ waiting }: DrainPlan, pod: Pod): boolean {
+  return waiting.some((each) => each.why === criticalPodMessage && each.pod === podName(pod));
+}
+
+/** Says how a pod is already leaving its node. Undefined if it is not terminating or moving. */
+export function whyLeaving(pod: Pod): string | undefined {
+  if (isTerminating(pod)) return describeTermination(pod);
+  return isMoving(pod) ? movingPodMessage : undefined;
+}
+
+function describeTermination(pod: Pod): string {
+  const { finalizers = [] } = pod.metadata ?? {};
+  if (finalizers.length === 0) return 'terminating';
+
+  const names = finalizers.join(', ');
+  if (isDeletedWithoutGrace(pod)) {
+    return `deleted, and kept by its finalizer ${names}, which has to be removed by its owner`;
+  }
+  return `terminating, and kept afterwards by its finalizer ${names}, which has to be removed by its owner`;
+}
