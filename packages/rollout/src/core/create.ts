@@ -1,14 +1,9 @@
 import { resources } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import {
-  type DisruptionFacts,
-  type Disruptions,
-  indexDisruptions,
-  indexPods,
-} from '../drain/disruptions.js';
+import { type DisruptionFacts, type Disruptions, indexDisruptions } from '../drain/disruptions.js';
 import { hasDrainLimit, hasForceCondition } from '../drain/force.js';
 import { overriddenBudgets } from '../drain/override.js';
-import { podsToDrain } from '../drain/pods.js';
+import { indexPods, podsToDrain } from '../drain/pods.js';
 import { endOfDelay } from '../node/load-balancers.js';
 import { lazy, memoized, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';

@@ -1,8 +1,6 @@
 // Gives a plan one view of what PodDisruptionBudgets mean for the drains of a pool. The view joins
 // each node's evictions with the policy's overrides and with the drains that are already running.
-import type { Pod } from '@gardener-inplace/api';
-import { groupBy, lazy, memoized, podName } from '../objects/helpers.js';
-import { inOrder } from '../objects/read.js';
+import { lazy, podName } from '../objects/helpers.js';
 import {
   allowedDisruptions,
   budgetName,
@@ -76,16 +74,4 @@ function findUsedUpBudget(evictions: readonly Eviction[]): BudgetShortage | unde
   if (refused === undefined) return undefined;
   // Only a pod with exactly one budget gets that code.
   return { pod: podName(refused.pod), budget: budgetName(refused.budgets[0]!) };
-}
-
-const noPods: readonly Pod[] = [];
-
-/**
- * Returns a function that lists the pods of a node. They are sorted by namespace and name, so that
- * the order of `pods` changes no plan.
- */
-export function indexPods(pods: readonly Pod[]): (node: string) => readonly Pod[] {
-  const podsByNode = lazy(() => groupBy(pods, ({ spec }) => spec?.nodeName));
-  const sortedPodsOn = memoized((node: string) => inOrder(podsByNode().get(node) ?? []));
-  return (node) => (podsByNode().has(node) ? sortedPodsOn(node) : noPods);
 }

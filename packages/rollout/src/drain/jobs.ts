@@ -12,8 +12,9 @@ import {
   podName,
 } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
+import { hasOurDoNotDisturbAnnotation } from './do-not-disturb.js';
 import { kueueGroupKey } from './kueue.js';
-import { hasOurDoNotDisturbAnnotation, staysBecause } from './pods.js';
+import { staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
 
 /** What identifies a job within its namespace. */

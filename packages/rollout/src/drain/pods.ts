@@ -1,7 +1,8 @@
-// What a pod means for the drain of its node: whether it has to leave, whether its own controller
-// is already moving it, and whether it asks not to be evicted.
-import { durationMilliseconds, type Pod, type Taint, type Toleration } from '@gardener-inplace/api';
-import { podName } from '../objects/helpers.js';
+// Finds the pods of a node, and says what each means for the node's drain: whether it has to leave,
+// and whether its own controller is already moving it.
+import type { Pod, Taint, Toleration } from '@gardener-inplace/api';
+import { groupBy, lazy, memoized, podName } from '../objects/helpers.js';
+import { inOrder } from '../objects/read.js';
 
 /** The kubelet sets this annotation on the mirror pod that represents a static pod. */
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
@@ -112,76 +113,16 @@ export function isMoving({ metadata }: Pod): boolean {
   return metadata?.annotations?.[evictionInProgressAnnotation] !== undefined;
 }
 
-// Pods that ask not to be evicted
+// The pods of a node
+
+const noPods: readonly Pod[] = [];
 
 /**
- * Pod annotation, set by you. `true` delays the drain of the pod's node, for at most the policy's
- * `podHoldTimeout`.
+ * Returns a function that lists the pods of a node. They are sorted by namespace and name, so that
+ * the order of `pods` changes no plan.
  */
-const doNotDisturbAnnotation = 'inplace.gardener.cloud/do-not-disturb';
-
-/**
- * Pod annotation, set by you. `true`, or a duration from the pod's start, works like
- * `do-not-disturb`. The policy's `podHoldTimeout` says in which pools.
- */
-const karpenterAnnotation = 'karpenter.sh/do-not-disrupt';
-
-/**
- * Pod annotation, set by you. `false` works like `do-not-disturb`. The policy's `podHoldTimeout`
- * says in which pools.
- */
-const safeToEvictAnnotation = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
-
-/** The annotations that never expire. If a pod has several, the first in this list is reported. */
-const permanentAnnotations = [
-  { key: doNotDisturbAnnotation, value: 'true' },
-  { key: safeToEvictAnnotation, value: 'false' },
-  { key: karpenterAnnotation, value: 'true' },
-];
-
-/** An annotation by which a pod asks not to be evicted. */
-interface DoNotDisturbAnnotation {
-  readonly key: string;
-  readonly value: string;
-  /** When the annotation expires, in milliseconds since 1970. `Infinity` if it has no known end. */
-  readonly end: number;
-}
-
-/**
- * Finds the annotation by which a pod asks not to be evicted.
- *
- * @param now in milliseconds since 1970. If given, an annotation that has expired is ignored.
- */
-export function findDoNotDisturbAnnotation(
-  pod: Pod,
-  now?: number,
-): DoNotDisturbAnnotation | undefined {
-  const annotations = pod.metadata?.annotations;
-  const permanent = permanentAnnotations.find(({ key, value }) => annotations?.[key] === value);
-  if (permanent !== undefined) return { ...permanent, end: Infinity };
-
-  const temporary = readKarpenterDuration(pod);
-  if (temporary === undefined) return undefined;
-  const isActive = now === undefined || now < temporary.end;
-  return isActive ? temporary : undefined;
-}
-
-/**
- * Reads Karpenter's annotation if its value is a positive duration. The duration begins when the
- * pod starts (karpenter, `IsDoNotDisruptActive`).
- */
-function readKarpenterDuration({ metadata, status }: Pod): DoNotDisturbAnnotation | undefined {
-  const value = metadata?.annotations?.[karpenterAnnotation];
-  if (value === undefined) return undefined;
-  const duration = durationMilliseconds(value);
-  if (!duration.ok || duration.value <= 0) return undefined;
-
-  // The sum is NaN for a pod that has not started. Its duration has not begun, so it cannot expire.
-  const end = Date.parse(status?.startTime ?? '') + duration.value;
-  return { key: karpenterAnnotation, value, end: end || Infinity };
-}
-
-/** Whether the pod has our `do-not-disturb` annotation. Those of the autoscalers do not count. */
-export function hasOurDoNotDisturbAnnotation({ metadata }: Pod): boolean {
-  return metadata?.annotations?.[doNotDisturbAnnotation] === 'true';
+export function indexPods(pods: readonly Pod[]): (node: string) => readonly Pod[] {
+  const podsByNode = lazy(() => groupBy(pods, ({ spec }) => spec?.nodeName));
+  const sortedPodsOn = memoized((node: string) => inOrder(podsByNode().get(node) ?? []));
+  return (node) => (podsByNode().has(node) ? sortedPodsOn(node) : noPods);
 }

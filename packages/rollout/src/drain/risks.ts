@@ -6,8 +6,8 @@ import { controllerOf, isTerminating } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
 import { relaxBudgetHelp } from './budget-help.js';
 import { describePermanentRefusal, type DrainBlocker, evictionBlocker } from './budgets.js';
+import { findDoNotDisturbAnnotation, safeToEvictAnnotation } from './do-not-disturb.js';
 import { graceMillisecondsOf } from './grace.js';
-import { findDoNotDisturbAnnotation } from './pods.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
 export interface DrainRisk {
@@ -364,7 +364,7 @@ function checkFeatures(pod: Pod, facts: DrainFacts): PodRisk | undefined {
 /** The cluster autoscaler's pod annotations that allow the loss of `emptyDir` volumes. */
 export const safeToEvictAnnotations = {
   /** The value `true` allows the loss of all these volumes. */
-  allVolumes: 'cluster-autoscaler.kubernetes.io/safe-to-evict',
+  allVolumes: safeToEvictAnnotation,
   /** The value lists the names of the volumes, separated by commas. */
   listedVolumes: 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes',
 } as const;

@@ -13,14 +13,10 @@ import {
 } from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
 import { podPriority } from './critical-pods.js';
+import { findDoNotDisturbAnnotation } from './do-not-disturb.js';
 import { kueueAnnotations } from './kueue.js';
 import { requiredAffinity } from './placement.js';
-import {
-  evictionInProgressAnnotation,
-  findDoNotDisturbAnnotation,
-  mirrorAnnotation,
-  staysBecause,
-} from './pods.js';
+import { evictionInProgressAnnotation, mirrorAnnotation, staysBecause } from './pods.js';
 import { isAttachable } from './volumes.js';
 
 /**

@@ -1,9 +1,8 @@
 import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { allowedDisruptions, indexBudgets, isHealthyForBudget } from '../drain/budgets.js';
 import { workloadKeyOf } from '../drain/check.js';
-import { indexPods } from '../drain/disruptions.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
-import { staysBecause } from '../drain/pods.js';
+import { indexPods, staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';
 import { groupBy, own } from '../objects/helpers.js';
 import { nothingStarts } from '../core/observe/pods.js';

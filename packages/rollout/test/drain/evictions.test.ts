@@ -4,9 +4,9 @@ import {
   type DisruptionFacts,
   type Disruptions,
   indexDisruptions,
-  indexPods,
 } from '../../src/drain/disruptions.js';
 import { maximumDisruptions } from '../../src/drain/evictions.js';
+import { indexPods } from '../../src/drain/pods.js';
 
 const drainStart = '2026-12-01T12:00:00Z';
 const node = (name: string): Node => ({ metadata: { name } });

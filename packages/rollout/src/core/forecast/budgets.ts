@@ -1,7 +1,7 @@
 import { budgetName, describeDrainBlocker } from '../../drain/budgets.js';
-import { indexPods } from '../../drain/disruptions.js';
 import { indexEvictions, Reservations } from '../../drain/evictions.js';
 import { blockerAfterOverride } from '../../drain/override.js';
+import { indexPods } from '../../drain/pods.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { ForecastInput } from './input.js';

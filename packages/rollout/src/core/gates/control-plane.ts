@@ -5,7 +5,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
-import { indexPods } from '../../drain/disruptions.js';
+import { indexPods } from '../../drain/pods.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { isSilent } from '../../node/heartbeats.js';
 import { holdBlocker } from '../../node/hold.js';

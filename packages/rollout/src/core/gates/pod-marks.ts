@@ -2,8 +2,8 @@ import type { Node, Pod } from '@gardener-inplace/api';
 import {
   findDoNotDisturbAnnotation,
   hasOurDoNotDisturbAnnotation,
-  staysBecause,
-} from '../../drain/pods.js';
+} from '../../drain/do-not-disturb.js';
+import { staysBecause } from '../../drain/pods.js';
 import { nameOf, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { StartContext } from '../types.js';

@@ -1,4 +1,4 @@
-import { indexPods } from '../../drain/disruptions.js';
+import { indexPods } from '../../drain/pods.js';
 import { successTime } from '../../node/history.js';
 import { timestamp } from '../../objects/time.js';
 import { type RolloutNode } from '../node.js';

@@ -1,7 +1,7 @@
 // A conducted pool as a rollout of the core.
 import { readAs } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
-import { indexPods } from '../../drain/disruptions.js';
+import { indexPods } from '../../drain/pods.js';
 import { parsePodSelector } from '../../policy/pod-selector.js';
 import { readPoolNode } from '../../node/pool-node.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';

@@ -1,6 +1,6 @@
 import { type Input, marks } from '@gardener-inplace/api';
 import { type NodeObjects, readNodeObjects } from '../../drain/cluster.js';
-import { indexPods } from '../../drain/disruptions.js';
+import { indexPods } from '../../drain/pods.js';
 import { type PoolNode, readPoolNode } from '../../node/pool-node.js';
 import { byName, groupBy, nameOf } from '../../objects/helpers.js';
 

@@ -10,7 +10,7 @@ import {
 } from '@gardener-inplace/api';
 import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-state';
 import { decodeNode, decodeUnclaimed } from '@gardener-inplace/node-state/internal';
-import { indexPods } from '../../drain/disruptions.js';
+import { indexPods } from '../../drain/pods.js';
 import { startingTaint } from '../../node/taints.js';
 import { countWhere, groupBy, isReady, isTerminating } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';

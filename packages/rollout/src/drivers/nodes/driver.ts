@@ -13,8 +13,7 @@ import {
   text,
 } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
-import { indexPods } from '../../drain/disruptions.js';
-import { podsToDrain } from '../../drain/pods.js';
+import { indexPods, podsToDrain } from '../../drain/pods.js';
 import { isHalfUpdated } from '../../node/history.js';
 import { readPoolNode } from '../../node/pool-node.js';
 import { describeNodeOutage, startingTaint, whyBeingRemoved } from '../../node/taints.js';
