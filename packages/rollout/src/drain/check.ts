@@ -1,31 +1,16 @@
-// The drain check, which predicts what the drain of a node would do to its pods. This file gathers
-// the facts about the cluster, and runs the checks of `risks.ts`, `room/` and `jobs.ts` on them.
-import {
-  type Input,
-  type Node,
-  type Pod,
-  type PodDisruptionBudget,
-  requireOptions,
-  requireTimestamp,
-} from '@gardener-inplace/api';
-import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
+// The drain check, which predicts what the drain of a node would do to its pods. This file runs the
+// checks of `risks.ts`, `room/` and `jobs.ts` on the facts from `facts.ts`.
+import { type Input, type Node, type Pod, requireOptions } from '@gardener-inplace/api';
+import { groupBy, podName } from '../objects/helpers.js';
 import { warnOfDroppedFeatures } from '../objects/read.js';
 import { selectedPods } from '../policy/pod-selector.js';
-import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
-import { indexBudgets, isHealthyForBudget } from './budgets.js';
+import type { PoolPolicy } from '../policy/policy.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
-import { type Eviction, indexEvictions } from './evictions.js';
-import { longestGraceMilliseconds } from './force.js';
+import { gatherDrainFacts, noFeatures, podNodeName } from './facts.js';
 import { findJobRisks } from './jobs.js';
-import { indexLocalClaims, readVolumes } from './local-volumes.js';
-import {
-  blockerAfterOverride,
-  type BudgetOverride,
-  overriddenBudgets,
-  permanentDrainBlocker,
-} from './override.js';
+import { readVolumes } from './local-volumes.js';
 import { podsToDrain } from './pods.js';
-import { assessPod, type DrainFacts, type DrainRisk, type ReadyReplicas } from './risks.js';
+import { assessPod, type DrainFacts, type DrainRisk } from './risks.js';
 import { replaceOversizedPods } from './room/oversized.js';
 import { findRoomRisks } from './room/room.js';
 
@@ -108,11 +93,6 @@ export function checkDrain(
   ];
 }
 
-const noFeatures = (): readonly string[] => [];
-
-/** Returns an empty string for a pod that has no node yet. */
-const podNodeName = ({ spec }: Pod): string => spec?.nodeName ?? '';
-
 /** Throws for a name that no node has. A misspelt node has no pods, and would pass the check. */
 function requireKnownNodes(names: readonly string[], nodes: readonly Node[]): void {
   const knownNames = new Set(nodes.map(({ metadata }) => metadata?.name));
@@ -155,112 +135,4 @@ export function summarizeRisks(risks: readonly DrainRisk[]): readonly string[] {
     sentences.push(`pod ${first.pod} ${first.detail}${countOfOthers}; ${first.help}`);
   }
   return sentences;
-}
-
-// The facts about the cluster
-
-/** The objects of a cluster, after `readNodeObjects` has checked them. */
-interface ClusterObjects extends NodeObjects {
-  readonly pods: readonly Pod[];
-  readonly budgets: readonly PodDisruptionBudget[];
-}
-
-/** Indexes a cluster's objects, so that the checks can look up what they need for each pod. */
-export function gatherDrainFacts(
-  { nodes, pods, budgets, volumes = [] }: ClusterObjects,
-  options: Omit<DrainCheckOptions, 'nodeNames'> = {},
-): DrainFacts {
-  const { drainTimeoutMilliseconds, now, requiredFeatures = noFeatures, policy } = options;
-
-  // A single node may be all that the caller has saved of a cluster, so other nodes may exist.
-  const areAllNodesKnown = nodes.length > 1;
-  const podsByNode = groupBy(pods, podNodeName);
-  const evictions = indexEvictions({
-    nodes,
-    otherNodes: areAllNodesKnown ? () => [] : undefined,
-    podSelector: policy?.drainPodSelector,
-    podsOn: (name) => podsByNode.get(name) ?? [],
-    budgets,
-    volumes,
-  });
-  const evictionOf = (pod: Pod) => evictions.on(podNodeName(pod)).find((each) => each.pod === pod);
-  const override = { budgets: overriddenBudgets(policy ?? {}) };
-
-  return {
-    drainTimeoutMilliseconds:
-      drainTimeoutMilliseconds ?? (policy && longestGraceMilliseconds(resolvePolicy(policy))),
-    now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
-    budgetsOf: indexBudgets(budgets),
-    deadlockOf: (pod) => evictionOf(pod)?.deadlock,
-    isOverridden: (pod) => isBlockerOverridden(evictionOf(pod), override),
-    replicasOf: indexReplicas(pods),
-    localClaims: indexLocalClaims(volumes, nodes),
-    missingFeatures: indexMissingFeatures(nodes, requiredFeatures),
-  };
-}
-
-/** Whether a budget would block the eviction forever, and the policy overrides that budget. */
-function isBlockerOverridden(eviction: Eviction | undefined, override: BudgetOverride): boolean {
-  if (eviction === undefined || permanentDrainBlocker(eviction) === undefined) return false;
-  return blockerAfterOverride(eviction, override) === undefined;
-}
-
-/** Returns a function that finds the ready replicas of a pod's workload. */
-function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
-  const replicasByWorkload = new Map<string, ReadyReplicas>();
-  for (const [workload, replicas] of groupBy(pods.filter(isHealthyForBudget), workloadKeyOf)) {
-    const nodes = new Set(replicas.map(podNodeName));
-    replicasByWorkload.set(workload, { count: replicas.length, nodes });
-  }
-
-  return (pod) => {
-    // The eviction of a pod that is not ready takes no ready replica from its workload.
-    if (!isHealthyForBudget(pod)) return undefined;
-    const workload = workloadKeyOf(pod);
-    return workload === undefined ? undefined : replicasByWorkload.get(workload);
-  };
-}
-
-/**
- * Returns a key that all replicas of a workload share, or undefined for a pod without a controller.
- * The ReplicaSets of one Deployment count as one workload. Their names differ only in the template
- * hash at the end, so the key leaves that hash out.
- */
-export function workloadKeyOf(pod: Pod): string | undefined {
-  const owner = controllerOf(pod);
-  if (owner?.name === undefined) return undefined;
-
-  const hashSuffix = `-${pod.metadata?.labels?.['pod-template-hash'] ?? ''}`;
-  const hasHash = owner.name.endsWith(hashSuffix);
-  const name = hasHash ? owner.name.slice(0, -hashSuffix.length) : owner.name;
-  return `${pod.metadata?.namespace ?? ''}/${owner.kind}/${name}`;
-}
-
-/**
- * Returns a function that lists the features which a pod needs, unless another ready, schedulable
- * node declares all of them. Pods that need the same features share one search of the nodes.
- */
-function indexMissingFeatures(
-  nodes: readonly Node[],
-  requiredFeatures: (pod: Pod) => readonly string[],
-): DrainFacts['missingFeatures'] {
-  const availableNodes = nodes.filter((node) => isReady(node) && node.spec?.unschedulable !== true);
-  const nodesByFeatures = new Map<string, readonly Node[]>();
-
-  return (pod) => {
-    const features = requiredFeatures(pod);
-    if (features.length === 0) return [];
-
-    const key = features.join();
-    const suitableNodes =
-      nodesByFeatures.get(key) ?? availableNodes.filter((node) => declaresAll(node, features));
-    nodesByFeatures.set(key, suitableNodes);
-
-    const canMove = suitableNodes.some(({ metadata }) => metadata?.name !== podNodeName(pod));
-    return canMove ? [] : features;
-  };
-}
-
-function declaresAll({ status }: Node, features: readonly string[]): boolean {
-  return features.every((feature) => status?.declaredFeatures?.includes(feature));
 }

@@ -51,6 +51,12 @@ export function readNodeObjects(
   };
 }
 
+/**
+ * Whether the nodes can be taken for the whole cluster. A single node may be all that the caller
+ * has saved of a larger cluster, so other nodes may exist.
+ */
+export const areAllNodesKnown = (nodes: readonly Node[]): boolean => nodes.length > 1;
+
 function requireArrays(caller: string, lists: Readonly<Record<string, unknown>>): void {
   for (const [name, list] of Object.entries(lists)) {
     if (!Array.isArray(list)) {

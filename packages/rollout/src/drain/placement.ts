@@ -1,5 +1,6 @@
-// Finds the nodes that could take a pod, by its node selector, node affinity and tolerations. Free
-// capacity and the rules between pods are left to `room/`, so only a "no" is certain.
+// Finds the nodes that could take a pod, by its node selector, node affinity and tolerations, and
+// checks their declared features. Free capacity and the rules between pods are left to `room/`, so
+// only a "no" is certain.
 import {
   type Condition,
   type LabelSelector,
@@ -139,3 +140,8 @@ function isBeingUpdated(node: Node): boolean {
  */
 export const schedulingFailure = (pod: Pod): Condition | undefined =>
   pod.spec?.nodeName ? undefined : findCondition(pod, 'PodScheduled');
+
+/** Whether the node lists all these features in its `status.declaredFeatures`. */
+export function declaresAll({ status }: Node, features: readonly string[]): boolean {
+  return features.every((feature) => status?.declaredFeatures?.includes(feature));
+}

@@ -1,6 +1,6 @@
 import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { allowedDisruptions, indexBudgets, isHealthyForBudget } from '../drain/budgets.js';
-import { workloadKeyOf } from '../drain/check.js';
+import { workloadKeyOf } from '../drain/facts.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { indexPods, staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';

@@ -4,11 +4,10 @@ import {
   checkDrain,
   type DrainCheckOptions,
   findPodRisks,
-  gatherDrainFacts,
   summarizeRisks,
-  workloadKeyOf,
 } from '../../src/drain/check.js';
 import type { NodeObjects } from '../../src/drain/cluster.js';
+import { gatherDrainFacts, workloadKeyOf } from '../../src/drain/facts.js';
 import { type DrainFacts, type DrainRisk, runsToCompletion } from '../../src/drain/risks.js';
 import type { PoolPolicy } from '../../src/policy/policy.js';
 import { resolveRules } from '../../src/policy/rules.js';

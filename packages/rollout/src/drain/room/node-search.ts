@@ -4,6 +4,7 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import type { PersistentVolume } from '../local-volumes.js';
 import {
+  declaresAll,
   nodeSelectionKey,
   type NodeSelector,
   podSelectsNode,
@@ -135,9 +136,6 @@ function whyRejected(criteria: NodeCriteria, node: NodeInfo): string | undefined
   if (!canMountAll(node.object, volumeAffinities)) return 'no access to its volume';
   return findShortage(node.initialCapacity(), requirements);
 }
-
-const declaresAll = (node: Node, features: readonly string[]): boolean =>
-  features.every((feature) => node.status?.declaredFeatures?.includes(feature));
 
 const canMountAll = (node: Node, volumeAffinities: readonly NodeSelector[]): boolean =>
   volumeAffinities.every(({ nodeSelectorTerms = [] }) =>

@@ -7,6 +7,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { podName } from '../../objects/helpers.js';
 import { budgetName } from '../budgets.js';
+import { areAllNodesKnown } from '../cluster.js';
 import type { DrainFacts, DrainRisk } from '../risks.js';
 import { buildClusterModel, type ClusterModel, type ClusterModelInput } from './cluster-model.js';
 import { maximumSteps, maximumStepsPerDrain } from './effort.js';
@@ -58,8 +59,7 @@ const minimumHangingShare = 0.75;
  */
 export function findRoomRisks(input: RoomCheckInput, facts: DrainFacts): readonly DrainRisk[] {
   const { onNote } = input;
-  // A single node may be all that the caller has saved of a larger cluster.
-  if (input.nodes.length < 2) {
+  if (!areAllNodesKnown(input.nodes)) {
     onNote?.('room for the pods was not checked, because no other node is known');
     return [];
   }

@@ -1,7 +1,8 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { findPodRisks, gatherDrainFacts } from '../../drain/check.js';
+import { findPodRisks } from '../../drain/check.js';
+import { gatherDrainFacts } from '../../drain/facts.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
 import { conductedSince, readyMarkSince } from '../../node/other-programs.js';

@@ -1,6 +1,6 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { gatherDrainFacts } from '../../../src/drain/check.js';
+import { gatherDrainFacts } from '../../../src/drain/facts.js';
 import { buildClusterModel } from '../../../src/drain/room/cluster-model.js';
 import { buildScenarios, waitsForReplacements } from '../../../src/drain/room/moves.js';
 import { node, pod, since } from '../../support/builders.js';
