@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/api';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { inOrder, readableBudget, readablePod } from '../objects/read.js';
-import { withEstimatedStatus } from './budgets.js';
+import { withEstimatedStatus } from './budget-status.js';
 import { readVolumes } from './local-volumes.js';
 
 /** What the owner of a Shoot can read in its cluster. */

@@ -3,13 +3,9 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { controllerOf, countWhere, memoized, nameOf, podName } from '../objects/helpers.js';
+import { budgetName } from './budget-coverage.js';
 import { relaxBudgetHelp } from './budget-help.js';
-import {
-  budgetName,
-  type DrainBlocker,
-  isEvictableAsUnhealthy,
-  isSubjectToBudgets,
-} from './budgets.js';
+import { type DrainBlocker, needsBudgetConsent } from './budgets.js';
 import { indexTiedClaims, type PersistentVolume } from './local-volumes.js';
 import { indexHosts } from './placement.js';
 import { toleratesCordon } from './pods.js';
@@ -218,8 +214,7 @@ function countNeededDisruptions(
 ): number {
   if (!isStranded(context, pod, unavailableNodes)) return 1;
 
-  const usesDisruption = (replica: Pod): boolean =>
-    isSubjectToBudgets(replica) && !isEvictableAsUnhealthy(replica, context.budget);
+  const usesDisruption = (replica: Pod): boolean => needsBudgetConsent(replica, [context.budget]);
   return countWhere(
     context.replicas,
     (replica) => usesDisruption(replica) && isStranded(context, replica, unavailableNodes),

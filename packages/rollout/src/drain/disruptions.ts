@@ -1,12 +1,9 @@
 // Gives a plan one view of what PodDisruptionBudgets mean for the drains of a pool. The view joins
 // each node's evictions with the policy's overrides and with the drains that are already running.
 import { lazy, podName } from '../objects/helpers.js';
-import {
-  allowedDisruptions,
-  budgetName,
-  type DrainBlocker,
-  isPermanentBlocker,
-} from './budgets.js';
+import { budgetName } from './budget-coverage.js';
+import { allowedDisruptions } from './budget-status.js';
+import { type DrainBlocker, isPermanentBlocker } from './budgets.js';
 import {
   type BudgetShortage,
   type Eviction,

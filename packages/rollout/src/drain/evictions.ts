@@ -3,15 +3,9 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { isTerminating, memoized, nameOf, podName } from '../objects/helpers.js';
 import { selectedPods } from '../policy/pod-selector.js';
-import {
-  allowedDisruptions,
-  budgetName,
-  type DrainBlocker,
-  evictionBlocker,
-  indexBudgets,
-  isEvictableAsUnhealthy,
-  isSubjectToBudgets,
-} from './budgets.js';
+import { budgetName, indexBudgets } from './budget-coverage.js';
+import { allowedDisruptions } from './budget-status.js';
+import { type DrainBlocker, evictionBlocker, needsBudgetConsent } from './budgets.js';
 import {
   assessReplacement,
   createDeadlockIndex,
@@ -135,14 +129,6 @@ function findOutlook(
     replicas: podsOnNode.filter(needsReplacement),
   };
   return assessReplacement(context, pod);
-}
-
-/** Whether the pod's eviction needs the consent of `budgets`, which are those that cover it. */
-export function needsBudgetConsent(pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean {
-  if (!isSubjectToBudgets(pod)) return false;
-  // The API server rejects a pod with several budgets before it looks at the pod's health.
-  if (budgets.length > 1) return true;
-  return budgets.some((budget) => !isEvictableAsUnhealthy(pod, budget));
 }
 
 /**

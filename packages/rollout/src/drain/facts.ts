@@ -8,7 +8,8 @@ import {
 } from '@gardener-inplace/api';
 import { controllerOf, groupBy, isReady } from '../objects/helpers.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
-import { indexBudgets, isHealthyForBudget } from './budgets.js';
+import { indexBudgets } from './budget-coverage.js';
+import { isHealthyForBudget } from './budget-status.js';
 import { areAllNodesKnown, type NodeObjects } from './cluster.js';
 import { type Eviction, indexEvictions } from './evictions.js';
 import { longestGraceMilliseconds } from './force.js';

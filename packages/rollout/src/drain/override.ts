@@ -2,7 +2,9 @@
 // forever. A user asks for that with `drainDespiteImpossibleBudgets` or `onDrainTimeout: force`.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import type { PoolPolicy } from '../policy/policy.js';
-import { budgetName, type DrainBlocker, exhaustedSince, isPermanentBlocker } from './budgets.js';
+import { budgetName } from './budget-coverage.js';
+import { exhaustedSince } from './budget-status.js';
+import { type DrainBlocker, isPermanentBlocker } from './budgets.js';
 import type { Eviction } from './evictions.js';
 import { isCloudNativePgPod } from './operators.js';
 

@@ -13,6 +13,8 @@ import {
 } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableNode } from '@gardener-inplace/node-state/internal';
+import * as budgetCoverage from '../drain/budget-coverage.js';
+import * as budgetStatus from '../drain/budget-status.js';
 import * as budgetRules from '../drain/budgets.js';
 import * as force from '../drain/force.js';
 import type { DrainInput, DrainPlan } from '../drain/plan-types.js';
@@ -65,14 +67,14 @@ export const podsToDrain = (
  * whole namespace.
  */
 export const covers = (budget: BudgetInput, pod: ObjectInput<Pod>): boolean =>
-  budgetRules.covers(readableBudget(budget), readablePod(pod));
+  budgetCoverage.covers(readableBudget(budget), readablePod(pod));
 
 /**
  * Whether a disruption budget allows no eviction even though all its pods are healthy, so that
  * waiting does not help.
  */
 export const isImpossible = (budget: BudgetInput): boolean =>
-  budgetRules.isImpossible(readableBudget(budget));
+  budgetStatus.isImpossible(readableBudget(budget));
 
 /**
  * The pods that cannot be evicted until their disruption budgets are changed. `checkDrain` reports

@@ -1,5 +1,5 @@
 import { marks, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
-import { withEstimatedStatus } from '../drain/budgets.js';
+import { withEstimatedStatus } from '../drain/budget-status.js';
 import { type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { isBudgetRaised } from '../drivers/machines/budget.js';
 import { planRollout } from '../drivers/machines/forecast.js';

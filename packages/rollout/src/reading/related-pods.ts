@@ -1,5 +1,6 @@
 import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedDisruptions, indexBudgets, isHealthyForBudget } from '../drain/budgets.js';
+import { indexBudgets } from '../drain/budget-coverage.js';
+import { allowedDisruptions, isHealthyForBudget } from '../drain/budget-status.js';
 import { workloadKeyOf } from '../drain/facts.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { indexPods, staysBecause } from '../drain/pods.js';

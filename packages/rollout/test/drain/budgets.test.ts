@@ -1,16 +1,17 @@
 import type { LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
+import { budgetName, indexBudgets } from '../../src/drain/budget-coverage.js';
 import { relaxBudgetHelp } from '../../src/drain/budget-help.js';
 import {
   allowedDisruptions,
   allowsEvictionsSince,
-  budgetName,
+  exhaustedSince,
+  withEstimatedStatus,
+} from '../../src/drain/budget-status.js';
+import {
   describePermanentRefusal,
   drainBlockers,
   evictionBlocker,
-  exhaustedSince,
-  indexBudgets,
-  withEstimatedStatus,
 } from '../../src/drain/budgets.js';
 import { readNodeObjects } from '../../src/drain/cluster.js';
 import { covers, isImpossible } from '../../src/drain.js';

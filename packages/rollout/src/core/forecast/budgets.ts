@@ -1,4 +1,5 @@
-import { budgetName, describeDrainBlocker } from '../../drain/budgets.js';
+import { budgetName } from '../../drain/budget-coverage.js';
+import { describeDrainBlocker } from '../../drain/budgets.js';
 import { indexEvictions, Reservations } from '../../drain/evictions.js';
 import { blockerAfterOverride } from '../../drain/override.js';
 import { indexPods } from '../../drain/pods.js';

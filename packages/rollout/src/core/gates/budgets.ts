@@ -3,12 +3,8 @@
 import type { Node } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
-import {
-  describeDrainBlocker,
-  describePermanentRefusal,
-  exhaustedSince,
-  hasUnreadyCondition,
-} from '../../drain/budgets.js';
+import { exhaustedSince, hasUnreadyCondition } from '../../drain/budget-status.js';
+import { describeDrainBlocker, describePermanentRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasDrainLimit } from '../../drain/force.js';
 import { clockSkewMilliseconds } from '../../drain/pods.js';

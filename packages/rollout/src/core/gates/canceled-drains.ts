@@ -6,7 +6,8 @@ import {
   type Obstacle,
   type CapacitySummary,
 } from '@gardener-inplace/node-state/internal';
-import { allowedDisruptions, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
+import { budgetName, covers } from '../../drain/budget-coverage.js';
+import { allowedDisruptions, exhaustedSince } from '../../drain/budget-status.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasForceCondition } from '../../drain/force.js';
 import { permanentTaints } from '../../drain/placement.js';

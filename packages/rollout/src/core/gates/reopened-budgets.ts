@@ -1,7 +1,8 @@
 // A disruption budget that a drain has used up may allow disruptions again just because the node is
 // back in service. The next drain would then use it up again.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedDisruptions, allowsEvictionsSince, covers } from '../../drain/budgets.js';
+import { covers } from '../../drain/budget-coverage.js';
+import { allowedDisruptions, allowsEvictionsSince } from '../../drain/budget-status.js';
 import { needsReplacement } from '../../drain/evictions.js';
 import { clockSkewMilliseconds } from '../../drain/pods.js';
 import { landedAt } from '../../objects/pod-status.js';

@@ -1,12 +1,9 @@
 // Pods of one disruption budget leave a node in turn, so most healthy drains meet a refusal. This
 // distinguishes those from a drain that is stuck. It changes only what users are shown.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
-import {
-  allowedDisruptions,
-  covers,
-  describePermanentRefusal,
-  hasUnreadyCondition,
-} from '../../drain/budgets.js';
+import { covers } from '../../drain/budget-coverage.js';
+import { allowedDisruptions, hasUnreadyCondition } from '../../drain/budget-status.js';
+import { describePermanentRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { clockSkewMilliseconds } from '../../drain/pods.js';
 import { findCondition, podName } from '../../objects/helpers.js';

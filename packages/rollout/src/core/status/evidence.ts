@@ -7,12 +7,9 @@ import {
 } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/internal';
-import {
-  budgetName,
-  evictionBlocker,
-  indexBudgets,
-  isHealthyForBudget,
-} from '../../drain/budgets.js';
+import { budgetName, indexBudgets } from '../../drain/budget-coverage.js';
+import { isHealthyForBudget } from '../../drain/budget-status.js';
+import { evictionBlocker } from '../../drain/budgets.js';
 import { schedulingFailure } from '../../drain/placement.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { parseProblemConditions } from '../../node/taints.js';

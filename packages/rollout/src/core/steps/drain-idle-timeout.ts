@@ -3,7 +3,7 @@
 // node, or an operator is restarting its pods one by one.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
-import { covers } from '../../drain/budgets.js';
+import { covers } from '../../drain/budget-coverage.js';
 import { needsReplacement } from '../../drain/evictions.js';
 import { clockSkewMilliseconds } from '../../drain/pods.js';
 import { parseDrainRefusal } from '../../node/history.js';

@@ -3,7 +3,7 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { nameOf } from '../../objects/helpers.js';
-import { isExpectedByBudget } from '../budgets.js';
+import { isExpectedByBudget } from '../budget-status.js';
 import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
 import { type AntiAffinityIndex, indexAntiAffinity } from './anti-affinity.js';
 import type { Effort } from './effort.js';

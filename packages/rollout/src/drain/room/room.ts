@@ -6,7 +6,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { podName } from '../../objects/helpers.js';
-import { budgetName } from '../budgets.js';
+import { budgetName } from '../budget-coverage.js';
 import { areAllNodesKnown } from '../cluster.js';
 import type { DrainFacts, DrainRisk } from '../risks.js';
 import { buildClusterModel, type ClusterModel, type ClusterModelInput } from './cluster-model.js';
