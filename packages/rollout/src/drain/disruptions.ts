@@ -4,15 +4,9 @@ import { lazy, podName } from '../objects/helpers.js';
 import { budgetName } from './budget-coverage.js';
 import { allowedDisruptions } from './budget-status.js';
 import { type DrainBlocker, isPermanentBlocker } from './budgets.js';
-import {
-  type BudgetShortage,
-  type Eviction,
-  type EvictionFacts,
-  type Evictions,
-  indexEvictions,
-  Reservations,
-} from './evictions.js';
+import { type Eviction, type EvictionFacts, type Evictions, indexEvictions } from './evictions.js';
 import { blockerAfterOverride, type BudgetOverride } from './override.js';
+import { type BudgetShortage, Reservations } from './reservations.js';
 
 export interface DisruptionFacts extends EvictionFacts {
   /** The nodes that are being drained or are about to be, in any pool. */

@@ -1,8 +1,9 @@
 import { budgetName } from '../../drain/budget-coverage.js';
 import { describeDrainBlocker } from '../../drain/budgets.js';
-import { indexEvictions, Reservations } from '../../drain/evictions.js';
+import { indexEvictions } from '../../drain/evictions.js';
 import { blockerAfterOverride } from '../../drain/override.js';
 import { indexPods } from '../../drain/pods.js';
+import { Reservations } from '../../drain/reservations.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { ForecastInput } from './input.js';

@@ -1,6 +1,6 @@
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import type { Reservations } from '../../drain/evictions.js';
+import type { Reservations } from '../../drain/reservations.js';
 import { holdBlocker } from '../../node/hold.js';
 import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
 import { orderCandidates } from '../gates/order.js';
