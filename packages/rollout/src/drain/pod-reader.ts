@@ -8,7 +8,7 @@ import { deviceFields } from './job-devices.js';
 import { identifyJob, volcanoGroupAnnotation } from './jobs.js';
 import { schedulingFailure } from './placement.js';
 import { safeToEvictAnnotations } from './risks.js';
-import { trimToSchedulingFields } from './room/needs.js';
+import { trimToSchedulingFields } from './room/requirements.js';
 import { trimPod } from './trim-pod.js';
 
 /** What `createPodReader` keeps beyond the fields of `trimPod`. */

@@ -4,14 +4,14 @@ import type { Node, Pod, Taint } from '@gardener-inplace/api';
 import { readPoolNode } from '../../node/pool-node.js';
 import { findCondition, lazy, nameOf } from '../../objects/helpers.js';
 import { permanentTaints } from '../placement.js';
+import { parseMilliValue, type ResourceAmounts } from './quantities.js';
 import {
   type HostPort,
   noRequirements,
   type PodRequirements,
   readRequirements,
   wildcardHostIP,
-} from './needs.js';
-import { parseMilliValue, type ResourceAmounts } from './quantities.js';
+} from './requirements.js';
 
 /** A node before any drain has begun. The name is that of kube-scheduler's type. */
 export interface NodeInfo {

@@ -14,8 +14,8 @@ import {
 import { volumeClaimsOf } from '../volumes.js';
 import type { Effort } from './effort.js';
 import { addRejections, type Rejections } from './filter.js';
-import type { PodRequirements } from './needs.js';
 import { findShortage, type NodeInfo } from './node-info.js';
+import type { PodRequirements } from './requirements.js';
 
 /** The searches of one check, and what they read of the cluster. */
 export interface NodeSearchIndex {

@@ -5,8 +5,8 @@ import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, counted, listed, podName } from '../../objects/helpers.js';
 import { nodeSelectionKey } from '../placement.js';
 import { volumeClaimsOf } from '../volumes.js';
-import { readRequirements } from './needs.js';
 import { readAntiAffinityTerms } from './pod-spec.js';
+import { readRequirements } from './requirements.js';
 
 /** Limits anti-affinity terms plus spread constraints. Each can cost a pass over all pods. */
 const maximumRulesPerPod = 20;

@@ -6,9 +6,9 @@ import { controllerOf, countWhere } from '../../objects/helpers.js';
 import { createAntiAffinityFilter } from './anti-affinity.js';
 import type { ClusterModel } from './cluster-model.js';
 import { addRejections, type Filter, type PodLocations, type Rejections } from './filter.js';
-import { noRequirements, type PodRequirements, readRequirements } from './needs.js';
 import { findShortage, type FreeCapacity, type NodeInfo, subtractPods } from './node-info.js';
 import { countRejectionsOfOtherNodes, findMatchingNode, getOrStartSearch } from './node-search.js';
+import { noRequirements, type PodRequirements, readRequirements } from './requirements.js';
 import { createSpreadFilters } from './topology-spread.js';
 import { dropUnlistedRequests } from './unlisted-resources.js';
 

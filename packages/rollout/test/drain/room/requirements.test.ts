@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { readRequirements, trimToSchedulingFields } from '../../../src/drain/room/needs.js';
+import { readRequirements, trimToSchedulingFields } from '../../../src/drain/room/requirements.js';
 
 const podWith = (spec: object): Pod => ({ spec: { containers: [], ...spec } });
 const container = (cpu: string) => ({ resources: { requests: { cpu } } });
