@@ -28,8 +28,9 @@ import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
-import { drainedNodeBlocker, whyUpdateIsUnwanted } from '../steps/cancel-drain.js';
+import { whyUpdateIsUnwanted } from '../steps/cancel-drain.js';
 import { choosePodToBlame, describeStuckPod, type Drain, planDrainStep } from '../steps/drain.js';
+import { drainedNodeBlocker } from '../steps/drained-node.js';
 import type { RolloutContext } from '../types.js';
 import { allAwaitTheirTurn, inTurnAdvice } from './budget-turns.js';
 

@@ -1,10 +1,9 @@
-// Decides whether a node may go from its drain to its update: a running drain can be canceled
-// before its timeout, and a drained node can have to wait.
+// Decides whether a running drain is canceled before its timeout: the node's update is no longer
+// wanted, or the state of the rollout does not allow it.
 import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
 import { cancelsDrain } from '../../node/hold.js';
-import { blocked, type Blocker } from '../../objects/blocker.js';
 import { mayBeCanceled, type RolloutNode } from '../node.js';
-import { runningTrial, workloadTrialNode } from '../proof/state.js';
+import { workloadTrialNode } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
 import { planDrainStep } from './drain.js';
 
@@ -49,47 +48,10 @@ function whyWorkloadTrialEnds(rollout: RolloutContext, member: RolloutNode): str
   return isForced ? 'no pod is deleted for a trial' : undefined;
 }
 
-/**
- * Says why a drained node is not updated yet: its drain is a trial, or a workload has begun to
- * fail. The node waits until the outcome of its trial is in the record, because only a stored
- * outcome is based on pods that were read from the server.
- */
-export function drainedNodeBlocker(
-  rollout: RolloutContext,
-  member: RolloutNode,
-): Blocker | undefined {
-  const isTrial =
-    isDrainedForCanaryTrial(rollout, member) || isDrainedForWorkloadTrial(rollout, member);
-  if (!isTrial) return suspectedFailureBlocker(rollout, member);
-
-  const trialBlocker = rollout.starts().drains.trial;
-  if (trialBlocker !== undefined) return trialBlocker;
-  return blocked(
-    'CANARY_TRIAL',
-    'its pods have been tried on the updated nodes, which is recorded next',
-  );
-}
-
-/**
- * Returns the blocker that keeps a node from its update while a workload has begun to fail on an
- * updated node. A node does not wait if a stop would not cancel its drain either.
- */
-export function suspectedFailureBlocker(
-  rollout: RolloutContext,
-  member: RolloutNode,
-): Blocker | undefined {
-  const { suspectedFailure, fixes } = rollout.starts().drains;
-  const mayGetFix = fixes.includes(member.name);
-  return mayBeCanceled(member) && !mayGetFix ? suspectedFailure : undefined;
-}
-
-/** Whether the node's drain moves pods onto the canaries, and the record has no outcome yet. */
-function isDrainedForCanaryTrial(rollout: RolloutContext, member: RolloutNode): boolean {
-  const trial = runningTrial(rollout.record?.progress);
-  return trial?.node === member.name && rollout.rules().canary > 0;
-}
-
 /** Whether the node is drained only to see if a failed workload runs again, and is not updated. */
-function isDrainedForWorkloadTrial({ record }: RolloutContext, member: RolloutNode): boolean {
+export function isDrainedForWorkloadTrial(
+  { record }: RolloutContext,
+  member: RolloutNode,
+): boolean {
   return workloadTrialNode(record?.progress) === member.name;
 }

@@ -17,8 +17,8 @@ import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { parseTimeout } from '../../objects/time.js';
 import { quorumBlocker } from '../gates/control-plane.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
-import { drainedNodeBlocker } from './cancel-drain.js';
 import { type Drain, planDrainStep } from './drain.js';
+import { drainedNodeBlocker } from './drained-node.js';
 import {
   isDrainLeftToMachineController,
   markNode,

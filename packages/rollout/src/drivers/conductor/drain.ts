@@ -8,6 +8,7 @@ import {
   hasExclusionMarks,
   hasLostExclusion,
 } from '@gardener-inplace/node-state/internal';
+import { drainedNodeBlocker, suspectedFailureBlocker } from '../../core/steps/drained-node.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { buildDrainedCheck, buildDrainWrites } from '../../drain/writes.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
@@ -16,11 +17,7 @@ import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { quorumBlocker } from '../../core/gates/control-plane.js';
 import { requestGate } from '../../core/gates/gates.js';
-import {
-  drainedNodeBlocker,
-  suspectedFailureBlocker,
-  whyCanceled,
-} from '../../core/steps/cancel-drain.js';
+import { whyCanceled } from '../../core/steps/cancel-drain.js';
 import { planDrainStep } from '../../core/steps/drain.js';
 import { planExclusionAfterDrain } from '../../core/steps/load-balancers.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { drainedNodeBlocker, whyCanceled } from '../../../src/core/steps/cancel-drain.js';
+import { whyCanceled } from '../../../src/core/steps/cancel-drain.js';
+import { drainedNodeBlocker } from '../../../src/core/steps/drained-node.js';
 import { holdAnnotation } from '../../../src/node/hold.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { at, type DrainFacts, draining } from './drain-builders.js';
