@@ -30,8 +30,6 @@ import {
 import { findCancelReason } from './give-back.js';
 import { answerRebootRequest, isWaitingToReboot } from './reboot.js';
 
-export { planCanceledDrains, planCancellationsByHold } from './give-back.js';
-
 /** Plans the next step for each node that has a slot. */
 export function planUpdates(rollout: UpdateContext): readonly Decision[] {
   return decideEach(rollout.nodes, (member) => planNextStep(rollout, member));

@@ -1,4 +1,5 @@
 import { requireTimestamp } from '@gardener-inplace/api';
+import { planCanceledDrains } from '../../core/steps/give-back.js';
 import type { DrainPlan } from '../../drain/plan-types.js';
 import type { Decision } from '../../objects/write.js';
 import type { PoolPolicy } from '../../policy/policy.js';
@@ -11,7 +12,7 @@ import { planReleases } from '../../core/steps/release.js';
 import { planRepairs } from '../../core/steps/repair.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
-import { planCanceledDrains, planUpdates } from '../../core/steps/update.js';
+import { planUpdates } from '../../core/steps/update.js';
 import type { StepContext } from './context.js';
 import { getOrCreateContext } from './driver.js';
 import { planPreservation } from './preservation.js';

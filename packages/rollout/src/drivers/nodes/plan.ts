@@ -1,5 +1,6 @@
 import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
 import { isAgentUpdatingHost, readMarks } from '@gardener-inplace/node-state/internal';
+import { planCanceledDrains, planCancellationsByHold } from '../../core/steps/give-back.js';
 import { isClosedBy } from '../../node/closed.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
@@ -18,11 +19,7 @@ import { planRepairs } from '../../core/steps/repair.js';
 import type { Selection } from '../../core/steps/select.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
-import {
-  planCancellationsByHold,
-  planCanceledDrains,
-  planUpdates,
-} from '../../core/steps/update.js';
+import { planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
 import { planBareResult, planReplacedTarget } from './bare-results.js';
 import {
