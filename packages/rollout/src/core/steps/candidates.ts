@@ -100,7 +100,7 @@ function resetGardenerDrain(rollout: UpdateContext, member: RolloutNode): Decisi
  * do that.
  */
 function releaseWithoutUpdate(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const decision = planTransition(rollout, member, ['release', 'template-reverted']);
+  const decision = planTransition(rollout, member, { kind: 'release', event: 'template-reverted' });
   if (decision === undefined || rollout.driver.isRecurring !== true) return decision;
 
   const cause = wasDownWhileWaiting(member.node)

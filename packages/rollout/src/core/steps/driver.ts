@@ -107,16 +107,21 @@ interface EffectValues {
   readonly obstacle?: Obstacle | undefined;
 }
 
+/** An event to send to a node, with the values that its effects write. */
+interface TransitionRequest extends EffectValues {
+  /** The kind of the resulting decision. */
+  readonly kind: DecisionKind;
+  readonly event: NodeEvent;
+}
+
 /**
  * Decides to send `event` to a node, and applies the matching row of node-state's `transitions`.
- * `kind` becomes the kind of the decision. Returns undefined if the node's phase does not allow the
- * event, or if the Node would not change.
+ * Returns undefined if the node's phase does not allow the event, or if the Node would not change.
  */
 export function planTransition(
   rollout: RolloutContext,
   member: RolloutNode,
-  [kind, event]: readonly [kind: DecisionKind, event: NodeEvent],
-  values?: EffectValues,
+  { kind, event, ...values }: TransitionRequest,
 ): Decision | undefined {
   const row = transitionFor(member.phase, event, 'orchestrator');
   if (row === undefined) return undefined;

@@ -67,16 +67,21 @@ interface PendingClaims<N extends RolloutNode> {
   readonly withdrawn: ReadonlySet<N>;
 }
 
+interface SelectionOptions {
+  /**
+   * Pass false to only bring the record's slots up to date. No node is claimed then, and the
+   * progress stays as it is stored. Default: true.
+   */
+  readonly mayGrant?: boolean;
+}
+
 /**
  * Decides the next slots and claims of a pool. A paused pool claims no node, but its progress is
  * still brought up to date.
- *
- * @param mayGrant false to only bring the record's slots up to date. No node is claimed then, and
- *   the progress stays as it is stored.
  */
 export function selectNodes<N extends RolloutNode>(
   rollout: UpdateContext<N>,
-  mayGrant = true,
+  { mayGrant = true }: SelectionOptions = {},
 ): Selection<N> {
   const mayClaim = mayGrant && !rollout.isPaused;
   const pending: PendingClaims<N> = mayClaim

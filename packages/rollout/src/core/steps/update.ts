@@ -177,7 +177,7 @@ function hasTargetConfiguration({ driver }: UpdateContext, member: RolloutNode):
  * applied before, so the node would otherwise wait until its timeout.
  */
 function succeedWithoutAgent(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  return planTransition(rollout, member, ['acknowledge', 'already-updated']);
+  return planTransition(rollout, member, { kind: 'acknowledge', event: 'already-updated' });
 }
 
 // Step 3: wait for the agent
@@ -248,12 +248,13 @@ function handleSuccess(rollout: UpdateContext, member: RolloutNode): Decision | 
 function rejectSuccess(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const { attempt, claim, rejectedResults } = member.marks;
   const isLimitReached = rejectedResults >= rollout.policy.maximumRejectedResults;
-  if (!isLimitReached) return planTransition(rollout, member, ['repair', 'result-rejected']);
+  if (!isLimitReached)
+    return planTransition(rollout, member, { kind: 'repair', event: 'result-rejected' });
 
   const reportedTarget = attempt?.target ?? 'no target';
   const claimedTarget = claim?.target ?? 'no target';
   const message = `The agent keeps reporting success for ${reportedTarget} instead of ${claimedTarget}`;
-  return planTransition(rollout, member, ['repair', 'rejected-too-often'], { message });
+  return planTransition(rollout, member, { kind: 'repair', event: 'rejected-too-often', message });
 }
 
 /** Retries a failed update for a new target or on a user's request. Otherwise it stays failed. */
@@ -300,7 +301,7 @@ function claimForCurrentTarget(rollout: UpdateContext, member: RolloutNode): Dec
   if (target === undefined) return undefined;
 
   const claim = { target, since: claimTime(member.marks, rollout.now) };
-  return planTransition(rollout, member, ['select', 'retargeted'], { claim });
+  return planTransition(rollout, member, { kind: 'select', event: 'retargeted', claim });
 }
 
 /**
@@ -313,5 +314,5 @@ function renewClaim(
   { target }: Claim,
 ): Decision | undefined {
   const claim = { target, since: claimTime(member.marks, rollout.now) };
-  return planTransition(rollout, member, ['select', 'run-over'], { claim });
+  return planTransition(rollout, member, { kind: 'select', event: 'run-over', claim });
 }

@@ -72,7 +72,7 @@ const isOverdue = ({ policy, now }: RolloutContext, departed: DepartedNodes[numb
  */
 export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remarks?: Remarks) {
   const { nodes, setAside, podsOn, driver, policy } = rollout;
-  const selection = selectNodes(rollout, driver.unreadable === undefined);
+  const selection = selectNodes(rollout, { mayGrant: driver.unreadable === undefined });
   const starts = rollout.starts();
   const stop = selectionStop(rollout)?.blocker;
   const members = nodes.map((member) => {

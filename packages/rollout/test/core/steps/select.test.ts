@@ -541,7 +541,7 @@ describe('a selection', () => {
       expected: { slots: [], zone: 'new' },
     },
   ])('$rule', ({ context, mayGrant, expected }) => {
-    const selection = selectNodes(pool({ context, starts }), mayGrant);
+    const selection = selectNodes(pool({ context, starts }), { mayGrant });
     const slots = Object.keys(selection.selected);
     expect({ slots, zone: selection.progress?.zone }).toEqual(expected);
   });

@@ -18,10 +18,9 @@ export function planSelection(context: StepContext): readonly Decision[] {
   const former = formerHolders(view.snapshot.deployments);
   // Two records would grant more than the limit. So a former holder's record is removed before
   // anything is granted.
-  const { closing, selected, progress, grants, failures, reliesOn } = selectNodes(
-    context,
-    former.length === 0,
-  );
+  const { closing, selected, progress, grants, failures, reliesOn } = selectNodes(context, {
+    mayGrant: former.length === 0,
+  });
   // A write that keeps failing must not hold up the record, so such a slot stays until its node
   // shows that the slot is closed.
   const refusing = [...closing].filter(
