@@ -1,4 +1,4 @@
-// The blockers that read the same for every kind of pool.
+// The blockers that read the same for every kind of pool, and whether a node refuses writes.
 import { advice, blocked } from './blocker.js';
 import { own } from './helpers.js';
 
@@ -21,6 +21,14 @@ export const reasons = {
   starting: blocked('NODE_NOT_READY', 'updated, and not Ready yet', { shownAs: 'STARTING' }),
   move: blocked('MOVE', 'updated, and about to return to service'),
 };
+
+/** Whether writes to the node keep failing. `unwritable` holds the causes by node name. */
+export function refusesWrites(
+  { unwritable }: { readonly unwritable?: Readonly<Record<string, string>> | undefined },
+  name: string,
+): boolean {
+  return own(unwritable, name) !== undefined;
+}
 
 /** @param unwritable the cause by node name */
 export function refusedWrites(

@@ -2,7 +2,8 @@ import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { type Blocker, needsManualAction } from '../../objects/blocker.js';
-import { lazy, nameOf, own } from '../../objects/helpers.js';
+import { lazy, nameOf } from '../../objects/helpers.js';
+import { refusesWrites } from '../../objects/reasons.js';
 import { needsHistory } from '../../policy/rules.js';
 import { automatic, hasManualSelection, type RolloutNode } from '../node.js';
 import { hasSlotInPool, isTracked, needsSlot } from '../observe/nodes.js';
@@ -177,7 +178,7 @@ const isDegradedNodeDue = (pool: RolloutPool): boolean =>
       !member.isGoing &&
       !member.isLeaving &&
       !isUpdatedByGardenlet(member.node) &&
-      own(pool.cluster.unwritable, member.name) === undefined &&
+      !refusesWrites(pool.cluster, member.name) &&
       isTracked(pool, member),
   );
 

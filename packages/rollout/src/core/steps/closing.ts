@@ -3,7 +3,8 @@
 import type { Node } from '@gardener-inplace/api';
 import { nodePatch } from '@gardener-inplace/node-state/internal';
 import { closingPatch, isClosedBy, openingPatch } from '../../node/closed.js';
-import { nameOf, own } from '../../objects/helpers.js';
+import { nameOf } from '../../objects/helpers.js';
+import { refusesWrites } from '../../objects/reasons.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { closedNames } from '../gates/closing.js';
 import type { RolloutNode } from '../node.js';
@@ -23,8 +24,7 @@ export function planClosings(
   const namesToClose = closedNames(progress, now).filter((name) => {
     // The claim cordons the node anyway, and a second patch would conflict with it.
     const isClaimedNow = grants.some(({ member }) => member.name === name);
-    const refusesWrites = own(cluster.unwritable, name) !== undefined;
-    return !isClaimedNow && !refusesWrites;
+    return !isClaimedNow && !refusesWrites(cluster, name);
   });
   if (namesToClose.length === 0) return [];
 

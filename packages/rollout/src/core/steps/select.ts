@@ -4,7 +4,7 @@
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot, type Phase, transitionFor } from '@gardener-inplace/node-state';
 import { claimTime } from '../../node/history.js';
-import { own } from '../../objects/helpers.js';
+import { refusesWrites } from '../../objects/reasons.js';
 import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { controlPlaneBlocker } from '../gates/candidates.js';
@@ -178,8 +178,7 @@ function grantSlot<N extends RolloutNode>(
 ): Grant<N> {
   const claim = { target: member.target!, since };
   const slot = { uid: member.node.metadata?.uid ?? '', ...claim };
-  const refusesWrites = own(rollout.cluster.unwritable, member.name) !== undefined;
-  if (refusesWrites) return { member, slot, writes: [] };
+  if (refusesWrites(rollout.cluster, member.name)) return { member, slot, writes: [] };
 
   const phase = choosePhaseToClaimFrom(rollout, member);
   const event = holdsSlot(phase) ? 'taken-over' : 'slot-granted';

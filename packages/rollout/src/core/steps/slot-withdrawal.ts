@@ -6,7 +6,7 @@
 // slot is free", would make the planner grant and withdraw the slot without end.
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { closedBy } from '../../node/closed.js';
-import { own } from '../../objects/helpers.js';
+import { refusesWrites } from '../../objects/reasons.js';
 import { checkResultLifetimeMilliseconds } from '../calls/checks.js';
 import { requestGate, silenceBlocker } from '../gates/gates.js';
 import { neighbourBlocker } from '../gates/neighbours.js';
@@ -46,8 +46,7 @@ export function isTooLate(rollout: UpdateContext, member: RolloutNode, slot: Slo
 /** Whether a gate for single nodes now keeps the node from starting. */
 function isNodeBlocked(rollout: UpdateContext, member: RolloutNode): boolean {
   // The claim could not be written, and the slot would keep another node from starting.
-  const refusesWrites = own(rollout.cluster.unwritable, member.name) !== undefined;
-  if (refusesWrites) return true;
+  if (refusesWrites(rollout.cluster, member.name)) return true;
 
   const isHeldOrSetAside = requestGate(member.node, rollout) !== undefined;
   if (isHeldOrSetAside) return true;

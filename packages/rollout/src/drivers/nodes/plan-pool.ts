@@ -15,6 +15,7 @@ import {
   poolNamedIn,
 } from '@gardener-inplace/node-state/internal';
 import { isHalfUpdated } from '../../node/history.js';
+import { refusesWrites } from '../../objects/reasons.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { blocked, needsManualAction } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
@@ -81,8 +82,7 @@ export function planInPlacePool(
   // one only if the server refuses to give it back, which a node cannot bring about.
   const awaited = poolRollout.left.filter(
     (departed) =>
-      !poolRollout.leftWaiting.includes(departed) ||
-      own(snapshot.unwritable, nameOf(departed.node)) !== undefined,
+      !poolRollout.leftWaiting.includes(departed) || refusesWrites(snapshot, nameOf(departed.node)),
   );
   const summary = summarizePool(rollout, awaited, {
     whyNotUpdated(member) {

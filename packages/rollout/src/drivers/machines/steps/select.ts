@@ -1,5 +1,6 @@
 import { marks, resources } from '@gardener-inplace/api';
-import { nameOf, own } from '../../../objects/helpers.js';
+import { nameOf } from '../../../objects/helpers.js';
+import { refusesWrites } from '../../../objects/reasons.js';
 import { decide, decideEach, type Decision, type Write } from '../../../objects/write.js';
 import { formatRecord } from '../../../core/record/record.js';
 import { type Stall, withClock } from '../../../core/record/stall.js';
@@ -24,7 +25,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
   // A write that keeps failing must not hold up the record, so such a slot stays until its node
   // shows that the slot is closed.
   const refusing = [...closing].filter(
-    ([name, { verb }]) => verb === 'patch' && own(view.snapshot.unwritable, name) !== undefined,
+    ([name, { verb }]) => verb === 'patch' && refusesWrites(view.snapshot, name),
   );
   const slots = {
     ...Object.fromEntries(refusing.map(([name]) => [name, context.slots.get(name)!])),
