@@ -346,3 +346,15 @@ export function oneControlPlaneNode<T>(
   const [first] = admit(controlPlaneItems);
   return items.filter((each) => each === first || !controlPlaneItems.includes(each));
 }
+
+/**
+ * Lists the names of the cluster's control plane nodes, for a pool that has one of them.
+ *
+ * @throws Error if they are unknown. An empty list would let a node be claimed without a check of
+ *   its peers, or reboot without asking.
+ */
+export function requireControlPlaneNodes(rollout: RolloutContext): readonly string[] {
+  const controlPlane = rollout.controlPlane();
+  if (controlPlane === undefined) throw new Error('the pool has no control plane node');
+  return [...controlPlane.keys()];
+}

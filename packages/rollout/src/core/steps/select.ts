@@ -8,7 +8,7 @@ import { refusesWrites } from '../../objects/reasons.js';
 import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { controlPlaneBlocker } from '../gates/candidates.js';
-import { winsTie } from '../gates/control-plane.js';
+import { requireControlPlaneNodes, winsTie } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import type { Starts } from '../outcome.js';
@@ -208,8 +208,7 @@ function listNodesReliedOn(
 ): readonly string[] {
   const names = new Set(starts?.reliesOn);
   if (grants.some((grant) => isControlPlaneNode(grant.member.node))) {
-    // `controlPlane()` is undefined only if the pool has no control plane node.
-    for (const name of rollout.controlPlane()?.keys() ?? []) names.add(name);
+    for (const name of requireControlPlaneNodes(rollout)) names.add(name);
   }
   return [...names];
 }

@@ -15,7 +15,7 @@ import { readyMarkSince } from '../../node/other-programs.js';
 import { claimTime } from '../../node/history.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { parseTimeout } from '../../objects/time.js';
-import { quorumBlocker } from '../gates/control-plane.js';
+import { quorumBlocker, requireControlPlaneNodes } from '../gates/control-plane.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import { type Drain, planDrainStep } from './drain.js';
 import { drainedNodeBlocker } from './drained-node.js';
@@ -154,17 +154,6 @@ function markReady(
   // A cache may still show a failed peer as healthy. `reliesOn` makes the caller read these nodes
   // from the API server.
   return { ...decision, reliesOn: controlPlaneNodes };
-}
-
-/**
- * Lists the names of the cluster's control plane nodes, for a pool that has one of them.
- *
- * @throws Error if they are unknown. An empty list would let a node reboot without asking.
- */
-function requireControlPlaneNodes(rollout: UpdateContext): readonly string[] {
-  const controlPlane = rollout.controlPlane();
-  if (controlPlane === undefined) throw new Error('the pool has no control plane node');
-  return [...controlPlane.keys()];
 }
 
 /** Whether the node already runs the configuration that its agent would apply. */
