@@ -137,7 +137,7 @@ export function needsBudgetConsent(pod: Pod, budgets: readonly PodDisruptionBudg
  * Whether a drain evicts the pod, and the API server looks up budgets for that eviction. The server
  * skips them for pending, finished and terminating pods (`canIgnorePDB`, eviction.go).
  */
-export function isSubjectToBudgets(pod: Pod): boolean {
+function isSubjectToBudgets(pod: Pod): boolean {
   if (isTerminating(pod) || pod.status?.phase === 'Pending') return false;
   return staysBecause(pod) === undefined;
 }
@@ -146,7 +146,7 @@ export function isSubjectToBudgets(pod: Pod): boolean {
  * Whether the pod is unready, and its budget's `unhealthyPodEvictionPolicy` lets it leave without
  * using up a disruption. The default policy does so only while enough pods are healthy.
  */
-export function isEvictableAsUnhealthy(pod: Pod, { spec, status }: PodDisruptionBudget): boolean {
+function isEvictableAsUnhealthy(pod: Pod, { spec, status }: PodDisruptionBudget): boolean {
   if (!hasUnreadyCondition(pod)) return false;
   if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;
 

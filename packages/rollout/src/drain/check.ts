@@ -87,8 +87,8 @@ export function checkDrain(
   return [
     ...[...drains.values()].flatMap((pods) => findPodRisks(pods, facts)),
     ...findRoomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
-    // Jobs are checked on the original pods. `replaceOversizedPods` removes the containers of a large
-    // pod, and those name the devices that a job uses.
+    // Jobs are checked on the original pods. `replaceOversizedPods` removes the containers of a
+    // large pod, and those name the devices that a job uses.
     ...findJobRisks(checkedObjects.pods, nodeNames, facts.now),
   ];
 }

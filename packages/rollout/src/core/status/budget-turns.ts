@@ -46,8 +46,9 @@ export function awaitsItsTurn(
  * recovering.
  */
 function isSound({ unplaced }: BudgetTurnFacts, budget: PodDisruptionBudget): boolean {
-  if (allowedDisruptions(budget) === undefined || describePermanentRefusal(budget) !== undefined)
+  if (allowedDisruptions(budget) === undefined || describePermanentRefusal(budget) !== undefined) {
     return false;
+  }
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
   return currentHealthy >= desiredHealthy && !unplaced().some((pod) => covers(budget, pod));
 }

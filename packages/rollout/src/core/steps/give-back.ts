@@ -44,8 +44,9 @@ export function planCancellationsByHold(rollout: UpdateContext): readonly Decisi
 /** Returns why the drain of a node must be canceled, or undefined if the drain continues. */
 export function findCancelReason(rollout: UpdateContext, member: RolloutNode): string | undefined {
   // We cannot cancel a drain that Gardener has begun or is running.
-  if (member.marks.claim === undefined || isDrainLeftToMachineController(rollout, member))
+  if (member.marks.claim === undefined || isDrainLeftToMachineController(rollout, member)) {
     return undefined;
+  }
   return whyCanceled(rollout, member);
 }
 

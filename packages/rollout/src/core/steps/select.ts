@@ -189,8 +189,9 @@ function grantSlot<N extends RolloutNode>(
 /** Chooses the phase whose row in the table of transitions has the right effects for the claim. */
 function choosePhaseToClaimFrom(rollout: UpdateContext, member: RolloutNode): Phase {
   // If no machine controller continues a drain that Gardener began, we drain from the beginning.
-  if (member.phase === 'Draining' && !isDrainLeftToMachineController(rollout, member))
+  if (member.phase === 'Draining' && !isDrainLeftToMachineController(rollout, member)) {
     return 'Selected';
+  }
 
   // The table has no `taken-over` row for `Updating`. The one for `Ready` lets the agent go on.
   if (member.phase === 'Updating') return 'Ready';

@@ -237,8 +237,9 @@ function handleSuccess(rollout: UpdateContext, member: RolloutNode): Decision | 
 function rejectSuccess(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const { attempt, claim, rejectedResults } = member.marks;
   const isLimitReached = rejectedResults >= rollout.policy.maximumRejectedResults;
-  if (!isLimitReached)
+  if (!isLimitReached) {
     return planTransition(rollout, member, { kind: 'repair', event: 'result-rejected' });
+  }
 
   const reportedTarget = attempt?.target ?? 'no target';
   const claimedTarget = claim?.target ?? 'no target';

@@ -109,8 +109,9 @@ function buildScenario(
 
 function createMove(pod: Pod, facts: DrainFacts): PodMove {
   const budget = findBudgetThatAwaitsReplacement(pod, facts);
-  if (budget !== undefined && needsBudgetConsent(pod, [budget]))
+  if (budget !== undefined && needsBudgetConsent(pod, [budget])) {
     return { isProtected: true, pod, budget };
+  }
   return { isProtected: false, pod, budget };
 }
 
