@@ -7,6 +7,9 @@ export const minute = 60_000;
 
 export const day = 24 * 60 * minute;
 
+/** An earlier leader may have stored a time by a clock that was this far ahead of ours. */
+export const leaderClockSkewMilliseconds = 60_000;
+
 /** A span of time in RFC 3339. The end is exclusive. */
 export interface Interval {
   readonly from: string;

@@ -9,13 +9,10 @@ import {
   nodePatch,
 } from '@gardener-inplace/node-state/internal';
 import { endOfDelay, takesTraffic } from '../../node/load-balancers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { leaderClockSkewMilliseconds, timestamp } from '../../objects/time.js';
 import { annotateNode, type Write } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
-
-/** An earlier leader may have stored the end of a wait by a clock that was this far ahead. */
-const clockSkewMilliseconds = minute;
 
 /** A drain's wait for the load balancers. Meanwhile no pod is evicted, and no update starts. */
 export interface LoadBalancerWait {
@@ -55,7 +52,7 @@ export function planLoadBalancerWait(
   if (storedEnd === undefined || storedEnd <= time) return undefined;
 
   // If a user has shortened the delay in the policy, a wait that has begun is shortened too.
-  const endsTooLate = storedEnd > endOfFullDelay + clockSkewMilliseconds;
+  const endsTooLate = storedEnd > endOfFullDelay + leaderClockSkewMilliseconds;
   const writes = endsTooLate ? [annotateNode(node, delayAnnotation(endOfFullDelay))] : [];
   return { until: timestamp(storedEnd), writes };
 }

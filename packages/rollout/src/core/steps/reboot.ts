@@ -9,14 +9,11 @@
 import { marks } from '@gardener-inplace/api';
 import { isMoment } from '@gardener-inplace/api/helpers';
 import { isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
-import { minute } from '../../objects/time.js';
+import { leaderClockSkewMilliseconds } from '../../objects/time.js';
 import { annotateNode, type Decision } from '../../objects/write.js';
 import { rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
-
-/** How far the time in `seen TIME` may be ahead of our clock before we replace it. */
-const clockSkewMilliseconds = minute;
 
 /** Writes our next answer to the node's agent. Returns undefined if no answer is due now. */
 export function answerRebootRequest(
@@ -45,7 +42,7 @@ export function isWaitingToReboot(member: RolloutNode): boolean {
 function hasUsableTime(request: string, now: string): boolean {
   if (!isMoment(request)) return false;
 
-  const isInFuture = Date.parse(request) > Date.parse(now) + clockSkewMilliseconds;
+  const isInFuture = Date.parse(request) > Date.parse(now) + leaderClockSkewMilliseconds;
   return !isInFuture;
 }
 
