@@ -81,8 +81,10 @@ function codesOfDrains(): readonly string[] {
   const source = join(import.meta.dirname, '../../../../rollout/src');
   const read = (file: string): string => readFileSync(join(source, file), 'utf8');
   const [section = ''] = /\/\/ The drain\.\n.*?\n\n/s.exec(read('objects/blocker-codes.ts')) ?? [];
+  const drainFiles =
+    /^(drain\/.*|core\/steps\/drain(-.*)?|core\/gates\/(budgets|canceled-drains|closing))\.ts$/;
   const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) =>
-    /^(drain\/.*|core\/steps\/drain.*|core\/gates\/(budgets|setbacks|closing))\.ts$/.test(file),
+    drainFiles.test(file),
   );
   const named = files.flatMap((file) => read(file).match(/(?<=')[A-Z][A-Z_]{3,}(?=')/g) ?? []);
   return [...new Set([...(section.match(/(?<=^ {2})[A-Z_]+(?=:)/gm) ?? []), ...named])];
