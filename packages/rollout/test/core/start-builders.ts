@@ -1,0 +1,80 @@
+// Builds what `observe` and the gates read, so that a row of a table states only what it is about.
+import type { Pod } from '@gardener-inplace/api';
+import { decodeNode } from '@gardener-inplace/node-state/internal';
+import { startContext } from '../../src/core/gates/starts.js';
+import { nodeInState, type RolloutNode } from '../../src/core/node.js';
+import { noProgress, type RolloutProgress } from '../../src/core/record/progress.js';
+import type { StartContext, StartInput } from '../../src/core/types.js';
+import type { PoolPolicy } from '../../src/policy/policy.js';
+import { resolveRules } from '../../src/policy/rules.js';
+import { node, type NodeTraits, pod } from '../support/builders.js';
+
+/** Two hours after `since`, at which the pods of the builders were created. */
+export const now = '2026-12-01T14:00:00Z';
+
+export const minutesAgo = (minutes: number): string =>
+  new Date(Date.parse(now) - minutes * 60_000).toISOString();
+
+export interface MemberTraits extends NodeTraits {
+  /** What the driver knows beside the Node's marks. */
+  readonly facts?: Partial<RolloutNode>;
+}
+
+/** A node of the pool. One that is `done` was updated by this rollout. */
+export function member(
+  name: string,
+  state: RolloutNode['state'],
+  traits: MemberTraits = {},
+): RolloutNode {
+  const object = node(name, traits);
+  return {
+    ...nodeInState(object, state),
+    ...decodeNode(object),
+    isOfThisRollout: state === 'done',
+    isReady: traits.ready ?? true,
+    ...traits.facts,
+  };
+}
+
+/** A replica of `web` that is Ready. */
+export const readyPod = (nodeName: string): Pod =>
+  pod(nodeName, { status: { conditions: [{ type: 'Ready', status: 'True' }] } });
+
+/** A replica of `web` that has just been created. */
+export const startingPod = (nodeName: string): Pod =>
+  pod(nodeName, { metadata: { creationTimestamp: now }, status: { phase: 'Pending' } });
+
+/** A replica of `web` in CrashLoopBackOff. */
+export const crashingPod = (nodeName: string, creationTimestamp = minutesAgo(60)): Pod =>
+  pod(nodeName, {
+    metadata: { creationTimestamp },
+    status: {
+      containerStatuses: [{ name: 'web', state: { waiting: { reason: 'CrashLoopBackOff' } } }],
+    },
+  });
+
+export const progressWith = (fields: Partial<RolloutProgress> = {}): RolloutProgress => ({
+  ...noProgress,
+  ...fields,
+});
+
+export interface PoolTraits extends Partial<Omit<StartInput, 'rules' | 'progress'>> {
+  readonly policy?: PoolPolicy;
+  /** The stored progress. Without it, the rollout has not begun. */
+  readonly progress?: Partial<RolloutProgress> | undefined;
+}
+
+/** By default, the pool has one free slot, the updated node `a` and the waiting node `z`. */
+export function poolContext({ policy = {}, progress, ...input }: PoolTraits = {}): StartContext {
+  const nodes = input.nodes ?? [member('a', 'done'), member('z', 'waiting')];
+  return startContext({
+    nodes,
+    members: nodes,
+    pods: [],
+    freeSlots: 1,
+    now,
+    rules: resolveRules(policy),
+    progress: progress && progressWith(progress),
+    ...input,
+  });
+}
