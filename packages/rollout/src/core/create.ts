@@ -1,4 +1,6 @@
-import { resources } from '@gardener-inplace/api';
+// What every driver calls around the core. Before a plan, it builds the context that gates and
+// steps read. After a plan, it drops the decisions that conflict, and says when to plan again.
+import { type Pod, resources } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { type DisruptionFacts, type Disruptions, indexDisruptions } from '../drain/disruptions.js';
 import { hasDrainLimit, hasForceCondition } from '../drain/force.js';
@@ -12,19 +14,21 @@ import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/
 import { resolveRules } from '../policy/rules.js';
 import { mayTry, updatesAround } from './gates/budgets.js';
 import { recordedActions } from './gates/calls.js';
-import { findCandidates, planStarts } from './gates/candidates.js';
+import { listCanceledDrains } from './gates/canceled-drains.js';
+import { findCandidates } from './gates/candidates.js';
 import { observeControlPlane } from './gates/control-plane.js';
 import { findNodeObstacle, poolBlocker } from './gates/gates.js';
-import { isMeltdown, resolveLimit, silenceIn } from './gates/limit.js';
+import { resolveLimit } from './gates/limit.js';
 import { findUnavailableNodes } from './gates/neighbours.js';
-import { listCanceledDrains } from './gates/canceled-drains.js';
+import { createSilenceCheck, isMeltdown } from './gates/outages.js';
+import { planStarts } from './gates/plan-starts.js';
 import { automatic, type RolloutNode } from './node.js';
 import { drainStartOf, hasSlotInPool } from './observe/nodes.js';
-import type { ClusterFacts, Driver, RolloutPool, RolloutContext } from './types.js';
+import type { ClusterFacts, ControlPlane, Driver, RolloutContext, RolloutPool } from './types.js';
 
 /**
- * The one way into the core: joins what a driver knows with the policy. The costly parts are
- * computed when they are first asked for.
+ * Joins what a driver knows with the policy. This is the only way into the core. The costly parts
+ * are computed when they are first asked for, and only once.
  */
 export function createRollout<N extends RolloutNode, D extends Driver<N>>(
   pool: RolloutPool<N>,
@@ -40,29 +44,15 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     rules: lazy(() => resolveRules(resolveEffectivePolicy(rollout))),
     targets: lazy(() => driver.followTargets(rollout.rules())),
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
-    silenceOn: silenceIn(pool),
+    silenceOn: createSilenceCheck(pool),
     disruptions: driver.disruptions,
     away: lazy(() => findUnavailableNodes(rollout)),
-    controlPlane: lazy(() =>
-      observeControlPlane(
-        pool.nodes,
-        pool.cluster,
-        pool.slots.keys(),
-        now,
-        !driver.statesKubernetesVersion && typeof policy.order !== 'function',
-      ),
-    ),
+    controlPlane: lazy(() => findControlPlane(rollout)),
     updatesAround: lazy(() => updatesAround(pool)),
-    obstacleOf: memoized((each) => findNodeObstacle(rollout, each)),
+    obstacleOf: memoized((member) => findNodeObstacle(rollout, member)),
     mayTry: lazy(() => mayTry(rollout)),
     canceledDrains: lazy(() => listCanceledDrains(rollout)),
-    unplaced: lazy(() =>
-      podsToDrain(
-        [...(pool.cluster.pods ?? []), ...(pool.cluster.otherPods ?? [])].filter(
-          ({ spec }) => !spec?.nodeName,
-        ),
-      ),
-    ),
+    unplaced: lazy(() => findUnplacedPods(pool.cluster)),
     candidates: lazy(() => findCandidates(rollout)),
     selectionBlocker: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
     starts: lazy(() => planStarts(rollout)),
@@ -70,121 +60,168 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
   return rollout;
 }
 
-function resolveEffectivePolicy({
-  policy,
-  isAuto,
-  size,
-  record,
-  cluster,
-  driver,
-}: RolloutContext): PoolPolicy {
-  // A caller that makes no calls, such as a report, cannot lift the checks that the record names.
-  const configured =
-    cluster.answers === undefined && !driver.recordsAll
-      ? withRecorded(policy, recordedActions(record?.progress))
-      : policy;
-  if (!isAuto) return withoutIgnored(configured, 'by-hand');
-  return configured.failureBudget === undefined
-    ? configured
-    : { ...configured, failureBudget: resolveLimit(configured.failureBudget, size) };
+/** Returns the policy as it applies to the starts of this pool. */
+function resolveEffectivePolicy(rollout: RolloutContext): PoolPolicy {
+  const policy = addRecordedActions(rollout);
+  if (!rollout.isAuto) return withoutIgnored(policy, 'by-hand');
+  if (policy.failureBudget === undefined) return policy;
+
+  // A percentage refers to the desired size of the pool, which the gates of the policy do not know.
+  return { ...policy, failureBudget: resolveLimit(policy.failureBudget, rollout.size) };
 }
 
-/** The evictions of a pool. `known` is what the driver knows better. */
+/**
+ * A caller that makes no calls, such as a report, may not know the pool's checks and hooks. Those
+ * that the record names still hold for it.
+ */
+function addRecordedActions({ policy, record, cluster, driver }: RolloutContext): PoolPolicy {
+  const makesCalls = cluster.answers !== undefined;
+  if (makesCalls || driver.recordsAll) return policy;
+  return withRecorded(policy, recordedActions(record?.progress));
+}
+
+function findControlPlane(rollout: RolloutContext): ControlPlane | undefined {
+  const { nodes, cluster, slots, now, driver, policy } = rollout;
+
+  // If the pool states a Kubernetes version or has a comparator, that decides who goes first.
+  const isOrderOpen = !driver.statesKubernetesVersion && typeof policy.order !== 'function';
+  return observeControlPlane(nodes, cluster, slots.keys(), now, isOrderOpen);
+}
+
+function findUnplacedPods({ pods = [], otherPods = [] }: ClusterFacts): readonly Pod[] {
+  return podsToDrain([...pods, ...otherPods].filter(({ spec }) => !spec?.nodeName));
+}
+
+/**
+ * Indexes the evictions that the drains of a pool need, and the disruption budgets that they use.
+ *
+ * @param driverFacts replace the facts that are derived from the pool
+ */
 export function createPoolDisruptions(
   pool: RolloutPool,
   policy: ResolvedPolicy,
   rolloutStart: number | undefined,
-  known: Partial<DisruptionFacts> = {},
+  driverFacts: Partial<DisruptionFacts> = {},
 ): Disruptions {
-  const {
-    nodes,
-    otherNodes,
-    budgets = [],
-    volumes,
-    awayElsewhere = [],
-    otherPods = [],
-  } = pool.cluster;
-  const members = new Map(budgets.length === 0 ? [] : pool.nodes.map((each) => [each.name, each]));
-  const elsewhere = indexPods(otherPods);
-  const draining = [...members.values()].filter(
-    (each) =>
-      hasSlotInPool(pool, each) && ['Draining', 'Candidate', 'Selected'].includes(each.phase),
-  );
+  const { nodes, otherNodes, volumes } = pool.cluster;
+  const { budgets = [], awayElsewhere = [], otherPods = [] } = pool.cluster;
+
+  // The members are looked up to judge budgets. Without budgets, the cost of the index is saved.
+  const members = budgets.length === 0 ? [] : pool.nodes;
+  const membersByName = new Map(members.map((member) => [member.name, member]));
+  const draining = [...membersByName.values()].filter((member) => hasDrainAhead(pool, member));
+  const otherPodsOn = indexPods(otherPods);
+
   return indexDisruptions({
     nodes,
-    otherNodes: otherNodes && (() => otherNodes),
-    podsOn: (name) =>
-      members.has(name) || elsewhere(name).length === 0 ? pool.podsOn(name) : elsewhere(name),
+    otherNodes: otherNodes === undefined ? undefined : () => otherNodes,
+    podsOn: (name) => {
+      const isOutsidePool = !membersByName.has(name) && otherPodsOn(name).length > 0;
+      return isOutsidePool ? otherPodsOn(name) : pool.podsOn(name);
+    },
     podSelector: policy.drainPodSelector,
     budgets,
     volumes,
-    drainSince: (name) => (members.has(name) ? drainStartOf(members.get(name)!) : undefined),
-    hasLimit: (name) =>
-      members.has(name) &&
-      (hasDrainLimit(policy, members.get(name)!.settings) ||
-        hasForceCondition(members.get(name)!.node)),
+    drainSince: (name) => {
+      const member = membersByName.get(name);
+      return member === undefined ? undefined : drainStartOf(member);
+    },
+    hasLimit: (name) => {
+      const member = membersByName.get(name);
+      if (member === undefined) return false;
+      return hasDrainLimit(policy, member.settings) || hasForceCondition(member.node);
+    },
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
-    override: { budgets: overriddenBudgets(policy, known.canGiveBack), rolloutStart },
+    override: { budgets: overriddenBudgets(policy, driverFacts.canGiveBack), rolloutStart },
     canGiveBack: true,
-    ...known,
+    ...driverFacts,
   });
 }
+
+/** Whether a node has a slot, and its drain is running or has yet to begin. */
+const hasDrainAhead = (pool: RolloutPool, member: RolloutNode): boolean =>
+  hasSlotInPool(pool, member) && ['Candidate', 'Selected', 'Draining'].includes(member.phase);
 
 /** Deadlines are minutes and hours, so this is often enough to notice them. */
 const pollMilliseconds = 15_000;
 
 /**
- * When to plan again even if nothing changes, in milliseconds.
+ * Returns after how many milliseconds to plan again even if nothing changes, or undefined if there
+ * is nothing to wait for.
  *
  * @param isBusy whether a deadline may be running
  */
 export function requeueDelay(
-  { nodes, pods = [], evictions }: ClusterFacts,
+  cluster: ClusterFacts,
   isBusy: boolean,
   now: string,
 ): number | undefined {
-  const retries = pods.flatMap(({ metadata }) => {
-    const wait = Date.parse(own(evictions, metadata?.uid ?? '')?.retryAt ?? '') - Date.parse(now);
-    // The last plan acted on a time that has passed.
-    return wait > 0 ? [wait] : [];
-  });
-  const delays = nodes
-    .map((node) => (endOfDelay(node) ?? 0) - Date.parse(now))
-    .filter((wait) => wait > 0);
-  const waits = [...retries, ...delays, ...(isBusy ? [pollMilliseconds] : [])];
-  return waits.length === 0 ? undefined : Math.min(...waits);
+  const time = Date.parse(now);
+  const loadBalancerTimes = cluster.nodes.map(endOfDelay).filter((end) => end !== undefined);
+
+  // A time that has passed needs no further plan, because this one has acted on it.
+  const delays = [...listEvictionRetryTimes(cluster), ...loadBalancerTimes]
+    .filter((dueAt) => dueAt > time)
+    .map((dueAt) => dueAt - time);
+  if (isBusy) delays.push(pollMilliseconds);
+
+  return delays.length === 0 ? undefined : Math.min(...delays);
 }
 
-/**
- * Leaves out the decisions about nodes that gardenlet updates or that refuse writes, and those that
- * write to an object which an earlier decision writes to: their precondition would fail. Closing an
- * unused slot is tried on any node, since nothing else frees it.
- */
+function listEvictionRetryTimes({ pods = [], evictions }: ClusterFacts): readonly number[] {
+  const times: number[] = [];
+  for (const { metadata } of pods) {
+    const retryAt = own(evictions, metadata?.uid ?? '')?.retryAt;
+    if (retryAt !== undefined) times.push(Date.parse(retryAt));
+  }
+  return times;
+}
+
+/** Returns the decisions that can be applied together, in their order. */
 export function compatible(
   { cluster }: RolloutPool,
   decisions: readonly Decision[],
 ): readonly Decision[] {
-  const leftAlone = new Set(
+  const gardenletSubjects = new Set(
     cluster.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`),
   );
-  const refusing = new Set(Object.keys(cluster.unwritable ?? {}));
-  const isRefused = ({ resource, object }: Write): boolean =>
-    resource.plural === resources.nodes.plural && !object.namespace && refusing.has(object.name);
-  // By resource and namespace, because a joined key would have to be built and hashed for each of
-  // thousands of writes.
-  const written = memoized((_plural: string) =>
-    memoized((_namespace: string) => new Set<string>()),
-  );
-  const namesBeside = ({ resource, object }: Write): Set<string> =>
-    written(resource.plural)(object.namespace ?? '');
-  const isWritten = (write: Write): boolean => namesBeside(write).has(write.object.name);
+  const unwritableNodes = new Set(Object.keys(cluster.unwritable ?? {}));
+  const writtenObjects = createObjectSet();
+
   return decisions.filter(({ kind, subject, writes }) => {
-    // Even a lookup in an empty set hashes the subject.
-    if (leftAlone.size > 0 && leftAlone.has(subject)) return false;
-    const changes = writes.filter(({ verb }) => !verb.startsWith('check-'));
-    if (changes.some(isWritten)) return false;
-    if (kind !== 'record' && changes.some(isRefused)) return false;
-    for (const write of changes) namesBeside(write).add(write.object.name);
+    // gardenlet updates some nodes itself. The size is tested first, because even a lookup in an
+    // empty set hashes the subject.
+    if (gardenletSubjects.size > 0 && gardenletSubjects.has(subject)) return false;
+
+    // A second write to the same object would fail its precondition.
+    const changes = writes.filter(isChange);
+    if (changes.some(writtenObjects.has)) return false;
+
+    // Closing an unused slot is tried even on a node that refuses writes. Nothing else frees it.
+    const isRefused = changes.some((write) => isWriteToNode(write, unwritableNodes));
+    if (isRefused && kind !== 'record') return false;
+
+    for (const write of changes) writtenObjects.add(write);
     return true;
   });
 }
+
+/** A set of the objects that writes are addressed to. */
+function createObjectSet() {
+  // The names are kept by resource and namespace, because a joined key would have to be built and
+  // hashed for each of thousands of writes.
+  const names = memoized((_plural: string) => memoized((_namespace: string) => new Set<string>()));
+  const namesFor = ({ resource, object }: Write): Set<string> =>
+    names(resource.plural)(object.namespace ?? '');
+
+  return {
+    has: (write: Write) => namesFor(write).has(write.object.name),
+    add: (write: Write) => namesFor(write).add(write.object.name),
+  };
+}
+
+/** The verbs that begin with `check-` only read. */
+const isChange = ({ verb }: Write): boolean => !verb.startsWith('check-');
+
+const isWriteToNode = ({ resource, object }: Write, nodeNames: ReadonlySet<string>): boolean =>
+  resource.plural === resources.nodes.plural && !object.namespace && nodeNames.has(object.name);

@@ -1,4 +1,5 @@
-// What a gate is, and how a list of them is applied.
+// A gate is a function that says why a node must not start. This file has the type of the gates
+// that callers pass in, and applies a list of gates.
 import { isRecord, type Node, type Pod, requireTimestamp } from '@gardener-inplace/api';
 import { type Blocker, createBlocker, type Cause } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
@@ -36,25 +37,28 @@ export type Gate<Facts extends GateFacts = GateFacts> = (
 ) => Omit<Cause<string>, 'action'> | undefined;
 
 /**
- * A return value that is not a blocker, such as a promise or `false`, must not let the node start.
+ * Asks the caller's gates about a node, and returns the first blocker.
+ *
+ * @throws TypeError if a gate returns something else, such as a promise or `false`. Such a mistake
+ *   must not let the node start.
  */
 export function callerBlocker(
   gates: readonly Gate[],
   node: Node,
   facts: GateFacts,
 ): Blocker | undefined {
-  const returned: unknown = findFirstBlocker(gates, node, facts);
-  if (returned === undefined) return undefined;
-  const { code, cause, help, until } = isRecord(returned) ? returned : {};
-  if (
-    typeof code !== 'string' ||
-    typeof cause !== 'string' ||
-    (help !== undefined && typeof help !== 'string')
-  ) {
+  const result: unknown = findFirstBlocker(gates, node, facts);
+  if (result === undefined) return undefined;
+
+  const { code, cause, help, until } = isRecord(result) ? result : {};
+  const hasCodeAndCause = typeof code === 'string' && typeof cause === 'string';
+  const isHelpValid = help === undefined || typeof help === 'string';
+  if (!hasCodeAndCause || !isHelpValid) {
     throw new TypeError(
       `A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`,
     );
   }
+
   return createBlocker({
     code,
     cause,
@@ -63,12 +67,13 @@ export function callerBlocker(
   });
 }
 
+/** Asks the gates in order. Those after the first one that blocks are not asked. */
 export function findFirstBlocker<Arguments extends unknown[], Result>(
-  gates: readonly ((...given: Arguments) => Result | undefined)[],
-  ...given: Arguments
+  gates: readonly ((...args: Arguments) => Result | undefined)[],
+  ...args: Arguments
 ): Result | undefined {
   for (const gate of gates) {
-    const blocker = gate(...given);
+    const blocker = gate(...args);
     if (blocker !== undefined) return blocker;
   }
   return undefined;

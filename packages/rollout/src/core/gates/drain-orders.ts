@@ -1,28 +1,34 @@
-// What becomes of the drains that are under way when the version turns out to be bad, or may be.
+// Decides what becomes of the drains that are under way when the version turns out to be bad, or
+// may be. steps/cancel-drain.ts applies the result to each node.
 import type { Observation } from '../observation.js';
 import type { DrainOrders } from '../outcome.js';
 import { trialRunning } from '../proof/blockers.js';
-import { workloadTrialNode, runningTrial } from '../proof/state.js';
-import { blockerFor } from './table.js';
+import { runningTrial, workloadTrialNode } from '../proof/state.js';
 import { takesFix } from './fixes.js';
+import { blockerFor } from './table.js';
 
 export function decideDrainOrders(observation: Observation): DrainOrders {
-  const { context, progress } = observation;
   const cancelReason = blockerFor('drain', observation)?.cause;
   const suspectedFailure = blockerFor('update', observation);
-  const isAtRisk = (cancelReason ?? suspectedFailure ?? observation.ill) !== undefined;
-  const fixes = isAtRisk
-    ? context.nodes.filter((each) => each.state === 'updating' && takesFix(observation, each))
-    : [];
-  const goesOn =
-    runningTrial(progress) !== undefined &&
-    blockerFor('workloadTrialDrain', observation) === undefined;
-  const workloadTrial = goesOn ? workloadTrialNode(progress) : undefined;
-  return {
-    cancelReason,
-    suspectedFailure,
-    trial: trialRunning(observation),
-    fixes: fixes.map(({ name }) => name),
-    workloadTrial,
-  };
+
+  const hasProblem =
+    cancelReason !== undefined || suspectedFailure !== undefined || observation.ill !== undefined;
+  const fixes = hasProblem ? listRunningFixes(observation) : [];
+  const workloadTrial = findContinuingWorkloadTrial(observation);
+
+  return { cancelReason, suspectedFailure, trial: trialRunning(observation), fixes, workloadTrial };
+}
+
+/** Lists the nodes whose running update may fix the problem. They go on in spite of it. */
+function listRunningFixes(observation: Observation): readonly string[] {
+  return observation.context.nodes
+    .filter((member) => member.state === 'updating' && takesFix(observation, member))
+    .map(({ name }) => name);
+}
+
+/** Returns the node that is being drained to try a workload, unless that drain has to end. */
+function findContinuingWorkloadTrial(observation: Observation): string | undefined {
+  if (runningTrial(observation.progress) === undefined) return undefined;
+  if (blockerFor('workloadTrialDrain', observation) !== undefined) return undefined;
+  return workloadTrialNode(observation.progress);
 }

@@ -1,5 +1,6 @@
-// Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and
-// the first blocker counts. To add a gate, see docs/maintainers/writing-code.md.
+// The gates that say why a node is not selected, for every kind of pool. They are numbered in the
+// order in which they apply, and the first blocker counts. To add a gate, see
+// docs/maintainers/writing-code.md.
 import type { Node } from '@gardener-inplace/api';
 import {
   isUpdatedByGardenlet,
@@ -9,28 +10,22 @@ import {
 import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
-import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
+import { blocked, type Blocker, type Cause, createBlocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
-import type { PoolPolicy } from '../../policy/policy.js';
+import type { ResolvedPolicy } from '../../policy/policy.js';
 import { hasManualSelection, type RolloutNode, type Selector } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import { findFirstBlocker, type Gate, type GateFacts } from '../gate.js';
-import { failureBudgetSpent, noFreeSlotBlocker } from './limit.js';
+import { noFreeSlotBlocker } from './limit.js';
 import { neighbourBlocker } from './neighbours.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';
+import { failureBudgetSpent } from './policy.js';
 import { stagingFailure } from './staging.js';
-
-interface NodeGateFacts extends GateFacts {
-  readonly policy: PoolPolicy;
-  readonly selection: Selector;
-  /** The record still follows its last update. */
-  readonly isTracked: boolean;
-}
 
 export const selectionStops = [
   'UNREADABLE',
@@ -48,31 +43,30 @@ export const selectionStops = [
 export type SelectionStop = (typeof selectionStops)[number];
 
 /**
- * `explain` reports the first of the further codes as `UNREADABLE`. A pool with Machines never has
- * the other two.
+ * The codes of the pool gates. For a pool with Machines, `explain` reports `RECORD_UNREADABLE` as
+ * `UNREADABLE`, and the last two codes never occur.
  */
 type PoolGateCode = SelectionStop | 'RECORD_UNREADABLE' | 'POOL_INVALID' | 'POOL_SEEMS_AUTOMATIC';
 
+type PoolGateBlocker = Blocker<PoolGateCode>;
+
 /**
- * @param candidates the nodes that we select and that have passed lists 3 to 5; undefined when a
- *   user's selection is judged
+ * @param candidates the nodes that we select and that have passed gates 3 to 5, or undefined to ask
+ *   about a node that a user has selected
  */
 type PoolGate = (
   rollout: RolloutContext,
   candidates: readonly RolloutNode[] | undefined,
-) => Blocker<PoolGateCode> | undefined;
+) => PoolGateBlocker | undefined;
 
-/** Users who select nodes set their own limits. */
-const unlessSelectedByUser =
-  (
-    gate: (rollout: RolloutContext, candidates: readonly RolloutNode[]) => ReturnType<PoolGate>,
-  ): PoolGate =>
-  (rollout, candidates) =>
-    candidates && gate(rollout, candidates);
+// 1. The state of the pool.
+
+export const poolBlocker: PoolGate = (rollout, candidates) =>
+  findFirstBlocker([...poolGates, ...slotGates], rollout, candidates);
 
 /**
- * 1. The state of the pool. A forecast asks these at each step of its clock, so they must be cheap,
- *    and take the time from `now`.
+ * A forecast asks these at each step of its clock, so they must be cheap, and take the time from
+ * `now`.
  */
 export const poolGates: readonly PoolGate[] = [
   ({ driver }) => driver.unreadable,
@@ -90,150 +84,217 @@ const slotGates: readonly PoolGate[] = [
   unlessSelectedByUser(noFreeSlotBlocker),
 ];
 
+/** Users who select nodes set their own limits, so such a gate does not hold for their nodes. */
+function unlessSelectedByUser(
+  gate: (
+    rollout: RolloutContext,
+    candidates: readonly RolloutNode[],
+  ) => PoolGateBlocker | undefined,
+): PoolGate {
+  return (rollout, candidates) =>
+    candidates === undefined ? undefined : gate(rollout, candidates);
+}
+
 // 2. The rollout policy, and the health of the updated nodes: table.ts.
 
+// 3. What the driver, users and the caller's gates say about one node.
+
+/** Applies gates 3 and 4 to a waiting node, and then asks whether its staging has failed. */
+export function findNodeObstacle(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): Blocker | undefined {
+  return gateBlocker(rollout, member) ?? stagingFailure(member.node, rollout);
+}
+
 /**
- * 3. What users asked for. The driver's own blocker comes before these, and the caller's gates
- *    after them.
+ * Applies gates 3 and 4 to a waiting node. Staging is left out, so that a forecast can ask about a
+ * later time: by then, staging that is under way would have timed out.
  */
-export const requestGate = (
+export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  return (
+    driverBlocker(rollout, member) ??
+    requestGate(member.node, rollout) ??
+    refusedWrites(rollout.cluster.unwritable, member.name) ??
+    askCallerGates(rollout, member) ??
+    nodeStateBlocker(rollout, member) ??
+    silenceBlocker(rollout, member)
+  );
+}
+
+function driverBlocker({ driver }: RolloutContext, member: RolloutNode): Blocker | undefined {
+  const cause = driver.nodeBlocker?.(member);
+  return cause === undefined ? undefined : createBlocker(cause);
+}
+
+/** Blocks a node that a user has set aside or put on hold. */
+export function requestGate(
   node: Node,
   { setAside, now }: Pick<StartContext, 'setAside' | 'now'>,
-): BlockerOfPolicy | undefined => setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
+): BlockerOfPolicy | undefined {
+  return setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
+}
 
-/** 4. The state of the node. */
+function askCallerGates(rollout: RolloutContext, { node }: RolloutNode): Blocker | undefined {
+  const { driver, podsOn, now } = rollout;
+
+  // The policy is left empty, because the stages apply its `maxUnavailablePer` later.
+  return neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
+}
+
+// 4. The state of the node.
+
+interface NodeGateFacts extends GateFacts {
+  readonly policy: ResolvedPolicy;
+  readonly selection: Selector;
+  /** The record still follows its last update. Only set for a node that a conductor hands over. */
+  readonly isTracked: boolean;
+}
+
 const nodeGates: readonly Gate<NodeGateFacts>[] = [
-  (node) =>
-    isUpdatedByGardenlet(node)
-      ? { code: 'GARDENLET', cause: 'gardenlet updates this node itself' }
-      : undefined,
-
-  (node) => {
-    const cause = whyBeingRemoved(node);
-    return cause === undefined ? undefined : { code: 'SCALED_DOWN', cause };
-  },
-
-  // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all
-  // cordoned nodes alone.
-  (node, { selection, policy }) => {
-    const { skipForeignCordons, owner } = policy;
-    const isForeign =
-      selection === 'ours'
-        ? skipForeignCordons && readMarks(node).cordonOwner !== owner
-        : selection === 'handed-over';
-    if (!isForeign || node.spec?.unschedulable !== true) return undefined;
-    return readMarks(node).cordonOwner === wayBackOwner
-      ? {
-          code: 'FOREIGN_CORDON',
-          cause: 'the node is cordoned for the way back',
-          help: 'undo the way back to let it be updated',
-        }
-      : {
-          code: 'FOREIGN_CORDON',
-          cause: 'someone else cordoned the node',
-          help: 'uncordon it to let it be updated',
-        };
-  },
-
-  (node, { selection }) =>
-    selection === 'by-person' || isReady(node)
-      ? undefined
-      : {
-          code: 'NOT_READY',
-          cause: 'the node is not ready, so it cannot be updated',
-          help: 'repair or replace the node',
-        },
-
-  // If the last update keeps its critical components from starting, only the next one helps.
-  (node, { selection, isTracked }) => {
-    const taint = selection === 'handed-over' && !isTracked ? startingTaint(node) : undefined;
-    return taint === undefined
-      ? undefined
-      : {
-          code: 'NODE_TAINTED',
-          cause: `the node is waiting for its critical components (${taint})`,
-          help: 'it is updated once they run',
-        };
-  },
+  updatedByGardenlet,
+  beingRemoved,
+  foreignCordon,
+  notReady,
+  criticalComponentsNotReady,
 ];
 
-// 5. The disruption budgets of its pods: budgets.ts.
+function nodeStateBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  const cause = findFirstBlocker(nodeGates, member.node, {
+    pods: rollout.podsOn(member.name),
+    now: rollout.now,
+    policy: rollout.policy,
+    selection: member.selection,
+    isTracked: member.selection === 'handed-over' && isTracked(rollout, member),
+  });
+  return cause === undefined ? undefined : createBlocker(cause);
+}
+
+function updatedByGardenlet(node: Node): Cause | undefined {
+  if (!isUpdatedByGardenlet(node)) return undefined;
+  return { code: 'GARDENLET', cause: 'gardenlet updates this node itself' };
+}
+
+function beingRemoved(node: Node): Cause | undefined {
+  const cause = whyBeingRemoved(node);
+  return cause === undefined ? undefined : { code: 'SCALED_DOWN', cause };
+}
+
+function foreignCordon(node: Node, facts: NodeGateFacts): Cause | undefined {
+  if (node.spec?.unschedulable !== true) return undefined;
+
+  const { cordonOwner } = readMarks(node);
+  if (!mustRespectCordon(cordonOwner, facts)) return undefined;
+
+  if (cordonOwner === wayBackOwner) {
+    return {
+      code: 'FOREIGN_CORDON',
+      cause: 'the node is cordoned for the way back',
+      help: 'undo the way back to let it be updated',
+    };
+  }
+  return {
+    code: 'FOREIGN_CORDON',
+    cause: 'someone else cordoned the node',
+    help: 'uncordon it to let it be updated',
+  };
+}
+
+function mustRespectCordon(
+  cordonOwner: string | undefined,
+  { selection, policy }: NodeGateFacts,
+): boolean {
+  // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all
+  // cordoned nodes alone.
+  if (selection === 'handed-over') return true;
+  if (selection === 'by-person') return false;
+  return policy.skipForeignCordons && cordonOwner !== policy.owner;
+}
+
+function notReady(node: Node, { selection }: NodeGateFacts): Cause | undefined {
+  if (selection === 'by-person' || isReady(node)) return undefined;
+  return {
+    code: 'NOT_READY',
+    cause: 'the node is not ready, so it cannot be updated',
+    help: 'repair or replace the node',
+  };
+}
+
+function criticalComponentsNotReady(node: Node, facts: NodeGateFacts): Cause | undefined {
+  if (facts.selection !== 'handed-over') return undefined;
+
+  // If the last update keeps the node's critical components from starting, only the next one helps.
+  if (facts.isTracked) return undefined;
+
+  const taint = startingTaint(node);
+  if (taint === undefined) return undefined;
+  return {
+    code: 'NODE_TAINTED',
+    cause: `the node is waiting for its critical components (${taint})`,
+    help: 'it is updated once they run',
+  };
+}
+
+/** Blocks a node while its kubelet is silent, or while most kubelets are. */
+export function silenceBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  const blocker = rollout.silenceOn(member.name);
+  if (blocker === undefined) return undefined;
+  if (!mayBeRepair(rollout, member)) return blocker;
+
+  // An update may have stopped the kubelet. The next one can repair that, and it disrupts no pod if
+  // the node is empty.
+  const isEmpty = podsToDrain(rollout.podsOn(member.name)).length === 0;
+  return isEmpty ? undefined : blocker;
+}
+
+function mayBeRepair(rollout: RolloutContext, member: RolloutNode): boolean {
+  const isUnhealthy = own(rollout.record?.progress?.ill, member.name) !== undefined;
+  return hasManualSelection(member) || isTracked(rollout, member) || isUnhealthy;
+}
+
+// 5. The disruption budgets of the node's pods: budgets.ts.
+
+// 6. Whose turn it is. stages.ts applies these gates.
 
 /**
- * 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from
- *    `podHoldSince` on.
+ * Blocks a node outside the zone that is being updated.
+ *
+ * @param zone undefined if no zone has the turn, and empty for the nodes without a zone
  */
-export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined => {
+export function zoneGate(node: Node, zone: string | undefined): BlockerOfPolicy | undefined {
   if (zone === undefined || zoneOf(node) === zone) return undefined;
+
   const place = zone === '' ? 'without a zone' : `in zone ${zone}`;
   return blocked('OTHER_ZONE_FIRST', `the nodes ${place} are updated first`);
-};
+}
 
+/**
+ * Blocks a node that has a do-not-disturb pod. Such a node goes last, and then waits for a limited
+ * time.
+ *
+ * @param podHoldSince since when only such nodes are left, or undefined while there are others
+ */
 export function podMarkGate(
   context: StartContext,
   node: Node,
   podHoldSince: string | undefined,
 ): BlockerOfPolicy | undefined {
   if (markedPod(context, node) === undefined) return undefined;
+
   const cause = markCause(context, node);
   if (podHoldSince === undefined) {
     return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, {
       help: 'remove the annotation to change that',
     });
   }
-  const end = Math.min(Date.parse(podHoldSince) + context.rules.podHold, markEnd(context, node));
+
+  const endOfHold = Date.parse(podHoldSince) + context.rules.podHold;
+  const end = Math.min(endOfHold, markEnd(context, node));
   if (context.time >= end) return undefined;
+
   const until = timestamp(end);
   return blocked('HELD_BY_POD', cause, {
     help: `the node waits for the pod to finish or lose the annotation, until ${shownTime(until)} at most`,
     until,
   });
-}
-
-export const poolBlocker: PoolGate = (rollout, candidates) =>
-  findFirstBlocker([...poolGates, ...slotGates], rollout, candidates);
-
-/** Lists 3 and 4 for a waiting node. */
-export const findNodeObstacle = (
-  rollout: RolloutContext,
-  member: RolloutNode,
-): Blocker | undefined => gateBlocker(rollout, member) ?? stagingFailure(member.node, rollout);
-
-/**
- * The same without staging, so that a forecast can ask about a later time: by then, staging that is
- * under way would have timed out.
- */
-export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
-  const { driver, policy, cluster, podsOn, now } = rollout;
-  const { node, name, selection } = member;
-  const driverBlocker = driver.nodeBlocker?.(member);
-  if (driverBlocker !== undefined) return createBlocker(driverBlocker);
-  const facts = {
-    pods: podsOn(name),
-    now,
-    policy,
-    selection,
-    isTracked: selection === 'handed-over' && isTracked(rollout, member),
-  };
-  const byCaller = () =>
-    neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
-  const blocker =
-    requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
-  const cause = blocker === undefined ? findFirstBlocker(nodeGates, node, facts) : undefined;
-  return blocker ?? (cause === undefined ? silenceBlocker(rollout, member) : createBlocker(cause));
-}
-
-/**
- * An update may have stopped the kubelet. The next one can repair that, and disrupts no pod if the
- * node is empty.
- */
-export function silenceBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
-  const blocker = rollout.silenceOn(member.name);
-  const isRepair = () =>
-    hasManualSelection(member) ||
-    isTracked(rollout, member) ||
-    own(rollout.record?.progress?.ill, member.name) !== undefined;
-  return blocker && isRepair() && podsToDrain(rollout.podsOn(member.name)).length === 0
-    ? undefined
-    : blocker;
 }

@@ -1,53 +1,29 @@
+// The pool's limit, `maxUnavailable`: how large it is, which nodes use it up, and what users are
+// told when no slot is free.
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
-import { isUnreachable } from '../../drain/force.js';
-import { isSilent } from '../../node/heartbeats.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
-import { countWhere, findCondition, lazy, listed } from '../../objects/helpers.js';
+import { findCondition, listed } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
-import { isJustBack } from '../observe/unreleased-slots.js';
 import { hasSlotInPool } from '../observe/nodes.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { isJustBack } from '../observe/unreleased-slots.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import type { Budget, NodeGroup, RolloutPool, RolloutContext } from '../types.js';
-
-/**
- * The most nodes that may be unavailable at once without Machines. The slots have to fit into an
- * annotation.
- */
-export const maxSlots = 200;
-
-/** A limit in nodes. One that cannot be read counts as 0. */
-export function resolveLimit(value: IntOrString | undefined, total: number): number {
-  const resolved = resolveIntOrPercent(value ?? 0, total, 'down');
-  return resolved.ok ? Math.max(0, resolved.value) : 0;
-}
-
-/**
- * The limit of a pool that has only the policy to go by. A percentage is rounded down, but not to
- * zero: the pool would never move.
- */
-export function resolvePolicyLimit({ maxUnavailable = 1 }: PoolPolicy, size: number): number {
-  const atLeast = Number.parseInt(String(maxUnavailable), 10) > 0 ? 1 : 0;
-  return Math.min(Math.max(atLeast, resolveLimit(maxUnavailable, size)), maxSlots);
-}
+import { isLeftOut } from '../record/set-aside.js';
+import type { Budget, NodeGroup, RolloutContext } from '../types.js';
 
 interface LimitCounts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'selected'> {
-  /** Nodes that work or are set aside. */
+  /** The nodes that work or are set aside. */
   readonly available: number;
-  /**
-   * How many nodes beyond `replicas` are wanted during the rollout, and how many are about to be
-   * deleted. Default: 0.
-   */
+  /** How many nodes beyond `replicas` are wanted during the rollout. Default: 0. */
   readonly wantedSurge?: number;
+  /** How many nodes are about to be deleted. Default: 0. */
   readonly leaving?: number;
 }
 
-/** Nodes that are down or being updated use the limit up, and available surge adds to it. */
+/** Nodes that are down or being updated use the limit up, and available surge nodes add to it. */
 export function computeLimitUse({
   replicas,
   maxUnavailable,
@@ -57,27 +33,55 @@ export function computeLimitUse({
   leaving = 0,
 }: LimitCounts): Budget {
   const spare = Math.max(0, available + selected - replicas);
-  const surge = Math.min(wantedSurge, spare);
   const down = Math.max(0, replicas - available - selected);
-  // A node that may be deleted in the same plan pays for no slot.
+  const surge = Math.min(wantedSurge, spare);
+
+  // A node that may be deleted in the same plan adds no slot.
   const remainingSurge = Math.min(surge, Math.max(0, spare - leaving));
-  return {
-    replicas,
-    maxUnavailable,
-    surge,
-    selected,
-    down,
-    free: Math.max(0, maxUnavailable + remainingSurge - selected - down),
-  };
+  const free = Math.max(0, maxUnavailable + remainingSurge - selected - down);
+
+  return { replicas, maxUnavailable, surge, selected, down, free };
 }
 
 /**
- * Whether a node that is unavailable would have a slot if it were not counted itself. With surge,
- * it need not count as `down`.
+ * The most nodes that may be unavailable at once in a pool without Machines. Their slots have to
+ * fit into an annotation.
  */
-export const coversUnavailable = ({ maxUnavailable, selected, down, free }: Budget): boolean =>
-  free > 0 || (down > 0 ? selected + down <= maxUnavailable : selected === 0);
+export const maxSlots = 200;
 
+/** Returns the limit of a pool that has only the policy to go by. */
+export function resolvePolicyLimit({ maxUnavailable = 1 }: PoolPolicy, size: number): number {
+  // A percentage above zero is not rounded down to zero, because the pool would never move.
+  const isAboveZero = Number.parseInt(String(maxUnavailable), 10) > 0;
+  const limit = Math.max(isAboveZero ? 1 : 0, resolveLimit(maxUnavailable, size));
+  return Math.min(limit, maxSlots);
+}
+
+/** Turns a number or a percentage into nodes, rounded down. An unreadable value counts as 0. */
+export function resolveLimit(value: IntOrString | undefined, total: number): number {
+  const resolved = resolveIntOrPercent(value ?? 0, total, 'down');
+  return resolved.ok ? Math.max(0, resolved.value) : 0;
+}
+
+/**
+ * Whether a waiting node needs no free slot: it counts against the limits of its pool and its group
+ * already, and the other unavailable nodes leave it that slot.
+ */
+export function isCounted(rollout: RolloutContext, member: RolloutNode): boolean {
+  if (member.isAvailable) return false;
+  return coversUnavailable(rollout.driver.limit) && nodeGroupOf(rollout, member).coversUnavailable;
+}
+
+/** Whether a node that is unavailable would have a slot if it were not counted itself. */
+export function coversUnavailable({ maxUnavailable, selected, down, free }: Budget): boolean {
+  if (free > 0) return true;
+  if (down > 0) return selected + down <= maxUnavailable;
+
+  // A surge node stands in for the unavailable one, which therefore does not count as `down`.
+  return selected === 0;
+}
+
+/** The only group of a pool whose driver has none. It adds no limit to that of the pool. */
 const wholePool: NodeGroup = {
   free: Infinity,
   coversUnavailable: true,
@@ -88,56 +92,30 @@ const wholePool: NodeGroup = {
 export const nodeGroupOf = ({ driver }: RolloutContext, member: RolloutNode): NodeGroup =>
   driver.groupOf?.(member) ?? wholePool;
 
-/**
- * Whether a waiting node counts against the limits already, and the other unavailable nodes leave
- * it that slot.
- */
-export const isCounted = (rollout: RolloutContext, member: RolloutNode): boolean =>
-  !member.isAvailable &&
-  coversUnavailable(rollout.driver.limit) &&
-  nodeGroupOf(rollout, member).coversUnavailable;
-
 /** A node that is set aside does not count, unless it is being deleted. */
-const isExempt = (
-  { setAside }: Pick<RolloutContext, 'setAside'>,
-  { name, isGoing }: RolloutNode,
-): boolean => !isGoing && isLeftOut(setAside, name);
+export const isExemptFromLimits = ({ setAside }: RolloutContext, member: RolloutNode): boolean =>
+  !member.isGoing && isLeftOut(setAside, member.name);
 
-/** The nodes that use up `manualMaximumParallel` by their slot. */
+/** Lists the nodes whose slots count against `manualMaximumParallel`. */
 export const slotHolders = ({ slots, setAside }: RolloutContext): readonly string[] =>
   [...slots.keys()].filter((name) => !isLeftOut(setAside, name));
 
+/** Blocks the pool if none of the candidates can get a slot. */
 export function noFreeSlotBlocker(
   rollout: RolloutContext,
   candidates: readonly RolloutNode[],
 ): Blocker<'NO_FREE_SLOT'> | undefined {
   const { limit, unavailable } = rollout.driver;
-  if (limit.free > 0 && candidates.some((each) => nodeGroupOf(rollout, each).free > 0)) {
-    return undefined;
-  }
-  if (candidates.some((each) => isCounted(rollout, each))) return undefined;
-  const holders = rollout.nodes.filter(
-    (each) => hasSlotInPool(rollout, each) && !isExempt(rollout, each),
-  );
-  return limitUsedUp(
-    limit,
-    holders.map((member) => ({
-      name: member.name,
-      isDown: isDownOutsideUpdate(member, rollout.now),
-      needsRetry: member.phase === 'Failed',
-      detail: member.phase === 'Idle' ? 'about to count as available' : undefined,
-    })),
-    unavailable(),
-  );
-}
 
-/** For a node with a slot: whether it is not Ready before its update, or still not after it. */
-export function isDownOutsideUpdate(member: RolloutNode, now: string): boolean {
-  if (member.isReady) return false;
-  return (
-    member.phase === 'Draining' ||
-    (member.phase === 'Succeeded' && !isJustBack(member, Date.parse(now)))
-  );
+  const hasFreeSlot =
+    limit.free > 0 && candidates.some((member) => nodeGroupOf(rollout, member).free > 0);
+  if (hasFreeSlot) return undefined;
+  if (candidates.some((member) => isCounted(rollout, member))) return undefined;
+
+  const holders = rollout.nodes
+    .filter((member) => hasSlotInPool(rollout, member) && !isExemptFromLimits(rollout, member))
+    .map((member) => toSlotHolder(member, rollout.now));
+  return limitUsedUp(limit, holders, unavailable());
 }
 
 interface SlotHolder {
@@ -146,160 +124,116 @@ interface SlotHolder {
   readonly needsRetry: boolean;
   /** It is not Ready, and no running update explains that. */
   readonly isDown?: boolean;
+  /** What the message says about it, in place of "failed" or "being updated". */
   readonly detail?: string | undefined;
+}
+
+function toSlotHolder(member: RolloutNode, now: string): SlotHolder {
+  return {
+    name: member.name,
+    isDown: isDownOutsideUpdate(member, now),
+    needsRetry: member.phase === 'Failed',
+    detail: member.phase === 'Idle' ? 'about to count as available' : undefined,
+  };
+}
+
+/** Whether a node with a slot is not Ready before its update, or still not Ready after it. */
+export function isDownOutsideUpdate(member: RolloutNode, now: string): boolean {
+  if (member.isReady) return false;
+  if (member.phase === 'Draining') return true;
+  return member.phase === 'Succeeded' && !isJustBack(member, Date.parse(now));
 }
 
 export type Limit = Pick<Budget, 'maxUnavailable' | 'surge'>;
 
-export const limitText = ({ maxUnavailable, surge }: Limit): string =>
-  `maxUnavailable (${maxUnavailable}${surge > 0 ? `, plus a surge of ${surge}` : ''})`;
-
-/** Names the nodes that hold the slots, and those that are down. */
+/** Builds the blocker that names the nodes that hold the slots, and those that are down. */
 export function limitUsedUp(
   limit: Limit,
   holders: readonly SlotHolder[],
   down: readonly string[],
 ): Blocker<'NO_FREE_SLOT'> {
-  if (holders.length + down.length === 0 && limit.maxUnavailable + limit.surge === 0) {
-    return reasons.noLimit;
+  const isUnused = holders.length === 0 && down.length === 0;
+  if (isUnused && limit.maxUnavailable + limit.surge === 0) return reasons.noLimit;
+
+  const cause = `${limitText(limit)} is used up by ${listed([...holders.map(holderText), ...down])}`;
+
+  const failed = holders.filter(({ needsRetry }) => needsRetry).map(({ name }) => name);
+  if (failed.length === 1) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed[0]));
+  if (failed.length > 1) return blocked('NO_FREE_SLOT', cause, retryAdvice());
+
+  if (down.length > 0 || holders.some(({ isDown }) => isDown)) {
+    return blocked('NO_FREE_SLOT', cause, {
+      help: 'repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable',
+    });
   }
-  const updating = holders.map(
-    ({ name, needsRetry, detail }) =>
-      `${name} (${detail ?? (needsRetry ? 'failed' : 'being updated')})`,
-  );
-  const cause = `${limitText(limit)} is used up by ${listed([...updating, ...down])}`;
-  const failed = holders.filter(({ needsRetry }) => needsRetry);
-  if (failed.length > 0) {
-    return blocked(
-      'NO_FREE_SLOT',
-      cause,
-      retryAdvice(failed.length === 1 ? failed[0]!.name : undefined),
-    );
-  }
-  const help =
-    'repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable';
-  const isOrdinary = down.length === 0 && holders.every(({ isDown }) => isDown !== true);
-  return blocked('NO_FREE_SLOT', cause, isOrdinary ? { shownAs: 'QUEUED' } : { help });
+
+  // Only running updates use the limit, which is the ordinary state of a rollout.
+  return blocked('NO_FREE_SLOT', cause, { shownAs: 'QUEUED' });
 }
 
-/** How many failed nodes stop the rollout of a pool of this size. */
-export const failureLimit = (
-  { stopAfterFailures = Infinity, failureBudget }: PoolPolicy,
-  size: number,
-): number =>
-  Math.min(
-    stopAfterFailures,
-    failureBudget === undefined ? Infinity : resolveLimit(failureBudget, size) + 1,
-  );
-
-/**
- * The deprecated `failureBudget` has a code of its own, and also counts the failures in a pool's
- * manual deployments.
- */
-export const failureBudgetSpent = ({
-  nodes,
-  size,
-  setAside,
-  policy: { failureBudget },
-}: RolloutContext) =>
-  failureBudget !== undefined &&
-  countWhere(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) >=
-    failureLimit({ failureBudget }, size)
-    ? blocked('FAILURE_BUDGET_SPENT', 'too many nodes failed', retryAdvice())
-    : undefined;
-
-/**
- * Whether more nodes are down than a rollout could account for. A zone or a network is out then,
- * and whatever is done to a single node because of its state makes that worse. Nodes that their
- * agent may be restarting do not count.
- */
-export const isMeltdown = (nodes: readonly RolloutNode[], { maxUnavailable }: Budget): boolean =>
-  countWhere(
-    nodes,
-    (each) => !each.isReady && (!holdsSlot(each.phase) || each.phase === 'Draining'),
-  ) > Math.max(1, maxUnavailable);
-
-/**
- * Most kubelets are silent if they have lost their API server. Gardener's dependency-watchdog then
- * stops the controllers, and every Node stays Ready. Nodes that their agent may be restarting do
- * not count.
- */
-export function silenceIn({
-  nodes,
-  setAside,
-  cluster: { heartbeats },
-}: RolloutPool): RolloutContext['silenceOn'] {
-  const ofCluster = lazy(() => {
-    const others = new Map(
-      Object.entries(heartbeats ?? {}).map(([name, each]) => [name, each.isSilent]),
-    );
-    for (const { name, node } of others.size > 0 ? nodes : []) {
-      if (isUnreachable(node)) others.set(name, true);
-    }
-    for (const { name, phase } of nodes) {
-      if ((holdsSlot(phase) && phase !== 'Draining') || setAside.has(name)) others.delete(name);
-    }
-    const silent = countWhere([...others.values()], Boolean);
-    const cause = `${silent} of ${others.size} kubelets have not renewed their Leases`;
-    return silent > Math.max(1, others.size / 2) ? blocked('KUBELET_SILENT', cause) : undefined;
-  });
-  return (name) =>
-    ofCluster() ??
-    (isSilent(heartbeats, name)
-      ? blocked('KUBELET_SILENT', 'its kubelet has not renewed its Lease')
-      : undefined);
+export function limitText({ maxUnavailable, surge }: Limit): string {
+  const surgeText = surge > 0 ? `, plus a surge of ${surge}` : '';
+  return `maxUnavailable (${maxUnavailable}${surgeText})`;
 }
 
-type Timed = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
+function holderText({ name, needsRetry, detail }: SlotHolder): string {
+  const state = needsRetry ? 'failed' : 'being updated';
+  return `${name} (${detail ?? state})`;
+}
+
+type PoolAtTime = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
+
+/**
+ * Returns the updated nodes that take pods but still count as unavailable: the record does not show
+ * them as healthy yet, or they wait for `minReadySeconds`.
+ */
+export function notBack(pool: PoolAtTime): ReadonlySet<string> {
+  const tracks = pool.record?.progress?.tracked ?? [];
+  const openTracks = tracks.filter(({ state }) => state === 'updating' || state === 'worse');
+  const notYetHealthy = new Set(openTracks.map(({ name }) => name));
+
+  const isStillUnavailable = (member: RolloutNode): boolean => {
+    if (!member.isUpdated) return false;
+    return notYetHealthy.has(member.name) || minReadyWait(pool, member) !== undefined;
+  };
+  return new Set(pool.nodes.filter(isStillUnavailable).map(({ name }) => name));
+}
+
+/** Lists the waits for `minReadySeconds` of the whole pool, in the order in which they end. */
+export function minReadyWaits(pool: PoolAtTime): readonly BlockerOfPolicy[] {
+  if (!pool.policy.waitMinReadySeconds) return [];
+
+  const waits = pool.nodes
+    .map((member) => minReadyWait(pool, member))
+    .filter((wait) => wait !== undefined);
+  // `minReadyWait` gives each wait an end.
+  return waits.sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!));
+}
+
+/** An RFC 3339 time has a year of four digits, so a wait has to end before the year 10000. */
+const latestEnd = Date.UTC(9999, 0);
 
 /**
  * With `waitMinReadySeconds`, an updated node takes pods at once, but counts as unavailable until
  * it has been ready for long enough.
  */
 export function minReadyWait(
-  { policy, now }: Timed,
+  { policy, now }: PoolAtTime,
   member: RolloutNode,
 ): BlockerOfPolicy | undefined {
-  const seconds = policy.waitMinReadySeconds ? (member.settings.minReadySeconds ?? 0) : 0;
-  const times =
-    seconds > 0 && member.isUpdated && member.isAvailable
-      ? lastUpdateTimes(member.marks)
-      : undefined;
-  if (times === undefined) return undefined;
-  // After an update without a restart, the Ready condition is older than the update.
+  if (!policy.waitMinReadySeconds || !member.isUpdated || !member.isAvailable) return undefined;
+
+  const seconds = member.settings.minReadySeconds ?? 0;
+  const update = seconds > 0 ? lastUpdateTimes(member.marks) : undefined;
+  if (update === undefined) return undefined;
+
+  // After an update without a restart, the Ready condition is older than the update. A condition
+  // without a readable time counts as older too.
   const readySince = Date.parse(findCondition(member.node, 'Ready')?.lastTransitionTime ?? '') || 0;
-  const end = Math.min(Math.max(times.ended, readySince) + seconds * 1000, Date.UTC(9999, 0));
+  const end = Math.min(Math.max(update.ended, readySince) + seconds * 1000, latestEnd);
   if (end <= Date.parse(now)) return undefined;
+
   const until = timestamp(end);
-  return blocked(
-    'MIN_READY',
-    `${member.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`,
-    {
-      until,
-    },
-  );
-}
-
-/** Those of the whole pool. The first ends first. */
-export const minReadyWaits = (pool: Timed): readonly BlockerOfPolicy[] =>
-  pool.policy.waitMinReadySeconds
-    ? pool.nodes
-        .flatMap((each) => minReadyWait(pool, each) ?? [])
-        .sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!))
-    : [];
-
-/**
- * Updated nodes that take pods but still count as unavailable: the record does not show them as
- * healthy yet, or they wait for `minReadySeconds`.
- */
-export function notBack(pool: Timed): ReadonlySet<string> {
-  const tracked = pool.record?.progress?.tracked ?? [];
-  const unproven = new Set(
-    tracked
-      .filter(({ state }) => state === 'updating' || state === 'worse')
-      .map(({ name }) => name),
-  );
-  const isStillUnavailable = (member: RolloutNode): boolean =>
-    member.isUpdated && (unproven.has(member.name) || minReadyWait(pool, member) !== undefined);
-  return new Set(pool.nodes.filter(isStillUnavailable).map(({ name }) => name));
+  const cause = `${member.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`;
+  return blocked('MIN_READY', cause, { until });
 }

@@ -1,71 +1,67 @@
-// Whose turn it is: one queue for the nodes that we select, and one for those that users have
-// selected.
+// Decides whose turn it is. The waiting nodes go through the stages in two queues: first the nodes
+// that we select, then those that users have selected.
 import { countWhere } from '../../objects/helpers.js';
 import { automatic, hasManualSelection } from '../node.js';
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { emptyMap, type Queue } from './queue.js';
-import { type Stage, stages, stagesForUserSelection } from './stages.js';
+import { stages, stagesForUserSelection } from './stages.js';
 
 /**
- * @param selectionBlocker why no node that we select may start
- * @param free slots under the limit
+ * @param pool the pool as the driver sees it, without unreleased slots
+ * @param selectionBlocker why the next node that we select may not start
+ * @param freeSlots the free slots for the nodes that we select
  */
 export function nextNodes(
-  given: StartContext,
+  pool: StartContext,
   observation: Observation,
   selectionBlocker: BlockerOfPolicy | undefined,
-  free: number,
+  freeSlots: number,
 ): Queue {
   const waiting = observation.context.nodes.filter(({ state }) => state === 'waiting');
-  const ours = run(
-    stages,
-    { nodes: automatic(waiting), selectionBlocker, free, ahead: [] },
-    observation,
-    given,
-  );
-  if (given.freeForUsers === undefined) return ours;
-  // A node that is degraded or lost keeps its slot here too.
-  const judged = countWhere(
-    [...observation.unreleasedSlots.keys()],
-    (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''),
-  );
-  const queue = {
+
+  const automaticQueue = runQueue(pool, observation, {
+    hasManualSelection: false,
+    nodes: automatic(waiting),
+    selectionBlocker,
+    free: freeSlots,
+    ahead: [],
+  });
+  if (pool.freeForUsers === undefined) return automaticQueue;
+
+  const userQueue = runQueue(pool, observation, {
+    hasManualSelection: true,
     nodes: waiting.filter(hasManualSelection),
     selectionBlocker: undefined,
-    free: given.freeForUsers - judged,
-    ahead: ours.picked,
-  };
-  const theirs = run(stagesForUserSelection, queue, observation, given);
-  return {
-    ...ours,
-    again: [...ours.again, ...theirs.again],
-    picked: [...ours.picked, ...theirs.picked],
-    skipped: new Map([...ours.skipped, ...theirs.skipped]),
-    toStage: [...ours.toStage, ...theirs.toStage],
-  };
+    free: pool.freeForUsers - countSlotsWithoutUpdate(pool, observation),
+    ahead: automaticQueue.picked,
+  });
+  return joinQueues(automaticQueue, userQueue);
 }
 
-function run(
-  list: readonly Stage[],
-  {
-    nodes,
-    selectionBlocker,
-    free,
-    ahead,
-  }: Pick<Queue, 'nodes' | 'selectionBlocker' | 'free' | 'ahead'>,
-  observation: Observation,
-  given: StartContext,
-) {
-  const queue: Queue = {
-    hasManualSelection: list === stagesForUserSelection,
-    ahead,
-    nodes,
+type QueueInput = Pick<
+  Queue,
+  'hasManualSelection' | 'nodes' | 'selectionBlocker' | 'free' | 'ahead'
+>;
+
+function runQueue(pool: StartContext, observation: Observation, input: QueueInput): Queue {
+  const queue = createQueue(input);
+  for (const stage of input.hasManualSelection ? stagesForUserSelection : stages) {
+    Object.assign(queue, stage(queue, observation, pool));
+  }
+  return queue;
+}
+
+function createQueue(input: QueueInput): Queue {
+  return {
+    hasManualSelection: input.hasManualSelection,
+    ahead: input.ahead,
+    nodes: input.nodes,
     skipped: emptyMap,
-    free,
-    room: free,
-    selectionBlocker,
+    free: input.free,
+    room: input.free,
+    selectionBlocker: input.selectionBlocker,
     only: [],
     places: Infinity,
     turns: emptyMap,
@@ -79,6 +75,26 @@ function run(
     stored: {},
     lateSince: () => undefined,
   };
-  for (const stage of list) Object.assign(queue, stage(queue, observation, given));
-  return queue;
+}
+
+/**
+ * A degraded or lost node keeps its slot under the users' limit too. The caller has counted that
+ * slot only if it sees the node as updating or failed.
+ */
+function countSlotsWithoutUpdate(pool: StartContext, { unreleasedSlots }: Observation): number {
+  return countWhere([...unreleasedSlots.keys()], (name) => {
+    const state = pool.nodeNamed(name)?.state;
+    return state !== 'updating' && state !== 'failed';
+  });
+}
+
+/** The pool's blockers and what it stores are those of the automatic queue. */
+function joinQueues(automaticQueue: Queue, userQueue: Queue): Queue {
+  return {
+    ...automaticQueue,
+    again: [...automaticQueue.again, ...userQueue.again],
+    picked: [...automaticQueue.picked, ...userQueue.picked],
+    skipped: new Map([...automaticQueue.skipped, ...userQueue.skipped]),
+    toStage: [...automaticQueue.toStage, ...userQueue.toStage],
+  };
 }

@@ -1,164 +1,221 @@
-// The gates of the rollout policy. table.ts says where each one holds.
+// The gates of the rollout policy: failures, canaries, waves and windows. table.ts says where each
+// one holds. The end of the file has what other parts of the planner ask about the same rules.
 import { because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
-import { listed, nameOf } from '../../objects/helpers.js';
+import { countWhere, listed, nameOf } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
+import type { PoolPolicy } from '../../policy/policy.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
 import { type Observation, rememberedNodes } from '../observation.js';
-import { missingCanaries, needsNextCanary } from '../proof/canaries.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
-import { type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import type { StartContext } from '../types.js';
-import { failureLimit } from './limit.js';
+import { missingCanaries, needsNextCanary } from '../proof/canaries.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { RolloutContext, StartContext } from '../types.js';
+import { isExemptFromLimits, resolveLimit } from './limit.js';
 
-/** How long missing pods are waited for if their workload cannot be read. */
-const unseenWait = 60 * minute;
-
-/**
- * Whether a blocker is about what updated nodes still have to prove. That counts even if no other
- * node is going to start.
- */
-export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
-
-/** The first node that keeps its slot, failed ones first. */
-export function firstUnreleasedSlot({ unreleasedSlots }: Observation): BlockerOfPolicy | undefined {
-  const first =
-    [...unreleasedSlots].find(([, { isFailed }]) => isFailed) ?? [...unreleasedSlots][0];
-  return first && unreleasedSlotBlocker(...first);
-}
-
-type CalendarContext = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
-
-/**
- * How long a node is expected to take, apart from long grace periods. One update that fits no
- * window, among others that do, is an outlier. No newer measurement could ever replace it.
- */
-export function estimateNodeDuration(
-  context: CalendarContext,
-  { durations, netDurations = durations }: RolloutProgress,
-): number {
-  const [longest = context.rules.expected, next = longest] = netDurations.toSorted((a, b) => b - a);
-  return next < longest && windowBlocker(context, longest)?.code === 'WINDOW_TOO_SHORT'
-    ? next
-    : longest;
-}
-
-export const outsideWindow = (
-  context: CalendarContext,
-  progress: RolloutProgress,
-): BlockerOfPolicy | undefined => windowBlocker(context, estimateNodeDuration(context, progress));
-
-export const windowClosed = ({ context, progress }: Observation): BlockerOfPolicy | undefined =>
-  outsideWindow(context, progress);
-
-export function tooManyFailures({
-  context: { nodes: all, policy },
-  unreleasedSlots,
-}: Observation): BlockerOfPolicy | undefined {
-  const nodes = automatic(all);
+/** Blocks once as many nodes have failed as the policy stops after. */
+export function tooManyFailures(observation: Observation): BlockerOfPolicy | undefined {
+  const { context } = observation;
+  const nodes = automatic(context.nodes);
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
-  const limit = failureLimit(policy, nodes.length);
+  const limit = resolveFailureLimit(context.policy, nodes.length);
   if (failed.length < limit) return undefined;
-  const cause = `${listed(failed, 3)} failed, and the policy stops after ${limit === 1 ? 'the first failure' : `${limit} failures`}`;
-  const judged = failed.find((name) => unreleasedSlots.has(name));
-  if (judged === undefined) return blocked('TOO_MANY_FAILURES', cause, retryAdvice());
-  const unreleasedSlot = unreleasedSlotBlocker(judged, unreleasedSlots.get(judged)!);
-  return because('TOO_MANY_FAILURES', `${cause}: ${unreleasedSlot.cause}`, unreleasedSlot);
+
+  const limitText = limit === 1 ? 'the first failure' : `${limit} failures`;
+  const cause = `${listed(failed, 3)} failed, and the policy stops after ${limitText}`;
+
+  // A node that has failed by being degraded or lost has a cause and advice of its own.
+  const slotBlocker = findUnreleasedSlotAmong(observation, failed);
+  if (slotBlocker === undefined) return blocked('TOO_MANY_FAILURES', cause, retryAdvice());
+  return because('TOO_MANY_FAILURES', `${cause}: ${slotBlocker.cause}`, slotBlocker);
 }
 
-/** A canary whose update has failed, or that has been degraded or lost for too long. */
-export function canaryFailed({
-  context,
-  progress: { canaries },
-  unreleasedSlots,
-}: Observation): BlockerOfPolicy | undefined {
-  const name = canaries.find((each) => context.nodeNamed(each)?.state === 'failed');
-  if (context.rules.canary === 0 || name === undefined) return undefined;
-  const unreleasedSlot = unreleasedSlots.get(name);
+/**
+ * The deprecated `failureBudget` has a code of its own, and also counts the failures in a pool's
+ * manual deployments. It is one of the `poolGates`, and has no row in the table.
+ */
+export function failureBudgetSpent(
+  rollout: RolloutContext,
+): Blocker<'FAILURE_BUDGET_SPENT'> | undefined {
+  const { failureBudget } = rollout.policy;
+  if (failureBudget === undefined) return undefined;
+
+  const failures = countWhere(
+    rollout.nodes,
+    (member) => member.phase === 'Failed' && !isExemptFromLimits(rollout, member),
+  );
+  if (failures < resolveFailureLimit({ failureBudget }, rollout.size)) return undefined;
+  return blocked('FAILURE_BUDGET_SPENT', 'too many nodes failed', retryAdvice());
+}
+
+/** Returns how many failed nodes stop a pool of this size, or `Infinity` if none do. */
+function resolveFailureLimit(
+  { stopAfterFailures = Infinity, failureBudget }: PoolPolicy,
+  size: number,
+): number {
+  if (failureBudget === undefined) return stopAfterFailures;
+
+  // `failureBudget` is the number of failures that are tolerated, so the next one stops the pool.
+  return Math.min(stopAfterFailures, resolveLimit(failureBudget, size) + 1);
+}
+
+/** Blocks once the update of a canary has failed, or it has been degraded or lost for too long. */
+export function canaryFailed(observation: Observation): BlockerOfPolicy | undefined {
+  const { context, progress } = observation;
+  if (context.rules.canary === 0) return undefined;
+
+  const canary = progress.canaries.find((name) => context.nodeNamed(name)?.state === 'failed');
+  if (canary === undefined) return undefined;
+
   const blocker =
-    unreleasedSlot === undefined
-      ? blocked('FAILED', `${name} failed`, retryAdvice(name))
-      : unreleasedSlotBlocker(name, unreleasedSlot);
+    findUnreleasedSlotAmong(observation, [canary]) ??
+    blocked('FAILED', `${canary} failed`, retryAdvice(canary));
   return because('CANARY_FAILED', `canary ${blocker.cause}`, blocker);
 }
 
-/** A canary that keeps its slot because it is degraded or lost. */
-export function canaryUnavailable({
-  context,
-  progress: { canaries },
-  unreleasedSlots,
-}: Observation): BlockerOfPolicy | undefined {
-  const name = canaries.find((each) => unreleasedSlots.has(each));
-  if (context.rules.canary === 0 || name === undefined) return undefined;
-  const blocker = unreleasedSlotBlocker(name, unreleasedSlots.get(name)!);
+/** Blocks while a canary keeps its slot because it is degraded or lost. */
+export function canaryUnavailable(observation: Observation): BlockerOfPolicy | undefined {
+  if (observation.context.rules.canary === 0) return undefined;
+
+  const blocker = findUnreleasedSlotAmong(observation, observation.progress.canaries);
+  if (blocker === undefined) return undefined;
   return because('CANARY_UNHEALTHY', `canary ${blocker.cause}`, blocker);
 }
 
-export function waveUpdating({
-  context: { rules, nodeNamed },
-  progress,
-  unreleasedSlots,
-}: Observation): BlockerOfPolicy | undefined {
-  const updating = rules.hasWaves
-    ? progress.running
-        .map(({ name }) => name)
-        .filter((name) => nodeNamed(name)?.state === 'updating')
-    : [];
+/** Blocks the next wave until no node of the current one is being updated. */
+export function waveUpdating(observation: Observation): BlockerOfPolicy | undefined {
+  const { context, progress } = observation;
+  if (!context.rules.hasWaves) return undefined;
+
+  const updating = progress.running
+    .map(({ name }) => name)
+    .filter((name) => context.nodeNamed(name)?.state === 'updating');
   if (updating.length === 0) return undefined;
-  const judged = updating.find((name) => unreleasedSlots.has(name));
-  if (judged !== undefined) return unreleasedSlotBlocker(judged, unreleasedSlots.get(judged)!);
-  return blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`);
+
+  return (
+    findUnreleasedSlotAmong(observation, updating) ??
+    blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`)
+  );
 }
 
+/** How long missing pods are waited for if their workload cannot be read. */
+const unreadableWorkloadWait = 60 * minute;
+
+/** With `waitForPods`, blocks until the workloads that the last wave evicted have recovered. */
 export function podsNotReady({
   context,
   progress: { unseenSince },
   recovery,
 }: Observation): BlockerOfPolicy | undefined {
   if (recovery === undefined) return undefined;
-  const code = 'PODS_NOT_READY';
-  if (recovery.missing !== 'unseen' || unseenSince === undefined) {
-    return blocked(code, recovery.cause, {
+
+  const isWorkloadUnreadable = recovery.missing === 'unseen' && unseenSince !== undefined;
+  if (!isWorkloadUnreadable) {
+    return blocked('PODS_NOT_READY', recovery.cause, {
       help: 'the rollout goes on once the workload has recovered',
     });
   }
-  const until = timestamp(Date.parse(unseenSince) + unseenWait);
+
+  // The workload may have been scaled down. Its pods would then never come back.
+  const until = timestamp(Date.parse(unseenSince) + unreadableWorkloadWait);
+  if (context.time >= Date.parse(until)) return undefined;
+
   const cause = `${recovery.cause}, and cannot be read to see if it was scaled down`;
-  return context.time < Date.parse(until)
-    ? blocked(code, cause, { help: `the rollout waits until ${shownTime(until)} at most`, until })
-    : undefined;
+  return blocked('PODS_NOT_READY', cause, {
+    help: `the rollout waits until ${shownTime(until)} at most`,
+    until,
+  });
 }
 
-/** Waves cost time even without a pause, because each wave waits for its slowest node. */
+/**
+ * Blocks for the policy's pause after a wave has ended. Waves cost time even without a pause,
+ * because each one waits for its slowest node.
+ */
 export function pauseBetweenWaves({
   context: { rules, time },
   progress: { lastEndedAt },
 }: Observation): BlockerOfPolicy | undefined {
-  if (
-    !rules.hasWaves ||
-    lastEndedAt === undefined ||
-    time >= Date.parse(lastEndedAt) + rules.pause
-  ) {
-    return undefined;
-  }
-  const until = timestamp(Date.parse(lastEndedAt) + rules.pause);
-  return blocked(
-    'PAUSE_BETWEEN_WAVES',
-    `pausing between waves until ${timeText(until, rules.policy.timeZone)}`,
-    { until },
-  );
+  if (!rules.hasWaves || lastEndedAt === undefined) return undefined;
+
+  const end = Date.parse(lastEndedAt) + rules.pause;
+  if (time >= end) return undefined;
+
+  const until = timestamp(end);
+  const cause = `pausing between waves until ${timeText(until, rules.policy.timeZone)}`;
+  return blocked('PAUSE_BETWEEN_WAVES', cause, { until });
 }
 
-/** How many nodes the policy lets start at once. */
+/** Blocks unless a window is open, and stays open for as long as a node is expected to take. */
+export function windowClosed({ context, progress }: Observation): BlockerOfPolicy | undefined {
+  return outsideWindow(context, progress);
+}
+
+type CalendarContext = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
+
+/** The rule of `windowClosed`, for a caller that has no observation. */
+export function outsideWindow(
+  context: CalendarContext,
+  progress: RolloutProgress,
+): BlockerOfPolicy | undefined {
+  return windowBlocker(context, estimateNodeDuration(context, progress));
+}
+
+/**
+ * Returns how many milliseconds a node is expected to take, apart from long grace periods. That is
+ * the longest of the last updates, or the policy's estimate if none has been measured.
+ */
+export function estimateNodeDuration(context: CalendarContext, progress: RolloutProgress): number {
+  const durations = progress.netDurations ?? progress.durations;
+  const [longest, secondLongest] = durations.toSorted((a, b) => b - a);
+  if (longest === undefined) return context.rules.expected;
+  if (secondLongest === undefined || secondLongest === longest) return longest;
+
+  // A single update that fits no window is an outlier. If it counted, no node would start, and so
+  // no newer measurement could ever replace it.
+  const isOutlier = windowBlocker(context, longest)?.code === 'WINDOW_TOO_SHORT';
+  return isOutlier ? secondLongest : longest;
+}
+
+/** Returns how many nodes the policy lets start at once, or `Infinity` if it sets no limit. */
 export function countAllowedStarts(observation: Observation): number {
   const { context, progress } = observation;
-  return Math.min(
-    missingCanaries(context, progress) ?? Infinity,
-    needsNextCanary(observation) ? 1 : Infinity,
-    context.policy.waitForPods === true
-      ? Math.max(1, rememberedNodes - progress.running.length)
-      : Infinity,
-  );
+
+  const forCanaries = missingCanaries(context, progress) ?? Infinity;
+  const afterFault = needsNextCanary(observation) ? 1 : Infinity;
+
+  // `waitForPods` needs the whole wave in the record, which has room for only so many nodes.
+  const roomInRecord = Math.max(1, rememberedNodes - progress.running.length);
+  const forWave = context.policy.waitForPods === true ? roomInRecord : Infinity;
+
+  return Math.min(forCanaries, afterFault, forWave);
+}
+
+/**
+ * Whether a blocker is about what updated nodes still have to prove. Such a blocker counts even if
+ * no other node is going to start.
+ */
+export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
+
+/** Says why a node keeps its slot. Of several such nodes, one that has failed comes first. */
+export function firstUnreleasedSlot({ unreleasedSlots }: Observation): BlockerOfPolicy | undefined {
+  const entries = [...unreleasedSlots];
+  const first = entries.find(([, slot]) => slot.isFailed) ?? entries[0];
+  if (first === undefined) return undefined;
+
+  const [name, slot] = first;
+  return unreleasedSlotBlocker(name, slot);
+}
+
+/** Returns the blocker of the first of these nodes that keeps its slot, if any does. */
+function findUnreleasedSlotAmong(
+  { unreleasedSlots }: Observation,
+  names: readonly string[],
+): BlockerOfPolicy | undefined {
+  for (const name of names) {
+    const slot = unreleasedSlots.get(name);
+    if (slot !== undefined) return unreleasedSlotBlocker(name, slot);
+  }
+  return undefined;
 }

@@ -1,4 +1,5 @@
-// What the stages of stages.ts hand on to each other, and what several of them ask of it.
+// The queue of waiting nodes that the stages of stages.ts hand on to each other, and the operations
+// on it that several stages share.
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
@@ -13,93 +14,127 @@ import { sortByTurn } from './order.js';
 
 /** The waiting nodes on their way through the stages. Each stage returns what it changes. */
 export interface Queue {
+  /** Users have selected the nodes of this queue. Otherwise we select them. */
   readonly hasManualSelection: boolean;
   /** The nodes that an earlier queue has picked in this plan. They count as unavailable. */
   readonly ahead: readonly Track[];
-  /** The nodes that have passed so far. */
+  /** The nodes that have passed all stages so far. */
   readonly nodes: readonly RolloutNode[];
+  /** Why nodes have to wait, by name. */
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
-  /** Free slots under the limit, and how many of them may be used now. */
+  /** The free slots under the limit. If negative, not even an unavailable node may start. */
   readonly free: number;
+  /** How many nodes may be picked now. */
   readonly room: number;
-  /** Why no node of the pool may start. */
+  /** Why the next node in line may not start, or the rollout not end. No stage changes it. */
   readonly selectionBlocker: BlockerOfPolicy | undefined;
-  /** If there are some, no other node is picked. */
+  /** Unless this list is empty, only its nodes may be picked. */
   readonly only: readonly RolloutNode[];
   /** The next node is only drained, so it has nothing to stage. */
   readonly isWorkloadTrial?: boolean;
   /** How many more nodes may stage an operating system before the soak has ended. */
   readonly places: number;
+  /** The nodes whose turn has come, and whose marked pods may finish first. */
   readonly turns: Turns;
-  /** The nodes that wait for a later window, and those that go first when one opens. */
+  /** The nodes that wait for a later window, by name. */
   readonly late: ReadonlyMap<string, BlockerOfPolicy>;
+  /** The nodes that go first when a window opens. */
   readonly first: ReadonlySet<Node>;
   /** The nodes whose drain would try the canary. */
   readonly loaded?: ReadonlySet<Node>;
-  /** Lost nodes that start again. If there are some, none is picked. */
+  /** The lost nodes that have registered again and start now. If there are any, none is picked. */
   readonly again: readonly string[];
+  /** The nodes that start once their checks and hooks have passed, each as its new track. */
   readonly picked: readonly Track[];
-  /** The picked nodes that stage first, and the nodes whose agents are to be asked. */
+  /** The nodes that were picked, but have to stage the update first, by name. */
   readonly staging: ReadonlyMap<string, BlockerOfPolicy>;
+  /** The nodes whose agents are to be asked to stage the update. */
   readonly toStage: readonly string[];
-  /** Why none is picked although a slot may be used. */
+  /** Why no node is picked although a slot may be used. */
   readonly blocker: BlockerOfPolicy | undefined;
+  /** What the stages want to store in the progress. */
   readonly stored: Pick<RolloutProgress, 'zone' | 'podHoldSince' | 'closed'>;
-  /** What to remember of the windows, given how many of the picked nodes do start. */
+  /** Returns the `lateSince` to store, given how many of the picked nodes do start. */
   readonly lateSince: (started: number) => string | undefined;
 }
 
+/** All queues share this map, so nothing may be added to it. */
 export const emptyMap = new Map<never, never>();
 
 export type NodeGate = (node: Node) => BlockerOfPolicy | undefined;
 
-/** Takes the nodes that a gate refuses out of the queue. */
+/** Takes the nodes that a gate refuses out of the queue, and adds their blockers to `skipped`. */
 export function sift(
   { nodes, skipped }: Pick<Queue, 'nodes' | 'skipped'>,
   gate: NodeGate,
 ): Pick<Queue, 'nodes' | 'skipped'> {
+  const passed: RolloutNode[] = [];
   const refused = new Map<string, BlockerOfPolicy>();
-  const passed = nodes.filter(({ name, node }) => {
-    const blocker = gate(node);
-    return blocker === undefined || !refused.set(name, blocker);
-  });
-  return {
-    nodes: passed,
-    skipped: refused.size === 0 ? skipped : new Map([...skipped, ...refused]),
-  };
+  for (const member of nodes) {
+    const blocker = gate(member.node);
+    if (blocker === undefined) passed.push(member);
+    else refused.set(member.name, blocker);
+  }
+
+  if (refused.size === 0) return { nodes: passed, skipped };
+  return { nodes: passed, skipped: new Map([...skipped, ...refused]) };
 }
 
-export const eligible = ({ nodes, only }: Queue): readonly RolloutNode[] =>
-  only.length === 0 ? nodes : nodes.filter((each) => only.includes(each));
+/** Returns the nodes of the queue that may be picked. */
+export function eligible({ nodes, only }: Queue): readonly RolloutNode[] {
+  if (only.length === 0) return nodes;
+  return nodes.filter((member) => only.includes(member));
+}
 
-/** The tracks, with those of the nodes that are ahead. */
+/** Returns the observed tracks, with the new ones of the nodes that an earlier queue has picked. */
 export function tracksIn({ ahead }: Queue, { tracks }: Observation): Iterable<Track> {
   if (ahead.length === 0) return tracks.values();
-  return new Map([...tracks, ...ahead.map((track) => [track.name, track] as const)]).values();
+
+  const tracksByName = new Map(tracks);
+  for (const track of ahead) tracksByName.set(track.name, track);
+  return tracksByName.values();
 }
 
-export const createQuorumGate = (
+/** Returns a gate that refuses a control plane node while the control plane cannot spare it. */
+export function createQuorumGate(
   queue: Queue,
   observation: Observation,
-  given: StartContext,
-): NodeGate => controlPlaneGate(given, tracksIn(queue, observation), [...queue.turns.keys()]);
+  pool: StartContext,
+): NodeGate {
+  return controlPlaneGate(pool, tracksIn(queue, observation), [...queue.turns.keys()]);
+}
 
-/** Of the nodes that users have selected, only one that the hooks know of goes ahead. */
-export const createQueueSorter =
-  (queue: Queue, observation: Observation) =>
-  (nodes: readonly Node[]): readonly Node[] => {
-    const rankOf = (node: Node): number => (isAnnounced(observation.context, nameOf(node)) ? 0 : 1);
-    return queue.hasManualSelection
-      ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b))
+/** Returns a function that sorts nodes into the order in which they start. */
+export function createQueueSorter(
+  queue: Queue,
+  observation: Observation,
+): (nodes: readonly Node[]) => readonly Node[] {
+  return (nodes) =>
+    queue.hasManualSelection
+      ? sortAnnouncedFirst(observation.context, nodes)
       : sortByTurn(observation, nodes, queue);
-  };
+}
 
-/** The nodes that are unavailable, whether their marks show that or not. */
+/**
+ * The policy's order does not apply to the nodes that users have selected. Only a node whose start
+ * has been announced to the hooks goes ahead.
+ */
+function sortAnnouncedFirst(context: StartContext, nodes: readonly Node[]): readonly Node[] {
+  const rank = (node: Node): number => (isAnnounced(context, nameOf(node)) ? 0 : 1);
+  return nodes.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/**
+ * Returns the unavailable nodes by name, whether their marks show that or not. The value is
+ * undefined for a node that no longer exists.
+ */
 export function collectUnavailable(
   { ahead }: Queue,
   { unreleasedSlots }: Observation,
   { away = emptyMap, nodeNamed }: StartContext,
 ): Map<string, Node | undefined> {
-  const unmarked = [...ahead.map(({ name }) => name), ...unreleasedSlots.keys()];
-  return new Map([...away, ...unmarked.map((name) => [name, nodeNamed(name)?.node] as const)]);
+  const unavailable = new Map<string, Node | undefined>(away);
+  for (const { name } of ahead) unavailable.set(name, nodeNamed(name)?.node);
+  for (const name of unreleasedSlots.keys()) unavailable.set(name, nodeNamed(name)?.node);
+  return unavailable;
 }

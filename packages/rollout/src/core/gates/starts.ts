@@ -1,56 +1,78 @@
+// Decides which nodes of a pool start their update now, and why the others wait. Every driver and
+// the forecast decide through `decideStarts`.
 import { indexPods } from '../../drain/pods.js';
-import { successTime } from '../../node/history.js';
+import { lazy } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
-import { type RolloutNode } from '../node.js';
-import { extractMemory, type Observation, observe } from '../observation.js';
-import { isOfLastDay } from '../observe/known-versions.js';
+import type { RolloutNode } from '../node.js';
+import { type Observation, observe } from '../observation.js';
+import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
 import { idleCanary } from '../proof/blockers.js';
-import { withRoles } from '../proof/canaries.js';
 import { hasSoaked, runningTrial } from '../proof/state.js';
 import { dueTrial } from '../proof/trial.js';
-import { addEvictedWorkloads } from '../observe/workloads.js';
-import { hasLapsed } from '../record/failed-workload.js';
-import { faultsAwaitingCanary } from '../record/past-fault.js';
-import {
-  noProgress,
-  packTracks,
-  type PoolMemory,
-  type RolloutProgress,
-  type Track,
-} from '../record/progress.js';
+import type { RolloutProgress } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
-import type { BlockerOfPolicy, Starts } from '../outcome.js';
 import type { StartContext, StartInput } from '../types.js';
-import { decideDrainOrders } from './drain-orders.js';
-import { decideCalls } from './calls.js';
+import { type CallGate, decideCalls } from './calls.js';
 import { closingTimes } from './closing.js';
+import { decideDrainOrders } from './drain-orders.js';
 import { nextNodes } from './next-nodes.js';
-import { firstUnreleasedSlot, pauseBetweenWaves } from './policy.js';
+import { firstUnreleasedSlot } from './policy.js';
+import { decidePoolMemory } from './pool-memory.js';
+import type { Queue } from './queue.js';
+import { recordStarts } from './record-starts.js';
 import { findRecovery } from './recovery.js';
+import { addControlPlane, listJudgedNodes } from './relied-on.js';
 import { blockerFor } from './table.js';
-import { planAlert, lapsedStops, stopChangeTimes } from './version-stop.js';
+import { lapsedStops, planAlert, stopChangeTimes } from './version-stop.js';
 import { wayBackSteps } from './way-back.js';
-import { graceOn, windowWarnings } from './window.js';
+import { windowWarnings } from './window.js';
 
+/**
+ * Applies a policy to a pool: which nodes start now and in which order, why the others do not, and
+ * when to ask again. The caller enforces the pool's limit and stores the slots.
+ *
+ * @param pool the pool as the driver sees it. `observation.context` is the same pool, except that
+ *   a degraded or lost node counts as updating or failed there, and one that is set aside may count
+ *   as waiting.
+ */
+export function decideStarts(pool: StartContext): Starts {
+  if (isBetweenRollouts(pool)) {
+    return pool.isRecurring ? watchEarlierRounds(observe(pool)) : noStarts;
+  }
+
+  // What do the nodes and their pods show?
+  const observation = observe(pool);
+
+  // May any node start?
+  const freeSlots = pool.freeSlots - countOverlookedSlots(pool, observation);
+  const selectionBlocker = findSelectionBlocker(observation, freeSlots);
+
+  // Whose turn is it? A blocked pool is asked too, because a fix or a node that a user has selected
+  // may start in spite of the blocker.
+  const queue = nextNodes(pool, observation, selectionBlocker, freeSlots);
+
+  // Have the checks and hooks of those nodes passed?
+  const callGate = decideCalls(pool, observation, listNextNodes(queue));
+
+  if (isRolloutComplete(observation, queue, callGate)) return endRollout(pool, observation);
+  return continueRollout(pool, observation, queue, callGate);
+}
+
+/** Adds the indexes that the gates need to an input. */
 export function startContext(
   input: StartInput,
   podsOn = indexPods(input.pods ?? []),
 ): StartContext {
-  // Under the default policy, most calls need no index.
-  let nodes: ReadonlyMap<string, RolloutNode> | undefined;
+  // Under the default policy, most calls never look up a node by its name.
+  const nodesByName = lazy(() => new Map(input.nodes.map((member) => [member.name, member])));
   return {
     ...input,
     policy: input.rules.policy,
     time: Date.parse(input.now),
-    nodeNamed: (name) => {
-      nodes ??= new Map(input.nodes.map((each) => [each.name, each]));
-      return nodes.get(name);
-    },
+    nodeNamed: (name) => nodesByName().get(name),
     podsOn,
   };
 }
-
-const isDone = ({ state }: RolloutNode): boolean => state === 'done';
 
 const noStarts: Starts = {
   start: [],
@@ -65,14 +87,19 @@ const noStarts: Starts = {
   progress: undefined,
 };
 
-const firstTime = (times: readonly number[]): string | undefined =>
-  times.length === 0 ? undefined : timestamp(Math.min(...times));
+const isDone = ({ state }: RolloutNode): boolean => state === 'done';
+const isWaiting = ({ state }: RolloutNode): boolean => state === 'waiting';
 
-/** A recurring pool keeps judging the nodes of its last rounds. */
-function betweenRollouts(observation: Observation): Starts {
+const isBetweenRollouts = ({ progress, nodes }: StartContext): boolean =>
+  progress === undefined && nodes.every(isDone);
+
+/** A recurring pool keeps judging the nodes of its last rounds while it has nothing to start. */
+function watchEarlierRounds(observation: Observation): Starts {
   const { alert, calls, failedWorkloads } = planAlert(observation);
   const blocker = blockerFor('idle', observation);
-  const memory = persistentMemory(observation, failedWorkloads);
+  const memory = decidePoolMemory(observation, failedWorkloads);
+  const changeTimes = stopChangeTimes(observation);
+
   return {
     ...noStarts,
     blocker,
@@ -81,249 +108,155 @@ function betweenRollouts(observation: Observation): Starts {
     calls,
     memory,
     warnings: lapsedStops(observation),
-    requeueAt: firstTime(stopChangeTimes(observation)),
+    requeueAt: changeTimes.length === 0 ? undefined : timestamp(Math.min(...changeTimes)),
   };
 }
 
 /**
- * Applies a policy to a pool: which nodes start now and in which order, why the others do not, and
- * when to ask again. Every driver and the forecast decide through it. The limit and its slots are
- * the caller's.
+ * Counts the slots that degraded or lost nodes keep, and that the caller takes to be free. It has
+ * already counted every node that is not working, and `missingCount` of the missing ones.
  */
-export function decideStarts(given: StartContext): Starts {
-  if (given.progress === undefined && given.nodes.every(isDone)) {
-    return given.isRecurring ? betweenRollouts(observe(given)) : noStarts;
+function countOverlookedSlots(
+  { nodeNamed, missingCount = 0 }: StartContext,
+  { unreleasedSlots }: Observation,
+): number {
+  let working = 0;
+  let missing = 0;
+  for (const name of unreleasedSlots.keys()) {
+    const member = nodeNamed(name);
+    if (member === undefined) missing += 1;
+    else if (member.isWorking) working += 1;
   }
-  const observation = observe(given);
-  const { context, progress: observed, unreleasedSlots } = observation;
-  const reliesOn = judgedNodes(given, observation);
-  const waiting = context.nodes.filter(({ state }) => state === 'waiting');
-  const free = given.freeSlots - uncountedSlots(given, observation);
-  const byPolicy =
-    (waiting.length > 0 ? blockerFor('next', observation) : undefined) ??
-    lastWaveBlocker(observation);
-  const blocker =
-    byPolicy ?? (waiting.length === 0 || free <= 0 ? firstUnreleasedSlot(observation) : undefined);
+  return working + Math.max(0, missing - missingCount);
+}
 
-  const next = nextNodes(given, observation, blocker, free);
-  const { again, picked, skipped } = next;
-  const {
-    start,
-    calls,
-    stored,
-    unfinished,
-    blocker: byCheck,
-  } = decideCalls(given, observation, [...again, ...picked.map(({ name }) => name)]);
-  if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)) {
-    return {
-      ...noStarts,
-      reliesOn,
-      memory: persistentMemory(observation, observed.failedWorkloads),
-    };
-  }
+/** Says why the next node in line may not start, or why the rollout may not end. */
+function findSelectionBlocker(
+  observation: Observation,
+  freeSlots: number,
+): BlockerOfPolicy | undefined {
+  const hasWaitingNodes = observation.context.nodes.some(isWaiting);
 
-  const { alert, calls: notifications, failedWorkloads } = planAlert(observation);
-  const started = picked.filter(({ name }) => start.includes(name));
-  const progress = recordStarts(
-    observation,
-    {
-      ...observed,
-      ...stored,
-      ...next.stored,
-      failedWorkloads,
-      lateSince: next.lateSince(started.length),
-    },
-    started,
-    {
-      arePodsMissed: blocker?.code === 'PODS_NOT_READY',
-      isWorkloadTrial: next.isWorkloadTrial === true,
-    },
-  );
-  const ends = [blocker, ...skipped.values(), ...unreleasedSlots.values()].flatMap(
-    (each) => each?.until ?? [],
-  );
-  const times = [...closingTimes(progress, context.time), ...stopChangeTimes(observation)];
-  const changes = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
-  const requeueAt = changes[0];
-  const isTrial = dueTrial(context, progress, observation);
-  const isTrialDue =
-    isTrial !== undefined &&
-    (runningTrial(progress) !== undefined || waiting.some(({ name }) => isTrial(name)));
-  const soaking = hasSoaked(progress, context.rules) && !isTrialDue ? [] : progress.canaries;
+  const nextNodeBlocker = hasWaitingNodes ? blockerFor('next', observation) : undefined;
+  const policyBlocker = nextNodeBlocker ?? lastWaveBlocker(observation);
+  if (policyBlocker !== undefined) return policyBlocker;
+
+  // A degraded or lost node does not block the pool while the others can use another slot.
+  if (hasWaitingNodes && freeSlots > 0) return undefined;
+  return firstUnreleasedSlot(observation);
+}
+
+/**
+ * The last wave has to pass what a further wave would wait for. While updates are running, there is
+ * nothing to prove yet.
+ */
+function lastWaveBlocker(observation: Observation): BlockerOfPolicy | undefined {
+  const { context, unreleasedSlots } = observation;
+  const expectsNoUpdate = (member: RolloutNode): boolean =>
+    isDone(member) || unreleasedSlots.has(member.name) || isLeftOut(context.setAside, member.name);
+
+  return context.nodes.every(expectsNoUpdate) ? blockerFor('end', observation) : undefined;
+}
+
+const listNextNodes = (queue: Queue): readonly string[] => [
+  ...queue.again,
+  ...queue.picked.map(({ name }) => name),
+];
+
+function isRolloutComplete({ context }: Observation, queue: Queue, callGate: CallGate): boolean {
+  const hasOpenHooks = callGate.stored.hooks !== undefined;
+  return queue.selectionBlocker === undefined && !hasOpenHooks && context.nodes.every(isDone);
+}
+
+/** The result has no progress, so the caller drops the stored one. Only the memory remains. */
+function endRollout(pool: StartContext, observation: Observation): Starts {
   return {
-    start,
-    skipped,
-    unreleasedSlots,
-    calls: [...calls, ...notifications],
+    ...noStarts,
+    reliesOn: listJudgedNodes(pool, observation),
+    memory: decidePoolMemory(observation, observation.progress.failedWorkloads),
+  };
+}
+
+/** Records the nodes that start, and reports everything else that the caller has to do or show. */
+function continueRollout(
+  pool: StartContext,
+  observation: Observation,
+  queue: Queue,
+  callGate: CallGate,
+): Starts {
+  const { alert, calls: notifications, failedWorkloads } = planAlert(observation);
+  const progress = recordStarts(observation, queue, callGate, failedWorkloads);
+
+  // A soaked canary still counts as soaking until a drain has tried it.
+  const isTrialDue = awaitsCanaryTrial(observation, progress);
+  const areCanariesProven = hasSoaked(progress, pool.rules) && !isTrialDue;
+
+  // Until a recurring pool has stored a progress, it keeps what it knows in its memory.
+  const needsMemory = pool.isRecurring === true && pool.progress === undefined;
+
+  return {
+    start: callGate.start,
+    skipped: queue.skipped,
+    unreleasedSlots: observation.unreleasedSlots,
+    calls: [...callGate.calls, ...notifications],
     alert,
-    recovery: alert && findRecovery(observation),
+    recovery: alert === undefined ? undefined : findRecovery(observation),
     wayBack: wayBackSteps(observation),
-    soaking,
+    soaking: areCanariesProven ? [] : progress.canaries,
     isTrialDue,
-    requeueAt,
+    requeueAt: findNextChange(observation, queue, progress),
     progress,
-    reliesOn: withControlPlane(given, reliesOn, start),
-    blocker:
-      unfinished ??
-      (given.freeForUsers === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ??
-      next.blocker,
-    toStage: next.toStage,
-    warnings: [
-      ...windowWarnings(context, observed),
-      ...idleCanary(observed),
-      ...lapsedStops(observation),
-    ],
-    memory:
-      given.isRecurring && given.progress === undefined
-        ? persistentMemory(observation, failedWorkloads)
-        : undefined,
+    reliesOn: addControlPlane(pool, listJudgedNodes(pool, observation), callGate.start),
+    blocker: chooseShownBlocker(pool, queue, callGate),
+    toStage: queue.toStage,
+    warnings: collectWarnings(observation),
+    memory: needsMemory ? decidePoolMemory(observation, failedWorkloads) : undefined,
     drains: decideDrainOrders(observation),
   };
 }
 
-/** A pool without nodes may only have a mistake in its selector. */
-function persistentMemory(
+/** Whether a trial of the canaries is due, and is running or possible with a waiting node. */
+function awaitsCanaryTrial(observation: Observation, progress: RolloutProgress): boolean {
+  const { context } = observation;
+  const wouldTryCanaries = dueTrial(context, progress, observation);
+  if (wouldTryCanaries === undefined) return false;
+  if (runningTrial(progress) !== undefined) return true;
+  return context.nodes.some((member) => isWaiting(member) && wouldTryCanaries(member.name));
+}
+
+/** Returns the first time at which the decision changes even if no object does. */
+function findNextChange(
   observation: Observation,
-  failedWorkloads: PoolMemory['failedWorkloads'],
-): PoolMemory | undefined {
-  const { members = [] } = observation.context;
-  const memory = { ...extractMemory(observation.context, observation.progress), failedWorkloads };
-  const isOpen =
-    members.length === 0 ||
-    members.some((each) =>
-      isOfLastDay(observation.context, observation.context.memory, successTime(each.marks)),
-    );
-  const isKept =
-    isOpen ||
-    observation.stops.length > 0 ||
-    (memory.ill ?? pauseBetweenWaves(observation)) !== undefined;
-  if (isKept) return Object.values(memory).some(Boolean) ? memory : undefined;
-  // The other hosts may ask for the same version days later.
-  const openFaults = faultsAwaitingCanary(memory.harms);
-  const lapsed = failedWorkloads?.filter(hasLapsed) ?? [];
-  if (openFaults.length + lapsed.length === 0) return undefined;
-  return {
-    ...(lapsed.length > 0 && { failedWorkloads: lapsed }),
-    ...(openFaults.length > 0 && { harms: openFaults }),
-  };
-}
-
-/** The updated nodes whose health is looked at. */
-function judgedNodes(
-  { progress = noProgress, policy, nodeNamed }: StartContext,
-  { updated }: Observation,
-): readonly string[] {
-  const {
-    tracked = [],
-    running,
-    canaries,
-    lastWave,
-    hooks = [],
-    failedWorkloads = [],
-    harms = [],
-  } = progress;
-  const isTrying =
-    runningTrial(progress) !== undefined ||
-    failedWorkloads.some(({ stands, wellSince }) => stands && wellSince);
-  const tried = isTrying ? updated.slice(0, 10) : [];
-  // A canary that was replaced after its fault is the most likely node to fail again.
-  const nodesWithFaults = [...new Set(harms.flatMap(({ node }) => node ?? []))].slice(0, 10);
-  const names = [
-    ...[...tracked, ...running, ...tried].map(({ name }) => name),
-    ...canaries,
-    ...nodesWithFaults,
-    ...(policy.waitForPods === true ? lastWave : []),
-  ];
-  return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter(
-    (name) => nodeNamed(name)?.state === 'done',
-  );
-}
-
-/**
- * A plan that is made again from live objects may start a control plane node although this one does
- * not.
- */
-function withControlPlane(
-  { controlPlane, nodeNamed }: StartContext,
-  judged: readonly string[],
-  start: readonly string[],
-) {
-  const names = [...(controlPlane?.keys() ?? [])];
-  const mayStart = (name: string): boolean =>
-    start.includes(name) ||
-    (judged.length + start.length > 0 && nodeNamed(name)?.state === 'waiting');
-  return names.some(mayStart) ? [...new Set([...judged, ...names])] : judged;
-}
-
-/**
- * The last wave has to pass what a further wave would wait for. While updates run there is nothing
- * to prove yet.
- */
-function lastWaveBlocker(observation: Observation): BlockerOfPolicy | undefined {
-  const { nodes, setAside } = observation.context;
-  const isOver = (member: RolloutNode): boolean =>
-    isDone(member) ||
-    observation.unreleasedSlots.has(member.name) ||
-    isLeftOut(setAside, member.name);
-  return nodes.every(isOver) ? blockerFor('end', observation) : undefined;
-}
-
-/** The unreleased slots, apart from those that the caller has counted. */
-function uncountedSlots(
-  { nodeNamed, missingCount = 0 }: StartContext,
-  { unreleasedSlots }: Observation,
-): number {
-  const holders = [...unreleasedSlots.keys()].map(nodeNamed);
-  const missing = holders.filter((each) => each === undefined).length;
-  return (
-    holders.filter((each) => each !== undefined && each.isWorking).length +
-    Math.max(0, missing - missingCount)
-  );
-}
-
-function recordStarts(
-  observation: Observation,
+  queue: Queue,
   progress: RolloutProgress,
-  picked: readonly Track[],
-  { arePodsMissed, isWorkloadTrial }: Record<'arePodsMissed' | 'isWorkloadTrial', boolean>,
-): RolloutProgress {
-  const { context, tracks } = observation;
-  const { rules, policy, podsOn, pods = [], now } = context;
-  const start = picked.map(({ name }) => name);
-  const begun = start.map((name) => ({
-    name,
-    since: now,
-    grace: graceOn(context, context.nodeNamed(name)!)?.time,
-  }));
-  // Sorted, so that the order of a list from the server causes no write.
-  const running = [...progress.running, ...begun].sort((a, b) => (a.name < b.name ? -1 : 1));
-  const known = new Set(context.progress?.tracked?.map(({ name }) => name));
-  const adopted = [...tracks.values()].filter(
-    ({ name }) => !known.has(name) && context.nodeNamed(name)?.isUntouched,
-  );
-  const disturbed = [...picked, ...adopted].map(({ name }) => name);
-  const remembered = disturbed.length === 0 ? {} : observation.workloadHealth.remember(disturbed);
-  if (start.length === 0) return { ...progress, ...remembered, running };
-  const next = withRoles(observation, progress, start, isWorkloadTrial);
-  const { canaries } = next;
-  const kept = [...tracks.values()].filter(
-    ({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)),
-  );
-  const isWaitedFor = policy.waitForPods === true;
-  return {
-    ...next,
-    running,
-    // Without waves, one finished node is kept to recognise a new rollout by.
-    lastWave: rules.hasWaves
-      ? []
-      : progress.lastWave.filter((name) => !start.includes(name)).slice(-1),
-    ...addEvictedWorkloads(
-      isWaitedFor ? start.flatMap(podsOn) : [],
-      isWaitedFor ? pods : [],
-      arePodsMissed ? progress : noProgress,
-    ),
-    unseenSince: undefined,
-    ...remembered,
-    ...packTracks([...kept, ...picked]),
-  };
+): string | undefined {
+  const { context, unreleasedSlots } = observation;
+
+  const waits = [queue.selectionBlocker, ...queue.skipped.values(), ...unreleasedSlots.values()];
+  const endsOfWaits = waits.map((wait) => wait?.until).filter((until) => until !== undefined);
+  const deadlines = [...closingTimes(progress, context.time), ...stopChangeTimes(observation)];
+
+  const times = [...endsOfWaits, ...deadlines.map(timestamp)];
+  return times.sort((a, b) => Date.parse(a) - Date.parse(b))[0];
 }
+
+/** Several things may block a pool at once. Users see only one of them. */
+function chooseShownBlocker(
+  pool: StartContext,
+  queue: Queue,
+  callGate: CallGate,
+): BlockerOfPolicy | undefined {
+  if (callGate.unfinished !== undefined) return callGate.unfinished;
+
+  // The selection blocker need not hold for a node that a user has selected, but a check does.
+  const hasUserSelection = pool.freeForUsers !== undefined;
+  if (hasUserSelection && callGate.blocker !== undefined) return callGate.blocker;
+
+  return queue.selectionBlocker ?? callGate.blocker ?? queue.blocker;
+}
+
+const collectWarnings = (observation: Observation): readonly WindowWarning[] => [
+  ...windowWarnings(observation.context, observation.progress),
+  ...idleCanary(observation.progress),
+  ...lapsedStops(observation),
+];

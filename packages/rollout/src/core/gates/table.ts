@@ -1,4 +1,6 @@
-// Which gates of the policy and of health hold for which purpose.
+// The table of the gates about the policy and about the health of updated nodes. A row is a gate,
+// and a column is a purpose for which the planner asks, such as starting the next node. A cell says
+// whether that gate holds for that purpose.
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import { canariesUnproven, nextCanaryAlone, trialRunning, trialsSpent } from '../proof/blockers.js';
@@ -29,14 +31,14 @@ export const purposes = [
   'fix', // A node whose update may fix the problem, so it does not wait for the problem to end.
   'workloadTrial', // A node that is drained to try a workload, and is not updated.
   'chosen', // A node that a user has selected. The user has chosen the time too.
-  'chosenFix', // The same, as a fix.
+  'chosenFix', // A node that a user has selected, and whose update may be a fix.
   'again', // A lost node that has registered again. It has kept its slot.
-  'fixAgain', // The same, as a fix.
+  'fixAgain', // A node that has registered again, and whose update may be a fix.
 
-  // May a node go on? These columns do not apply to a fix, a chosen node or one that is half
-  // updated: see steps/cancel-drain.ts.
+  // May a node go on? These columns do not apply to a fix, to a node that a user has selected, or
+  // to one that is half updated: see steps/cancel-drain.ts.
   'drain', // A blocker cancels the drain, and withdraws a slot that is not in use yet.
-  'workloadTrialDrain', // The same for a workload trial.
+  'workloadTrialDrain', // A blocker cancels the drain of a workload trial.
   'update', // A blocker makes a drained node wait for its update.
 
   // Is the pool complete?
@@ -90,21 +92,27 @@ const rows: readonly Row[] = [
   [windowClosed,           X,    X,   X,             _,      _,         X,     X,          _,     _,                  _,        _,   _],
 ];
 
-/** The first blocker in a column. */
+/** Asks the gates that hold for a purpose from top to bottom, and returns the first blocker. */
 export function blockerFor(
   purpose: Purpose,
   observation: Observation,
 ): BlockerOfPolicy | undefined {
-  const cell = 1 + purposes.indexOf(purpose);
+  // A row begins with its gate, and the cells follow.
+  const column = 1 + purposes.indexOf(purpose);
+
   for (const row of rows) {
+    if (row[column] !== X) continue;
+
     const [gate] = row;
-    const blocker = row[cell] === X ? gate(observation) : undefined;
+    const blocker = gate(observation);
     if (blocker !== undefined) return blocker;
   }
   return undefined;
 }
 
-/** Whether there is anything that a fix could end. */
-export const hasSomethingToFix = (observation: Observation): boolean =>
-  (versionStop(observation) ?? unhealthyNodes(observation) ?? stabilizingWorkload(observation)) !==
-  undefined;
+/** Whether the pool has a problem that another update could end. */
+export function hasSomethingToFix(observation: Observation): boolean {
+  const problem =
+    versionStop(observation) ?? unhealthyNodes(observation) ?? stabilizingWorkload(observation);
+  return problem !== undefined;
+}

@@ -1,0 +1,209 @@
+// Runs `decideStarts` on a real pool. It turns the pool's limit, its blockers and its candidates
+// into the input, and reduces the resulting progress to what the pool has to store.
+import type { Node } from '@gardener-inplace/api';
+import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
+import { needsManualAction } from '../../objects/blocker.js';
+import { lazy } from '../../objects/helpers.js';
+import { refusesWrites } from '../../objects/reasons.js';
+import { needsHistory } from '../../policy/rules.js';
+import { automatic, hasManualSelection, type RolloutNode } from '../node.js';
+import { extractMemory } from '../observation.js';
+import { isTracked } from '../observe/nodes.js';
+import type { BlockerOfPolicy, Starts } from '../outcome.js';
+import { proofWithoutCanaries } from '../proof/state.js';
+import { noProgress, type RolloutProgress } from '../record/progress.js';
+import type { RolloutContext, StartInput } from '../types.js';
+import { awaitsOtherHosts } from './budgets.js';
+import { startInput } from './candidates.js';
+import { poolBlocker } from './gates.js';
+import { admitNodes, findSurplusNodes, hasRoomInGroup } from './group-limits.js';
+import { isCounted, minReadyWaits, slotHolders } from './limit.js';
+import { isEmptyMemory } from './pool-memory.js';
+import { decideStarts, startContext } from './starts.js';
+
+/** What the state of the pool and its limits allow, before the policy is asked. */
+interface Capacity {
+  /** The free slots for the nodes that we select, or `noNodeMayStart`. */
+  readonly freeSlots: number;
+  /** One wait for each node that uses one of those slots because of `minReadySeconds`. */
+  readonly minReadyWaits: readonly BlockerOfPolicy[];
+  /** The candidates that we select. */
+  readonly automatic: readonly RolloutNode[];
+  /** Those of them whose group has room for them. */
+  readonly withRoom: readonly RolloutNode[];
+  /** Those of them that need no free slot, because they count as unavailable already. */
+  readonly alreadyCounted: ReadonlySet<Node>;
+  /** The candidates that users have selected, if the state of the pool lets them start. */
+  readonly selectedByUser: readonly RolloutNode[];
+}
+
+/** Applies all gates to a rollout. Everything else reads the result from `rollout.starts()`. */
+export function planStarts(rollout: RolloutContext): Starts {
+  const { changing } = rollout.targets();
+
+  const capacity = measureCapacity(rollout);
+  const input = buildStartInput(rollout, capacity);
+  const starts = decideStarts(startContext(input, rollout.podsOn));
+
+  return {
+    ...starts,
+    blocker: changing?.blocker ?? starts.blocker ?? findMinReadyBlocker(capacity),
+    requeueAt: changing?.blocker?.until ?? starts.requeueAt,
+    progress: decideStoredProgress(rollout, starts),
+  };
+}
+
+function measureCapacity(rollout: RolloutContext): Capacity {
+  const freeSlots = countFreeSlots(rollout);
+  const candidates = automatic(rollout.candidates());
+  const withRoom = candidates.filter((member) => hasRoomInGroup(rollout, member));
+  const alreadyCounted = candidates.filter((member) => isCounted(rollout, member));
+
+  return {
+    freeSlots,
+    minReadyWaits: minReadyWaits(rollout),
+    automatic: candidates,
+    withRoom,
+    alreadyCounted: collectNodes(alreadyCounted),
+    selectedByUser: findUserSelections(rollout),
+  };
+}
+
+const collectNodes = (members: readonly RolloutNode[]): ReadonlySet<Node> =>
+  new Set(members.map(({ node }) => node));
+
+/**
+ * With no free slot, a node that is unavailable already may still start. A negative number stops
+ * that node too: see `StartInput.freeSlots`.
+ */
+const noNodeMayStart = -1;
+
+function countFreeSlots(rollout: RolloutContext): number {
+  const blocker = rollout.selectionBlocker();
+  if (blocker !== undefined && blocker.code !== 'NO_FREE_SLOT') return noNodeMayStart;
+  if (rollout.targets().changing !== undefined) return noNodeMayStart;
+
+  // A node that the last version left degraded goes first. But it becomes a candidate one plan
+  // later than the nodes that were waiting, so they must not take its slot meanwhile.
+  if (rollout.nodes.some((member) => isDueForRepair(rollout, member))) return noNodeMayStart;
+
+  // The blocker may be about the limits of the groups, while the pool's own has slots to spare.
+  const { free } = rollout.driver.limit;
+  return blocker === undefined ? free : Math.min(free, 0);
+}
+
+/** Whether a node that is still tracked from its last update is about to become a candidate. */
+function isDueForRepair(rollout: RolloutContext, member: RolloutNode): boolean {
+  if (member.selection !== 'ours' || member.phase !== 'Idle' || member.isUpdated) return false;
+
+  // These nodes do not become candidates, so the pool would wait for them forever.
+  if (member.isGoing || member.isLeaving) return false;
+  if (isUpdatedByGardenlet(member.node)) return false;
+  if (refusesWrites(rollout.cluster, member.name)) return false;
+
+  return isTracked(rollout, member);
+}
+
+function findUserSelections(rollout: RolloutContext): readonly RolloutNode[] {
+  const selected = rollout.candidates().filter(hasManualSelection);
+  if (selected.length === 0) return [];
+
+  // Without candidates, only the pool gates that hold for a user's selection are asked.
+  return poolBlocker(rollout, undefined) === undefined ? selected : [];
+}
+
+function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInput {
+  const { driver, cluster } = rollout;
+  const { pods = [], otherPods = [] } = cluster;
+  const { alreadyCounted } = capacity;
+
+  const selectionBlocker = rollout.selectionBlocker();
+  const startable = collectNodes([...capacity.withRoom, ...capacity.selectedByUser]);
+  const surplus = lazy(() => findSurplusNodes(rollout, capacity.automatic));
+
+  return Object.assign(startInput(rollout), {
+    pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
+    freeSlots: capacity.freeSlots - capacity.minReadyWaits.length,
+    freeForUsers: countFreeSlotsForUsers(rollout, capacity),
+    isBlocked: (node: Node) => !startable.has(node),
+    isCounted: alreadyCounted.size === 0 ? undefined : (node: Node) => alreadyCounted.has(node),
+    notYetCanary: (member: RolloutNode) => awaitsOtherHosts(rollout, member),
+    members: rollout.nodes,
+    canGiveBack: rollout.disruptions.facts.canGiveBack !== false,
+    heartbeats: cluster.heartbeats,
+    resourceSlices: cluster.resourceSlices,
+    replicas: cluster.replicas,
+    answers: cluster.answers,
+    staging: driver.staging,
+    missingCount: driver.missingCount,
+    lostNodeDeadline: driver.lostNodeDeadline,
+    admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) =>
+      admitNodes(rollout, nodes, mayGo),
+    away: rollout.away(),
+    gates: driver.gates,
+    isSurplus: (node: Node) => surplus().has(node),
+    isStopped: selectionBlocker !== undefined && needsManualAction(selectionBlocker),
+    restartsOpenNodes: driver.restartsOpenNodes ?? true,
+    now: rollout.now,
+  });
+}
+
+/** Returns undefined if no node that a user has selected can start. */
+function countFreeSlotsForUsers(rollout: RolloutContext, capacity: Capacity): number | undefined {
+  if (capacity.selectedByUser.length === 0) return undefined;
+
+  const limit = rollout.policy.manualMaximumParallel ?? Infinity;
+  return limit - slotHolders(rollout).length - capacity.minReadyWaits.length;
+}
+
+/** Returns the wait for `minReadySeconds` that ends first, if such waits may hold up the pool. */
+function findMinReadyBlocker(capacity: Capacity): BlockerOfPolicy | undefined {
+  const { freeSlots, minReadyWaits: waits } = capacity;
+  const useAllFreeSlots = freeSlots > 0 && freeSlots <= waits.length;
+  const areAllGroupsFull = capacity.automatic.length > 0 && capacity.withRoom.length === 0;
+
+  return useAllFreeSlots || areAllGroupsFull ? waits[0] : undefined;
+}
+
+function decideStoredProgress(
+  rollout: RolloutContext,
+  { progress }: Starts,
+): RolloutProgress | undefined {
+  if (progress === undefined) return undefined;
+
+  const storesHistory = rollout.driver.recordsAll || needsHistory(rollout.rules());
+  const stored = storesHistory ? progress : withoutHistory(rollout, progress);
+  if (stored === undefined) return undefined;
+
+  const { targets, changing } = rollout.targets();
+  return { ...stored, targets, changingSince: changing?.since };
+}
+
+/**
+ * Under the default policy the record stays small. It holds the tracked nodes, the health of their
+ * workloads and the waits for marked pods, and nothing while there are none of these.
+ */
+function withoutHistory(
+  rollout: RolloutContext,
+  progress: RolloutProgress,
+): RolloutProgress | undefined {
+  const { tracked, baselines, podHoldSince, closed, unplacedSince } = progress;
+  const memory = extractMemory({ isRecurring: false }, progress);
+
+  const followsNodes = tracked !== undefined || podHoldSince !== undefined || closed !== undefined;
+  // Until its first node starts, a recurring pool stores the health of its workloads as its memory.
+  const storesMemoryApart =
+    rollout.driver.isRecurring === true && rollout.targets().progress === undefined;
+  if (!followsNodes && (storesMemoryApart || isEmptyMemory(memory))) return undefined;
+
+  return {
+    ...noProgress,
+    ...memory,
+    ...proofWithoutCanaries(progress),
+    tracked,
+    baselines,
+    podHoldSince,
+    closed,
+    unplacedSince,
+  };
+}
