@@ -29,9 +29,9 @@ interface Capacity {
   readonly minReadyWaits: readonly BlockerOfPolicy[];
   /** The candidates that we select. */
   readonly automatic: readonly RolloutNode[];
-  /** Those of them whose group has room for them. */
+  /** The automatic candidates whose group has room for them. */
   readonly withRoom: readonly RolloutNode[];
-  /** Those of them that need no free slot, because they count as unavailable already. */
+  /** The automatic candidates that need no free slot, because they are unavailable already. */
   readonly alreadyCounted: ReadonlySet<Node>;
   /** The candidates that users have selected, if the state of the pool lets them start. */
   readonly selectedByUser: readonly RolloutNode[];
@@ -39,6 +39,7 @@ interface Capacity {
 
 /** Applies all gates to a rollout. Everything else reads the result from `rollout.starts()`. */
 export function planStarts(rollout: RolloutContext): Starts {
+  // While the pool's target is changing, no node starts, and that is the reason that users see.
   const { changing } = rollout.targets();
 
   const capacity = measureCapacity(rollout);
@@ -108,7 +109,7 @@ function findUserSelections(rollout: RolloutContext): readonly RolloutNode[] {
   const selected = rollout.candidates().filter(hasManualSelection);
   if (selected.length === 0) return [];
 
-  // Without candidates, only the pool gates that hold for a user's selection are asked.
+  // Passing `undefined` asks only the pool gates that hold for a user's selection.
   return poolBlocker(rollout, undefined) === undefined ? selected : [];
 }
 

@@ -15,7 +15,7 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import { isExemptFromLimits, resolveLimit } from './limit.js';
 
-/** Blocks once as many nodes have failed as the policy stops after. */
+/** Blocks once the number of failed nodes has reached the policy's limit. */
 export function tooManyFailures(observation: Observation): BlockerOfPolicy | undefined {
   const { context } = observation;
   const nodes = automatic(context.nodes);

@@ -26,7 +26,7 @@ export interface Queue {
   readonly free: number;
   /** How many nodes may be picked now. */
   readonly room: number;
-  /** Why the next node in line may not start, or the rollout not end. No stage changes it. */
+  /** Why the pool may not start its next node, or may not end. No stage changes it. */
   readonly selectionBlocker: BlockerOfPolicy | undefined;
   /** Unless this list is empty, only its nodes may be picked. */
   readonly only: readonly RolloutNode[];

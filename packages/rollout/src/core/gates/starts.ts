@@ -58,7 +58,7 @@ export function decideStarts(pool: StartContext): Starts {
   return continueRollout(pool, observation, queue, callGate);
 }
 
-/** Adds the indexes that the gates need to an input. */
+/** Completes an input with the indexes that the gates need. */
 export function startContext(
   input: StartInput,
   podsOn = indexPods(input.pods ?? []),
