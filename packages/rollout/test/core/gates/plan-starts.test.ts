@@ -157,7 +157,14 @@ describe('the nodes that start', () => {
       blocker: 'MIN_READY',
     },
     {
-      rule: 'the other slots stay free meanwhile',
+      rule: 'it frees that slot when minReadySeconds are over',
+      nodes: [waiting('a'), { ...justUpdated, settings: { minReadySeconds: 60 } }],
+      maxUnavailable: 1,
+      policy: { waitMinReadySeconds: true },
+      start: ['a'],
+    },
+    {
+      rule: 'the other slots stay free during minReadySeconds',
       nodes: [waiting('a'), waiting('b'), justUpdated],
       policy: { waitMinReadySeconds: true },
       start: ['a'],

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { marks } from '@gardener-inplace/api';
 import { decideStarts } from '../../../src/core/gates/starts.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
 import { since } from '../../support/builders.js';
@@ -16,6 +17,8 @@ const decide = (pool: PoolTraits) => decideStarts(poolContext(pool));
 const updated = member('a', 'done');
 const waiting = member('z', 'waiting');
 const selectedByUser = member('u', 'waiting', { facts: { selection: 'by-person' } });
+const inZone = (name: string, zone: string) =>
+  member(name, 'waiting', { labels: { [marks.zone]: zone } });
 
 const track = (name: string, state: 'updating' | 'back') => ({
   name,
@@ -44,6 +47,14 @@ describe('the nodes that start', () => {
       progress: lostNode,
       missingCount: 1,
       start: ['z'],
+    },
+    {
+      rule: 'only the nodes of the zone whose turn it is start',
+      nodes: [inZone('b', 'east'), inZone('c', 'west')],
+      policy: { order: 'zone-by-zone' },
+      progress: { zone: 'west' },
+      freeSlots: 2,
+      start: ['c'],
     },
     { rule: "a user's node waits unless users have slots", nodes: [selectedByUser] },
     {
@@ -139,6 +150,12 @@ describe('the stored progress', () => {
       stored: { workloads: [['web', 1]] },
     },
     { rule: 'lists no workloads without it', pods: [readyPod('z')], stored: { workloads: [] } },
+    {
+      rule: 'still tracks a node that is updating when the next node starts',
+      nodes: [member('a', 'updating'), waiting],
+      progress: { tracked: [track('a', 'updating')] },
+      stored: { tracked: [track('a', 'updating'), { ...track('z', 'updating'), startedAt: now }] },
+    },
     {
       rule: 'still tracks a canary that is back when the next node starts',
       policy: { canary: 1 },
