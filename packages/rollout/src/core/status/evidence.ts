@@ -1,15 +1,10 @@
-import {
-  type Condition,
-  isRecord,
-  type Node,
-  type Pod,
-  type PodDisruptionBudget,
-} from '@gardener-inplace/api';
+// Adds to a blocker what the objects show about its cause, so that users need not look it up: a
+// node's bad conditions, a second Node of its machine, its cordon, and the pods that a disruption
+// budget lacks. No decision depends on these messages.
+import { type Condition, isRecord, type Node, type Pod } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/internal';
-import { budgetName, indexBudgets } from '../../drain/budget-coverage.js';
-import { isHealthyForBudget } from '../../drain/budget-status.js';
-import { evictionBlocker } from '../../drain/budgets.js';
+import { budgetName } from '../../drain/budget-coverage.js';
 import { schedulingFailure } from '../../drain/placement.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { parseProblemConditions } from '../../node/taints.js';
@@ -22,18 +17,33 @@ import {
   isTerminating,
   lazy,
   listed,
+  memoized,
   nameOf,
   podName,
 } from '../../objects/helpers.js';
 import type { ContainerStatus } from '../../objects/pod-status.js';
 import { inOrder } from '../../objects/read.js';
-import { shownTime } from '../../objects/time.js';
+import { parseTime, shownTime } from '../../objects/time.js';
 import { isProblemCondition } from '../observe/baseline.js';
 import { diagnosePod } from '../observe/pods.js';
 import type { ClusterFacts } from '../types.js';
+import { indexUsedUpBudgets, type UsedUpBudget } from './used-up-budgets.js';
 
-// What the objects show beyond a blocker's cause, so that a reader need not look it up. No decision
-// depends on it.
+const maxConditionsShown = 3;
+const maxPodsShown = 3;
+const maxQuoteLength = 200;
+const maxSchedulerQuoteLength = 500;
+
+/** The blockers that a used-up disruption budget may be behind. */
+const budgetRelatedCodes: ReadonlySet<string> = new Set<BlockerCode>([
+  'BUDGET_IN_USE',
+  'BUDGET_USED_UP',
+  'DRAIN_IMPOSSIBLE',
+  'EVICTION_BLOCKED',
+  'IMPOSSIBLE_BUDGET',
+  'MACHINE_CONTROLLER',
+  'OVERDUE',
+]);
 
 /** The node that a blocker belongs to. */
 export interface BlockerSubject {
@@ -44,127 +54,94 @@ export interface BlockerSubject {
 }
 
 export interface BlockerEvidence {
-  /** What is wrong with the node itself. Empty for a healthy one. */
+  /** Lists what is wrong with the node itself. The list is empty for a healthy node. */
   readonly about: (subject: Omit<BlockerSubject, 'pods'>) => readonly string[];
-  /** The blocker, with those facts and the state of a disruption budget that it is about. */
+  /** Adds those facts to the blocker, with the state of a disruption budget that it is about. */
   readonly explained: (blocker: Blocker, subject: BlockerSubject) => Blocker;
 }
 
-/** A PodDisruptionBudget that is used up. */
-interface BudgetState {
-  readonly facts: readonly string[];
-  readonly lacksFailingPod: boolean;
-}
-
-/** Whether a pod has an error does not depend on the time. */
-const hasError = (pod: Pod): boolean => diagnosePod(pod, 0, undefined)?.hasError === true;
-
-const aboutBudgets: ReadonlySet<string> = new Set<BlockerCode>([
-  'BUDGET_IN_USE',
-  'BUDGET_USED_UP',
-  'DRAIN_IMPOSSIBLE',
-  'EVICTION_BLOCKED',
-  'IMPOSSIBLE_BUDGET',
-  'MACHINE_CONTROLLER',
-  'OVERDUE',
-]);
-
-/** Nothing is indexed before a node with a problem needs it. */
-export function createBlockerEvidence({
-  nodes,
-  pods = [],
-  otherPods = [],
-  budgets = [],
-}: ClusterFacts): BlockerEvidence {
-  const findTwin = indexTwins(nodes);
-  const budgetsOf = lazy(() => indexBudgets(budgets));
-  const unreadyPods = lazy(() => {
-    const covered = [...pods, ...otherPods]
-      .filter(isLacking)
-      .flatMap((pod) => budgetsOf()(pod).map((budget) => ({ budget, pod })));
-    return groupBy(covered, ({ budget }) => budgetName(budget));
-  });
-  const states = new Map<PodDisruptionBudget, BudgetState>();
-
-  function aboutBudget({ pods: own }: BlockerSubject): BudgetState | undefined {
-    const lackingIn = (budget: PodDisruptionBudget): readonly Pod[] =>
-      (unreadyPods().get(budgetName(budget)) ?? []).map(({ pod }) => pod);
-    const usedUp = own
-      .filter((pod) => evictionBlocker(pod, budgetsOf()(pod))?.code === 'BUDGET_USED_UP')
-      .flatMap(budgetsOf());
-    const budget = usedUp.find((each) => lackingIn(each).some(schedulingFailure)) ?? usedUp[0];
-    if (budget === undefined) return undefined;
-    const lacking = lackingIn(budget);
-    if (!states.has(budget)) {
-      states.set(budget, {
-        facts: unhealthyPods(budget, lacking),
-        lacksFailingPod: lacking.some(hasError),
-      });
-    }
-    return states.get(budget);
-  }
-
-  const about = (
-    { node, problemConditions }: Omit<BlockerSubject, 'pods'>,
-    isUpdating = false,
-  ): readonly string[] => [
-    ...badConditions(node, problemConditions, isUpdating),
-    ...renaming(findTwin(node)),
-    ...cordon(node),
-  ];
+/** This is cheap to call, because nothing is indexed before a node with a problem needs it. */
+export function createBlockerEvidence(cluster: ClusterFacts): BlockerEvidence {
+  const findTwin = indexTwins(cluster.nodes);
+  const findUsedUpBudget = indexUsedUpBudgets(cluster);
+  const examineBudget = memoized((usedUp: UsedUpBudget) => ({
+    facts: describeBudget(usedUp),
+    hasFailingPod: usedUp.unhealthyPods.some((pod) => findPodError(pod) !== undefined),
+  }));
 
   function explained(blocker: Blocker, subject: BlockerSubject): Blocker {
-    const ofBudget = aboutBudgets.has(blocker.code) ? aboutBudget(subject) : undefined;
-    const advised = ofBudget?.lacksFailingPod === true ? withoutReassurance(blocker) : blocker;
-    return withFacts(advised, [
-      ...(ofBudget?.facts ?? []),
-      ...about(subject, blocker.shownAs === 'UPDATING'),
-    ]);
+    const nodeFacts = describeNode(subject, findTwin(subject.node), blocker);
+    const mayBeAboutBudget = budgetRelatedCodes.has(blocker.code);
+    const usedUp = mayBeAboutBudget ? findUsedUpBudget(subject.pods) : undefined;
+    if (usedUp === undefined) return withFacts(blocker, nodeFacts);
+
+    const { facts, hasFailingPod } = examineBudget(usedUp);
+    const advised = hasFailingPod ? withFailingPodHelp(blocker) : blocker;
+    return withFacts(advised, [...facts, ...nodeFacts]);
   }
-  return { about, explained };
+
+  return { about: (subject) => describeNode(subject, findTwin(subject.node)), explained };
 }
 
-/** A budget that lacks a failing pod does not open by itself. */
-const withoutReassurance = (blocker: Blocker): Blocker =>
-  blocker.help === blockerCodes.QUEUED.help
-    ? createBlocker({ ...blocker, help: 'check the events and logs of the failing pod' })
-    : blocker;
-
-/** Text that a node or a controller wrote, of any length. */
-export const quoted = (text: string): string =>
-  (text.length > 200 ? `${text.slice(0, 200)}...` : text).replace(/\s+/g, ' ').trim();
-
-function badConditions(
-  node: Node,
-  configured: string | undefined,
-  isUpdating: boolean,
+function describeNode(
+  subject: Omit<BlockerSubject, 'pods'>,
+  twin: Twin | undefined,
+  blocker?: Blocker,
 ): readonly string[] {
-  const problems = parseProblemConditions(configured);
-  const isBad = ({ type, status, reason, lastTransitionTime }: Condition): boolean =>
-    // Without a reason or a time, `Ready` says no more than the blocker does.
-    type === 'Ready'
-      ? status !== 'True' && Boolean(reason || lastTransitionTime)
-      : isProblemCondition(type, status, problems);
-  const bad = node.status?.conditions?.filter(isBad) ?? [];
-  // When a kubelet stops reporting, all its conditions turn Unknown together.
+  const facts = [
+    ...describeBadConditions(subject, blocker),
+    describeTwin(twin),
+    describeCordon(subject.node),
+  ];
+  return facts.filter((fact) => fact !== undefined);
+}
+
+function describeBadConditions(
+  { node, problemConditions }: Omit<BlockerSubject, 'pods'>,
+  blocker: Blocker | undefined,
+): readonly string[] {
+  const problemTypes = parseProblemConditions(problemConditions);
+  const bad = node.status?.conditions?.filter((each) => isWorthShowing(each, problemTypes)) ?? [];
+
+  // When a kubelet stops reporting, all its conditions turn Unknown. `Ready` then speaks for all.
   const isSilent = bad.some(({ type, status }) => type === 'Ready' && status === 'Unknown');
-  const mayBeRebooting = isUpdating && isSilent && wentDownAfterDrain(node);
-  return bad
-    .filter(({ type, status }) => !isSilent || type === 'Ready' || status !== 'Unknown')
-    .slice(0, 3)
-    .map(({ type, status, reason, message, lastTransitionTime: since }) => {
-      if (type === 'Ready' && mayBeRebooting) {
-        return `${nameOf(node)} has been offline since ${quoted(shownTime(since ?? ''))}, as during a reboot`;
-      }
-      const why = quoted([reason, message].filter(Boolean).join(': '));
-      const state = since ? `has been ${status} since ${shownTime(since)}` : `is ${status}`;
-      return `condition ${quoted(type)} of ${nameOf(node)} ${quoted(state)}${why && ` (${why})`}`;
-    });
+  const shown = isSilent
+    ? bad.filter(({ type, status }) => type === 'Ready' || status !== 'Unknown')
+    : bad;
+
+  const mayBeRebooting = isSilent && blocker?.shownAs === 'UPDATING' && wentDownAfterDrain(node);
+  return shown.slice(0, maxConditionsShown).map((condition) => {
+    if (condition.type === 'Ready' && mayBeRebooting) return describeReboot(node, condition);
+    return describeCondition(node, condition);
+  });
+}
+
+function isWorthShowing(condition: Condition, problemTypes: readonly string[]): boolean {
+  const { type, status, reason, lastTransitionTime } = condition;
+  if (type !== 'Ready') return isProblemCondition(type, status, problemTypes);
+
+  // Without a reason or a time, `Ready` says no more than the blocker does.
+  return status !== 'True' && Boolean(reason || lastTransitionTime);
 }
 
 function wentDownAfterDrain(node: Node): boolean {
-  const downAt = Date.parse(findCondition(node, 'Ready')?.lastTransitionTime ?? '');
-  return downAt >= Date.parse(readyMarkSince(decodeNode(node).marks) ?? '');
+  const downAt = parseTime(findCondition(node, 'Ready')?.lastTransitionTime);
+  const drainedAt = parseTime(readyMarkSince(decodeNode(node).marks));
+  return downAt !== undefined && drainedAt !== undefined && downAt >= drainedAt;
+}
+
+function describeReboot(node: Node, ready: Condition): string {
+  const since = quoted(shownTime(ready.lastTransitionTime ?? ''));
+  return `${nameOf(node)} has been offline since ${since}, as during a reboot`;
+}
+
+function describeCondition(node: Node, condition: Condition): string {
+  const { type, status, reason, message, lastTransitionTime: since } = condition;
+  const state = since ? `has been ${status} since ${shownTime(since)}` : `is ${status}`;
+  const summary = `condition ${quoted(type)} of ${nameOf(node)} ${quoted(state)}`;
+
+  const why = quoted([reason, message].filter(Boolean).join(': '));
+  return why === '' ? summary : `${summary} (${why})`;
 }
 
 /** Another Node object of the same machine. */
@@ -174,99 +151,137 @@ interface Twin {
 }
 
 /**
- * For a node that is not ready, the other one that its machine has registered. That happens when an
- * update changes the host name. Cloned machines can share a system UUID, so it counts only if it is
- * not in wider use and the provider IDs do not differ.
+ * Returns a function that finds the twin of a node that is not ready. A machine registers a second
+ * Node when an update changes its host name.
  */
 export function indexTwins(nodes: readonly Node[]): (node: Node) => Twin | undefined {
-  const uuidOf = ({ status }: Node): string | undefined =>
-    status?.nodeInfo?.systemUUID?.toLowerCase();
-  const byProviderID = lazy(() => groupBy(inOrder(nodes), ({ spec }) => spec?.providerID));
-  const byUUID = lazy(() => groupBy(nodes, uuidOf));
+  const byProviderID = lazy(() => groupBy(inOrder(nodes), providerIDOf));
+  const bySystemUUID = lazy(() => groupBy(nodes, systemUUIDOf));
+
   return (node) => {
     if (isReady(node)) return undefined;
-    const isOther = (other: Node): boolean => nameOf(other) !== nameOf(node);
-    const id = node.spec?.providerID;
-    const same = id ? byProviderID().get(id)?.find(isOther) : undefined;
-    if (same !== undefined) return { node: same, by: 'provider ID' };
-    const [other, ...more] =
-      byUUID()
-        .get(uuidOf(node) ?? '')
-        ?.filter(isOther) ?? [];
-    return other === undefined || more.length > 0 || (id && other.spec?.providerID)
-      ? undefined
-      : { node: other, by: 'system UUID' };
+
+    const [sameProviderID] = findOthersWithKey(node, providerIDOf(node), byProviderID);
+    if (sameProviderID !== undefined) return { node: sameProviderID, by: 'provider ID' };
+
+    // Cloned machines can share a system UUID. So it counts only if just these two nodes have it,
+    // and their provider IDs do not differ.
+    const [sameUUID, ...clones] = findOthersWithKey(node, systemUUIDOf(node), bySystemUUID);
+    if (sameUUID === undefined || clones.length > 0) return undefined;
+    if (providerIDOf(node) && providerIDOf(sameUUID)) return undefined;
+    return { node: sameUUID, by: 'system UUID' };
   };
 }
 
-const renaming = (twin: Twin | undefined): readonly string[] =>
-  twin === undefined
-    ? []
-    : [
-        `node ${nameOf(twin.node)} has the same ${twin.by}, so the machine is registered under two names`,
-      ];
+const providerIDOf = ({ spec }: Node) => spec?.providerID;
+const systemUUIDOf = ({ status }: Node) => status?.nodeInfo?.systemUUID?.toLowerCase();
 
-/**
- * The API server records who last set a field. Caches drop that, and then only our own annotation
- * can tell.
- */
-function cordon(node: Node): readonly string[] {
-  if (node.spec?.unschedulable !== true) return [];
-  const { phase, marks } = decodeNode(node);
-  if (holdsSlot(phase) || marks.cordonOwner?.startsWith(conductorPrefix)) return [];
-  const entries: unknown = node.metadata?.managedFields;
-  const entry: unknown = (Array.isArray(entries) ? entries : []).find((each) =>
-    fieldAt(each, 'fieldsV1', 'f:spec', 'f:unschedulable'),
-  );
-  const manager = fieldAt(entry, 'manager');
-  const who = typeof manager === 'string' ? manager : marks.cordonOwner;
-  const since = node.spec.taints?.find(
-    ({ key }) => key === 'node.kubernetes.io/unschedulable',
-  )?.timeAdded;
-  if (!who && !since) return [];
-  const byWhom = who ? ` by ${quoted(who)}` : '';
-  const when = since ? ` at ${shownTime(since)}` : '';
-  return [`${nameOf(node)} was cordoned${byWhom}${when}`];
+function findOthersWithKey(
+  node: Node,
+  key: string | undefined,
+  index: () => ReadonlyMap<string, readonly Node[]>,
+): readonly Node[] {
+  if (!key) return [];
+  const nodesWithKey = index().get(key) ?? [];
+  return nodesWithKey.filter((other) => nameOf(other) !== nameOf(node));
 }
 
-const fieldAt = (value: unknown, ...path: readonly string[]): unknown =>
-  path.reduce((found, key) => (isRecord(found) ? found[key] : undefined), value);
+function describeTwin(twin: Twin | undefined): string | undefined {
+  if (twin === undefined) return undefined;
+  const finding = `node ${nameOf(twin.node)} has the same ${twin.by}`;
+  return `${finding}, so the machine is registered under two names`;
+}
 
-const isLacking = (pod: Pod): boolean =>
-  !isHealthyForBudget(pod) && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed';
+/** Says who cordoned the node and when, unless the cordon is part of a rollout. */
+function describeCordon(node: Node): string | undefined {
+  if (node.spec?.unschedulable !== true) return undefined;
+  const { phase, marks } = decodeNode(node);
+  if (holdsSlot(phase) || marks.cordonOwner?.startsWith(conductorPrefix)) return undefined;
 
-/** Which pods a budget lacks. `pods` are those of its own that do not serve. */
-function unhealthyPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly string[] {
+  // Caches drop `managedFields`, and then only our own annotation can name the owner.
+  const owner = findCordonManager(node) ?? marks.cordonOwner;
+  const taint = node.spec.taints?.find(({ key }) => key === 'node.kubernetes.io/unschedulable');
+  const since = taint?.timeAdded;
+  if (!owner && !since) return undefined;
+
+  const byWhom = owner ? ` by ${quoted(owner)}` : '';
+  const when = since ? ` at ${shownTime(since)}` : '';
+  return `${nameOf(node)} was cordoned${byWhom}${when}`;
+}
+
+/** Returns the program that set `spec.unschedulable`, as the API server has recorded it. */
+function findCordonManager({ metadata }: Node): string | undefined {
+  const managedFields: unknown = metadata?.managedFields;
+  if (!Array.isArray(managedFields)) return undefined;
+
+  const path = ['fieldsV1', 'f:spec', 'f:unschedulable'];
+  const entry: unknown = managedFields.find((each) => fieldAt(each, path));
+  const manager = fieldAt(entry, ['manager']);
+  return typeof manager === 'string' ? manager : undefined;
+}
+
+function fieldAt(value: unknown, path: readonly string[]): unknown {
+  return path.reduce((parent, key) => (isRecord(parent) ? parent[key] : undefined), value);
+}
+
+/** Says which pods a budget lacks, and why one of them cannot be scheduled. */
+function describeBudget({ budget, unhealthyPods }: UsedUpBudget): readonly string[] {
   const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
   if (currentHealthy >= expectedPods) return [];
-  const unready = inOrder(pods);
-  const absent = expectedPods - currentHealthy - unready.length;
-  const absentPods =
-    absent === 1 ? '1 pod that was not found' : `${absent} pods that were not found`;
-  const lacking = [
-    ...(unready.length > 0 ? [listed(unready.map(podState), 3)] : []),
-    ...(absent > 0 ? [absentPods] : []),
-  ];
-  const healthy = `${currentHealthy} of ${expectedPods} pods healthy`;
-  const summary = `disruption budget ${budgetName(budget)} has ${healthy}, and lacks ${lacking.join(' and ')}`;
-  // The part about preemption seldom helps.
-  const reason = unready
-    .map((pod) => schedulingFailure(pod)?.message?.split('. preemption: ')[0])
-    .find(Boolean);
-  return reason === undefined
-    ? [summary]
-    : [summary, `the scheduler says: ${reason.slice(0, longestSchedulerQuote)}`];
+
+  const pods = inOrder(unhealthyPods);
+  const notFound = expectedPods - currentHealthy - pods.length;
+  const lacking: string[] = [];
+  if (pods.length > 0) lacking.push(listed(pods.map(describeUnhealthyPod), maxPodsShown));
+  if (notFound === 1) lacking.push('1 pod that was not found');
+  else if (notFound > 0) lacking.push(`${notFound} pods that were not found`);
+
+  const state = `${budgetName(budget)} has ${currentHealthy} of ${expectedPods} pods healthy`;
+  const summary = `disruption budget ${state}, and lacks ${lacking.join(' and ')}`;
+  const schedulerQuote = pods.map(quoteScheduler).find(Boolean);
+  if (schedulerQuote === undefined) return [summary];
+  return [summary, `the scheduler says: ${schedulerQuote}`];
 }
 
-const longestSchedulerQuote = 500;
-
-function podState(pod: Pod): string {
+function describeUnhealthyPod(pod: Pod): string {
   const { spec, status } = pod;
   if (!spec?.nodeName) return `${podName(pod)} (not scheduled)`;
+  if (isTerminating(pod)) return `${podName(pod)} (terminating on ${spec.nodeName})`;
+
   const containers: readonly ContainerStatus[] = [
     ...(status?.initContainerStatuses ?? []),
     ...(status?.containerStatuses ?? []),
   ];
-  const waiting = containers.map(({ state }) => state?.waiting?.reason).find(Boolean);
-  return `${podName(pod)} (${isTerminating(pod) ? 'terminating' : quoted(waiting ?? 'not ready')} on ${spec.nodeName})`;
+  const waitingReason = containers.map(({ state }) => state?.waiting?.reason).find(Boolean);
+  return `${podName(pod)} (${quoted(waitingReason ?? 'not ready')} on ${spec.nodeName})`;
+}
+
+/** Returns the scheduler's message without the part about preemption, which seldom helps. */
+function quoteScheduler(pod: Pod): string | undefined {
+  const message = schedulingFailure(pod)?.message;
+  return message?.split('. preemption: ')[0]?.slice(0, maxSchedulerQuoteLength);
+}
+
+/** Returns the error of a pod that crashes or cannot start, as a phrase that follows its name. */
+export function findPodError(pod: Pod): string | undefined {
+  // An error does not depend on the time or on the node.
+  const problem = diagnosePod(pod, 0, undefined);
+  return problem?.hasError === true ? problem.text : undefined;
+}
+
+/** A budget that lacks a failing pod does not recover by itself, so waiting is bad advice. */
+function withFailingPodHelp(blocker: Blocker): Blocker {
+  if (!advisesWaiting(blocker)) return blocker;
+  return createBlocker({ ...blocker, help: 'check the events and logs of the failing pod' });
+}
+
+/** Whether the blocker has the help of an ordinary wait, which is "no action needed". */
+export function advisesWaiting({ help }: Blocker): boolean {
+  return help === blockerCodes.QUEUED.help;
+}
+
+/** Shortens text that a node or a controller wrote, and puts it on one line. */
+export function quoted(text: string): string {
+  const shortened = text.length > maxQuoteLength ? `${text.slice(0, maxQuoteLength)}...` : text;
+  return shortened.replace(/\s+/g, ' ').trim();
 }

@@ -1,9 +1,9 @@
-// Which nodes a status gives a reason: those that are unhealthy or unavailable. A node that only
-// waits has none, so that a large pool costs no more than a small one.
+// Gives a reason to the nodes of a status that are unhealthy or unavailable. A node that only waits
+// gets none, so that a large pool costs no more than a small one.
 import type { Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
-import { hasWayBackCordon } from '../node.js';
 import { isAboutHealth } from '../gates/policy.js';
+import { hasWayBackCordon } from '../node.js';
 import type { Starts } from '../outcome.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { RolloutContext } from '../types.js';
@@ -16,49 +16,66 @@ interface NodeReason {
 }
 
 /**
- * The reason of a drain is costly, and a user or an outage can take a whole pool out of service
- * at once.
+ * Only this many unavailable nodes get a reason. The reason of a drain is costly, and a user or an
+ * outage can take a whole pool out of service at once.
  */
-const mostUnavailable = 100;
+const maxUnavailableWithReason = 100;
 
-/** By the name of the node. Failed nodes are left out, because they have a reason in any case. */
+/**
+ * Returns the reasons by node name. The status ignores those of failed nodes, because it gives them
+ * the reason of their failure.
+ */
 export function nodeReasons(
   rollout: RolloutContext,
   starts: Starts | undefined,
   lines: readonly Line[],
 ): ReadonlyMap<string, NodeReason> {
-  const { ill } = starts?.progress ?? starts?.memory ?? {};
-  const isUnhealthy = ({ name }: Line): boolean => own(ill, name) !== undefined;
-  const others = lines.filter((line) => line.state !== 'failed' && !isUnhealthy(line));
-  const unavailable = [
-    ...others.filter(({ state }) => state === 'updating'),
-    ...others.filter(isUnavailableWithoutUpdate),
-  ];
+  const stored = starts?.progress ?? starts?.memory;
+  const isUnhealthy = ({ name }: Line): boolean => own(stored?.ill, name) !== undefined;
 
   const reasons = new Map<string, NodeReason>();
   for (const line of lines.filter(isUnhealthy)) {
     reasons.set(line.name, { reason: whyUnhealthy(rollout, starts, line), isIll: true });
   }
-  for (const line of unavailable.slice(0, mostUnavailable)) {
+
+  // Nodes that are being updated come first, so they are the last to go without a reason.
+  const others = lines.filter((line) => line.state !== 'failed' && !isUnhealthy(line));
+  const unavailable = [
+    ...others.filter(({ state }) => state === 'updating'),
+    ...others.filter(isUnavailableWithoutUpdate),
+  ];
+  for (const line of unavailable.slice(0, maxUnavailableWithReason)) {
     reasons.set(line.name, { reason: whyUnavailable(rollout, line) });
   }
   return reasons;
 }
 
-/** Unavailable without being updated. A node that another pool has is reported by that pool. */
-function isUnavailableWithoutUpdate({ state, member, doubt }: Line): boolean {
-  if (state === 'updating') return false;
-  // `doubt` is set for a node that the pool leaves alone, and not for a Machine without a node.
-  if (member === undefined) return doubt === undefined;
-  return member.isInOtherPool !== true && (!member.isReady || member.marks.cordoned);
+function whyUnhealthy(
+  rollout: RolloutContext,
+  starts: Starts | undefined,
+  line: Line,
+): Blocker['code'] {
+  const { name, state, member } = line;
+  if (state === 'updating' || member?.isReady !== true) return whyUnavailable(rollout, line);
+
+  // The pool's blocker names only one unhealthy node, so the others need a code of their own.
+  const blocker = starts?.blocker;
+  if (blocker?.action?.node === name && isAboutHealth(blocker)) return blocker.code;
+  return rollout.silenceOn(name)?.code ?? 'PODS_NOT_STARTING';
 }
 
-const shownCode = ({ code, shownAs }: Blocker): Blocker['code'] => shownAs ?? code;
+function isUnavailableWithoutUpdate({ state, member, doubt }: Line): boolean {
+  if (state === 'updating') return false;
 
-/**
- * The usual reason of a node that is not being updated is the pool's, or that it is up to date.
- * Neither says why it is unavailable.
- */
+  // A line without a member is either a Machine without a node, which is unavailable, or a node
+  // that the pool leaves alone. Only the latter has a `doubt`.
+  if (member === undefined) return doubt === undefined;
+
+  // A node that another pool has taken out of service is reported by that pool.
+  if (member.isInOtherPool === true) return false;
+  return !member.isReady || member.marks.cordoned;
+}
+
 function whyUnavailable(
   { setAside }: RolloutContext,
   { name, state, member, isStarting, reason }: Line,
@@ -67,21 +84,14 @@ function whyUnavailable(
   if (state === 'updating' || member === undefined || isLeftOut(setAside, name)) {
     return shownCode(reason());
   }
+
+  // The line of any other node usually has the pool's reason, or says that the node is up to date.
+  // Neither says why the node is unavailable.
   if (!member.isReady) return 'NOT_READY';
-  return member.marks.cordonOwner === undefined || hasWayBackCordon(member)
-    ? 'FOREIGN_CORDON'
-    : shownCode(reason());
+  const isForeignCordon = member.marks.cordonOwner === undefined || hasWayBackCordon(member);
+  return isForeignCordon ? 'FOREIGN_CORDON' : shownCode(reason());
 }
 
-/** The pool's blocker names only one of its unhealthy nodes. */
-function whyUnhealthy(
-  rollout: RolloutContext,
-  starts: Starts | undefined,
-  line: Line,
-): Blocker['code'] {
-  const { name, state, member } = line;
-  const blocker = starts?.blocker;
-  if (state === 'updating' || member?.isReady !== true) return whyUnavailable(rollout, line);
-  if (blocker?.action?.node === name && isAboutHealth(blocker)) return blocker.code;
-  return rollout.silenceOn(name)?.code ?? 'PODS_NOT_STARTING';
+function shownCode({ code, shownAs }: Blocker): Blocker['code'] {
+  return shownAs ?? code;
 }

@@ -1,280 +1,206 @@
-import type { Pod } from '@gardener-inplace/api';
-import { isAdmissionDenial } from '@gardener-inplace/node-state/internal';
-import { makeRoomHelp } from '../../drain/budget-help.js';
+// Says what a node waits for at the steps that are the same for every kind of pool: its drain, its
+// update, and the time after that.
+import type { NodeMarks } from '@gardener-inplace/node-state';
 import { describeDrainBlocker } from '../../drain/budgets.js';
 import { isUnreachable } from '../../drain/force.js';
 import { permanentDrainBlocker } from '../../drain/override.js';
-import type { EvictionAnswer } from '../../drain/plan-types.js';
-import { isLeftForLast } from '../../drain/pod-step.js';
-import { clockSkewMilliseconds, podsToDrain } from '../../drain/pods.js';
-import { readyMarkSince } from '../../node/other-programs.js';
 import { holdBlocker } from '../../node/hold.js';
-import {
-  advice,
-  because,
-  blocked,
-  type Blocker,
-  type BlockerCode,
-  retryAdvice,
-} from '../../objects/blocker.js';
-import { listed, own, podName } from '../../objects/helpers.js';
+import { readyMarkSince } from '../../node/other-programs.js';
+import { advice, because, blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
-import { shownTime, parseTimeout, timestamp } from '../../objects/time.js';
-import { selectedPods } from '../../policy/pod-selector.js';
+import { parseTime, parseTimeout, shownTime, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
-import { unplacedClause } from '../gates/canceled-drains.js';
 import type { RolloutNode } from '../node.js';
-import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
 import { whyUpdateIsUnwanted } from '../steps/cancel-drain.js';
-import { choosePodToBlame, describeStuckPod, type Drain, planDrainStep } from '../steps/drain.js';
+import { planDrainStep } from '../steps/drain.js';
 import { drainedNodeBlocker } from '../steps/drained-node.js';
 import type { RolloutContext } from '../types.js';
-import { allAwaitTheirTurn, inTurnAdvice } from './budget-turns.js';
+import { whyNodeIsNotEmpty } from './pod-reasons.js';
 
-// What a node waits for at the steps that look the same under every orchestrator.
+/** RFC 3339 has four digits for the year, so a deadline from this time on counts as unknown. */
+const farFuture = Date.UTC(9999, 0);
 
-/** The end of a wait, unless it has passed or is not known. */
-export function futureDeadline(
-  since: string | undefined,
-  milliseconds: number,
-  now: string,
-): string | undefined {
-  const end = Date.parse(since ?? '') + milliseconds;
-  return end > Date.parse(now) && end < Date.UTC(9999, 0) ? timestamp(end) : undefined;
-}
+type UpdatingNode = Pick<RolloutNode, 'name' | 'node' | 'phase' | 'marks'>;
 
-/** A retry would wait for ever for a host that now has another Node. */
-const unreachableAdvice = (node: string) =>
-  advice({
-    type: 'give-up',
-    node,
-    intro: 'bring the node back and retry the update; if it is gone, or back under another name,',
-  });
+/** Says what a node waits for while we drain it. */
+export function drainReason(rollout: RolloutContext, member: RolloutNode): Blocker {
+  const drain = planDrainStep(rollout, member);
+  if (drain === undefined) return blocked('SLOT', 'its selection is about to be stored');
 
-/** What a node waits for from its ready mark until its agent succeeds. */
-export function updateReason(
-  { name, node, phase, marks }: Pick<RolloutNode, 'name' | 'node' | 'phase' | 'marks'>,
-  timeoutMilliseconds: number,
-  now: string,
-  updater = 'the node agent',
-): Blocker {
-  const { attempt, failureMessage, results, reason } = marks;
-  const isReported = results.includes('failed') || reason === 'UpdateFailed';
-  if (phase === 'Failed') {
-    const failure = failureReason(
-      name,
-      failureMessage ?? (isReported ? `${updater} reported a failure` : undefined),
-    );
-    return isUnreachable(node)
-      ? blocked('FAILED', failure.cause, unreachableAdvice(name))
-      : failure;
+  const whyUnwanted = whyUpdateIsUnwanted(rollout, member);
+  if (whyUnwanted !== undefined) {
+    return blocked('DRAIN', `${whyUnwanted}, so it is uncordoned next`);
   }
-  // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be
-  // updating.
-  const cause =
-    phase === 'Updating' && attempt
-      ? `${updater} has been updating since ${shownTime(attempt.started)}`
-      : `waiting for ${updater}`;
-  const until = futureDeadline(readyMarkSince(marks), timeoutMilliseconds, now);
-  // Whatever obeys the ready label records its start within moments.
-  const isLate =
-    phase === 'Ready' &&
-    reason !== 'ReadyForUpdate' &&
-    futureDeadline(marks.readySince, startupAllowance, now) === undefined;
-  return blocked('AGENT', cause, {
-    until,
-    shownAs: until === undefined || isLate ? undefined : 'UPDATING',
+
+  const { plan, deadline, loadBalancers } = drain;
+  if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
+  if (plan.isUnreachable) return silentKubeletReason(rollout, member);
+  if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
+  if (plan.isDrained) return drainedNodeReason(rollout, member);
+
+  const blocker = whyNodeIsNotEmpty(rollout, member, drain);
+  const until = formatIfAhead(deadline, rollout.now);
+  return until === undefined ? blocker : { until, ...blocker };
+}
+
+function loadBalancerReason({ policy }: RolloutContext, until: string | undefined): Blocker {
+  if (until === undefined) return blocked('DRAIN', 'it leaves its load balancers next');
+
+  const cause = `leaving its load balancers until ${timeText(until, policy.timeZone)}`;
+  return blocked('LEAVING_LOAD_BALANCERS', cause, { until });
+}
+
+function silentKubeletReason(rollout: RolloutContext, { name, node }: RolloutNode): Blocker {
+  // A kubelet's Lease expires before its node turns unreachable, and the drain waits from then on.
+  const silence = isUnreachable(node) ? undefined : rollout.silenceOn(name);
+  if (silence !== undefined) return silence;
+
+  return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
+    help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
   });
 }
 
-/** A node that has reported success and is not Ready. */
-export const notReadyReason = (member: Pick<RolloutNode, 'marks'>, now: string): Blocker =>
-  isJustBack(member, Date.parse(now)) ? reasons.starting : reasons.notReady;
-
-/** The same where the driver knows the node's own timeout. */
-export const updateReasonIn = (rollout: RolloutContext, member: RolloutNode): Blocker =>
-  (member.phase === 'Updating' && rebootRequest(member) !== undefined
-    ? rebootBlocker(rollout, member)
-    : undefined) ??
-  updateReason(
-    member,
-    parseTimeout(member.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds),
-    rollout.now,
-    rollout.driver.updater,
-  );
+function drainedNodeReason(rollout: RolloutContext, member: RolloutNode): Blocker {
+  if (awaitsTarget(member)) {
+    if (member.isPaused) return reasons.paused;
+    return blocked('START', 'drained, and about to get the new target');
+  }
+  return quorumBlocker(rollout, member) ?? drainedNodeBlocker(rollout, member) ?? reasons.drained;
+}
 
 /**
- * A wait for a machine controller's drain, with the drain's deadline unless it has an end of its
- * own.
+ * Whether the driver has yet to give the node its target. A node that is handed over to
+ * machine-controller-manager needs none from us.
  */
+export function awaitsTarget({ target, selection }: RolloutNode): boolean {
+  return target === undefined && selection !== 'handed-over';
+}
+
+/** Adds the deadline of a machine controller's drain to a blocker that has no end of its own. */
 export function untilDrained(
   { policy, now }: RolloutContext,
   { marks, settings }: RolloutNode,
   blocker: Blocker,
 ): Blocker {
   const timeout = parseTimeout(settings.drainTimeout, policy.drainTimeoutMilliseconds);
-  const until =
-    blocker.until ?? futureDeadline(marks.claim?.since ?? marks.reasonSince, timeout, now);
+  const drainStart = marks.claim?.since ?? marks.reasonSince;
+  const until = blocker.until ?? futureDeadline(drainStart, timeout, now);
   return until === undefined ? blocker : { ...blocker, until };
 }
 
-export const failureReason = (
+/** Like `updateReason`, with the node's own timeout and its wait for permission to reboot. */
+export function updateReasonIn(rollout: RolloutContext, member: RolloutNode): Blocker {
+  const { policy, driver, now } = rollout;
+  if (member.phase === 'Updating' && rebootRequest(member) !== undefined) {
+    const blocker = rebootBlocker(rollout, member);
+    if (blocker !== undefined) return blocker;
+  }
+
+  const timeout = parseTimeout(member.settings.updateTimeout, policy.updateTimeoutMilliseconds);
+  return updateReason(member, timeout, now, driver.updater);
+}
+
+/** Says what a node waits for from its ready mark until its agent succeeds. */
+export function updateReason(
+  member: UpdatingNode,
+  timeoutMilliseconds: number,
+  now: string,
+  updater = 'the node agent',
+): Blocker {
+  const { phase, marks } = member;
+  if (phase === 'Failed') return failedUpdateReason(member, updater);
+
+  // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be
+  // updating.
+  const cause =
+    phase === 'Updating' && marks.attempt !== undefined
+      ? `${updater} has been updating since ${shownTime(marks.attempt.started)}`
+      : `waiting for ${updater}`;
+
+  const until = futureDeadline(readyMarkSince(marks), timeoutMilliseconds, now);
+  const isOrdinaryWait = until !== undefined && !isAgentLate(member, now);
+  return blocked('AGENT', cause, { until, shownAs: isOrdinaryWait ? 'UPDATING' : undefined });
+}
+
+function failedUpdateReason({ name, node, marks }: UpdatingNode, updater: string): Blocker {
+  const failure = failureReason(name, findFailureMessage(marks, updater));
+  if (!isUnreachable(node)) return failure;
+
+  // A retry would wait forever for a host that now has another Node.
+  const intro =
+    'bring the node back and retry the update; if it is gone, or back under another name,';
+  return blocked('FAILED', failure.cause, advice({ type: 'give-up', node: name, intro }));
+}
+
+/** Returns what the agent has reported, or undefined if it has reported no failure. */
+function findFailureMessage(marks: NodeMarks, updater: string): string | undefined {
+  if (marks.failureMessage !== undefined) return marks.failureMessage;
+
+  const isReported = marks.results.includes('failed') || marks.reason === 'UpdateFailed';
+  return isReported ? `${updater} reported a failure` : undefined;
+}
+
+/** The reason of a failed update. Without a message, the update is taken to have timed out. */
+export function failureReason(
   name: string,
   message = 'the update did not finish in time',
-): Blocker => blocked('FAILED', message, retryAdvice(name));
-
-/**
- * Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is
- * degraded or lost.
- */
-export const waitReason = (blocker: Blocker): Blocker =>
-  blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST'
-    ? { ...blocker, code: 'NO_FREE_SLOT' }
-    : blocker;
-
-/** What a node waits for while we drain it. What does not move is named before what does. */
-export function drainReason(rollout: RolloutContext, member: RolloutNode): Blocker {
-  const drain = planDrainStep(rollout, member);
-  if (drain === undefined) return blocked('SLOT', 'its selection is about to be stored');
-  const unwanted = whyUpdateIsUnwanted(rollout, member);
-  if (unwanted !== undefined) return blocked('DRAIN', `${unwanted}, so it is uncordoned next`);
-  const { plan, deadline, loadBalancers } = drain;
-  if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
-  if (plan.isUnreachable && !isUnreachable(member.node)) return rollout.silenceOn(member.name)!;
-  if (plan.isUnreachable) {
-    return blocked(
-      'NODE_UNREACHABLE',
-      'the node is unreachable, and its pods may still be running',
-      {
-        help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
-      },
-    );
-  }
-  if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
-  if (plan.isDrained && member.target === undefined && member.selection !== 'handed-over') {
-    return member.isPaused
-      ? reasons.paused
-      : blocked('START', 'drained, and about to get the new target');
-  }
-  if (plan.isDrained) {
-    return quorumBlocker(rollout, member) ?? drainedNodeBlocker(rollout, member) ?? reasons.drained;
-  }
-  const until = futureDeadline(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
-  return { ...(until !== undefined && { until }), ...podsReason(rollout, member, drain) };
-}
-
-function loadBalancerReason({ policy }: RolloutContext, until: string | undefined): Blocker {
-  if (until === undefined) return blocked('DRAIN', 'it leaves its load balancers next');
-  return blocked(
-    'LEAVING_LOAD_BALANCERS',
-    `leaving its load balancers until ${timeText(until, policy.timeZone)}`,
-    { until },
-  );
-}
-
-function podsReason(rollout: RolloutContext, member: RolloutNode, drain: Drain): Blocker {
-  const { plan, stuck, refusal } = drain;
-  const force =
-    rollout.policy.onDrainTimeout === 'force'
-      ? '; without progress, the pod is deleted after the timeout'
-      : '';
-  const ordinary = allAwaitTheirTurn(rollout, member, drain) ? inTurnAdvice : undefined;
-  const end =
-    plan.asksUntil === undefined || ordinary !== undefined
-      ? force
-      : `; without progress, the drain is canceled at ${shownTime(plan.asksUntil)}`;
-  const refused = plan.force === undefined ? refusal : undefined;
-  const blamed = choosePodToBlame(rollout, stuck);
-  const blocker = plan.force === undefined ? blamed?.eviction?.blocker : undefined;
-  if (blocker !== undefined) {
-    const help = unplacedClause(rollout, blamed!.eviction) === '' ? blocker.help : makeRoomHelp;
-    return blocked(
-      blocker.code,
-      `${describeStuckPod(rollout, blamed!, refused)}${end}`,
-      ordinary ?? { help },
-    );
-  }
-  if (refused !== undefined) {
-    const code = isAdmissionDenial(refused.detail)
-      ? refusals.blocked
-      : (own(refusals, refused.outcome) ?? refusals.error);
-    return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`, ordinary);
-  }
-  const returned = returnedPod(rollout, member);
-  if (returned !== undefined) {
-    const help = 'remove spec.nodeName from its workload, or let its pods tolerate the cordon';
-    return blocked(
-      'PODS_LEAVING',
-      `pod ${podName(returned)}: it came back despite the cordon${end}`,
-      { help },
-    );
-  }
-  if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
-  const deleted = plan.end.length + plan.remove.length;
-  if (deleted > 0) return blocked('DRAIN', `${podsAre(deleted)} deleted next`);
-  const [leaving] = plan.waiting;
-  const last = rollout
-    .podsOn(member.name)
-    .filter((pod) => isLeftForLast(plan, pod))
-    .map(podName);
-  const isOnlyCritical = last.length === plan.waiting.length;
-  const then = last.length === 0 ? '' : `; critical pods leave last: ${listed(last, 3)}`;
-  if (leaving !== undefined && !(isOnlyCritical && plan.volumes.length > 0)) {
-    return blocked(
-      'PODS_LEAVING',
-      `pod ${leaving.pod}: ${leaving.why}${isOnlyCritical ? '' : then}`,
-    );
-  }
-  const [volume = ''] = plan.volumes;
-  return blocked(
-    'VOLUMES',
-    `volume ${volume} is still ${member.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`,
-  );
+): Blocker {
+  return blocked('FAILED', message, retryAdvice(name));
 }
 
 /**
- * A pod that has to leave although it was created after the cordon. The scheduler does not place
- * such a pod, so its workload did.
+ * Whether the agent should have recorded its start by now. One that follows the ready label does so
+ * within moments. gardener-node-agent follows the reason `ReadyForUpdate`, and records no start.
  */
-function returnedPod(
-  { podsOn, disruptions }: RolloutContext,
-  member: RolloutNode,
-): Pod | undefined {
-  const since = drainStartOf(member);
-  const cordonedAt = Date.parse(since ?? '') + clockSkewMilliseconds;
-  const leaving = podsToDrain(
-    selectedPods(podsOn(member.name), disruptions.facts.podSelector),
-    since,
-  );
-  return leaving.find(({ metadata }) => Date.parse(metadata?.creationTimestamp ?? '') > cordonedAt);
+function isAgentLate({ phase, marks }: UpdatingNode, now: string): boolean {
+  if (phase !== 'Ready' || marks.reason === 'ReadyForUpdate') return false;
+  return futureDeadline(marks.readySince, startupAllowance, now) === undefined;
 }
 
-/** Throttling and missing permissions must not be blamed on a disruption budget. */
-const refusals: Readonly<Record<Exclude<EvictionAnswer['outcome'], 'accepted'>, BlockerCode>> = {
-  blocked: 'EVICTION_BLOCKED',
-  throttled: 'EVICTION_THROTTLED',
-  'several-budgets': 'SEVERAL_BUDGETS',
-  forbidden: 'EVICTION_FORBIDDEN',
-  error: 'EVICTION_ERROR',
-};
-
-const podsAre = (count: number): string => (count === 1 ? '1 pod is' : `${count} pods are`);
-
-/** A disruption budget that blocks the node's drain however long it waits. */
-export function budgetReason({ disruptions }: RolloutContext, name: string): Blocker | undefined {
-  const blocker = disruptions.on(name).map(permanentDrainBlocker).find(Boolean);
-  return blocker && blocked(blocker.code, describeDrainBlocker(blocker), { help: blocker.help });
+/** The reason of a node that has reported its success and is not Ready. */
+export function notReadyReason(member: Pick<RolloutNode, 'marks'>, now: string): Blocker {
+  return isJustBack(member, Date.parse(now)) ? reasons.starting : reasons.notReady;
 }
 
-/** A node that is up to date, with whatever would get in the way of its next update. */
+/** Says that a node is up to date, and what would get in the way of its next update. */
 export function doneReason(rollout: RolloutContext, { name, node }: RolloutNode): Blocker {
   const hold = holdBlocker(node, rollout.now);
   if (hold !== undefined) return because('DONE', `up to date, and ${hold.cause}`, hold);
+
   const stall = budgetReason(rollout, name);
-  return stall === undefined
-    ? blocked('DONE', 'up to date')
-    : because('DONE', `up to date, but its next drain may stall on ${stall.cause}`, stall);
+  if (stall === undefined) return blocked('DONE', 'up to date');
+  return because('DONE', `up to date, but its next drain may stall on ${stall.cause}`, stall);
+}
+
+/** Names a disruption budget that blocks the node's drain however long the drain waits. */
+export function budgetReason({ disruptions }: RolloutContext, name: string): Blocker | undefined {
+  const blocker = disruptions.on(name).map(permanentDrainBlocker).find(Boolean);
+  if (blocker === undefined) return undefined;
+  return blocked(blocker.code, describeDrainBlocker(blocker), { help: blocker.help });
+}
+
+/**
+ * Turns the pool's blocker into the reason of a waiting node. If another node is degraded or lost,
+ * the waiting node only lacks a free slot.
+ */
+export function waitReason(blocker: Blocker): Blocker {
+  const isAboutOtherNode = blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST';
+  return isAboutOtherNode ? { ...blocker, code: 'NO_FREE_SLOT' } : blocker;
+}
+
+/** Returns the end of a wait in RFC 3339, or undefined if it has passed or is not known. */
+export function futureDeadline(
+  since: string | undefined,
+  milliseconds: number,
+  now: string,
+): string | undefined {
+  const start = parseTime(since);
+  return start === undefined ? undefined : formatIfAhead(start + milliseconds, now);
+}
+
+function formatIfAhead(deadline: number, now: string): string | undefined {
+  return deadline > Date.parse(now) && deadline < farFuture ? timestamp(deadline) : undefined;
 }

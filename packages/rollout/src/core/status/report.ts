@@ -1,3 +1,5 @@
+// Builds the parts of a report that are the same for every kind of pool: the entry of each node,
+// the pool's warnings, and the counts of its unavailable nodes.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { type Finding, holdsSlot, type Leader, type Phase } from '@gardener-inplace/node-state';
 import type { Staging } from '@gardener-inplace/node-state/agent';
@@ -8,12 +10,12 @@ import { closedBy } from '../../node/closed.js';
 import { successTime } from '../../node/history.js';
 import { type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
 import { countWhere, groupBy, listed, nameOf, podName, zoneOf } from '../../objects/helpers.js';
-import type { BlockerEvidence, BlockerSubject } from './evidence.js';
 import type { RolloutNode } from '../node.js';
-import { isActiveAndReady, nothingStarts, diagnosePod } from '../observe/pods.js';
-import { isWorkloadName, type SetAsideNodes, setAsideText } from '../record/set-aside.js';
+import { diagnosePod, isActiveAndReady, nothingStarts } from '../observe/pods.js';
 import type { Starts } from '../outcome.js';
+import { isWorkloadName, type SetAsideNodes, setAsideText } from '../record/set-aside.js';
 import type { Budget, RolloutContext } from '../types.js';
+import { type BlockerEvidence, type BlockerSubject, findPodError } from './evidence.js';
 import type { PoolStatus } from './status.js';
 import { type NodeVersions, readNodeVersions } from './versions.js';
 
@@ -68,6 +70,7 @@ export interface NodeReport {
   readonly notes: readonly string[];
 }
 
+/** What the driver knows about a node beyond the Node object. */
 interface ReportFacts
   extends
     Pick<NodeReport, 'machine' | 'phase' | 'isUpdated' | 'blocker' | 'notes'>,
@@ -75,26 +78,30 @@ interface ReportFacts
   readonly leader?: Leader | undefined;
 }
 
+/** @param evidence adds facts to the blocker. Without it, the blocker is reported as it is. */
 export function nodeReport(
   node: Node,
   facts: ReportFacts,
   evidence: BlockerEvidence | undefined,
 ): NodeReport {
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
-  const blocker =
-    evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
-  const agentProblems = readAgentProblems(node);
-  const podProblems = pods.flatMap(describePodError).sort();
-  const staging = stagingOf(node);
+  const subject = { node, pods, problemConditions };
+  const blocker = evidence?.explained(facts.blocker, subject) ?? facts.blocker;
+
   const versions = readNodeVersions(node);
+  const podProblems = describePodErrors(pods);
+  const agentProblems = readAgentProblems(node);
   const taintOwner = taintedBy(node);
+  const staging = stagingOf(node);
+  const hasStaging = staging.report !== undefined || staging.request !== undefined;
+
   return {
     node: nameOf(node),
     machine,
     zone: zoneOf(node),
     phase,
     isUpdated,
-    ...(versions && { versions }),
+    ...(versions !== undefined && { versions }),
     waitsFor: blocker.code,
     detail: formatCauseAndHelp(blocker),
     blocker,
@@ -103,24 +110,28 @@ export function nodeReport(
     findings: lint(node, leader),
     ...(agentProblems.length > 0 && { agentProblems }),
     ...(taintOwner !== undefined && { taintedBy: taintOwner }),
-    ...((staging.report ?? staging.request) && { staging }),
+    ...(hasStaging && { staging }),
     notes,
   };
 }
 
-function describePodError(pod: Pod): readonly string[] {
-  // An error does not depend on the time.
-  const problem = diagnosePod(pod, 0, undefined);
-  return problem?.hasError === true ? [`pod ${podName(pod)} ${problem.text}`] : [];
+function describePodErrors(pods: readonly Pod[]): readonly string[] {
+  const descriptions: string[] = [];
+  for (const pod of pods) {
+    const error = findPodError(pod);
+    if (error !== undefined) descriptions.push(`pod ${podName(pod)} ${error}`);
+  }
+  return descriptions.sort();
 }
 
-/** The line of a node that does not exist. */
-export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
-  nodeReport(
+/** Builds the entry of a node that does not exist. */
+export function absentNodeReport(name: string, blocker: Blocker): NodeReport {
+  return nodeReport(
     { metadata: { name } },
     { machine: '', phase: 'Idle', isUpdated: false, blocker, notes: [], pods: [] },
     undefined,
   );
+}
 
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
@@ -213,18 +224,32 @@ export interface PoolWarning {
   readonly nodes?: readonly string[];
 }
 
-/**
- * Whether a rollout is left that a user could stop. An unhealthy node stops it some minutes before
- * the pool raises an alert.
- */
-export const isRolloutUnderWay = ({ state, blocker, nodes }: PoolStatus): boolean =>
-  state !== 'done' &&
-  state !== 'stopped' &&
-  blocker?.code !== 'PAUSED' &&
-  !nodes.some(({ isIll }) => isIll);
+/** Warns about each node that is back from an update, and on which no new pod has started. */
+export function nothingStartsWarnings(
+  { nodes, podsOn, now }: RolloutContext,
+  status: PoolStatus,
+): readonly PoolWarning[] {
+  const canBeStopped = isRolloutUnderWay(status);
+  return nodes
+    .filter(isBackFromUpdate)
+    .flatMap((member) => startWarnings(member, podsOn(member.name), now, canBeStopped));
+}
+
+function isBackFromUpdate(member: RolloutNode): boolean {
+  return member.isUpdated && member.phase === 'Idle' && Boolean(successTime(member.marks));
+}
+
+/** Whether the pool has a rollout that a user could still stop. */
+export function isRolloutUnderWay({ state, blocker, nodes }: PoolStatus): boolean {
+  if (state === 'done' || state === 'stopped' || blocker?.code === 'PAUSED') return false;
+
+  // An unhealthy node stops the rollout some minutes before the pool raises an alert.
+  return !nodes.some(({ isIll }) => isIll);
+}
 
 /**
- * For an updated node. It also shows outside a rollout, and where no program of ours is running.
+ * Warns if no pod has started on an updated node. This needs only the objects, so the warning also
+ * shows outside a rollout, and where none of our programs is running.
  */
 export function startWarnings(
   { name, node }: Pick<RolloutNode, 'name' | 'node'>,
@@ -232,72 +257,87 @@ export function startWarnings(
   now: string,
   canBeStopped: boolean,
 ): readonly PoolWarning[] {
-  const hasPersistentProblem = (pod: Pod): boolean =>
-    (diagnosePod(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
-  const detail = `none of the pods that were scheduled to node ${name} has started since its update`;
+  // If some pod is ready on the node, a single failing workload is not blamed on the node.
+  const minimumWorkloads = pods.some(isActiveAndReady) ? 2 : 1;
+  if (!nothingStarts(pods, minimumWorkloads)) return [];
+  if (!pods.some((pod) => hasPersistentProblem(pod, node, now))) return [];
+
+  const newPods = `the pods that were scheduled to node ${name}`;
+  const detail = `none of ${newPods} has started since its update`;
   const help = canBeStopped
     ? 'check their events, and stop the rollout if the update is the cause'
     : 'check their events';
-  const minimumWorkloads = pods.some(isActiveAndReady) ? 2 : 1;
-  return nothingStarts(pods, minimumWorkloads) && pods.some(hasPersistentProblem)
-    ? [{ code: 'NOTHING_STARTS', detail, help }]
-    : [];
+  return [{ code: 'NOTHING_STARTS', detail, help }];
+}
+
+function hasPersistentProblem(pod: Pod, node: Node, now: string): boolean {
+  const problem = diagnosePod(pod, Date.parse(now), node);
+  return problem !== undefined && problem.stage !== 'starting';
 }
 
 /**
- * Accepted workloads, and nodes that are set aside and no longer exist, have no line of their own
- * in a report.
+ * Warns about what is set aside and has no entry of its own in the report: accepted workloads, and
+ * nodes that no longer exist.
+ *
+ * @param reportedNodes the names of the nodes that have an entry
  */
 export function setAsideWarnings(
   setAside: SetAsideNodes,
-  shown: readonly string[],
+  reportedNodes: readonly string[],
 ): readonly PoolWarning[] {
-  const accepted = [...setAside.keys()].filter(isWorkloadName).map((name): PoolWarning => ({
+  const workloadWarnings = [...setAside.keys()].filter(isWorkloadName).map((name): PoolWarning => ({
     code: 'SET_ASIDE',
     detail: `the version is accepted although ${name} has failed on it`,
     help: `to stop the rollout again, undo the decision about ${name}`,
   }));
-  const absent = [...setAside].filter(([name]) => !shown.includes(name) && !isWorkloadName(name));
-  const detail = `set aside: ${absent.map(([name, entry]) => `${name}, ${setAsideText(entry)}`).join('; ')}`;
-  const [[first] = []] = absent;
-  const help = `to stop showing ${first}, undo the decision about ${first}`;
-  return first === undefined ? accepted : [...accepted, { code: 'SET_ASIDE', detail, help }];
+
+  const absentNodes = [...setAside]
+    .filter(([name]) => !reportedNodes.includes(name) && !isWorkloadName(name))
+    .map(([name, decision]) => ({ name, text: `${name}, ${setAsideText(decision)}` }));
+  const [example] = absentNodes;
+  if (example === undefined) return workloadWarnings;
+
+  const nodeWarning: PoolWarning = {
+    code: 'SET_ASIDE',
+    detail: `set aside: ${absentNodes.map(({ text }) => text).join('; ')}`,
+    help: `to stop showing ${example.name}, undo the decision about ${example.name}`,
+  };
+  return [...workloadWarnings, nodeWarning];
 }
 
 /**
- * The objects do not show whether the owner of the taint is still running, so every closed node is
- * named.
+ * Warns about the nodes that are closed to new pods, once for each owner of the taint. The objects
+ * do not show whether that owner is still running, so a running one gets a warning too.
  */
-export const closedWarnings = (nodes: readonly { readonly node: Node }[]): readonly PoolWarning[] =>
-  [...groupBy(nodes, ({ node }) => closedBy(node))].map(([owner, closed]) => ({
-    code: 'NODE_CLOSED',
-    detail: `tainted NoSchedule by ${owner || 'an unknown owner'}: ${listed(closed.map(({ node }) => nameOf(node)).sort())}`,
-    help: `if that rollout is no longer running, start it again or remove the taint ${marks.closed}`,
-  }));
-
-export function nothingStartsWarnings(
-  { nodes, podsOn, now }: RolloutContext,
-  status: PoolStatus,
+export function closedWarnings(
+  members: readonly { readonly node: Node }[],
 ): readonly PoolWarning[] {
-  const updated = nodes.filter(
-    (each) => each.isUpdated && each.phase === 'Idle' && successTime(each.marks),
-  );
-  const canBeStopped = isRolloutUnderWay(status);
-  return updated.flatMap((each) => startWarnings(each, podsOn(each.name), now, canBeStopped));
+  const byOwner = groupBy(members, ({ node }) => closedBy(node));
+  return [...byOwner].map(([owner, closed]) => {
+    const names = closed.map(({ node }) => nameOf(node)).sort();
+    const remedy = `start it again or remove the taint ${marks.closed}`;
+    return {
+      code: 'NODE_CLOSED',
+      detail: `tainted NoSchedule by ${owner || 'an unknown owner'}: ${listed(names)}`,
+      help: `if that rollout is no longer running, ${remedy}`,
+    };
+  });
 }
 
 /**
- * A node that is closed holds a slot. One that is degraded or lost counts as down, unless it does
- * already.
+ * Adds to the driver's counts what only the core knows. A node that is closed to new pods holds a
+ * slot, and one that is degraded or lost counts as down.
  */
 export function budgetWith(
   unreleasedSlots: Starts['unreleasedSlots'],
   { nodes, driver: { limit, missingCount = 0 } }: RolloutContext,
 ): Budget {
-  const judged = nodes.filter(({ name, isGoing }) => !isGoing && unreleasedSlots.has(name));
-  const more =
-    countWhere(judged, (each) => each.isWorking) +
-    Math.max(0, unreleasedSlots.size - judged.length - missingCount);
+  // The driver has already counted the nodes that are not working, and `missingCount` lost ones.
+  const degraded = nodes.filter(({ name, isGoing }) => !isGoing && unreleasedSlots.has(name));
+  const uncountedDegraded = countWhere(degraded, ({ isWorking }) => isWorking);
+  const uncountedLost = Math.max(0, unreleasedSlots.size - degraded.length - missingCount);
+  const down = uncountedDegraded + uncountedLost;
+
   const closed = countWhere(
     nodes,
     ({ name, node, isWorking }) =>
@@ -306,7 +346,7 @@ export function budgetWith(
   return {
     ...limit,
     selected: limit.selected + closed,
-    down: limit.down + more,
-    free: Math.max(0, limit.free - more - closed),
+    down: limit.down + down,
+    free: Math.max(0, limit.free - down - closed),
   };
 }

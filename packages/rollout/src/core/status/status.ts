@@ -1,23 +1,20 @@
-// The one status of a pool. Reports, conditions, metrics and Events are projections of it.
+// Computes the one status of a pool, from which reports, conditions, metrics and Events are all
+// derived. It also advances the clock that says how long the pool has waited without progress.
 import type { Phase } from '@gardener-inplace/node-state';
-import { type Blocker, createBlocker, hasTrait } from '../../objects/blocker.js';
+import type { Blocker } from '../../objects/blocker.js';
 import { countWhere, lazy } from '../../objects/helpers.js';
-import { awaitedAgreement, rebootRequest } from '../gates/control-plane.js';
+import { rebootRequest } from '../gates/control-plane.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { buildWayBack } from '../gates/way-back.js';
 import type { WayBack } from '../outcome.js';
 import { isLeftOut } from '../record/set-aside.js';
-import { followStall, stuckMilliseconds } from '../record/stall.js';
+import { type Clock, followStall, stuckMilliseconds } from '../record/stall.js';
 import type { RolloutContext } from '../types.js';
+import { observeActivity } from './activity.js';
 import { createBlockerEvidence } from './evidence.js';
+import { findManualAction } from './manual-action.js';
 import { nodeReasons } from './node-reasons.js';
-import {
-  observeActivity,
-  isAboutNodes,
-  type Line,
-  type StatusInput,
-  classifyWait,
-} from './wait.js';
+import { classifyWait, isAboutNodes, type Line, type PoolWait, type StatusInput } from './wait.js';
 
 /** The state of a pool. It has the same meaning for every kind of pool. */
 export interface PoolStatus {
@@ -63,168 +60,215 @@ export interface PoolStatus {
   }[];
 }
 
-/** The status, and the clock to store. The status is computed when it is asked for. */
-export function judgePool(rollout: RolloutContext, input: StatusInput) {
-  const lines = withStates(rollout, input);
-  const open = lines.filter(
-    ({ state, name }) => state !== 'done' && !isLeftOut(rollout.setAside, name),
-  );
-  const proof = isAboutHealth(input.starts?.blocker) ? input.starts?.blocker : undefined;
-  const isComplete =
-    open.length === 0 && (proof ?? input.unfinished ?? rollout.driver.unreadable) === undefined;
-  const wait = classifyWait(rollout, input, open, proof);
-  const clock = followStall(
-    rollout.record?.stall,
-    wait && observeActivity(rollout, input, wait),
-    rollout.now,
-  );
-  const waited = wait?.is === 'unplanned' ? (clock.stall?.waited ?? 0) : undefined;
+type PoolJudgment = {
+  /** Whether every node is done or set aside, and the pool has nothing else to wait for. */
+  readonly isComplete: boolean;
+  /** The clock of the pool's wait, for the driver to store. */
+  readonly clock: Clock;
+  /**
+   * When the pool will be stuck or its clock has to be stored, in milliseconds since the epoch.
+   * Infinity means never.
+   */
+  readonly requeueAt: number;
+  /** Computes the status when it is first called. */
+  readonly status: () => PoolStatus;
+};
 
-  function status(): PoolStatus {
-    const { explained } = createBlockerEvidence(rollout.cluster);
-    const explainLine = ({ reason, member }: Line): Blocker =>
-      member === undefined
-        ? reason()
-        : explained(reason(), { node: member.node, pods: rollout.podsOn(member.name) });
-    const named = (line: Line): Blocker =>
-      withNodeField(withNode(explainLine(line), line.name), line.name);
-    const urgent = urgentCause(rollout, input, open, named);
-    const cause = wait?.is === 'unplanned' && waited! >= stuckMilliseconds ? wait.cause : undefined;
-    const stuck = cause && ('reason' in cause ? named(cause) : cause);
-    const problem = urgent ?? (stuck && { ...stuck, ...asStuck(stuck) });
-    const needsPerson = problem && withNodeField(withoutShownAs(problem), problem.action?.node);
-    const reasons = isComplete ? undefined : nodeReasons(rollout, input.starts, lines);
-    const nodes = lines.map(({ name, phase, state, reason }) => {
-      if (state !== 'failed') return { name, phase, state, ...reasons?.get(name) };
-      const { code, cause: detail } = reason();
-      return { name, phase: 'Failed' as const, state, detail, reason: code };
-    });
-    const count = (wanted: Line['state']): number =>
-      countWhere(lines, ({ state }) => state === wanted);
-    const counts = {
-      nodes: lines.length,
-      updated: count('done'),
-      updating: count('updating'),
-      failed: count('failed'),
-    };
-    const isMoving = counts.updating > 0 && (stuck ?? rollout.driver.unreadable) === undefined;
-    const poolState = (): PoolStatus['state'] => {
-      if (isComplete && needsPerson === undefined) return 'done';
-      if (isMoving) return 'rolling';
-      if (needsPerson !== undefined) return 'stopped';
-      return wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
-    };
-    const first = firstInLine(open);
-    // No free slot would help while a node waits for the control plane to agree to its reboot.
-    const awaitingReboot = open.find(
-      ({ member, reason }) =>
-        member &&
-        rebootRequest(member) !== undefined &&
-        ['CONTROL_PLANE', 'TWO_ETCD_MEMBERS'].includes(reason().code),
-    );
-    const whyNoneStarts = (): Blocker | undefined => {
-      if (!isAboutNodes(input.stop)) return input.stop;
-      return first === undefined ? proof : explainLine(first);
-    };
-    const startBlocker = awaitingReboot?.reason() ?? whyNoneStarts();
-    const blocker =
-      open.length === 0 ? (rollout.driver.unreadable ?? proof ?? input.unfinished) : startBlocker;
-    const wayBack = buildWayBack(rollout.nodes, input.starts?.wayBack);
-    return {
-      state: poolState(),
-      blocker: isComplete ? undefined : blocker,
-      needsPerson,
-      ...(wayBack && { wayBack }),
-      counts,
-      nodes,
-    };
-  }
+/** What every plan finds out about a pool, whether or not it is asked for the status. */
+interface PoolFacts {
+  readonly input: StatusInput;
+  /** The driver's lines with their final states. */
+  readonly lines: readonly Line[];
+  /** The nodes that are not done and not set aside. */
+  readonly openLines: readonly Line[];
+  /** What the updated nodes still have to prove. */
+  readonly healthBlocker: Blocker | undefined;
+  readonly isComplete: boolean;
+  /** Undefined if the pool has no work. */
+  readonly wait: PoolWait | undefined;
+  readonly clock: Clock;
+}
 
-  /** When the pool is stuck unless something changes, in milliseconds. */
-  const stuckAt =
-    waited === undefined || waited >= stuckMilliseconds
-      ? Infinity
-      : Date.parse(rollout.now) + stuckMilliseconds - waited;
+export function judgePool(rollout: RolloutContext, input: StatusInput): PoolJudgment {
+  const facts = observePool(rollout, input);
   return {
-    isComplete,
-    clock,
-    requeueAt: Math.min(stuckAt, clock.isDue ? Infinity : (clock.dueAt ?? Infinity)),
-    status: lazy(status),
+    isComplete: facts.isComplete,
+    clock: facts.clock,
+    requeueAt: findRequeueTime(rollout, facts),
+    status: lazy(() => buildStatus(rollout, facts)),
   };
 }
 
-/** Advice to wait no longer holds. */
-function asStuck(blocker: Blocker): Blocker {
-  const cause = `${blocker.cause}; the pool has made no progress for an hour or more`;
-  const hasOwnHelp = blocker.detail !== blocker.cause;
-  if (blocker.help === 'no action needed') {
-    const help = "check that the pool's program is running, and its log";
-    return createBlocker({ ...blocker, cause, help });
-  }
-  return createBlocker({ ...blocker, cause, help: hasOwnHelp ? blocker.help : undefined });
+function observePool(rollout: RolloutContext, input: StatusInput): PoolFacts {
+  const { setAside, driver, record, now } = rollout;
+  const lines = withFinalStates(rollout, input);
+  const openLines = lines.filter(
+    ({ state, name }) => state !== 'done' && !isLeftOut(setAside, name),
+  );
+
+  const policyBlocker = input.starts?.blocker;
+  const healthBlocker = isAboutHealth(policyBlocker) ? policyBlocker : undefined;
+  const remainingBlocker = healthBlocker ?? input.unfinished ?? driver.unreadable;
+  const isComplete = openLines.length === 0 && remainingBlocker === undefined;
+
+  const wait = classifyWait(rollout, input, openLines, healthBlocker);
+  const activity = wait === undefined ? undefined : observeActivity(rollout, input, wait);
+  const clock = followStall(record?.stall, activity, now);
+  return { input, lines, openLines, healthBlocker, isComplete, wait, clock };
 }
 
-function withStates(
+/** Corrects the state of the nodes that start now, are set aside, or are degraded or lost. */
+function withFinalStates(
   { setAside }: RolloutContext,
   { lines, starts, starting = [] }: StatusInput,
 ): readonly Line[] {
-  if (setAside.size + starting.length + (starts?.unreleasedSlots.size ?? 0) === 0) return lines;
-  const granted = new Set(starting);
+  const corrections = setAside.size + starting.length + (starts?.unreleasedSlots.size ?? 0);
+  if (corrections === 0) return lines;
+
+  const startingNodes = new Set(starting);
   return lines.map((line) => {
-    const unreleasedSlot = starts?.unreleasedSlots.get(line.name);
-    if (granted.has(line.name)) return { ...line, state: 'updating', isStarting: true };
+    if (startingNodes.has(line.name)) return { ...line, state: 'updating', isStarting: true };
     if (line.state !== 'done' && isLeftOut(setAside, line.name)) {
       return { ...line, state: 'waiting' };
     }
-    if (unreleasedSlot === undefined) return line;
-    return { ...line, state: unreleasedSlot.isFailed ? 'failed' : 'updating' };
+
+    const slot = starts?.unreleasedSlots.get(line.name);
+    if (slot === undefined) return line;
+    return { ...line, state: slot.isFailed ? 'failed' : 'updating' };
   });
 }
 
-/** With nothing to select, a node that is not finished says why. */
-const firstInLine = (open: readonly Line[]): Line | undefined =>
-  ['Selected', 'Candidate', 'Failed']
-    .map((wanted) => open.find(({ phase }) => phase === wanted))
-    .find(Boolean) ?? open[0];
+function findRequeueTime({ now }: RolloutContext, { wait, clock }: PoolFacts): number {
+  // A clock that is due already is stored with this plan.
+  const storeAt = clock.isDue ? Infinity : (clock.dueAt ?? Infinity);
+  if (wait?.is !== 'unplanned' || hasRunOut(clock)) return storeAt;
 
-/** A failure or an invalid pool, even while other nodes go on. */
-function urgentCause(
-  rollout: RolloutContext,
-  { stop, starts, alert }: StatusInput,
-  open: readonly Line[],
-  named: (line: Line) => Blocker,
-) {
-  const ofPool = [rollout.driver.unreadable, stop, starts?.blocker].find((each) =>
-    hasTrait(each, 'urgent'),
-  );
-  if (ofPool !== undefined) return ofPool;
-  const failed = open.find(({ state }) => state === 'failed');
-  if (failed !== undefined) return named(failed);
-  for (const { name, doubt, member, state } of open) {
-    const obstacle =
-      doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
-    if (obstacle !== undefined && hasTrait(obstacle, 'urgent')) {
-      return withNodeField(obstacle, name);
-    }
-  }
-  return alert ?? starts?.alert ?? awaitedAgreement(rollout, starts);
+  const stuckAt = Date.parse(now) + stuckMilliseconds - waitedMilliseconds(clock);
+  return Math.min(stuckAt, storeAt);
 }
 
-/** What needs manual action is not an ordinary wait. */
-const withoutShownAs = ({ shownAs: _, ...blocker }: Blocker): Blocker => blocker;
+function hasRunOut(clock: Clock): boolean {
+  return waitedMilliseconds(clock) >= stuckMilliseconds;
+}
 
-/** Notes which node a blocker is about, unless that is noted already. */
-const withNodeField = (
-  blocker: Blocker,
-  node: string | undefined,
-): NonNullable<PoolStatus['needsPerson']> => (node === undefined ? blocker : { node, ...blocker });
+function waitedMilliseconds({ stall }: Clock): number {
+  return stall?.waited ?? 0;
+}
 
-/** Most reasons of a node do not name it. */
-export const withNode = (blocker: Blocker, node: string | undefined): Blocker =>
-  !node || blocker.cause.split(/[\s,;:()]+/).includes(node)
-    ? blocker
-    : {
-        ...blocker,
-        cause: `on ${node}, ${blocker.cause}`,
-        detail: `on ${node}, ${blocker.detail}`,
-      };
+function buildStatus(rollout: RolloutContext, facts: PoolFacts): PoolStatus {
+  const { input, lines, openLines } = facts;
+  const explainLine = createLineExplainer(rollout);
+
+  const needsPerson = findManualAction(rollout, {
+    input,
+    openLines,
+    stuckOn: whyStuck(facts),
+    describeLine: (line) => withNode(explainLine(line), line.name),
+  });
+  const nodes = describeNodes(rollout, facts);
+  const blocker = choosePoolBlocker(rollout, facts, explainLine);
+  const counts = countNodes(lines);
+  const wayBack = buildWayBack(rollout.nodes, input.starts?.wayBack);
+
+  return {
+    state: decidePoolState(rollout, facts, { needsPerson, counts }),
+    blocker,
+    needsPerson,
+    ...(wayBack && { wayBack }),
+    counts,
+    nodes,
+  };
+}
+
+/** Returns a function that gives the reason of a node, with what the objects show about it. */
+function createLineExplainer({ cluster, podsOn }: RolloutContext): (line: Line) => Blocker {
+  const { explained } = createBlockerEvidence(cluster);
+  return ({ reason, member }) => {
+    if (member === undefined) return reason();
+    return explained(reason(), { node: member.node, pods: podsOn(member.name) });
+  };
+}
+
+/** Returns the cause of an unplanned wait that has lasted too long. */
+function whyStuck({ wait, clock }: PoolFacts): Line | Blocker | undefined {
+  return wait?.is === 'unplanned' && hasRunOut(clock) ? wait.cause : undefined;
+}
+
+function describeNodes(
+  rollout: RolloutContext,
+  { input, lines, isComplete }: PoolFacts,
+): PoolStatus['nodes'] {
+  const reasons = isComplete ? undefined : nodeReasons(rollout, input.starts, lines);
+  return lines.map(({ name, phase, state, reason }) => {
+    if (state !== 'failed') return { name, phase, state, ...reasons?.get(name) };
+
+    const failure = reason();
+    return { name, phase: 'Failed', state, detail: failure.cause, reason: failure.code };
+  });
+}
+
+/** Says why no further node starts, or why the pool is not done although none is left to start. */
+function choosePoolBlocker(
+  { driver }: RolloutContext,
+  { input, openLines, healthBlocker }: PoolFacts,
+  explainLine: (line: Line) => Blocker,
+): Blocker | undefined {
+  const nextLine = findNextInLine(openLines);
+  if (nextLine === undefined) return driver.unreadable ?? healthBlocker ?? input.unfinished;
+
+  // No free slot would help while a node waits for the control plane to agree to its reboot.
+  const awaitingReboot = openLines.find(awaitsRebootPermission);
+  if (awaitingReboot !== undefined) return awaitingReboot.reason();
+
+  return isAboutNodes(input.stop) ? explainLine(nextLine) : input.stop;
+}
+
+/** Chooses the node whose reason stands for the pool if each node has a reason of its own. */
+function findNextInLine(openLines: readonly Line[]): Line | undefined {
+  for (const phase of ['Selected', 'Candidate', 'Failed']) {
+    const line = openLines.find((each) => each.phase === phase);
+    if (line !== undefined) return line;
+  }
+  return openLines[0];
+}
+
+function awaitsRebootPermission({ member, reason }: Line): boolean {
+  if (member === undefined || rebootRequest(member) === undefined) return false;
+  return ['CONTROL_PLANE', 'TWO_ETCD_MEMBERS'].includes(reason().code);
+}
+
+function countNodes(lines: readonly Line[]): PoolStatus['counts'] {
+  return {
+    nodes: lines.length,
+    updated: countWhere(lines, ({ state }) => state === 'done'),
+    updating: countWhere(lines, ({ state }) => state === 'updating'),
+    failed: countWhere(lines, ({ state }) => state === 'failed'),
+  };
+}
+
+function decidePoolState(
+  { driver }: RolloutContext,
+  facts: PoolFacts,
+  { needsPerson, counts }: Pick<PoolStatus, 'needsPerson' | 'counts'>,
+): PoolStatus['state'] {
+  const { isComplete, wait } = facts;
+  if (isComplete && needsPerson === undefined) return 'done';
+
+  // A pool that needs manual action is still `rolling` while its other nodes go on.
+  const canMakeProgress = whyStuck(facts) === undefined && driver.unreadable === undefined;
+  if (counts.updating > 0 && canMakeProgress) return 'rolling';
+  if (needsPerson !== undefined) return 'stopped';
+
+  return wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
+}
+
+/** Names the node in a blocker's text unless it is named already. Most reasons of a node do not. */
+export function withNode(blocker: Blocker, node: string | undefined): Blocker {
+  if (!node) return blocker;
+
+  const words = blocker.cause.split(/[\s,;:()]+/);
+  if (words.includes(node)) return blocker;
+
+  const prefix = `on ${node}, `;
+  return { ...blocker, cause: prefix + blocker.cause, detail: prefix + blocker.detail };
+}

@@ -1,25 +1,22 @@
-// What a pool waits for, whether that wait is planned, and what counts as progress.
-import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
-import { podsToDrain } from '../../drain/pods.js';
-import { readyMarkSince } from '../../node/other-programs.js';
+// Decides what a pool waits for, and whether that wait is planned. Only an unplanned wait can make
+// a pool count as stuck. The drivers describe each node to this file as a `Line`.
+import { holdsSlot, type Phase } from '@gardener-inplace/node-state';
 import { holdBlocker } from '../../node/hold.js';
 import { endOfDelay } from '../../node/load-balancers.js';
 import { type Blocker, hasTrait } from '../../objects/blocker.js';
-import { own } from '../../objects/helpers.js';
-import { minute } from '../../objects/time.js';
-import { maxSlots } from '../gates/limit.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
-import { wasSoakRestarted } from '../proof/state.js';
-import type { Activity } from '../record/stall.js';
 import type { Starts } from '../outcome.js';
+import { wasSoakRestarted } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
+import { awaitsTarget } from './reasons.js';
 
-/** One node of a status. Its reason is costly, and most plans need that of a few nodes only. */
+/** One node of a status. */
 export interface Line {
   readonly name: string;
   readonly phase: Phase;
   readonly state: 'waiting' | 'updating' | 'failed' | 'done';
+  /** What the node waits for. That is costly to find out, and most plans ask only a few nodes. */
   readonly reason: () => Blocker;
   /**
    * The driver's reason why the node is neither updated nor about to be, even if the core sees it
@@ -32,41 +29,6 @@ export interface Line {
   readonly isStarting?: boolean;
 }
 
-export function createStatusLine(
-  member: RolloutNode,
-  reason: () => Blocker,
-  doubt?: Blocker,
-): Line {
-  const { name, phase } = member;
-  return { name, phase, state: lineState(member, doubt), reason, doubt, member };
-}
-
-function lineState(
-  { phase, state, isUpdated }: RolloutNode,
-  doubt: Blocker | undefined,
-): Line['state'] {
-  // A node that is being deleted needs no update.
-  const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
-  const known = state === 'leaving' ? stateIfLeaving : state;
-  const isUnfinished = known === 'done' && (doubt !== undefined || phase !== 'Idle');
-  if (!isUnfinished) return known;
-  return holdsSlot(phase) ? 'updating' : 'waiting';
-}
-
-/** The nodes that keep a slot although they are not among `lines`. */
-export const lostLines = (
-  starts: Starts | undefined,
-  lines: readonly Pick<Line, 'name'>[],
-): readonly Line[] =>
-  [...(starts?.unreleasedSlots ?? [])]
-    .filter(([name]) => !lines.some((line) => line.name === name))
-    .map(([name, unreleasedSlot]) => ({
-      name,
-      phase: 'Idle',
-      state: 'updating',
-      reason: () => unreleasedSlotBlocker(name, unreleasedSlot),
-    }));
-
 /** What a driver knows beyond the core. */
 export interface StatusInput {
   readonly lines: readonly Line[];
@@ -74,11 +36,11 @@ export interface StatusInput {
   readonly stop: Blocker | undefined;
   /** Undefined if the policy does not apply. */
   readonly starts: Starts | undefined;
-  /** The nodes that get their slot with this plan. A reader leaves it out. */
+  /** The nodes that get their slot with this plan. A caller that only reads leaves it out. */
   readonly starting?: readonly string[] | undefined;
   /** Why the pool is not done even if all its nodes are. */
   readonly unfinished?: Blocker | undefined;
-  /** Work that is left beside the nodes, and that should take moments. */
+  /** Work that is left when the nodes are done, and that should take only moments. */
   readonly chore?: Blocker | undefined;
   /** A problem that needs manual action at once. */
   readonly alert?: Blocker | undefined;
@@ -88,155 +50,176 @@ export interface StatusInput {
   readonly isEdited?: boolean;
 }
 
-type PoolWait =
+export type PoolWait =
   | { readonly is: 'unplanned'; readonly cause: Line | Blocker }
-  | { readonly is: 'planned' | 'updating'; readonly isHeld?: boolean };
-
-/** Whether a pool's blocker only says that each of its nodes has a reason of its own. */
-export const isAboutNodes = (stop: Blocker | undefined): boolean =>
-  ['NOTHING_TO_SELECT', 'NODES_SKIPPED', 'MANUAL'].includes(stop?.code ?? '');
+  /** `isHeld`: only a pause, holds or a user's selection are left. */
+  | { readonly is: 'planned'; readonly isHeld?: boolean }
+  /** Nodes are unavailable, and each of them waits as planned, usually for its agent. */
+  | { readonly is: 'updating' };
 
 /**
- * Undefined if the pool has no work. A node that is unavailable or does not respond comes first,
- * because the others mostly wait for it.
+ * Classifies the pool's wait. The result is undefined if the pool has no work.
  *
- * @param open the nodes that are not done and not set aside
- * @param proof what updated nodes still have to prove
+ * @param openLines the nodes that are not done and not set aside
+ * @param healthBlocker what the updated nodes still have to prove
  */
 export function classifyWait(
   rollout: RolloutContext,
   input: StatusInput,
-  open: readonly Line[],
-  proof: Blocker | undefined,
+  openLines: readonly Line[],
+  healthBlocker: Blocker | undefined,
 ): PoolWait | undefined {
-  const { stop, starts } = input;
-  if (open.length === 0 && proof === undefined) {
-    return input.chore && { is: 'unplanned', cause: input.chore };
+  if (openLines.length === 0 && healthBlocker === undefined) {
+    return input.chore === undefined ? undefined : { is: 'unplanned', cause: input.chore };
   }
-  const isPlanned = (blocker: Blocker | undefined): boolean => {
-    if (blocker?.code === 'AGENT') return blocker.until !== undefined;
-    if (blocker?.code === 'BUDGET_IN_USE') return blocker.shownAs === 'ASKING';
-    if (blocker?.code === 'OTHER_POOL_FIRST') return input.isPlanned === true;
-    return (
-      hasTrait(blocker, 'planned') &&
-      (blocker?.code !== 'SOAKING' || !wasSoakRestarted(starts?.progress))
-    );
-  };
-  const unavailable = open.filter(({ state }) => state !== 'waiting');
-  // The reason of a drain is costly, and planned only if a pause keeps its next target back or the
-  // node leaves its load balancers.
-  const isDelayed = ({ phase, member }: Line): boolean =>
-    phase === 'Draining' &&
-    member !== undefined &&
-    (endOfDelay(member.node) ?? 0) > Date.parse(rollout.now);
-  const isDraining = (line: Line): boolean =>
-    line.phase === 'Draining' &&
-    !isDelayed(line) &&
-    (line.member?.target !== undefined || line.member?.selection === 'handed-over');
-  const stalled =
-    unavailable.find((line) => line.isStarting || isDraining(line) || !isPlanned(line.reason())) ??
-    open.find(
-      (line) => line.doubt !== undefined && !isPlanned(line.doubt) && !isHeld(rollout, line),
-    );
-  if (stalled !== undefined) return { is: 'unplanned', cause: stalled };
-  // A delay is no progress, or each new try of a drain would start the clock again.
-  if (unavailable.length > 0) return { is: unavailable.every(isDelayed) ? 'planned' : 'updating' };
-  const waiting = open.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
-  if (rollout.isPaused || (waiting.length === 0 && proof === undefined)) {
-    return { is: 'planned', isHeld: true };
+
+  // A node that is unavailable or does not respond comes first, because the others mostly wait
+  // for it.
+  const unavailable = openLines.filter(({ state }) => state !== 'waiting');
+  const cause =
+    unavailable.find((line) => shouldMakeProgress(rollout, input, line)) ??
+    openLines.find((line) => hasUnplannedDoubt(rollout, input, line));
+  if (cause !== undefined) return { is: 'unplanned', cause };
+
+  if (unavailable.length === 0) {
+    return classifyWaitForStart(rollout, input, openLines, healthBlocker);
   }
-  if (isPlanned(starts?.blocker) || isPlanned(isAboutNodes(stop) ? undefined : stop)) {
-    return { is: 'planned' };
+
+  // `updating` resets the clock. If a load balancer delay did so, each new try of a drain would
+  // count as progress.
+  const areAllDelayed = unavailable.every((line) => isLeavingLoadBalancers(rollout, line));
+  return { is: areAllDelayed ? 'planned' : 'updating' };
+}
+
+/** Whether an unavailable node has no planned reason to stay as it is. */
+function shouldMakeProgress(rollout: RolloutContext, input: StatusInput, line: Line): boolean {
+  if (line.isStarting === true) return true;
+
+  // The reason of a drain is costly, so it is not asked for if it cannot be a planned one.
+  if (line.phase === 'Draining' && !mayDrainWaitAsPlanned(rollout, line)) return true;
+  return !isPlannedBlocker(line.reason(), input);
+}
+
+/** A drain waits as planned only for load balancers, or if a pause keeps its next target back. */
+function mayDrainWaitAsPlanned(rollout: RolloutContext, line: Line): boolean {
+  if (line.member === undefined) return true;
+  return isLeavingLoadBalancers(rollout, line) || awaitsTarget(line.member);
+}
+
+function isLeavingLoadBalancers({ now }: RolloutContext, { phase, member }: Line): boolean {
+  if (phase !== 'Draining' || member === undefined) return false;
+  const delayEndsAt = endOfDelay(member.node);
+  return delayEndsAt !== undefined && delayEndsAt > Date.parse(now);
+}
+
+function isPlannedBlocker(blocker: Blocker | undefined, input: StatusInput): boolean {
+  switch (blocker?.code) {
+    case 'AGENT':
+      // The update is within its timeout.
+      return blocker.until !== undefined;
+    case 'BUDGET_IN_USE':
+      // The node gives the other hosts time to ask for the update, so that it is not the canary.
+      return blocker.shownAs === 'ASKING';
+    case 'OTHER_POOL_FIRST':
+      return input.isPlanned === true;
+    case 'SOAKING':
+      // A soak that keeps starting over has to be reported in the end.
+      return !wasSoakRestarted(input.starts?.progress);
+    default:
+      return hasTrait(blocker, 'planned');
   }
-  let ofNodes: Line | Blocker | undefined;
-  if (!input.isPlanned) {
-    ofNodes =
-      isAboutNodes(stop) || stop === undefined
-        ? waiting.find(({ reason }) => !isPlanned(reason()))
-        : stop;
-  }
-  const cause = proof ?? ofNodes;
+}
+
+function hasUnplannedDoubt(rollout: RolloutContext, input: StatusInput, line: Line): boolean {
+  if (line.doubt === undefined) return false;
+  return !isPlannedBlocker(line.doubt, input) && !isHeld(rollout, line);
+}
+
+function isHeld({ now }: RolloutContext, { member }: Line): boolean {
+  return member !== undefined && holdBlocker(member.node, now) !== undefined;
+}
+
+/** Classifies the wait of a pool in which no node is being updated or has failed. */
+function classifyWaitForStart(
+  rollout: RolloutContext,
+  input: StatusInput,
+  openLines: readonly Line[],
+  healthBlocker: Blocker | undefined,
+): PoolWait {
+  const dueLines = openLines.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
+  const isAllUpToUsers = dueLines.length === 0 && healthBlocker === undefined;
+  if (rollout.isPaused || isAllUpToUsers) return { is: 'planned', isHeld: true };
+
+  const poolStop = isAboutNodes(input.stop) ? undefined : input.stop;
+  if (isPlannedBlocker(input.starts?.blocker, input)) return { is: 'planned' };
+  if (isPlannedBlocker(poolStop, input)) return { is: 'planned' };
+
+  const whyNoneStarts = input.isPlanned
+    ? undefined
+    : (poolStop ?? dueLines.find(({ reason }) => !isPlannedBlocker(reason(), input)));
+  const cause = healthBlocker ?? whyNoneStarts;
   return cause === undefined ? { is: 'planned' } : { is: 'unplanned', cause };
 }
 
-const isHeld = ({ now }: RolloutContext, { member }: Line): boolean =>
-  member !== undefined && holdBlocker(member.node, now) !== undefined;
-
-const awaitsSelection = ({ member, phase }: Line): boolean =>
-  member !== undefined && hasManualSelection(member) && phase === 'Candidate';
-
-/** An agent's clock may be this far ahead. */
-const agentClockSkew = 5 * minute;
-
-/** These keep the record small. */
-const mostDrains = 2 * maxSlots;
-const mostUnwritable = 20;
-
-export function observeActivity(
-  rollout: RolloutContext,
-  { starting = [], isEdited = false }: StatusInput,
-  wait: PoolWait,
-): Activity {
-  const { nodes, podsOn, record, cluster, now } = rollout;
-  const time = Date.parse(now);
-  const pods: [string, number][] = [];
-  // A user's decision is progress too. Otherwise the pool would raise another alert as it
-  // continues.
-  const decisions = [...rollout.setAside.values()]
-    .map(({ at = '' }) => Date.parse(at))
-    .filter((each) => each <= time);
-  let progressAt = Math.max(0, ...decisions);
-  for (const { name, state, isUntouched: isDraining, marks } of nodes) {
-    // The fewest so far, so that a drain which starts again is no progress.
-    const fewest = own(record?.stall?.pods, name) ?? Infinity;
-    if (isDraining === true || starting.includes(name)) {
-      pods.push([name, Math.min(fewest, podsToDrain(podsOn(name), marks.claim?.since).length)]);
-    } else if (state === 'waiting' && fewest < Infinity) {
-      pods.push([name, fewest]);
-    } else if (state !== 'waiting') {
-      for (const milestoneAt of readMilestoneTimes(marks)) {
-        if (milestoneAt > progressAt && milestoneAt <= time + agentClockSkew) {
-          progressAt = Math.min(milestoneAt, time);
-        }
-      }
-    }
-  }
-  const unwritable = Object.entries(cluster.unwritable ?? {}).filter(([name]) =>
-    nodes.some((each) => each.name === name),
-  );
-  const sorted = <T>(entries: readonly (readonly [string, T])[], most: number) =>
-    entries.length === 0
-      ? undefined
-      : Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)).slice(0, most));
-  return {
-    wait: wait.is,
-    progressAt,
-    pods: sorted(pods, mostDrains),
-    unwritable: sorted(
-      unwritable.map(([name, cause]) => [name, cause.slice(0, 300)] as const),
-      mostUnwritable,
-    ),
-    isNewRollout: rollout.targets().isNewRollout === true,
-    isEdited,
-    isBeginning:
-      wait.is === 'unplanned' &&
-      'reason' in wait.cause &&
-      wait.cause.phase === 'Idle' &&
-      wait.cause.reason().code === 'START',
-  };
+function awaitsSelection({ member, phase }: Line): boolean {
+  return member !== undefined && hasManualSelection(member) && phase === 'Candidate';
 }
 
-/** When a node's drain ended, and when its agent did. A time that is absent is NaN. */
-const readMilestoneTimes = (marks: NodeMarks): readonly number[] =>
-  [
-    readyMarkSince(marks),
-    marks.attempt?.ended,
-    marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined,
-  ].map((each) => Date.parse(each ?? ''));
+/** Whether a pool's blocker only says that each of its nodes has a reason of its own. */
+export function isAboutNodes(stop: Blocker | undefined): boolean {
+  return stop !== undefined && ['NOTHING_TO_SELECT', 'NODES_SKIPPED', 'MANUAL'].includes(stop.code);
+}
+
+export function isLine(cause: Line | Blocker): cause is Line {
+  return 'reason' in cause;
+}
+
+export function createStatusLine(
+  member: RolloutNode,
+  reason: () => Blocker,
+  doubt?: Blocker,
+): Line {
+  const { name, phase } = member;
+  return { name, phase, state: decideLineState(member, doubt), reason, doubt, member };
+}
+
+function decideLineState(
+  { phase, state, isUpdated }: RolloutNode,
+  doubt: Blocker | undefined,
+): Line['state'] {
+  // A status has no state `leaving`. Such a node is done if it has the update, and waits otherwise.
+  const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
+  const coreState = state === 'leaving' ? stateIfLeaving : state;
+
+  // A node is not done while it has the marks of an update, or while the driver doubts it.
+  const isUnfinished = coreState === 'done' && (doubt !== undefined || phase !== 'Idle');
+  if (!isUnfinished) return coreState;
+  return holdsSlot(phase) ? 'updating' : 'waiting';
+}
+
+/** Creates a line for each node that keeps a slot although it is not among `lines`. */
+export function lostLines(
+  starts: Starts | undefined,
+  lines: readonly Pick<Line, 'name'>[],
+): readonly Line[] {
+  if (starts === undefined) return [];
+  return [...starts.unreleasedSlots]
+    .filter(([name]) => !lines.some((line) => line.name === name))
+    .map(([name, slot]) => ({
+      name,
+      phase: 'Idle',
+      state: 'updating',
+      reason: () => unreleasedSlotBlocker(name, slot),
+    }));
+}
 
 /**
- * A program that writes knows which nodes refuse that. One that only reads takes them from the
- * record.
+ * Returns why writes fail, by node name. A program that writes knows that itself, and one that only
+ * reads takes it from the record.
  */
-export const unwritableNodes = ({ cluster, record }: RolloutContext) =>
-  cluster.unwritable ?? record?.stall?.unwritable;
+export function unwritableNodes({
+  cluster,
+  record,
+}: RolloutContext): Readonly<Record<string, string>> | undefined {
+  return cluster.unwritable ?? record?.stall?.unwritable;
+}

@@ -1,0 +1,87 @@
+// Decides what a pool needs a user for, which the status reports as `needsPerson`. A failure or an
+// invalid pool is reported at once, and any other unplanned wait once the pool is stuck.
+import { type Blocker, createBlocker, hasTrait } from '../../objects/blocker.js';
+import { awaitedAgreement } from '../gates/control-plane.js';
+import type { RolloutContext } from '../types.js';
+import { advisesWaiting } from './evidence.js';
+import { isLine, type Line, type StatusInput } from './wait.js';
+
+/** It has a `node` if it is about one. */
+type Problem = Blocker & { readonly node?: string };
+
+interface ManualActionFacts {
+  readonly input: StatusInput;
+  /** The nodes that are not done and not set aside. */
+  readonly openLines: readonly Line[];
+  /** What the pool waits for, if it has made no progress for too long. */
+  readonly stuckOn: Line | Blocker | undefined;
+  /** Returns the reason of a node, in words that name the node. */
+  readonly describeLine: (line: Line) => Blocker;
+}
+
+export function findManualAction(
+  rollout: RolloutContext,
+  facts: ManualActionFacts,
+): Problem | undefined {
+  const urgentProblem = findUrgentProblem(rollout, facts);
+  const stuckProblem = describeStuckPool(facts);
+  const problem = urgentProblem ?? stuckProblem;
+  if (problem === undefined) return undefined;
+
+  // `shownAs` marks an ordinary wait, and this is none.
+  const { shownAs: _, ...withoutShownAs } = problem;
+  return withNodeField(withoutShownAs, problem.action?.node);
+}
+
+/** Finds a problem that is reported at once, even while other nodes go on. */
+function findUrgentProblem(
+  rollout: RolloutContext,
+  { input, openLines, describeLine }: ManualActionFacts,
+): Problem | undefined {
+  const { stop, starts, alert } = input;
+  const poolProblem = [rollout.driver.unreadable, stop, starts?.blocker].find(isUrgent);
+  if (poolProblem !== undefined) return poolProblem;
+
+  const failed = openLines.find(({ state }) => state === 'failed');
+  if (failed !== undefined) return withNodeField(describeLine(failed), failed.name);
+
+  for (const line of openLines) {
+    const obstacle = findObstacle(rollout, line);
+    if (obstacle !== undefined && isUrgent(obstacle)) return withNodeField(obstacle, line.name);
+  }
+  return alert ?? starts?.alert ?? awaitedAgreement(rollout, starts);
+}
+
+function isUrgent(blocker: Blocker | undefined): boolean {
+  return hasTrait(blocker, 'urgent');
+}
+
+function findObstacle(
+  rollout: RolloutContext,
+  { doubt, state, member }: Line,
+): Blocker | undefined {
+  if (doubt !== undefined) return doubt;
+  return state === 'waiting' && member !== undefined ? rollout.obstacleOf(member) : undefined;
+}
+
+function describeStuckPool({ stuckOn, describeLine }: ManualActionFacts): Problem | undefined {
+  if (stuckOn === undefined) return undefined;
+
+  const problem = isLine(stuckOn) ? withNodeField(describeLine(stuckOn), stuckOn.name) : stuckOn;
+  const cause = `${problem.cause}; the pool has made no progress for an hour or more`;
+  // `createBlocker` would drop the field `node`.
+  return { ...problem, ...createBlocker({ ...problem, cause, help: chooseStuckHelp(problem) }) };
+}
+
+/** Returns the help for a stuck pool, or undefined for the default help of the blocker's code. */
+function chooseStuckHelp(blocker: Blocker): string | undefined {
+  if (advisesWaiting(blocker)) return "check that the pool's program is running, and its log";
+
+  const hasOwnHelp = blocker.detail !== blocker.cause;
+  return hasOwnHelp ? blocker.help : undefined;
+}
+
+/** Notes which node a problem is about, unless that is noted already. */
+function withNodeField(problem: Problem, node: string | undefined): Problem {
+  return node === undefined ? problem : { node, ...problem };
+}

@@ -1,0 +1,107 @@
+// Says why the update of an outdated node has not started. A blocker of the node itself is named
+// before one of its pool.
+import { blocked, type Blocker, hasTrait, needsManualAction } from '../../objects/blocker.js';
+import { reasons } from '../../objects/reasons.js';
+import { whyDrainGoesLast } from '../gates/budgets.js';
+import { nodeBlocker } from '../gates/candidates.js';
+import { poolBlocker } from '../gates/gates.js';
+import { nodeGroupOf, slotHolders } from '../gates/limit.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
+import type { RolloutContext } from '../types.js';
+import { waitReason } from './reasons.js';
+import { isAboutNodes } from './wait.js';
+
+/** @param poolStop why the pool as a whole selects no node */
+export function whyNodeHasNotStarted(
+  rollout: RolloutContext,
+  member: RolloutNode,
+  poolStop: Blocker | undefined,
+): Blocker {
+  if (member.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
+  if (member.phase === 'Idle') return idleNodeReason(rollout, member);
+
+  const ownBlocker = findOwnBlocker(rollout, member);
+  if (ownBlocker !== undefined) return ownBlocker;
+
+  const blocker = hasManualSelection(member)
+    ? manualSelectionReason(rollout, member)
+    : automaticSelectionReason(rollout, member, poolStop);
+  return blocker ?? blocked('SLOT', 'is about to be selected');
+}
+
+/** The reason of a node that is not a candidate yet also says what the node will wait for. */
+function idleNodeReason(rollout: RolloutContext, member: RolloutNode): Blocker {
+  if (member.isPaused) return reasons.paused;
+
+  const nextBlocker = findOwnBlocker(rollout, member) ?? whyDrainGoesLast(rollout, member);
+  if (nextBlocker === undefined) return blocked('START', 'becomes a candidate next');
+
+  const { cause, help, until, action } = nextBlocker;
+  return blocked('START', `becomes a candidate next, but will then wait: ${cause}`, {
+    help,
+    until,
+    action,
+  });
+}
+
+function findOwnBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  return nodeBlocker(rollout, member) ?? rollout.starts().skipped.get(member.name);
+}
+
+function manualSelectionReason(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  const blocker = poolBlocker(rollout, undefined);
+
+  // No user has selected the node yet. Only a problem that needs a user too is named instead.
+  if (member.phase === 'Candidate') {
+    return blocker !== undefined && needsManualAction(blocker) ? blocker : reasons.manual;
+  }
+
+  const starts = rollout.starts();
+  if (blocker !== undefined) return blocker;
+  if (starts.start.includes(member.name)) return undefined;
+
+  const limitBlocker = manualLimitReason(rollout);
+  if (limitBlocker !== undefined) return limitBlocker;
+
+  // Checks and hooks also apply to a node that a user has selected.
+  const awaitsCall = hasTrait(starts.blocker, 'call') || starts.blocker?.code === 'CHECK_FAILED';
+  return awaitsCall ? starts.blocker : undefined;
+}
+
+/** Names the nodes that use up `manualMaximumParallel`, if it is used up. */
+function manualLimitReason(rollout: RolloutContext): Blocker | undefined {
+  const limit = rollout.policy.manualMaximumParallel;
+  if (limit === undefined) return undefined;
+
+  const { start, unreleasedSlots } = rollout.starts();
+  const holders = new Set([...slotHolders(rollout), ...unreleasedSlots.keys(), ...start]);
+  if (holders.size < limit) return undefined;
+
+  const isOrdinaryWait =
+    holders.size > 0 &&
+    unreleasedSlots.size === 0 &&
+    rollout.nodes.every(({ state }) => state !== 'failed');
+  const names = [...holders].sort().join(', ');
+  const cause = `manualMaximumParallel is ${limit}, and these nodes are being updated: ${names}`;
+  return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinaryWait ? 'QUEUED' : undefined });
+}
+
+function automaticSelectionReason(
+  rollout: RolloutContext,
+  member: RolloutNode,
+  poolStop: Blocker | undefined,
+): Blocker | undefined {
+  const stop = poolStop && waitReason(poolStop);
+
+  // The node's place in the order matters only if nothing stops the whole pool.
+  if (stop === undefined || isAboutNodes(stop)) {
+    const goesLast = whyDrainGoesLast(rollout, member);
+    if (goesLast !== undefined) return goesLast;
+  }
+
+  // The limit of the node's group is named unless something else stops the whole pool.
+  if (stop === undefined || stop.code === 'NO_FREE_SLOT') {
+    return nodeGroupOf(rollout, member).blocker ?? stop;
+  }
+  return stop;
+}
