@@ -187,7 +187,8 @@ function decideLineState(
   { phase, state, isUpdated }: RolloutNode,
   doubt: Blocker | undefined,
 ): Line['state'] {
-  // A status has no state `leaving`. Such a node is done if it has the update, and waits otherwise.
+  // A node that is being deleted needs no update, but a status has no state for that. Such a node
+  // is shown as done if it has the update, and as waiting otherwise.
   const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
   const coreState = state === 'leaving' ? stateIfLeaving : state;
 
