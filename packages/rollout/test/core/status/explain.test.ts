@@ -123,6 +123,10 @@ describe('the record', () => {
 describe('a node', () => {
   const waiting = { labels: candidate };
   const byUser = { node: { labels: selected }, member: { selection: 'by-person' } } as const;
+  const blocker = blocked('NO_FREE_SLOT', 'full', { shownAs: 'QUEUED' });
+  const fullGroup = {
+    groupOf: () => ({ free: 0, coversUnavailable: false, remaining: 1, blocker }),
+  };
   const confirmed = { judgeSuccess: () => ({ is: 'confirmed', target: 'v2' }) as const };
 
   it.each<Situation & { rule: string; starts?: Partial<Starts>; stop?: Blocker; shown: string }>([
@@ -142,6 +146,20 @@ describe('a node', () => {
       node: waiting,
       stop: blocked('NODE_LOST', 'b is lost'),
       shown: 'NO_FREE_SLOT',
+    },
+    {
+      rule: 'names the limit of its group',
+      node: waiting,
+      driver: fullGroup,
+      stop: blocked('NO_FREE_SLOT', 'full'),
+      shown: 'QUEUED',
+    },
+    {
+      rule: 'names a stop of the pool before that',
+      node: waiting,
+      driver: fullGroup,
+      stop: closed,
+      shown: 'WINDOW_CLOSED',
     },
     { rule: 'waits for a user to select it', ...byUser, node: waiting, shown: 'MANUAL' },
     { rule: 'then ignores the window', ...byUser, starts: { blocker: closed }, shown: 'SLOT' },

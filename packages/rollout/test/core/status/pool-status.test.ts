@@ -188,6 +188,22 @@ describe('a pool', () => {
   });
 });
 
+describe('an unhealthy node', () => {
+  it.each([
+    {
+      rule: "has the code of the pool's blocker if that names it",
+      named: 'a',
+      code: 'CANARY_UNHEALTHY',
+    },
+    { rule: 'has a code of its own otherwise', named: 'b', code: 'PODS_NOT_STARTING' },
+  ])('$rule', ({ rule, named, code }) => {
+    const blocker = blocked('CANARY_UNHEALTHY', 'no', { action: { type: 'inspect', node: named } });
+    const starts = { blocker, progress: progressWith({ ill: { a: now } }) };
+    const { rollout, input } = build({ rule, node: done, starts });
+    expect(judgePool(rollout, input).status().nodes).toMatchObject([{ reason: code, isIll: true }]);
+  });
+});
+
 describe('progress', () => {
   const draining = member('a', 'updating', { facts: { isUntouched: true } });
   const drained = (minutes: number) =>

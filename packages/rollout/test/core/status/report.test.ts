@@ -92,6 +92,37 @@ describe('the evidence about a used-up budget', () => {
   });
 });
 
+describe('the evidence about an updating node', () => {
+  it.each<{ rule: string; status: 'True' | 'Unknown'; changedAgo?: number; fact?: string }>([
+    { rule: 'is empty while it is Ready', status: 'True', changedAgo: 1 },
+    { rule: 'is empty if Ready has no reason and no time', status: 'Unknown' },
+    {
+      rule: 'suggests a reboot after the drain',
+      status: 'Unknown',
+      changedAgo: 5,
+      fact: 'as during a reboot',
+    },
+    {
+      rule: 'quotes a condition from before that',
+      status: 'Unknown',
+      changedAgo: 6,
+      fact: 'has been Unknown since',
+    },
+  ])('$rule', ({ status, changedAgo, fact }) => {
+    const time = changedAgo === undefined ? {} : { lastTransitionTime: minutesAgo(changedAgo) };
+    const updating: Node = {
+      ...node('a', { annotations: { [marks.readySince]: minutesAgo(5) } }),
+      status: { conditions: [{ type: 'Ready', status, ...time }] },
+    };
+    const blocker = blocked('AGENT', 'waits', { shownAs: 'UPDATING' });
+    const { cause } = createBlockerEvidence({ nodes: [] }).explained(blocker, {
+      node: updating,
+      pods: [],
+    });
+    expect(cause).toEqual(fact === undefined ? 'waits' : expect.stringContaining(fact));
+  });
+});
+
 describe('the twin of a node that is not ready', () => {
   const host = (name: string, systemUUID: string, providerID = ''): Node => ({
     metadata: { name },
@@ -179,5 +210,10 @@ describe('a node is ahead of one with kubelet 1.9 and OS 2', () => {
     { rule: 'not if it reports none', kubelet: '', os: '', isAhead: false },
   ])('$rule', ({ kubelet, os, isAhead }) => {
     expect(areAhead(running(kubelet, os), running('1.9', '2'))).toBe(isAhead);
+  });
+
+  it('not together with a node that is newer still', () => {
+    const others = [...running('1.9', '2'), ...running('1.11', '2')];
+    expect(areAhead(running('1.10', '2'), others)).toBe(false);
   });
 });
