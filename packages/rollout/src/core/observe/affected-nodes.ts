@@ -1,6 +1,6 @@
-// The affected nodes: those that have a version on which a workload has failed. After a new target
-// their marks no longer show that, and in a recurring pool they have to be distinguished from the
-// hosts of earlier rounds.
+// Remembers the affected nodes: those that have a version on which a workload has failed. After a
+// new target their marks no longer show that, and in a recurring pool they have to be told apart
+// from the hosts of earlier rounds.
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { successTime } from '../../node/history.js';
 import type { RolloutNode } from '../node.js';
@@ -9,36 +9,63 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 
 /** This keeps the record small. */
-const maximumAffected = 1000;
+const maximumAffectedNodes = 1000;
 
-export const shortHash = (name: string): string => fnv32a(name).toString(36);
-
-/** Returns a function that says whether a node is affected. */
-export function createAffectedNodeTest({
-  exposed = [],
-}: Pick<RolloutProgress, 'exposed'>): (name: string) => boolean {
-  const keys = new Set(exposed);
-  return (name) => keys.size > 0 && keys.has(shortHash(name));
-}
-
-/** @param failedWorkloads the workloads that block the version, or are about to */
+/**
+ * Returns the hashes of the affected nodes' names, for the record's `exposed`. The list only grows
+ * until no workload is left, and is then removed.
+ *
+ * @param failedWorkloads the workloads that block the version, or are about to
+ */
 export function followAffectedNodes(
   context: StartContext,
   { exposed = [] }: RolloutProgress,
   failedWorkloads: readonly FailedWorkload[],
-) {
+): string[] | undefined {
   if (failedWorkloads.length === 0) return undefined;
+
   const nodesWithFailures = failedWorkloads.flatMap(({ nodes }) => nodes);
-  const updatedAt = (member: RolloutNode | undefined): number | undefined =>
-    member && successTime(member.marks);
-  const earliest = Math.min(
-    ...nodesWithFailures.flatMap((name) => updatedAt(context.nodeNamed(name)) ?? []),
+  const nodesWithVersion = findNodesWithVersion(context, nodesWithFailures);
+  const names = [...nodesWithFailures, ...nodesWithVersion.map(({ name }) => name)];
+
+  const hashes = new Set([...exposed, ...names.map(shortHash)]);
+  return [...hashes].slice(0, maximumAffectedNodes).sort();
+}
+
+function findNodesWithVersion(
+  { nodes, nodeNamed, isRecurring }: StartContext,
+  nodesWithFailures: readonly string[],
+): readonly RolloutNode[] {
+  const doneNodes = nodes.filter(({ state }) => state === 'done');
+  if (isRecurring !== true) return doneNodes;
+
+  // In a recurring pool, a host that has not asked for the update is done too. So a host counts if
+  // this rollout has updated it, or if its update is no older than that of a node with a failure.
+  const updateTimes = nodesWithFailures
+    .map(nodeNamed)
+    .filter((member) => member !== undefined)
+    .map(({ marks }) => successTime(marks))
+    .filter((time) => time !== undefined);
+
+  // Without such a time the minimum is `Infinity`, so only the hosts of this rollout count.
+  const firstUpdateTime = Math.min(...updateTimes);
+  return doneNodes.filter(
+    ({ isOfThisRollout, marks }) =>
+      isOfThisRollout === true || (successTime(marks) ?? 0) >= firstUpdateTime,
   );
-  const hasVersion = (member: RolloutNode): boolean =>
-    member.state === 'done' &&
-    (context.isRecurring !== true ||
-      member.isOfThisRollout === true ||
-      (updatedAt(member) ?? 0) >= earliest);
-  const names = [...nodesWithFailures, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
-  return [...new Set([...exposed, ...names.map(shortHash)])].slice(0, maximumAffected).sort();
+}
+
+/** Returns a function that says whether the record lists a node as affected. */
+export function createAffectedNodeTest({
+  exposed = [],
+}: Pick<RolloutProgress, 'exposed'>): (name: string) => boolean {
+  const hashes = new Set(exposed);
+
+  // The list is usually empty, and then no name has to be hashed.
+  return (name) => hashes.size > 0 && hashes.has(shortHash(name));
+}
+
+/** A short stand-in for a name or a version, which keeps the record small. */
+export function shortHash(name: string): string {
+  return fnv32a(name).toString(36);
 }

@@ -1,392 +1,278 @@
-// The failed workloads that block a version. A stop is stored by workload, and not by pod or node,
-// so that removing pods or nodes does not end it.
+// Keeps the record's list of workloads that have failed on updated nodes. A stop is stored by
+// workload, and not by pod or node, so that removing pods or nodes does not end it.
 import type { Pod } from '@gardener-inplace/api';
-import { groupBy, isReady, lazy } from '../../objects/helpers.js';
-import { parseTime } from '../../objects/time.js';
-import { faultsSinceUpdate, hasWayBackCordon, type Roles, type RolloutNode } from '../node.js';
+import { byName, groupBy, isReady, lazy } from '../../objects/helpers.js';
+import { faultsSinceUpdate, hasWayBackCordon, type RolloutNode } from '../node.js';
 import { type FailedWorkload, hasLapsed, workloadNamespace } from '../record/failed-workload.js';
 import type { PastFault } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { followUnaffectedPods, hasFailed, isUnaffectedPod } from './unaffected-pods.js';
-import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
-import { followFailedVersions, hasLaterVersion } from './later-versions.js';
-import { isActive, stableNameOf, startupAllowance, diagnosePod } from './pods.js';
-import { whyStopEnds, isAccepted } from './stop-ends.js';
+import { followWarning, isWarningOver, lapseStop } from './lapse.js';
+import { isActive, nodeNameOf, showsFailure, stableNameOf } from './pods.js';
+import { isAccepted, whyStopEnds } from './stop-ends.js';
+import { isUnaffectedPod } from './unaffected-pods.js';
 import {
-  type Finding,
-  type PodRegression,
-  templateKey,
-  type WorkloadHealth,
-} from './workload-health.js';
-import { isPodOf, identifyWorkload, workloadTitle } from './workload-names.js';
+  followFailure,
+  type ObservedRegression,
+  type PodEvidence,
+  type WorkloadHealthFacts,
+} from './workload-failure.js';
+import type { Finding, WorkloadHealth } from './workload-health.js';
+import { identifyWorkload, isPodOf, templateKey, workloadTitle } from './workload-names.js';
+
+export { showsFailure } from './pods.js';
+export { failureTime } from './workload-failure.js';
 
 /** An outage must not fill the record. */
 const maximumFailedWorkloads = 20;
 const maximumNodes = 10;
 const maximumDescriptionLength = 200;
 
-/** A pod's regression, with the updated node on which it was observed. */
-type ObservedRegression = PodRegression & { readonly node: RolloutNode };
-
-const isObservedRegression = (finding: Finding): finding is ObservedRegression =>
-  finding.wasHealthy === true;
-
-/** A pod that is only slow has not failed yet. */
-export const showsFailure = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean =>
-  hasError === true || stage === 'failed';
-
-/** For how many milliseconds the workload has failed in all. */
-export const failureTime = (
-  { failedFor = 0, failingSince }: FailedWorkload,
-  time: number,
-): number => failedFor + Math.max(0, time - (parseTime(failingSince) ?? time));
-
-/**
- * Whether the workload fails on old nodes too, so that the version is not at fault. A failure that
- * does not block the version yet may be the beginning of an outage. Once it does, a failure on old
- * nodes may be a second fault.
- */
-export const isExplainedByOldNodes = (
-  workloadHealth: WorkloadHealth,
-  workload: FailedWorkload,
-): boolean =>
-  workload.stands !== true &&
-  !hasLapsed(workload) &&
-  workloadHealth.failsOnOldNodes(workload.witness, workload.trouble);
-
-/** The workloads that block the version. */
-export const activeStops = (
-  context: Pick<StartContext, 'setAside'>,
-  workloads: readonly FailedWorkload[] = [],
-): readonly FailedWorkload[] =>
-  workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
-
-/**
- * Carries the failed workloads over to a new rollout. A new target may be the fix. An acceptance
- * was about the old target, but a recurring pool's next round may bring the same version.
- */
-export function inNewRollout(
-  context: StartContext,
-  workloads: readonly FailedWorkload[],
-): readonly FailedWorkload[] {
-  const isOpen = ({ name }: FailedWorkload): boolean => !isAccepted(context, name);
-  const isDown = (workload: FailedWorkload): boolean =>
-    (context.pods ?? []).some((pod) => !isReady(pod) && isPodOf(workload, pod));
-  if (context.isNewRound === true) return workloads.filter((each) => isOpen(each) || isDown(each));
-  const anew = {
-    hasNewTarget: true,
-    unattendedSince: undefined,
-    trials: undefined,
-    notified: undefined,
-  };
-  return workloads.filter(isOpen).map((each) => ({ ...each, ...anew }));
-}
-
-/**
- * The stored workloads. Earlier releases stored only the key of one that had failed and moved away.
- */
-export function storedWorkloads(
-  { pods = [], now }: StartContext,
-  progress: RolloutProgress,
-): readonly FailedWorkload[] {
-  const { failedWorkloads = [], unproven, canaries } = progress;
-  const pod = unproven && pods.find((each) => templateKey(each) === unproven.witness);
-  if (pod === undefined || failedWorkloads.some((each) => isPodOf(each, pod))) {
-    return failedWorkloads;
-  }
-  return [
-    ...failedWorkloads,
-    {
-      ...firstSeen(pod, 'fails', 'one of its pods failed', now),
-      nodes: canaries.slice(0, 1),
-      stands: true,
-    },
-  ];
-}
-
-const firstSeen = (
-  pod: Pod,
-  problemKind: FailedWorkload['trouble'],
-  description: string,
-  now: string,
-): FailedWorkload => ({
-  ...identifyWorkload(pod),
-  lastingName: stableNameOf(pod),
-  witness: templateKey(pod),
-  trouble: problemKind,
-  nodes: [],
-  seen: description.slice(0, maximumDescriptionLength),
-  seenAt: now,
-});
-
-interface WorkloadHealthFacts {
-  readonly findings: readonly Finding[];
-  readonly workloadHealth: WorkloadHealth;
-  /** The recently updated nodes that are back in service. */
-  readonly updated: readonly RolloutNode[];
-  readonly isAffected: (node: string) => boolean;
-  /** The past faults of updated nodes. */
-  readonly harms: readonly PastFault[];
-  readonly roles: Roles;
-}
-
-/** What the pods show about one workload. */
-interface PodEvidence {
-  readonly regressions: readonly ObservedRegression[];
-  /** Those that can show that it runs on the version. */
-  readonly pods: readonly Pod[];
-  /** On any node, or on none. */
-  readonly all: readonly Pod[];
-}
+/** By the title of the workload. */
+type RegressionsByWorkload = ReadonlyMap<string, readonly ObservedRegression[]>;
 
 /**
  * Brings the stored workloads up to date, and adds those that have begun to fail. Those that block
- * the version come first.
+ * the version come first. Those that a user has accepted come last, and stay as they are.
  */
 export function followFailedWorkloads(
   context: StartContext,
-  earlier: readonly FailedWorkload[],
+  stored: readonly FailedWorkload[],
   facts: WorkloadHealthFacts,
 ): readonly FailedWorkload[] {
-  const regressionsByWorkload = groupBy(facts.findings.filter(isObservedRegression), ({ pod }) =>
+  const regressions = groupBy(facts.findings.filter(isObservedRegression), ({ pod }) =>
     workloadTitle(identifyWorkload(pod)),
   );
-  const stored = earlier.filter((each) => !isWarningOver(context, each, facts.harms));
-  const added = [...regressionsByWorkload].flatMap(([title, regressions]) => {
+
+  const known = stored.filter((workload) => !isWarningOver(context, workload, facts.harms));
+  const accepted = known.filter(({ name }) => isAccepted(context, name));
+  const unaccepted = known.filter(({ name }) => !isAccepted(context, name));
+  const added = findNewFailures(regressions, known, context.now);
+
+  const gatherEvidence = createEvidenceGatherer(context, regressions, facts);
+  const followed = [...unaccepted, ...added]
+    .map((workload) => followWorkload(context, workload, gatherEvidence(workload), facts))
+    .filter((workload) => workload !== undefined)
+    .sort((a, b) => rankWorkload(a) - rankWorkload(b));
+
+  return [...followed.slice(0, maximumFailedWorkloads), ...accepted];
+}
+
+/** Only a workload that is known to have run without the update can block the version. */
+function isObservedRegression(finding: Finding): finding is ObservedRegression {
+  return finding.wasHealthy === true;
+}
+
+/** Returns an entry for each failing workload that has none yet, sorted by name. */
+function findNewFailures(
+  regressionsByWorkload: RegressionsByWorkload,
+  known: readonly FailedWorkload[],
+  now: string,
+): readonly FailedWorkload[] {
+  const added: FailedWorkload[] = [];
+  for (const [title, regressions] of regressionsByWorkload) {
     // A lapsed stop is about other versions, so a new failure gets an entry of its own.
-    const first = stored.some((each) => workloadTitle(each) === title && !hasLapsed(each))
-      ? undefined
-      : regressions.find(showsFailure);
-    return first === undefined
-      ? []
-      : firstSeen(first.pod, first.kind, first.description, context.now);
-  });
-  const podsOf = podsByWorkload(context);
-  const accepted = stored.filter(({ name }) => isAccepted(context, name));
-  const followed = [
-    ...stored.filter((each) => !accepted.includes(each)),
-    ...added.sort((a, b) => (a.name < b.name ? -1 : 1)),
-  ].flatMap((workload) => {
-    const all = podsOf(workload);
-    const pods = all
-      .filter(runsOnTarget(context, workload, facts))
-      .filter((pod) => !isUnaffectedPod(workload, pod));
-    return (
-      followWorkload(
-        context,
-        workload,
-        { regressions: regressionsByWorkload.get(workloadTitle(workload)) ?? [], pods, all },
-        facts,
-      ) ?? []
-    );
-  });
-  return [
-    ...followed.sort((a, b) => rankWorkload(a) - rankWorkload(b)).slice(0, maximumFailedWorkloads),
-    ...accepted,
-  ];
+    if (known.some((entry) => workloadTitle(entry) === title && !hasLapsed(entry))) continue;
+
+    const failure = regressions.find(showsFailure);
+    if (failure !== undefined) added.push(createEntry(failure, now));
+  }
+  return added.sort(byName);
 }
 
-/** Within a rank the older entry stays, so that its time adds up. */
-function rankWorkload(workload: FailedWorkload): number {
-  if (workload.stands === true) return 0;
-  if (workload.failingSince !== undefined) return 1;
-  return hasLapsed(workload) ? 2 : 3;
+function createEntry(
+  { pod, kind, description }: Pick<ObservedRegression, 'pod' | 'kind' | 'description'>,
+  now: string,
+): FailedWorkload {
+  return {
+    ...identifyWorkload(pod),
+    lastingName: stableNameOf(pod),
+    witness: templateKey(pod),
+    trouble: kind,
+    nodes: [],
+    seen: description.slice(0, maximumDescriptionLength),
+    seenAt: now,
+  };
 }
 
-function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload) => readonly Pod[] {
-  const byNamespace = lazy(() => groupBy(pods, ({ metadata }) => metadata?.namespace ?? ''));
-  return (workload) =>
-    (byNamespace().get(workloadNamespace(workload)) ?? []).filter(
-      (pod) => isActive(pod) && isPodOf(workload, pod),
-    );
+/** Returns a function that collects what the pods show about a workload. It indexes them once. */
+function createEvidenceGatherer(
+  context: StartContext,
+  regressionsByWorkload: RegressionsByWorkload,
+  facts: WorkloadHealthFacts,
+): (workload: FailedWorkload) => PodEvidence {
+  const podsByNamespace = lazy(() => groupBy(context.pods ?? [], (pod) => pod.metadata?.namespace));
+
+  return (workload) => {
+    const regressions = regressionsByWorkload.get(workloadTitle(workload)) ?? [];
+    const podsInNamespace = podsByNamespace().get(workloadNamespace(workload)) ?? [];
+    const allPods = podsInNamespace.filter((pod) => isActive(pod) && isPodOf(workload, pod));
+    return {
+      regressions,
+      failures: regressions.filter(showsFailure),
+      podsOnVersion: findPodsOnVersion(context, workload, allPods, facts),
+      allPods,
+    };
+  };
+}
+
+/** Returns those pods of a workload that can show that it runs on the pool's target. */
+function findPodsOnVersion(
+  context: StartContext,
+  workload: FailedWorkload,
+  pods: readonly Pod[],
+  facts: WorkloadHealthFacts,
+): readonly Pod[] {
+  // In a recurring pool, a host that has not asked for the update is done too. It counts only if
+  // the pool has gone back to what that host runs.
+  const countsEveryHost =
+    context.isRecurring !== true || isVersionReplaced(context, workload, facts);
+  const hasVersion = (member: RolloutNode): boolean =>
+    workload.stands === true ? facts.isAffected(member.name) : facts.workloadHealth.isNew(member);
+
+  return pods.filter((pod) => {
+    const member = context.nodeNamed(nodeNameOf(pod));
+    if (member?.state !== 'done' || !member.isReady) return false;
+    if (hasRecoveredThere(facts.harms, workload, member)) return false;
+
+    // A user who has taken the way back decides when the workload is tried again.
+    if (hasWayBackCordon(member)) return false;
+
+    return (countsEveryHost || hasVersion(member)) && !isUnaffectedPod(workload, pod);
+  });
+}
+
+/** Whether a new target has reached some node, and all that are left of those where it failed. */
+function isVersionReplaced(
+  { nodeNamed }: StartContext,
+  { hasNewTarget, nodes }: FailedWorkload,
+  { updated }: WorkloadHealthFacts,
+): boolean {
+  if (hasNewTarget !== true) return false;
+
+  const hasFix = (member: RolloutNode): boolean => member.isOfThisRollout === true;
+  const remainingNodes = nodes.map(nodeNamed).filter((member) => member !== undefined);
+  return updated.some(hasFix) && remainingNodes.every(hasFix);
 }
 
 /**
  * Whether the workload has recovered on this node before, and now fails on others. That host may no
  * longer have the version.
  */
-export const hasRecoveredThere = (
+export function hasRecoveredThere(
   faults: readonly PastFault[],
-  { name, nodes }: FailedWorkload,
-  member: RolloutNode,
-): boolean =>
-  !nodes.includes(member.name) &&
-  faultsSinceUpdate(faults, member).some(
-    ({ node, subject }) => node === member.name && subject === name,
-  );
-
-/**
- * Returns a function that says whether a pod is on a node with the pool's target. In a recurring
- * pool, a host that has not asked for the update is done too, and counts only if the pool has gone
- * back to what that host runs.
- */
-function runsOnTarget(
-  { nodeNamed, isRecurring }: StartContext,
   workload: FailedWorkload,
-  facts: WorkloadHealthFacts,
-) {
-  const { hasNewTarget, nodes, stands } = workload;
-  const hasFix = (member: RolloutNode | undefined): boolean =>
-    member === undefined || member.isOfThisRollout === true;
-  const isReplaced =
-    hasNewTarget === true && facts.updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
-  const hasVersion = (member: RolloutNode): boolean =>
-    stands === true ? facts.isAffected(member.name) : facts.workloadHealth.isNew(member);
-  return ({ spec }: Pod): boolean => {
-    const member = nodeNamed(spec?.nodeName ?? '');
-    if (
-      member?.state !== 'done' ||
-      !member.isReady ||
-      hasRecoveredThere(facts.harms, workload, member)
-    ) {
-      return false;
-    }
-    // A user who has taken the way back decides when the workload is tried again.
-    if (hasWayBackCordon(member)) return false;
-    return isRecurring !== true || isReplaced || hasVersion(member);
-  };
+  member: RolloutNode,
+): boolean {
+  if (workload.nodes.includes(member.name)) return false;
+  return faultsSinceUpdate(faults, member).some(
+    ({ node, subject }) => node === member.name && subject === workload.name,
+  );
 }
 
-/** Undefined if the workload no longer counts against the version. */
+/** Returns the workload's next entry, or undefined if it no longer counts against the version. */
 function followWorkload(
   context: StartContext,
   before: FailedWorkload,
   evidence: PodEvidence,
   facts: WorkloadHealthFacts,
 ): FailedWorkload | undefined {
-  const failing = evidence.regressions.filter(showsFailure);
-  const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
-  const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
-  if (failing.length === 0 && isExplainedByOldNodes(facts.workloadHealth, before)) return undefined;
-
-  const followed = hasLapsed(before)
-    ? followWarning(context, before, facts)
-    : followFailure(context, { ...before, nodes }, evidence, facts);
-  const end = whyStopEnds(
-    context,
-    { ...followed, nodes: seenOn },
-    hasLapsed(before) ? [] : evidence.pods,
-  );
-  if (end === 'lapses') return lapsed(followed, context.now);
-  return end === undefined ? followed : undefined;
-}
-
-/**
- * A lapsed stop becomes active again if a version on which the workload failed comes back. A
- * workload that returns is judged like any other.
- */
-function followWarning(
-  context: StartContext,
-  before: FailedWorkload,
-  { isAffected }: WorkloadHealthFacts,
-): FailedWorkload {
-  const followed = { ...before, accused: followFailedVersions(context, before, [], isAffected) };
-  return hasLaterVersion(context, followed)
-    ? followed
-    : { ...followed, stands: true, lapsedAt: undefined };
-}
-
-function followFailure(
-  context: StartContext,
-  before: FailedWorkload,
-  evidence: PodEvidence,
-  facts: WorkloadHealthFacts,
-): FailedWorkload {
-  const { time, now } = context;
-  const failing = evidence.regressions.filter(showsFailure);
-  const healthySince = seemsHealthy(before, evidence, facts)
-    ? (before.wellSince ?? now)
-    : undefined;
-  const failedFor = failureTime(before, time);
-  const blocksVersion =
-    before.stands === true ||
-    failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
-  const hasNewTarget =
-    before.hasNewTarget === true && !failing.some(({ node }) => node.state === 'done');
-  const { kind, name, lastingName, witness, trouble, nodes, seen, seenAt } = before;
-  const common = {
-    kind,
-    name,
-    lastingName,
-    witness,
-    trouble,
-    nodes,
-    seen,
-    seenAt,
-    wellSince: healthySince,
-    hasNewTarget: hasNewTarget || undefined,
-  };
-  if (!blocksVersion && failing.length === 0) return { ...common, failedFor };
-  if (!blocksVersion) {
-    return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
+  const { failures, podsOnVersion } = evidence;
+  if (failures.length === 0 && isExplainedByOldNodes(facts.workloadHealth, before)) {
+    return undefined;
   }
 
-  const culprits = failing.map(({ node }) => node);
-  const failedVersions = followFailedVersions(
+  const failingNodes = failures.map(({ node }) => node.name).sort();
+  const allNodes = [...new Set([...before.nodes, ...failingNodes])];
+  const nodes = allNodes.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
+
+  const isWarning = hasLapsed(before);
+  const workload = isWarning
+    ? followWarning(context, before, facts.isAffected)
+    : followFailure(context, { ...before, nodes }, evidence, facts);
+
+  // The entry drops accepted nodes, but `whyStopEnds` has to see them. A warning is about earlier
+  // versions, so no pod that runs now ends it.
+  const end = whyStopEnds(
     context,
-    { ...before, hasNewTarget },
-    culprits,
-    facts.isAffected,
+    { ...workload, nodes: allNodes },
+    isWarning ? [] : podsOnVersion,
   );
-  const { unattendedSince = now, notified, goneSince = now } = before;
-  // Any host that has been updated since may have the fix.
-  const isSameUpdate =
-    before.accused === undefined ||
-    (before.accused.until === failedVersions.until &&
-      before.accused.isLeft === failedVersions.isLeft);
-  const trials = isSameUpdate ? before.trials : undefined;
-  const unattended = isBeingFixed(context, common, evidence, facts.roles)
-    ? {}
-    : { unattendedSince, trials, notified };
-  const isOld = ({ spec }: Pod): boolean => facts.workloadHealth.isOld(spec?.nodeName ?? '');
-  const onOtherNodes = evidence.all.filter(
-    (pod) => pod.spec?.nodeName !== undefined && !isOld(pod),
-  );
-  const failingPods = failing.map(({ pod }) => pod);
-  return {
-    ...common,
-    stands: blocksVersion,
-    ...unattended,
-    accused: failedVersions,
-    goneSince: cannotClearVersion(before, evidence.all, isOld, time) ? goneSince : undefined,
-    ...(!hasNewTarget && followUnaffectedPods(before, onOtherNodes, failingPods, time)),
-  };
+  if (end === 'lapses') return lapseStop(workload, context.now);
+  return end === undefined ? workload : undefined;
 }
 
 /**
- * A pod that restarts where the workload failed has proved nothing. One that still fails counts,
- * even if its problem is now ignored because of an outage.
+ * Whether the workload fails on old nodes too, so that the version is not at fault. A failure that
+ * does not block the version yet may be the beginning of an outage. Once it does, a failure on old
+ * nodes may be a second fault.
  */
-function seemsHealthy(
+export function isExplainedByOldNodes(
+  workloadHealth: WorkloadHealth,
   workload: FailedWorkload,
-  { regressions, pods }: PodEvidence,
-  { updated }: WorkloadHealthFacts,
 ): boolean {
-  const stillFails = (pod: Pod): boolean =>
-    !isReady(pod) &&
-    hasFailed(workload, pod) &&
-    updated.some(({ name }) => name === pod.spec?.nodeName);
-  const isSeen = regressions.some(
-    (each) => showsFailure(each) || workload.nodes.includes(each.node.name),
-  );
-  return pods.some(isReady) && !isSeen && !pods.some(stillFails);
+  if (workload.stands === true || hasLapsed(workload)) return false;
+  return workloadHealth.failsOnOldNodes(workload.witness, workload.trouble);
 }
 
-/** Whether a node is taking a fix, or the workload is starting on one that has a new target. */
-function isBeingFixed(
+/**
+ * Lower ranks stay in the record when the list is full. Within a rank the older entry stays, so
+ * that its time adds up.
+ */
+function rankWorkload(workload: FailedWorkload): number {
+  if (workload.stands === true) return 0;
+  if (workload.failingSince !== undefined) return 1;
+  return hasLapsed(workload) ? 2 : 3;
+}
+
+/** Returns the workloads that block the version. */
+export function activeStops(
+  context: Pick<StartContext, 'setAside'>,
+  workloads: readonly FailedWorkload[] = [],
+): readonly FailedWorkload[] {
+  return workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
+}
+
+/** Carries the failed workloads over to a new rollout. */
+export function inNewRollout(
   context: StartContext,
-  { hasNewTarget, nodes }: FailedWorkload,
-  { pods }: PodEvidence,
-  { workloadTrialNode }: Roles,
-): boolean {
-  const { nodeNamed, time } = context;
-  const isUpdating = (member: RolloutNode | undefined): boolean =>
-    member?.state === 'updating' && member.name !== workloadTrialNode;
-  if (hasNewTarget !== true) return nodes.map(nodeNamed).some(isUpdating);
-  const problems = pods.map((pod) => diagnosePod(pod, time, undefined));
-  return (
-    context.nodes.some(isUpdating) ||
-    problems.some((each) => each === undefined || !showsFailure(each))
-  );
+  workloads: readonly FailedWorkload[],
+): readonly FailedWorkload[] {
+  // A recurring pool's next round may bring the same version. So an accepted workload keeps its
+  // entry while one of its pods is down.
+  if (context.isNewRound === true) {
+    const { pods = [] } = context;
+    const hasUnreadyPod = (workload: FailedWorkload): boolean =>
+      pods.some((pod) => !isReady(pod) && isPodOf(workload, pod));
+    return workloads.filter((entry) => !isAccepted(context, entry.name) || hasUnreadyPod(entry));
+  }
+
+  // An acceptance was about the old target. For the other workloads, the new one may be the fix.
+  return workloads
+    .filter(({ name }) => !isAccepted(context, name))
+    .map((workload) => ({
+      ...workload,
+      hasNewTarget: true,
+      unattendedSince: undefined,
+      trials: undefined,
+      notified: undefined,
+    }));
+}
+
+/**
+ * Reads the failed workloads from the record. Earlier releases stored only the template key of one
+ * that had failed and moved away, in `unproven`. It becomes a stop if it still has a pod.
+ */
+export function storedWorkloads(
+  { pods = [], now }: StartContext,
+  { failedWorkloads = [], unproven, canaries }: RolloutProgress,
+): readonly FailedWorkload[] {
+  if (unproven === undefined) return failedWorkloads;
+
+  const pod = pods.find((each) => templateKey(each) === unproven.witness);
+  if (pod === undefined) return failedWorkloads;
+  if (failedWorkloads.some((workload) => isPodOf(workload, pod))) return failedWorkloads;
+
+  const entry = createEntry({ pod, kind: 'fails', description: 'one of its pods failed' }, now);
+  return [...failedWorkloads, { ...entry, nodes: canaries.slice(0, 1), stands: true }];
 }

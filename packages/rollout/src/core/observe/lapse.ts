@@ -1,13 +1,13 @@
 // A workload that is gone, or fails everywhere, can never show that a version works. So after a
 // week its stop lapses: for later versions it is only a warning.
 import type { Pod } from '@gardener-inplace/api';
-import { countWhere } from '../../objects/helpers.js';
 import { day, parseTime } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { type PastFault, faultsAwaitingCanary } from '../record/past-fault.js';
+import { faultsAwaitingCanary, type PastFault } from '../record/past-fault.js';
 import type { StartContext } from '../types.js';
-import { hasProblem } from './pods.js';
-import { templateKey } from './workload-health.js';
+import { followFailedVersions, hasLaterVersion } from './later-versions.js';
+import { hasProblem, holdsForHalf } from './pods.js';
+import { templateKey } from './workload-names.js';
 
 /**
  * Long enough for a workload that was scaled to zero over a weekend, or runs once a week, to come
@@ -15,41 +15,67 @@ import { templateKey } from './workload-health.js';
  */
 export const week = 7 * day;
 
-/** From when the stop no longer blocks later versions, in milliseconds. */
-export const lapsesAt = ({ goneSince }: FailedWorkload): number =>
-  (parseTime(goneSince) ?? Infinity) + week;
+/**
+ * Returns from when the stop no longer blocks later versions, in milliseconds. That is `Infinity`
+ * while the workload can still show that a version works.
+ */
+export function lapsesAt(workload: FailedWorkload): number {
+  const goneSince = parseTime(workload.goneSince);
+  return goneSince === undefined ? Infinity : goneSince + week;
+}
 
 /**
- * Whether the workload has no pod, or half of its pods on old nodes fail. The release that has
- * failed counts, as long as it is there.
+ * Whether the workload cannot show that a version works, because it has no pod or fails on old
+ * nodes too.
+ *
+ * @param pods all its active pods
  */
 export function cannotClearVersion(
-  { witness, trouble }: FailedWorkload,
+  workload: FailedWorkload,
   pods: readonly Pod[],
-  isOld: (pod: Pod) => boolean,
+  isOnOldNode: (pod: Pod) => boolean,
   time: number,
 ): boolean {
-  const old = pods.filter(isOld);
-  const ofRelease = old.filter((pod) => templateKey(pod) === witness);
-  const compared = ofRelease.length > 0 ? ofRelease : old;
-  if (compared.length === 0) return pods.length === 0;
-  // Some pods that are not ready may be standbys, but not all.
-  const isNoneReady = compared.every((pod) => hasProblem(pod, 'unready', time));
-  return (
-    isNoneReady ||
-    2 * countWhere(compared, (pod) => hasProblem(pod, trouble, time)) >= compared.length
-  );
+  if (pods.length === 0) return true;
+
+  const oldPods = pods.filter(isOnOldNode);
+  if (oldPods.length === 0) return false;
+
+  // The release that has failed decides, as long as it has pods on old nodes.
+  const podsOfRelease = oldPods.filter((pod) => templateKey(pod) === workload.witness);
+  const compared = podsOfRelease.length > 0 ? podsOfRelease : oldPods;
+
+  // Some pods that are not Ready may be standbys, but not all.
+  if (compared.every((pod) => hasProblem(pod, 'unready', time))) return true;
+  return holdsForHalf(compared, (pod) => hasProblem(pod, workload.trouble, time));
 }
 
 /** Turns a stop into a warning. */
-export const lapsed = (workload: FailedWorkload, now: string): FailedWorkload => ({
-  ...workload,
-  stands: undefined,
-  unattendedSince: undefined,
-  trials: undefined,
-  notified: undefined,
-  lapsedAt: workload.lapsedAt ?? now,
-});
+export function lapseStop(workload: FailedWorkload, now: string): FailedWorkload {
+  return {
+    ...workload,
+    stands: undefined,
+    unattendedSince: undefined,
+    trials: undefined,
+    notified: undefined,
+    lapsedAt: workload.lapsedAt ?? now,
+  };
+}
+
+/**
+ * Brings a warning up to date. It becomes a stop again if a version on which the workload failed
+ * comes back. If the workload itself returns, it is judged like any other.
+ */
+export function followWarning(
+  context: StartContext,
+  before: FailedWorkload,
+  wasAffected: (node: string) => boolean,
+): FailedWorkload {
+  const warning = { ...before, accused: followFailedVersions(context, before, [], wasAffected) };
+  if (hasLaterVersion(context, warning)) return warning;
+
+  return { ...warning, stands: true, lapsedAt: undefined };
+}
 
 /** The warning lasts for a week, and until the later version has had its canary and its rollout. */
 export function isWarningOver(
@@ -57,11 +83,11 @@ export function isWarningOver(
   workload: FailedWorkload,
   faults: readonly PastFault[],
 ): boolean {
-  if (time < (parseTime(workload.lapsedAt) ?? Infinity) + week || progress !== undefined) {
-    return false;
-  }
-  return (
-    nodes.every(({ state }) => state === 'done') &&
-    !faultsAwaitingCanary(faults).some(({ subject }) => subject === workload.name)
-  );
+  const lapsedAt = parseTime(workload.lapsedAt);
+  if (lapsedAt === undefined || time < lapsedAt + week) return false;
+
+  const isRolling = progress !== undefined || nodes.some(({ state }) => state !== 'done');
+  if (isRolling) return false;
+
+  return !faultsAwaitingCanary(faults).some(({ subject }) => subject === workload.name);
 }

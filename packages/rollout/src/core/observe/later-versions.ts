@@ -1,4 +1,6 @@
-// Which versions a stop is about, and whether the pool has gone on to a later one.
+// Follows which versions a stop is about, and decides whether the pool has gone on to a later one.
+// A version is known by its target and its kernel. A recurring pool may name no version, so there
+// the start times of the updates have to show that a host has got another one.
 import { isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes, successTime } from '../../node/history.js';
 import { parseTime } from '../../objects/time.js';
@@ -7,21 +9,63 @@ import type { FailedVersions, FailedWorkload } from '../record/failed-workload.j
 import type { StartContext } from '../types.js';
 import { shortHash } from './affected-nodes.js';
 
-/** This keeps the record small. The latest ones stay. */
+/** This keeps the record small. The latest versions stay. */
 const maximumVersions = 20;
 
+/** The start time of an update that has not happened. It is earlier than every real time. */
+const noUpdate = 0;
+
+/** A target or a kernel. Undefined if it is not known. */
 type Version = string | undefined;
 
-function including(known: readonly string[], versions: readonly Version[]): readonly string[] {
-  const added = versions.flatMap((each) => (each ? shortHash(each) : []));
-  return [...new Set([...known, ...added.sort().slice(0, maximumVersions)])].slice(
-    -maximumVersions,
-  );
+type StopVersions = Pick<FailedWorkload, 'accused' | 'hasNewTarget'>;
+
+/**
+ * Brings the versions that a stop is about up to date.
+ *
+ * @param failingNodes the nodes on which the workload fails now
+ * @param wasAffected whether the last plan knew that a node has got the version
+ */
+export function followFailedVersions(
+  context: StartContext,
+  stop: StopVersions,
+  failingNodes: readonly RolloutNode[],
+  wasAffected: (node: string) => boolean,
+): FailedVersions {
+  // Earlier releases stored no versions with a stop. The affected nodes then show them.
+  const hasNoOtherSource = stop.accused === undefined && failingNodes.length === 0;
+  const nodesWithVersion = hasNoOtherSource
+    ? context.nodes.filter(({ name }) => wasAffected(name))
+    : failingNodes;
+
+  const versions = addFailedVersions(context, stop, nodesWithVersion);
+  return versions.isLeft === true
+    ? followReturnOfVersion(context, versions)
+    : followLeavingOfVersion(context, versions, wasAffected);
 }
 
-const isAmong = (known: readonly string[], version: Version): boolean =>
-  version !== undefined && known.includes(shortHash(version));
+/** @param nodes nodes that have a version on which the workload has failed */
+function addFailedVersions(
+  context: StartContext,
+  { accused, hasNewTarget }: StopVersions,
+  nodes: readonly RolloutNode[],
+): FailedVersions {
+  // The workload has not failed on a new target, nor on one that its node is still waiting for.
+  const nodesWithTarget =
+    hasNewTarget === true ? [] : nodes.filter(({ state }) => state !== 'waiting');
+  const failedTargets = nodesWithTarget.map((member) => identifyTargetVersion(context, member));
 
+  const targets = addHashes(accused?.targets ?? [], failedTargets);
+  const kernels = addHashes(accused?.kernels ?? [], nodes.map(kernelOf));
+  if (accused !== undefined && findLatestClaimTime(nodes) <= accused.until) {
+    return { ...accused, targets, kernels };
+  }
+
+  // The failure is new, or comes from a later update. Any update so far may have brought it.
+  return { targets, kernels, until: findLatestClaimTime(context.nodes) };
+}
+
+/** Returns the version that the pool asks of a node. */
 function identifyTargetVersion(
   { isRecurring, configuredVersion, isTargetKnown }: StartContext,
   { target, state, node }: RolloutNode,
@@ -29,102 +73,88 @@ function identifyTargetVersion(
   // The target of such a pool's nodes changes with each round, and with each edit of a command.
   if (isRecurring === true) return configuredVersion;
   if (isTargetKnown !== false) return target;
+
   // A conductor learns what the Shoot asks for only from the nodes that have it.
   const { kernelVersion, osImage, kubeletVersion } = node.status?.nodeInfo ?? {};
-  return state === 'done' && kernelVersion
-    ? [kernelVersion, osImage, kubeletVersion].join()
-    : undefined;
+  if (state !== 'done' || !kernelVersion) return undefined;
+  return [kernelVersion, osImage, kubeletVersion].join();
 }
 
-/**
- * When the node's last update began, which is not by the host's clock. 0 unless it has succeeded,
- * and its host had asked for it.
- */
-function lastUpdateStart({ marks }: RolloutNode): number {
-  if (successTime(marks) === undefined || isRequestTarget(marks.lastUpdate)) return 0;
-  return lastUpdateTimes(marks)?.begun ?? 0;
+function addHashes(hashes: readonly string[], versions: readonly Version[]): readonly string[] {
+  const added = versions
+    .filter((version): version is string => Boolean(version))
+    .map(shortHash)
+    .sort()
+    .slice(0, maximumVersions);
+  return [...new Set([...hashes, ...added])].slice(-maximumVersions);
 }
 
-const findLatestUpdateStart = (nodes: readonly RolloutNode[]): number =>
-  nodes.reduce((latest, each) => Math.max(latest, lastUpdateStart(each)), 0);
+/** Clears `isLeft` if a failed version has come back. Each host has its own version waiting. */
+function followReturnOfVersion(context: StartContext, versions: FailedVersions): FailedVersions {
+  const returnedAt = findLatestUpdateToFailedKernel(context, versions);
+  if (returnedAt <= versions.until) return versions;
 
-/** A pod can fail on a node whose update is not over yet. */
-const findLatestClaimTime = (nodes: readonly RolloutNode[]): number =>
-  nodes.reduce(
-    (latest, each) => Math.max(latest, parseTime(each.marks.claim?.since) ?? lastUpdateStart(each)),
-    0,
-  );
+  // The kubelet may report its new kernel late. So `until` ends just before that update, and later
+  // plans judge the update again.
+  return { ...versions, until: returnedAt - 1, isLeft: undefined };
+}
 
-/**
- * A Node that has stopped reporting its kernel may still have the one on which the workload failed.
- */
-const hasOtherKernel = ({ kernels }: FailedVersions, member: RolloutNode): boolean =>
-  kernels.length === 0 || (Boolean(kernelOf(member)) && !isAmong(kernels, kernelOf(member)));
-
-export const mayHaveFailedKernel = ({ accused }: FailedWorkload, member: RolloutNode): boolean =>
-  accused !== undefined &&
-  (accused.kernels.length === 0 || isAmong(accused.kernels, kernelOf(member)));
-
-/** @param culprits nodes that have a version on which the workload has failed */
-function addFailedVersions(
+/** Sets `isLeft` once a host that had a failed version has been updated to another one. */
+function followLeavingOfVersion(
   context: StartContext,
-  { accused, hasNewTarget }: FailedWorkload,
-  culprits: readonly RolloutNode[],
-): FailedVersions {
-  const asked =
-    hasNewTarget === true
-      ? []
-      : culprits
-          .filter(({ state }) => state !== 'waiting')
-          .map((each) => identifyTargetVersion(context, each));
-  const targets = including(accused?.targets ?? [], asked);
-  const kernels = including(accused?.kernels ?? [], culprits.map(kernelOf));
-  if (accused !== undefined && findLatestClaimTime(culprits) <= accused.until) {
-    return { ...accused, targets, kernels };
-  }
-  return { targets, kernels, until: findLatestClaimTime(context.nodes) };
-}
-
-/**
- * Brings the versions that a stop is about up to date.
- *
- * @param failing the nodes on which the workload fails now
- * @param wasAffected whether the last plan knew that a node has got the version
- */
-export function followFailedVersions(
-  context: StartContext,
-  workload: FailedWorkload,
-  failing: readonly RolloutNode[],
+  versions: FailedVersions,
   wasAffected: (node: string) => boolean,
 ): FailedVersions {
-  const affectedNodes = context.nodes.filter(({ name }) => wasAffected(name));
-  // Earlier releases stored no versions with a stop.
-  const failedVersions = addFailedVersions(
-    context,
-    workload,
-    workload.accused === undefined && failing.length === 0 ? affectedNodes : failing,
-  );
-  const updated = context.nodes.filter((each) => each.isOfThisRollout === true);
-  const lastUpdateToFailedVersion = findLatestUpdateStart(
-    updated.filter((each) => !hasOtherKernel(failedVersions, each)),
-  );
-  // Each host has its own version waiting, so a failed version can come back. That update stays
-  // open, since its kubelet may report late.
-  if (failedVersions.isLeft === true) {
-    return lastUpdateToFailedVersion > failedVersions.until
-      ? { ...failedVersions, until: lastUpdateToFailedVersion - 1, isLeft: undefined }
-      : failedVersions;
-  }
-
   // A node that gets the version only now has not been updated again.
-  const until = Math.max(
-    failedVersions.until,
-    findLatestUpdateStart(context.nodes.filter(({ name }) => !wasAffected(name))),
+  const unaffectedNodes = context.nodes.filter(({ name }) => !wasAffected(name));
+  const until = Math.max(versions.until, findLatestUpdateStart(unaffectedNodes));
+
+  const lastFailedUpdate = Math.max(until, findLatestUpdateToFailedKernel(context, versions));
+  const lastUpdate = findLatestUpdateStart(context.nodes.filter(isOfThisRollout));
+  if (lastUpdate > lastFailedUpdate) return { ...versions, until: lastFailedUpdate, isLeft: true };
+
+  return { ...versions, until };
+}
+
+const isOfThisRollout = (member: RolloutNode): boolean => member.isOfThisRollout === true;
+
+function findLatestUpdateToFailedKernel({ nodes }: StartContext, versions: FailedVersions): number {
+  return findLatestUpdateStart(
+    nodes.filter((member) => isOfThisRollout(member) && !hasOtherKernel(versions, member)),
   );
-  const last = Math.max(until, lastUpdateToFailedVersion);
-  return findLatestUpdateStart(updated) > last
-    ? { ...failedVersions, until: last, isLeft: true }
-    : { ...failedVersions, until };
+}
+
+function hasOtherKernel({ kernels }: FailedVersions, member: RolloutNode): boolean {
+  // If the failed nodes reported no kernel, every further update counts as another version.
+  if (kernels.length === 0) return true;
+
+  // A Node that has stopped reporting its kernel may still have one on which the workload failed.
+  const kernel = kernelOf(member);
+  return Boolean(kernel) && !includesVersion(kernels, kernel);
+}
+
+function includesVersion(hashes: readonly string[], version: Version): boolean {
+  return version !== undefined && hashes.includes(shortHash(version));
+}
+
+/** Includes the updates that are under way, because a pod can fail before its node is released. */
+function findLatestClaimTime(nodes: readonly RolloutNode[]): number {
+  const claimTime = (member: RolloutNode): number =>
+    parseTime(member.marks.claim?.since) ?? lastUpdateStart(member);
+  return nodes.reduce((latest, member) => Math.max(latest, claimTime(member)), noUpdate);
+}
+
+function findLatestUpdateStart(nodes: readonly RolloutNode[]): number {
+  return nodes.reduce((latest, member) => Math.max(latest, lastUpdateStart(member)), noUpdate);
+}
+
+/**
+ * Returns when the node's last update began, which does not depend on the host's clock. An update
+ * counts only if it has succeeded, and was not just due to a request.
+ */
+function lastUpdateStart({ marks }: RolloutNode): number {
+  if (successTime(marks) === undefined || isRequestTarget(marks.lastUpdate)) return noUpdate;
+  return lastUpdateTimes(marks)?.begun ?? noUpdate;
 }
 
 /** Whether the pool's updates now bring a version that the stop is not about. */
@@ -132,11 +162,18 @@ export function hasLaterVersion(
   context: StartContext,
   { accused, hasNewTarget }: FailedWorkload,
 ): boolean {
-  const { nodes, isRecurring, configuredVersion } = context;
   if (accused === undefined) return false;
-  if (isRecurring === true && configuredVersion === undefined) return accused.isLeft === true;
-  return (
-    hasNewTarget === true &&
-    !nodes.some((each) => isAmong(accused.targets, identifyTargetVersion(context, each)))
-  );
+
+  const namesNoVersion = context.isRecurring === true && context.configuredVersion === undefined;
+  if (namesNoVersion) return accused.isLeft === true;
+
+  const hasFailedTarget = (member: RolloutNode): boolean =>
+    includesVersion(accused.targets, identifyTargetVersion(context, member));
+  return hasNewTarget === true && !context.nodes.some(hasFailedTarget);
+}
+
+/** Whether the node reports a kernel on which the workload failed, or no such kernel is known. */
+export function mayHaveFailedKernel({ accused }: FailedWorkload, member: RolloutNode): boolean {
+  if (accused === undefined) return false;
+  return accused.kernels.length === 0 || includesVersion(accused.kernels, kernelOf(member));
 }

@@ -1,6 +1,14 @@
+// Reads the health of pods from their status: what is wrong with a pod, and for how long. Whether
+// that is the version's fault is decided in workload-health.ts.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
-import { controllerOf, findCondition, isReady, podName } from '../../objects/helpers.js';
+import {
+  controllerOf,
+  countWhere,
+  findCondition,
+  isReady,
+  podName,
+} from '../../objects/helpers.js';
 import {
   type ContainerStatus,
   hasExitedCleanly,
@@ -13,72 +21,33 @@ import {
 import { minute, parseTime } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 
-/** A pod that is merely starting must not restart a soak. */
+/** A pod has failed after this long. One that is merely starting must not restart a soak. */
 export const startupAllowance = 5 * minute;
-/** A new pod that shows no error may be pulling a large image, or loading a model. */
+/** The same for a new pod without an error. It may be pulling a large image or loading a model. */
 export const loadingAllowance = 30 * minute;
-/** The kubelet takes a container for recovered after this long without a crash. */
+/** The kubelet considers a container recovered after this long without a crash. */
 export const longestBackoff = 10 * minute;
 /**
  * How long a workload has to be healthy on a version before its failures no longer count against
  * that version.
  */
 export const provingTime = ({ soak }: Rules): number => Math.max(120 * minute, soak);
-/**
- * One rejection may be a race between the scheduler and the kubelet. This many in a row are not.
- */
-const persistentRejectionCount = 3;
 
-/** The UID of the pod's controller. */
-export const workloadOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid;
+/** Stands in for a time that is absent or malformed. It is earlier than every real time. */
+const unknownTime = 0;
 
-export const isOfDaemonSet = (pod: Pod): boolean => controllerOf(pod)?.kind === 'DaemonSet';
+/** The reasons for which a container waits that are no error of their own. */
+const usualWaits = ['ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
+const maximumReasonLength = 60;
 
-/**
- * A name that a pod's replacement has too, as `namespace/name`: that of its controller, unless the
- * pod's own name comes back.
- */
-export function stableNameOf(pod: Pod): string {
-  const { kind, name } = controllerOf(pod) ?? {};
-  return name === undefined || kind === 'StatefulSet' || kind === 'Node'
-    ? podName(pod)
-    : `${pod.metadata?.namespace ?? ''}/${name}`;
-}
-
-export const isActive = ({ metadata, status }: Pod): boolean =>
-  metadata?.deletionTimestamp === undefined &&
-  status?.phase !== 'Succeeded' &&
-  status?.phase !== 'Failed';
-
-export const isActiveAndReady = (pod: Pod): boolean => isActive(pod) && isReady(pod);
-
-export const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
-  ...(status?.initContainerStatuses ?? []),
-  ...(status?.containerStatuses ?? []),
+/** The kubelet's reasons for an image that it cannot get (pkg/kubelet/images/types.go). */
+const imageErrors = [
+  'ErrImagePull',
+  'ImagePullBackOff',
+  'ErrImageNeverPull',
+  'ImageInspectError',
+  'InvalidImageName',
 ];
-
-/** A Job's pod may wait in a queue or never become ready, and still be fine. */
-export const shouldBeReady = (pod: Pod): boolean =>
-  isActive(pod) && controllerOf(pod)?.kind !== 'Job';
-
-/** Not ready, and not merely because containers have finished their work. */
-export function isUnreadyAndUnfinished(pod: Pod): boolean {
-  if (isReady(pod)) return false;
-  const down = (pod.status?.containerStatuses ?? []).filter(isDown);
-  return down.length === 0 || !down.every(hasExitedCleanly);
-}
-
-export const isCrashLooping = (pod: Pod): boolean =>
-  isActive(pod) &&
-  containersOf(pod).some((status) => isBackedOff(status) && !hasExitedCleanly(status));
-
-export const crashedWithin = (pod: Pod, milliseconds: number, time: number): boolean =>
-  containersOf(pod).some((status) => {
-    const crashedAt = wasEndedByReboot(status.lastState?.terminated)
-      ? undefined
-      : parseTime(lastRepeatedCrashTime(status));
-    return crashedAt !== undefined && Math.abs(time - crashedAt) < milliseconds;
-  });
 
 /** What is wrong with a pod. */
 export interface PodProblem {
@@ -92,31 +61,83 @@ export interface PodProblem {
   readonly until?: number;
 }
 
-const usualWaits = ['ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
+/**
+ * Returns what is wrong with a pod, or undefined if nothing is.
+ *
+ * @param node the pod's node. If given, a change of its readiness restarts the startup allowance.
+ */
+export function diagnosePod(
+  pod: Pod,
+  time: number,
+  node: Node | undefined,
+): PodProblem | undefined {
+  if (isReady(pod) || !isActive(pod)) return undefined;
 
-/** The kubelet's reasons for an image that it cannot get (pkg/kubelet/images/types.go). */
-const imageErrors = [
-  'ErrImagePull',
-  'ImagePullBackOff',
-  'ErrImageNeverPull',
-  'ImageInspectError',
-  'InvalidImageName',
-];
+  const cannotRun = isCrashLooping(pod) || pod.status?.phase === 'Pending';
+  if (!cannotRun && !failsReadiness(pod)) return undefined;
 
-export const lacksImage = (pod: Pod): boolean =>
-  containersOf(pod).some(({ state }) => imageErrors.includes(state?.waiting?.reason ?? ''));
+  const error = containersOf(pod).map(describeContainerError).find(Boolean);
+  const hasError = error !== undefined || isCrashLooping(pod);
 
-/** Why a container does not run, unless it is merely starting. */
-function describeContainerError({
-  state: { waiting, terminated } = {},
-}: ContainerStatus): string | undefined {
-  if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason)) {
-    return waiting.reason.slice(0, 60);
-  }
-  return terminated?.exitCode && !wasEndedByReboot(terminated)
-    ? `exit code ${terminated.exitCode}`
-    : undefined;
+  const loadingSince = hasError ? undefined : findLoadingStart(pod, time);
+  const since = loadingSince ?? findProblemStart(pod, node, time);
+  const until = since + (loadingSince === undefined ? startupAllowance : loadingAllowance);
+  const isSlow = hasError || time - since > startupAllowance;
+  const stageBeforeFailure = isSlow ? 'slow' : 'starting';
+
+  return {
+    kind: cannotRun || hasError ? 'fails' : 'unready',
+    stage: time >= until ? 'failed' : stageBeforeFailure,
+    hasError,
+    text: describePodProblem(pod, error),
+    until,
+  };
 }
+
+/** Whether the kubelet reports a pod as not Ready although it should be. */
+function failsReadiness(pod: Pod): boolean {
+  const isReported = findCondition(pod, 'Ready') !== undefined;
+  return isReported && shouldBeReady(pod) && isUnreadyAndUnfinished(pod);
+}
+
+/** Says why a container does not run, unless it is merely starting. */
+function describeContainerError({ state = {} }: ContainerStatus): string | undefined {
+  const { waiting, terminated } = state;
+  if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason)) {
+    return waiting.reason.slice(0, maximumReasonLength);
+  }
+
+  if (!terminated?.exitCode || wasEndedByReboot(terminated)) return undefined;
+  return `exit code ${terminated.exitCode}`;
+}
+
+/** Returns a pod's creation time while it may still be loading. A node's own pod never is. */
+function findLoadingStart(pod: Pod, time: number): number | undefined {
+  const createdAt = parseTime(pod.metadata?.creationTimestamp);
+  if (createdAt === undefined || belongsToNode(pod)) return undefined;
+  return time - createdAt < loadingAllowance ? createdAt : undefined;
+}
+
+/** Returns when the pod was created, or when it or its node last changed readiness. */
+function findProblemStart(pod: Pod, node: Node | undefined, time: number): number {
+  const podChangedAt = readinessChangeTime(pod);
+
+  // The API server dates the creation. The other times are the host's, whose clock may be ahead.
+  const changes = [podChangedAt, readinessChangeTime(node)].filter(
+    (changedAt) => changedAt < time + startupAllowance,
+  );
+  const latest = Math.max(creationTime(pod), ...changes);
+  if (latest !== unknownTime) return latest;
+
+  // A pod without any time has only just begun. One whose only time is far ahead fails at once.
+  return podChangedAt === unknownTime ? time : unknownTime;
+}
+
+const readinessChangeTime = (object: Pod | Node | undefined): number =>
+  parseTime(findCondition(object, 'Ready')?.lastTransitionTime) ?? unknownTime;
+
+const creationTime = ({ metadata }: Pod): number =>
+  parseTime(metadata?.creationTimestamp) ?? unknownTime;
 
 function describePodProblem(pod: Pod, error: string | undefined): string {
   if (isCrashLooping(pod)) return 'is crash-looping';
@@ -124,117 +145,182 @@ function describePodProblem(pod: Pod, error: string | undefined): string {
   return pod.status?.phase === 'Pending' ? 'has not started' : 'is not ready';
 }
 
-export function diagnosePod(
-  pod: Pod,
-  time: number,
-  node: Node | undefined,
-): PodProblem | undefined {
-  if (isReady(pod) || !isActive(pod)) return undefined;
-  const ready = findCondition(pod, 'Ready');
-  const cannotRun = isCrashLooping(pod) || pod.status?.phase === 'Pending';
-  if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnreadyAndUnfinished(pod))) {
-    return undefined;
-  }
-  const error = containersOf(pod).map(describeContainerError).find(Boolean);
-  const hasError = error !== undefined || isCrashLooping(pod);
-  // The API server dates the creation. The other times are the host's, whose clock may be ahead.
-  const created = parseTime(pod.metadata?.creationTimestamp);
-  const isLoading =
-    !hasError &&
-    created !== undefined &&
-    time - created < loadingAllowance &&
-    staysBecause(pod) === undefined;
-  const changes = [ready, findCondition(node, 'Ready')].map(
-    (each) => parseTime(each?.lastTransitionTime) ?? 0,
-  );
-  const latest = Math.max(
-    created ?? 0,
-    ...changes.filter((each) => each < time + startupAllowance),
-  );
-  const fallbackTime = changes[0] ? 0 : time;
-  const since = isLoading ? created : latest || fallbackTime;
-  const until = since + (isLoading ? loadingAllowance : startupAllowance);
-  const isSlow = hasError || time - since > startupAllowance;
-  const stageBeforeTimeout = isSlow ? 'slow' : 'starting';
-  const stage = time >= until ? 'failed' : stageBeforeTimeout;
-  return {
-    kind: cannotRun || hasError ? 'fails' : 'unready',
-    stage,
-    hasError,
-    text: describePodProblem(pod, error),
-    until,
-  };
-}
+/** Whether a problem is more than slowness: the pod shows an error, or its allowance is over. */
+export const showsFailure = (
+  problem: Pick<PodProblem, 'stage'> & Partial<Pick<PodProblem, 'hasError'>>,
+): boolean => problem.hasError === true || problem.stage === 'failed';
 
 /**
- * Whether the pod has a problem of this kind that its startup does not explain. A crash loop shows
- * as ready between two crashes.
+ * Whether the pod has a problem of this kind that its startup does not explain. A recent crash
+ * counts too, because a crash-looping pod is Ready between two crashes.
  */
 export function hasProblem(pod: Pod, kind: PodProblem['kind'], time: number): boolean {
   const problem = diagnosePod(pod, time, undefined);
-  // A standby is never ready, and that is no sign of a version that crashes pods.
-  const hasProblemNow =
-    problem !== undefined &&
-    problem.stage !== 'starting' &&
-    (kind === 'unready' || problem.kind === 'fails');
-  return hasProblemNow || crashedWithin(pod, longestBackoff, time);
+  return isProblemOfKind(problem, kind) || crashedWithin(pod, longestBackoff, time);
 }
 
 /**
- * The same for all ReplicaSets and Jobs whose names differ only in their last part. It errs towards
- * counting too few workloads.
+ * Whether a problem is past the stage `starting`, and counts as this kind. A pod that fails is also
+ * unready. But a standby is never Ready, and that is no sign of a version that crashes pods.
  */
-function workloadFamilyKey(pod: Pod): string {
-  const { kind = '', name = podName(pod) } = controllerOf(pod) ?? {};
-  return `${pod.metadata?.namespace}/${['ReplicaSet', 'Job'].includes(kind) ? name.replace(/-[^-]*$/, '') : name}`;
+export function isProblemOfKind(
+  problem: PodProblem | undefined,
+  kind: PodProblem['kind'],
+): boolean {
+  if (problem === undefined || problem.stage === 'starting') return false;
+  return kind === 'unready' || problem.kind === 'fails';
 }
+
+/** Whether there are pods, and at least half of them pass the test. */
+export const holdsForHalf = (pods: readonly Pod[], test: (pod: Pod) => boolean): boolean =>
+  pods.length > 0 && 2 * countWhere(pods, test) >= pods.length;
 
 /**
  * Whether at least so many workloads have landed on a node with these pods, and none has become
- * ready. A Job that crashes does not count.
+ * Ready. A Job that crashes does not count.
  */
-export function nothingStarts(pods: readonly Pod[], workloads: number): boolean {
-  const landed = pods.filter((pod) => staysBecause(pod) === undefined && isActive(pod));
-  const isDown = (pod: Pod): boolean => diagnosePod(pod, 0, undefined) !== undefined;
+export function nothingStarts(pods: readonly Pod[], minimumWorkloads: number): boolean {
+  const landed = pods.filter((pod) => isActive(pod) && !belongsToNode(pod));
+
+  // The time decides only the stage of a problem, not whether there is one.
+  const areAllDown = landed.every((pod) => diagnosePod(pod, unknownTime, undefined) !== undefined);
+  if (!areAllDown) return false;
+
   const informative = landed.filter((pod) => shouldBeReady(pod) || pod.status?.phase === 'Pending');
-  return landed.every(isDown) && new Set(informative.map(workloadFamilyKey)).size >= workloads;
+  return new Set(informative.map(workloadFamilyKey)).size >= minimumWorkloads;
 }
 
-export const describeUnreadyPod = (pod: Pod): string =>
-  `pod ${podName(pod)} is ${isCrashLooping(pod) ? 'crash-looping' : 'not ready'}`;
+/**
+ * A key that is the same for all ReplicaSets and Jobs whose names differ only in their last part.
+ * It errs towards counting too few workloads.
+ */
+function workloadFamilyKey(pod: Pod): string {
+  const { kind, name = podName(pod) } = controllerOf(pod) ?? {};
+  const hasGeneratedName = kind === 'ReplicaSet' || kind === 'Job';
+  const family = hasGeneratedName ? name.replace(/-[^-]*$/, '') : name;
+  return `${pod.metadata?.namespace}/${family}`;
+}
 
-const arrivalTime = ({ metadata, status }: Pod): number =>
-  Math.max(parseTime(metadata?.creationTimestamp) ?? 0, parseTime(status?.startTime) ?? 0);
+/** The UID of the pod's controller. */
+export const workloadOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid;
 
-const rejectedPods = (pods: readonly Pod[], startedAt: number): readonly Pod[] =>
-  pods
-    .filter((pod) => isRejected(pod) && arrivalTime(pod) >= startedAt)
-    .sort((a, b) => arrivalTime(a) - arrivalTime(b));
+/** The name of the pod's node. For a pod that is not scheduled it is empty, and matches no node. */
+export const nodeNameOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
 
-const describeRejection = (pod: Pod): string =>
-  `the kubelet rejected pod ${podName(pod)} (${pod.status?.reason ?? 'no reason'})`;
+export const isOfDaemonSet = (pod: Pod): boolean => controllerOf(pod)?.kind === 'DaemonSet';
+
+export const isOfJob = (pod: Pod): boolean => controllerOf(pod)?.kind === 'Job';
+
+/** Whether it is a DaemonSet pod or a static pod, which is never replaced on another node. */
+export function belongsToNode(pod: Pod): boolean {
+  const reason = staysBecause(pod);
+  return reason === 'daemon-set' || reason === 'mirror';
+}
 
 /**
- * Rejected pods stay for ever. They count while they are fresh, or while several are the last thing
- * that the kubelet was given.
+ * A name that a pod's replacement has too, as `namespace/name`. It is that of the pod's controller,
+ * unless the pod's own name comes back.
+ */
+export function stableNameOf(pod: Pod): string {
+  const { kind, name } = controllerOf(pod) ?? {};
+  const keepsItsName = name === undefined || kind === 'StatefulSet' || kind === 'Node';
+  return keepsItsName ? podName(pod) : `${pod.metadata?.namespace ?? ''}/${name}`;
+}
+
+/** Whether the pod has not finished, and is not being deleted. */
+export const isActive = ({ metadata, status }: Pod): boolean =>
+  metadata?.deletionTimestamp === undefined &&
+  status?.phase !== 'Succeeded' &&
+  status?.phase !== 'Failed';
+
+export const isActiveAndReady = (pod: Pod): boolean => isActive(pod) && isReady(pod);
+
+/**
+ * Whether the pod is Ready, and not just between two crashes. One that runs out of memory can be
+ * Ready for minutes each time.
+ */
+export const isSteadilyReady = (pod: Pod, time: number): boolean =>
+  isReady(pod) && !crashedWithin(pod, longestBackoff, time);
+
+/** A Job's pod may wait in a queue or never become Ready, and still be fine. */
+export const shouldBeReady = (pod: Pod): boolean => isActive(pod) && !isOfJob(pod);
+
+/** Whether the pod is not Ready, and not merely because containers have finished their work. */
+export function isUnreadyAndUnfinished(pod: Pod): boolean {
+  if (isReady(pod)) return false;
+
+  const down = (pod.status?.containerStatuses ?? []).filter(isDown);
+  const hasFinishedWork = down.length > 0 && down.every(hasExitedCleanly);
+  return !hasFinishedWork;
+}
+
+export const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+];
+
+export const isCrashLooping = (pod: Pod): boolean =>
+  isActive(pod) &&
+  containersOf(pod).some((status) => isBackedOff(status) && !hasExitedCleanly(status));
+
+/** Whether a container that has restarted repeatedly last crashed within this span of `time`. */
+export function crashedWithin(pod: Pod, milliseconds: number, time: number): boolean {
+  return containersOf(pod).some((status) => {
+    if (wasEndedByReboot(status.lastState?.terminated)) return false;
+
+    // The host dates the crash, and its clock may be ahead.
+    const crashedAt = parseTime(lastRepeatedCrashTime(status));
+    return crashedAt !== undefined && Math.abs(time - crashedAt) < milliseconds;
+  });
+}
+
+export const lacksImage = (pod: Pod): boolean =>
+  containersOf(pod).some(({ state }) => imageErrors.includes(state?.waiting?.reason ?? ''));
+
+/** One rejection may be a race between the scheduler and the kubelet. This many are not. */
+const persistentRejectionCount = 3;
+
+/**
+ * Describes the pods that a kubelet has rejected since `startedAt`, if they still count. Rejected
+ * pods are not cleaned up. So they count only while they are fresh, or while there are several and
+ * no newer pod is Ready.
  */
 export function rejectionProblem(
   pods: readonly Pod[],
   startedAt: number,
   time: number,
 ): string | undefined {
-  const rejected = rejectedPods(pods, startedAt);
+  const rejected = findRejectedPods(pods, startedAt);
   const last = rejected.at(-1);
   if (last === undefined) return undefined;
-  const isAdmittedSince = (pod: Pod): boolean =>
-    isActive(pod) &&
-    isReady(pod) &&
-    (parseTime(pod.metadata?.creationTimestamp) ?? 0) > arrivalTime(last);
-  if (rejected.length >= persistentRejectionCount && !pods.some(isAdmittedSince)) {
-    return `${describeRejection(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
+
+  const rejectedAt = arrivalTime(last);
+  const isPersistent =
+    rejected.length >= persistentRejectionCount &&
+    !pods.some((pod) => isActiveAndReady(pod) && creationTime(pod) > rejectedAt);
+  if (isPersistent) {
+    return (
+      `${describeRejection(last)} and ${rejected.length - 1} before it, ` +
+      'which count until they are deleted or a newer pod runs there'
+    );
   }
-  return time - arrivalTime(last) < startupAllowance ? describeRejection(last) : undefined;
+
+  return time - rejectedAt < startupAllowance ? describeRejection(last) : undefined;
 }
+
+/** Returns the rejected pods that have arrived since `startedAt`, the oldest first. */
+function findRejectedPods(pods: readonly Pod[], startedAt: number): readonly Pod[] {
+  return pods
+    .filter((pod) => isRejected(pod) && arrivalTime(pod) >= startedAt)
+    .sort((a, b) => arrivalTime(a) - arrivalTime(b));
+}
+
+/** When the pod reached its kubelet. */
+const arrivalTime = (pod: Pod): number =>
+  Math.max(creationTime(pod), parseTime(pod.status?.startTime) ?? unknownTime);
+
+const describeRejection = (pod: Pod): string =>
+  `the kubelet rejected pod ${podName(pod)} (${pod.status?.reason ?? 'no reason'})`;
 
 export interface CanaryProblem {
   /** Milliseconds by the node's clock; 0 if unknown. */
@@ -243,31 +329,33 @@ export interface CanaryProblem {
 }
 
 /**
- * When a canary last became ready, and what else went wrong on it. The objects keep these traces
- * even while no controller is running.
+ * Returns when a canary last became Ready, and what else went wrong on it. The objects keep these
+ * traces even while no controller is running.
  *
- * @param counts whether a crash of the pod is the version's fault
+ * @param isVersionsFault whether a crash of the pod counts against the version
  */
 export function findCanaryProblems(
   node: Node,
   pods: readonly Pod[],
   startedAt: number,
-  counts: (pod: Pod) => boolean,
-) {
-  const crashes = pods.filter(isActive).flatMap((pod) => {
-    const time = Math.max(
-      0,
-      ...containersOf(pod).map((status) => parseTime(lastRepeatedCrashTime(status)) ?? 0),
-    );
-    return time > 0 && counts(pod) ? { time, cause: `pod ${podName(pod)} crashed` } : [];
-  });
-  const rejections = rejectedPods(pods, startedAt).map((pod) => ({
-    time: arrivalTime(pod),
-    cause: describeRejection(pod),
-  }));
-  const outage: CanaryProblem = {
-    time: parseTime(findCondition(node, 'Ready')?.lastTransitionTime) ?? 0,
-    cause: 'the node was not ready',
+  isVersionsFault: (pod: Pod) => boolean,
+): { outage: CanaryProblem; others: CanaryProblem[] } {
+  const crashes = pods
+    .filter((pod) => isActive(pod) && lastCrashTime(pod) > unknownTime && isVersionsFault(pod))
+    .map((pod) => ({ time: lastCrashTime(pod), cause: `pod ${podName(pod)} crashed` }));
+  const rejections = findRejectedPods(pods, startedAt)
+    .map((pod) => ({ time: arrivalTime(pod), cause: describeRejection(pod) }))
+    .filter(({ time }) => time > unknownTime);
+
+  return {
+    outage: { time: readinessChangeTime(node), cause: 'the node was not ready' },
+    others: [...crashes, ...rejections],
   };
-  return { outage, others: [...crashes, ...rejections].filter(({ time }) => time > 0) };
+}
+
+function lastCrashTime(pod: Pod): number {
+  const times = containersOf(pod).map(
+    (status) => parseTime(lastRepeatedCrashTime(status)) ?? unknownTime,
+  );
+  return Math.max(unknownTime, ...times);
 }

@@ -11,61 +11,26 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { activeStops } from './failed-workloads.js';
 import { isRecent } from './known-versions.js';
-import { containersOf, crashedWithin, longestBackoff, provingTime, shouldBeReady } from './pods.js';
-import { templateKey } from './workload-health.js';
-import { identifyWorkload } from './workload-names.js';
+import { containersOf, isSteadilyReady, provingTime, shouldBeReady } from './pods.js';
+import { identifyWorkload, templateKey } from './workload-names.js';
 
 /**
- * A container that crash-loops for two hours has more restarts than this, and may have been ready
+ * A container that crash-loops for two hours has more restarts than this, and may have been Ready
  * for a moment after each.
  */
 const restartsOfLongLoop = 20;
 /** This keeps the record small. */
 const maximumProven = 1000;
 
-/** A node that we have updated. Times are milliseconds. */
+/** By template key: the workload is proven on the nodes that were updated up to this time. */
+type ProvenTimes = Map<string, number>;
+
+/** The update of a node by us. Times are milliseconds. */
 interface Update {
-  readonly node: RolloutNode;
+  readonly member: RolloutNode;
   readonly endedAt: number;
-  /**
-   * What has run on this node has run on the version of all nodes that were updated up to this
-   * time.
-   */
-  readonly covers: number;
-}
-
-/**
- * A round of reboots can last for longer than a kernel, so a node proves nothing about later nodes
- * with another kernel.
- */
-function recentUpdates(context: StartContext): readonly Update[] {
-  const { members = [], isRecurring = false } = context;
-  const updates = members.flatMap((node) => {
-    const endedAt =
-      isRecurring || node.isOfThisRollout === true ? successTime(node.marks) : undefined;
-    return endedAt !== undefined && isRecent(context, node) ? { node, endedAt } : [];
-  });
-  const lastByKernel = new Map<string | undefined, number>();
-  for (const { node, endedAt } of updates) {
-    if (node.isOfThisRollout === true) {
-      lastByKernel.set(kernelOf(node), Math.max(endedAt, lastByKernel.get(kernelOf(node)) ?? 0));
-    }
-  }
-  return updates.map(({ node, endedAt }) => ({
-    node,
-    endedAt,
-    covers: node.isOfThisRollout && !node.isOnRequest ? lastByKernel.get(kernelOf(node))! : endedAt,
-  }));
-}
-
-/** The last time at which the pod is known to have been healthy. */
-function lastHealthyTime(pod: Pod, time: number): number | undefined {
-  if (isReady(pod)) return crashedWithin(pod, longestBackoff, time) ? undefined : time;
-  if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop)) {
-    return undefined;
-  }
-  const unreadyAt = parseTime(findCondition(pod, 'Ready')?.lastTransitionTime);
-  return unreadyAt === undefined ? undefined : Math.min(time, unreadyAt);
+  /** What this node proves also holds for the nodes that were updated up to this time. */
+  readonly provesUpTo: number;
 }
 
 /**
@@ -79,64 +44,156 @@ export function provenWorkloads(
   progress: RolloutProgress,
   soaking: readonly string[],
 ): RolloutProgress['proven'] {
-  const { members = [], podsOn, rules, setAside, time } = context;
-  const { proven = {}, failedWorkloads = [], harms = [], ill } = progress;
+  // A forecast has no members, and changes nothing.
+  const { members = [] } = context;
   if (members.length === 0) return progress.proven;
-  const updates = recentUpdates(context);
-  const earliest = updates.reduce((first, { endedAt }) => Math.min(first, endedAt), Infinity);
-  const coversByEndTime = new Map(updates.map(({ endedAt, covers }) => [endedAt, covers]));
-  const stillValid = Object.entries(proven).filter(([, covered]) => covered >= earliest);
-  const provenUpTo = new Map(
-    stillValid.map(([key, covered]) => [key, coversByEndTime.get(covered) ?? covered]),
+
+  const updates = findRecentUpdates(context, members);
+  const proven = carryOverProven(progress, updates);
+  removeDoubtedWorkloads(context, progress, proven);
+
+  const provingUpdates = withoutRequestedUpdates(updates).filter((update) =>
+    canProveWorkloads(context, progress, update, soaking),
   );
-  for (const { witness } of activeStops(context, failedWorkloads)) provenUpTo.delete(witness);
-  // The record does not say where a workload has proved itself. If that was on another node, it is
-  // added again below.
-  for (const pod of faultsAwaitingCanary(harms).flatMap(({ node }) =>
-    node === undefined ? [] : podsOn(node),
-  )) {
-    provenUpTo.delete(templateKey(pod));
+  addProvenWorkloads(context, progress, provingUpdates, proven);
+
+  const entries = [...proven].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumProven);
+  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+}
+
+function findRecentUpdates(
+  context: StartContext,
+  members: readonly RolloutNode[],
+): readonly Update[] {
+  const updates: Pick<Update, 'member' | 'endedAt'>[] = [];
+  for (const member of members) {
+    // Only a recurring pool also counts the updates of earlier rollouts.
+    if (context.isRecurring !== true && member.isOfThisRollout !== true) continue;
+
+    const endedAt = successTime(member.marks);
+    if (endedAt !== undefined && isRecent(context, member)) updates.push({ member, endedAt });
   }
 
-  const failing = new Set(
+  // A new kernel may be released during a round of reboots, so a node proves nothing about later
+  // nodes with another kernel.
+  const lastEndByKernel = new Map<string | undefined, number>();
+  for (const { member, endedAt } of updates) {
+    if (member.isOfThisRollout !== true) continue;
+    const kernel = kernelOf(member);
+    lastEndByKernel.set(kernel, Math.max(endedAt, lastEndByKernel.get(kernel) ?? 0));
+  }
+
+  return updates.map(({ member, endedAt }) => {
+    const hasRolloutsVersion = member.isOfThisRollout === true && member.isOnRequest !== true;
+    const lastEnd = hasRolloutsVersion ? lastEndByKernel.get(kernelOf(member)) : undefined;
+    return { member, endedAt, provesUpTo: lastEnd ?? endedAt };
+  });
+}
+
+/**
+ * Returns the stored entries that still cover a recent update. Each is extended to the nodes that
+ * have got the same version since.
+ */
+function carryOverProven(
+  { proven = {} }: RolloutProgress,
+  updates: readonly Update[],
+): ProvenTimes {
+  const firstEnd = updates.reduce((first, { endedAt }) => Math.min(first, endedAt), Infinity);
+  const extendedTimes = new Map(updates.map(({ endedAt, provesUpTo }) => [endedAt, provesUpTo]));
+
+  return new Map(
+    Object.entries(proven)
+      .filter(([, provenUpTo]) => provenUpTo >= firstEnd)
+      .map(([key, provenUpTo]) => [key, extendedTimes.get(provenUpTo) ?? provenUpTo]),
+  );
+}
+
+/** Removes the workloads that have a stop, or have a pod on a node whose fault awaits a canary. */
+function removeDoubtedWorkloads(
+  context: StartContext,
+  { failedWorkloads, harms }: RolloutProgress,
+  proven: ProvenTimes,
+): void {
+  for (const { witness } of activeStops(context, failedWorkloads)) proven.delete(witness);
+
+  // The record does not say where a workload has proved itself. If that was on another node,
+  // `addProvenWorkloads` adds it again.
+  for (const { node } of faultsAwaitingCanary(harms)) {
+    if (node === undefined) continue;
+    for (const pod of context.podsOn(node)) proven.delete(templateKey(pod));
+  }
+}
+
+/**
+ * A node that was updated on request may not have the version of the others. So such updates count
+ * only if there are no others.
+ */
+function withoutRequestedUpdates(updates: readonly Update[]): readonly Update[] {
+  const regularUpdates = updates.filter(({ member }) => !wasUpdatedOnRequest(member.marks));
+  return regularUpdates.length > 0 ? regularUpdates : updates;
+}
+
+/** Whether a node has had its version for the proving time, and is known to have stayed healthy. */
+function canProveWorkloads(
+  { time, rules, setAside }: StartContext,
+  { ill, harms = [] }: RolloutProgress,
+  { member, endedAt }: Update,
+  soaking: readonly string[],
+): boolean {
+  if (time - endedAt < provingTime(rules) || soaking.includes(member.name)) return false;
+
+  // A node that is set aside is not watched, so its faults would not show.
+  if (setAside?.has(member.name) === true) return false;
+
+  return own(ill, member.name) === undefined && !hasHadFault(harms, member);
+}
+
+function addProvenWorkloads(
+  context: StartContext,
+  { failedWorkloads = [], harms = [] }: RolloutProgress,
+  updates: readonly Update[],
+  proven: ProvenTimes,
+): void {
+  const failingTemplates = new Set(
     failedWorkloads
-      .filter((each) => each.stands === true || each.failingSince)
+      .filter(({ stands, failingSince }) => stands === true || Boolean(failingSince))
       .map(({ witness }) => witness),
   );
-  const needed = provingTime(rules);
-  // A node that is set aside is not watched, so its faults would not show.
-  const canProveWorkloads = (member: RolloutNode): boolean =>
-    !soaking.includes(member.name) &&
-    !setAside?.has(member.name) &&
-    own(ill, member.name) === undefined &&
-    !hasHadFault(harms, member);
-  const hasNewVersion = updates.some(({ node }) => !wasUpdatedOnRequest(node.marks));
-  for (const { node, endedAt, covers } of updates) {
-    // A node that was updated on request may not have the version of the others.
-    if (wasUpdatedOnRequest(node.marks) && hasNewVersion) continue;
-    if (time - endedAt < needed || !canProveWorkloads(node)) continue;
-    // A user who takes the version off one host may do so on all that had it then.
-    const faultSubjects = faultsSinceUpdate(harms, node).map(({ subject }) => subject);
-    for (const pod of podsOn(node.name).filter(shouldBeReady)) {
+
+  for (const { member, endedAt, provesUpTo } of updates) {
+    // A user who takes the version off one host may do so on all that had it then. So a workload's
+    // fault on any node keeps it from proving itself on this one.
+    const faultSubjects = faultsSinceUpdate(harms, member).map(({ subject }) => subject);
+
+    for (const pod of context.podsOn(member.name).filter(shouldBeReady)) {
       const key = templateKey(pod);
-      if (
-        (provenUpTo.get(key) ?? 0) >= covers ||
-        failing.has(key) ||
-        faultSubjects.includes(identifyWorkload(pod).name)
-      ) {
-        continue;
-      }
-      const healthyUntil = lastHealthyTime(pod, time);
-      const landed = landedAt(pod);
-      if (
-        healthyUntil !== undefined &&
-        landed !== undefined &&
-        healthyUntil - Math.max(landed, endedAt) >= needed
-      ) {
-        provenUpTo.set(key, covers);
-      }
+      const isProvenAlready = (proven.get(key) ?? 0) >= provesUpTo;
+      if (isProvenAlready || failingTemplates.has(key)) continue;
+      if (faultSubjects.includes(identifyWorkload(pod).name)) continue;
+
+      if (wasHealthyLongEnough(context, pod, endedAt)) proven.set(key, provesUpTo);
     }
   }
-  const kept = [...provenUpTo].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumProven);
-  return kept.length === 0 ? undefined : Object.fromEntries(kept);
+}
+
+/** Whether the pod has been healthy for the proving time since it landed and the update ended. */
+function wasHealthyLongEnough({ time, rules }: StartContext, pod: Pod, updatedAt: number): boolean {
+  const healthyUntil = findLastHealthyTime(pod, time);
+  const landingTime = landedAt(pod);
+  if (healthyUntil === undefined || landingTime === undefined) return false;
+
+  return healthyUntil - Math.max(landingTime, updatedAt) >= provingTime(rules);
+}
+
+/** Returns the last time at which the pod is known to have been healthy. */
+function findLastHealthyTime(pod: Pod, time: number): number | undefined {
+  if (isReady(pod)) return isSteadilyReady(pod, time) ? time : undefined;
+
+  const mayHaveLoopedAllAlong = containersOf(pod).some(
+    ({ restartCount = 0 }) => restartCount >= restartsOfLongLoop,
+  );
+  if (mayHaveLoopedAllAlong) return undefined;
+
+  const unreadyAt = parseTime(findCondition(pod, 'Ready')?.lastTransitionTime);
+  return unreadyAt === undefined ? undefined : Math.min(time, unreadyAt);
 }

@@ -1,62 +1,76 @@
-// A version may break only some pods of a workload. The unaffected pods were ready all along, so
-// they do not show that the workload has recovered once the failing ones have left.
+// A version may break only some pods of a workload. The unaffected pods were Ready all along, so
+// they do not show that the workload has recovered once the failing ones have left. A stop stores
+// which pods have failed, and when the newest of the others was created.
 import type { Pod } from '@gardener-inplace/api';
 import { podName } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { shortHash } from './affected-nodes.js';
-import { hasProblem } from './pods.js';
-import { belongsToNode, templateKey } from './workload-health.js';
+import { belongsToNode, hasProblem } from './pods.js';
+import { templateKey } from './workload-names.js';
 
-/** This keeps the record small. One pod that recovers is enough. */
+/** This keeps the record small. One pod that recovers is enough to end the stop. */
 const maximumFailedPods = 10;
 
-const podHash = (pod: Pod): string => shortHash(pod.metadata?.uid ?? podName(pod));
-const creationTimeOrZero = ({ metadata }: Pod): number =>
-  Math.max(0, parseTime(metadata?.creationTimestamp) ?? 0);
-
-export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolean =>
-  failedPods.includes(podHash(pod));
-
-/**
- * Whether the pod was there when the workload last failed, and has not failed itself. A pod that
- * belongs to its node is never replaced.
- */
+/** Whether the pod was there when the workload last failed, and has not failed itself. */
 export function isUnaffectedPod(workload: FailedWorkload, pod: Pod): boolean {
   const { bystandersUntil, hasNewTarget } = workload;
-  if (bystandersUntil === undefined || hasNewTarget === true || belongsToNode(pod)) return false;
-  return creationTimeOrZero(pod) <= bystandersUntil && !hasFailed(workload, pod);
+  if (bystandersUntil === undefined || hasNewTarget === true) return false;
+
+  // A pod that belongs to its node is never replaced, so no newer pod could end the stop.
+  if (belongsToNode(pod)) return false;
+
+  return creationTime(pod) <= bystandersUntil && !isFailedPod(workload, pod);
+}
+
+/** Whether the stop lists the pod among those that have failed. */
+export function isFailedPod({ failedPods = [] }: FailedWorkload, pod: Pod): boolean {
+  return failedPods.includes(podHash(pod));
 }
 
 /**
- * Brings up to date what `isUnaffectedPod` reads.
+ * Brings the fields that `isUnaffectedPod` reads up to date.
  *
  * @param pods the workload's pods on nodes that may have the version
- * @param failing those of them that fail now
+ * @param failingPods those of them that fail now
  */
 export function followUnaffectedPods(
   before: FailedWorkload,
   pods: readonly Pod[],
-  failing: readonly Pod[],
+  failingPods: readonly Pod[],
   time: number,
 ): Pick<FailedWorkload, 'bystandersUntil' | 'failedPods'> {
   const { bystandersUntil, failedPods } = before;
-  if (failing.length === 0) return { bystandersUntil, failedPods };
+  if (failingPods.length === 0) return { bystandersUntil, failedPods };
+
   // Pods recover one after the other. But one that has been healthy for a while beside a failing
   // one counts as unaffected again.
-  const recovering = pods.filter(
-    (pod) => hasFailed(before, pod) && hasProblem(pod, before.trouble, time),
+  const recoveringPods = pods.filter(
+    (pod) => isFailedPod(before, pod) && hasProblem(pod, before.trouble, time),
   );
-  const failed = new Set([...recovering, ...failing].map(podHash).sort());
-  // A new release starts while the one before still fails, and may be the repair.
-  const templates = new Set(failing.map(templateKey));
-  const others = pods.filter((pod) => templates.has(templateKey(pod)) && !failed.has(podHash(pod)));
-  const newest = others.reduce(
-    (latest, pod) => Math.max(latest, creationTimeOrZero(pod)),
-    bystandersUntil ?? -Infinity,
+  const failedHashes = new Set([...recoveringPods, ...failingPods].map(podHash).sort());
+
+  // A new release starts while the one before still fails, and may be the repair. So only the
+  // failing templates have unaffected pods.
+  const failingTemplates = new Set(failingPods.map(templateKey));
+  const unaffectedPods = pods.filter(
+    (pod) => failingTemplates.has(templateKey(pod)) && !failedHashes.has(podHash(pod)),
   );
+
   return {
-    bystandersUntil: newest === -Infinity ? undefined : newest,
-    failedPods: [...failed].slice(0, maximumFailedPods),
+    bystandersUntil: findLatestCreation(unaffectedPods, bystandersUntil),
+    failedPods: [...failedHashes].slice(0, maximumFailedPods),
   };
 }
+
+/** Returns the latest of the stored time and the pods' creation times, if there is any. */
+function findLatestCreation(pods: readonly Pod[], stored: number | undefined): number | undefined {
+  if (pods.length === 0) return stored;
+  return pods.reduce((latest, pod) => Math.max(latest, creationTime(pod)), stored ?? 0);
+}
+
+const podHash = (pod: Pod): string => shortHash(pod.metadata?.uid ?? podName(pod));
+
+/** A pod without a creation time counts as the oldest. The record takes no negative number. */
+const creationTime = ({ metadata }: Pod): number =>
+  Math.max(0, parseTime(metadata?.creationTimestamp) ?? 0);

@@ -1,16 +1,17 @@
+// With `waitForPods`, the next wave waits until the workloads that the last one evicted have
+// recovered. This file notes those workloads before the drain, and checks them afterwards.
 import { type Pod, resources, type ResourceType } from '@gardener-inplace/api';
-import { staysBecause } from '../../drain/pods.js';
-import { controllerOf, countWhere, groupBy, isReady, own } from '../../objects/helpers.js';
+import { controllerOf, countWhere, groupBy, isReady, own, podName } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
 import type { RolloutProgress, WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { itemsThatFit } from './baseline.js';
 import {
+  belongsToNode,
   isActive,
-  isCrashLooping,
   isActiveAndReady,
+  isCrashLooping,
   isUnreadyAndUnfinished,
-  describeUnreadyPod,
   shouldBeReady,
   workloadOf,
 } from './pods.js';
@@ -23,8 +24,8 @@ const maximumFactCharacters = 20_000;
 const maximumReads = 100;
 
 /**
- * Built-in controllers with `spec.replicas`. Of other kinds, neither the resource nor the meaning
- * of that field is known.
+ * The built-in controllers with `spec.replicas`. For other kinds, we know neither the resource nor
+ * the meaning of that field.
  */
 const workloadResources: readonly ResourceType[] = [
   resources.replicaSets,
@@ -32,9 +33,181 @@ const workloadResources: readonly ResourceType[] = [
   { ...resources.deployments, plural: 'statefulsets', kind: 'StatefulSet' },
 ];
 
+type StoredWorkloads = Pick<RolloutProgress, 'workloads' | 'workloadFacts'>;
+
+/** A stored workload, with the active pods that it has now. */
+interface EvictedWorkload extends WorkloadFacts {
+  readonly uid: string;
+  readonly readyBefore: number;
+  readonly pods: readonly Pod[];
+}
+
+/** Why the pods of the last wave do not count as ready again. */
+export interface RecoveryProblem {
+  readonly cause: string;
+  /** Pods do not exist. `wanted`: their workload asks for them. `unseen`: it cannot be read. */
+  readonly missing?: 'wanted' | 'unseen';
+}
+
+/**
+ * Returns why the last wave has not recovered, or undefined if it has.
+ *
+ * @param regressedPods the pods that have a regression on the nodes of that wave
+ */
+export function recoveryProblem(
+  context: StartContext,
+  progress: RolloutProgress,
+  regressedPods: readonly Pod[],
+): RecoveryProblem | undefined {
+  // A workload that cannot be read may just have been scaled down, so any other problem goes first.
+  let unseenProblem: RecoveryProblem | undefined;
+  for (const workload of readEvictedWorkloads(progress, context.pods ?? [])) {
+    const problem = findWorkloadProblem(context, workload);
+    if (problem === undefined) continue;
+    if (problem.missing !== 'unseen') return problem;
+    unseenProblem ??= problem;
+  }
+
+  const unreadyPod = findOtherUnreadyPod(progress, regressedPods);
+  return unreadyPod === undefined ? unseenProblem : unreadyPodProblem(unreadyPod);
+}
+
+function readEvictedWorkloads(
+  { workloads, workloadFacts = [] }: RolloutProgress,
+  allPods: readonly Pod[],
+): readonly EvictedWorkload[] {
+  if (workloads.length === 0) return [];
+
+  const podsByWorkload = groupBy(allPods.filter(isActive), workloadOf);
+  return workloads.map(([uid, readyBefore], index) => ({
+    uid,
+    readyBefore,
+    pods: inOrder(podsByWorkload.get(uid) ?? []),
+    ...workloadFacts[index],
+  }));
+}
+
+/**
+ * A workload has recovered when it has as many ready pods as before, or as it wants now, and no
+ * more crash loops than before.
+ */
+function findWorkloadProblem(
+  { rules, replicas }: StartContext,
+  workload: EvictedWorkload,
+): RecoveryProblem | undefined {
+  const { uid, readyBefore, pods, crashing: crashingBefore = 0, isFinite } = workload;
+
+  const namespace = findNamespace(workload);
+  if (namespace !== undefined && !rules.countsWorkloadsIn(namespace)) return undefined;
+
+  const crashingPod = pods.find(isCrashLooping);
+  if (crashingPod !== undefined && countWhere(pods, isCrashLooping) > crashingBefore) {
+    return unreadyPodProblem(crashingPod);
+  }
+
+  // A pod that runs to completion is also fine once it has finished its work.
+  const isUp = (pod: Pod): boolean =>
+    isFinite === true ? !isUnreadyAndUnfinished(pod) : isReady(pod);
+  const desiredCount = own(replicas, uid);
+  const wantedCount = Math.min(readyBefore, desiredCount ?? readyBefore);
+  const upCount = countWhere(pods, isUp);
+  if (upCount >= wantedCount) return undefined;
+
+  const unreadyPod = pods.find((pod) => !isUp(pod));
+  if (unreadyPod !== undefined) return unreadyPodProblem(unreadyPod);
+
+  const cause = `${describeWorkload(workload)} has ${upCount} of ${wantedCount} pods`;
+  if (desiredCount !== undefined) return { cause, missing: 'wanted' };
+
+  // Pods that run to completion may never be replaced.
+  return isFinite === true ? undefined : { cause, missing: 'unseen' };
+}
+
+/** The record may have had no room for a workload's owner. Its pods then show the namespace. */
+function findNamespace({ owner, pods }: EvictedWorkload): string | undefined {
+  return owner === undefined ? pods[0]?.metadata?.namespace : workloadNamed(owner).object.namespace;
+}
+
+function describeWorkload({ uid, owner }: EvictedWorkload): string {
+  if (owner === undefined) return `the workload with UID ${uid}`;
+
+  // A ReplicaSet is named after its Deployment.
+  if (owner.startsWith('ReplicaSet/') && templateHashSuffix.test(owner)) {
+    return owner.replace(templateHashSuffix, '').replace('ReplicaSet/', 'Deployment ');
+  }
+  return owner.replace('/', ' ');
+}
+
+function unreadyPodProblem(pod: Pod): RecoveryProblem {
+  return { cause: `pod ${podName(pod)} is ${isCrashLooping(pod) ? 'crash-looping' : 'not ready'}` };
+}
+
+/** Returns a pod that is down although its workload was not evicted. Crash loops come first. */
+function findOtherUnreadyPod(progress: RolloutProgress, pods: readonly Pod[]): Pod | undefined {
+  const otherPods = withoutStoredWorkloads(pods, progress);
+  return (
+    otherPods.find(isCrashLooping) ??
+    otherPods.find((pod) => shouldBeReady(pod) && isUnreadyAndUnfinished(pod))
+  );
+}
+
+function withoutStoredWorkloads(pods: readonly Pod[], stored: StoredWorkloads): readonly Pod[] {
+  const uids = new Set<string | undefined>(stored.workloads.map(([uid]) => uid));
+  return pods.filter((pod) => !uids.has(workloadOf(pod)));
+}
+
+/**
+ * Adds the workloads that lose a pod in a drain to those that the pool still waits for.
+ *
+ * @param podsOnNodes the pods on the nodes that are about to be drained
+ */
+export function addEvictedWorkloads(
+  podsOnNodes: readonly Pod[],
+  allPods: readonly Pod[],
+  stored: StoredWorkloads,
+): StoredWorkloads {
+  const evictedPods = withoutStoredWorkloads(podsOnNodes, stored).filter(
+    (pod) => shouldBeReady(pod) && !belongsToNode(pod),
+  );
+  const storedCount = new Set(stored.workloads.map(([uid]) => uid)).size;
+  const added = [...groupBy(evictedPods, workloadOf)].slice(
+    0,
+    maximumEvictedWorkloads - storedCount,
+  );
+
+  // The two lists are matched by index, so a workload whose facts were dropped gets empty ones.
+  const workloads = [...stored.workloads];
+  const facts = workloads.map((_, index) => stored.workloadFacts?.[index] ?? {});
+
+  const podsByWorkload = groupBy(allPods, workloadOf);
+  for (const [uid, [evictedPod]] of added) {
+    const pods = podsByWorkload.get(uid) ?? [];
+    workloads.push([uid, countWhere(pods, isActiveAndReady)]);
+    facts.push(collectFacts(evictedPod!, pods));
+  }
+
+  const factsThatFit = itemsThatFit(facts, maximumFactCharacters);
+  return { workloads, workloadFacts: factsThatFit.length > 0 ? factsThatFit : undefined };
+}
+
+/** Defaults are left undefined, so that they take no room in the record. */
+function collectFacts(evictedPod: Pod, pods: readonly Pod[]): WorkloadFacts {
+  const crashingCount = countWhere(pods, isCrashLooping);
+  const restartPolicy = evictedPod.spec?.restartPolicy ?? 'Always';
+
+  return {
+    owner: formatOwner(evictedPod),
+    crashing: crashingCount > 0 ? crashingCount : undefined,
+    isFinite: restartPolicy === 'Always' ? undefined : true,
+  };
+}
+
+/** Names a pod's controller as `kind/namespace/name`. */
 export function formatOwner(pod: Pod): string {
   const { apiVersion = '', kind = '', name = '' } = controllerOf(pod) ?? {};
-  // Extensions have kinds of the same names, such as the StatefulSet of OpenKruise.
+
+  // Extensions have kinds of the same names, such as the StatefulSet of OpenKruise. So a group with
+  // a domain is added to the kind.
   const group = apiVersion.includes('.') ? `.${apiVersion.split('/')[0]}` : '';
   return `${kind}${group}/${pod.metadata?.namespace ?? ''}/${name}`;
 }
@@ -43,67 +216,9 @@ export function formatOwner(pod: Pod): string {
 export function workloadNamed(owner: string) {
   const [kind, namespace = '', name = ''] = owner.split('/');
   return {
-    resource: workloadResources.find((each) => each.kind === kind),
+    resource: workloadResources.find((resource) => resource.kind === kind),
     object: { namespace, name },
   };
-}
-
-type Workloads = Pick<RolloutProgress, 'workloads' | 'workloadFacts'>;
-
-/**
- * The workloads that lose a pod when nodes with the pods `onNodes` are drained, after those that
- * are still waited for.
- */
-export function addEvictedWorkloads(
-  onNodes: readonly Pod[],
-  all: readonly Pod[],
-  earlier: Workloads,
-): Workloads {
-  const known = new Set<string | undefined>(earlier.workloads.map(([uid]) => uid));
-  const evicted = onNodes.filter(
-    (pod) => shouldBeReady(pod) && staysBecause(pod) === undefined && !known.has(workloadOf(pod)),
-  );
-  const byWorkload = groupBy(all, workloadOf);
-  const added = [...groupBy(evicted, workloadOf)]
-    .slice(0, maximumEvictedWorkloads - known.size)
-    .map(([uid, [pod]]) => {
-      const pods = byWorkload.get(uid) ?? [];
-      const isFinite = (pod!.spec?.restartPolicy ?? 'Always') !== 'Always' || undefined;
-      const facts: WorkloadFacts = {
-        owner: formatOwner(pod!),
-        crashing: countWhere(pods, isCrashLooping) || undefined,
-        isFinite,
-      };
-      return { counted: [uid, countWhere(pods, isActiveAndReady)] as const, facts };
-    });
-  const workloads = [
-    ...earlier.workloads.map((counted, index) => ({
-      counted,
-      facts: earlier.workloadFacts?.[index] ?? {},
-    })),
-    ...added,
-  ];
-  const facts = itemsThatFit(
-    workloads.map((each) => each.facts),
-    maximumFactCharacters,
-  );
-  return {
-    workloads: workloads.map(({ counted }) => counted),
-    workloadFacts: facts.length > 0 ? facts : undefined,
-  };
-}
-
-function evictedWorkloadsWithPods(
-  { workloads, workloadFacts = [] }: RolloutProgress,
-  all: readonly Pod[],
-) {
-  const byWorkload = groupBy(workloads.length === 0 ? [] : all.filter(isActive), workloadOf);
-  return workloads.map(([uid, before], index) => ({
-    uid,
-    before,
-    pods: inOrder(byWorkload.get(uid) ?? []),
-    ...workloadFacts[index],
-  }));
 }
 
 /** A workload whose desired number of replicas a plan needs. */
@@ -114,69 +229,19 @@ export interface AwaitedWorkload {
 }
 
 /**
- * Those with fewer pods than were ready before. Only the workload itself tells a scale-down from
- * pods that cannot be created.
+ * Returns the evicted workloads that have fewer pods than were ready before. Only the workload
+ * itself shows whether it was scaled down, or cannot create its pods.
  */
-export const workloadsToRead = (
+export function workloadsToRead(
   progress: RolloutProgress,
-  all: readonly Pod[],
-): readonly AwaitedWorkload[] =>
-  evictedWorkloadsWithPods(progress, all)
-    .filter(({ pods, before }) => pods.length < before)
-    .flatMap(({ uid, owner = '' }) => {
-      const { resource, object } = workloadNamed(owner);
-      return resource === undefined ? [] : [{ uid, resource, object }];
-    })
-    .slice(0, maximumReads);
+  allPods: readonly Pod[],
+): readonly AwaitedWorkload[] {
+  const awaited: AwaitedWorkload[] = [];
+  for (const { uid, owner, pods, readyBefore } of readEvictedWorkloads(progress, allPods)) {
+    if (owner === undefined || pods.length >= readyBefore) continue;
 
-/** A ReplicaSet is named after its Deployment. */
-const describeOwner = (owner: string): string =>
-  owner.startsWith('ReplicaSet/') && templateHashSuffix.test(owner)
-    ? owner.replace(templateHashSuffix, '').replace('ReplicaSet/', 'Deployment ')
-    : owner.replace('/', ' ');
-
-/** Why the pods of the last wave do not count as ready again. */
-export interface RecoveryProblem {
-  readonly cause: string;
-  /** Pods do not exist. `wanted`: their workload asks for them. `unseen`: it cannot be read. */
-  readonly missing?: 'wanted' | 'unseen';
-}
-
-/**
- * A workload has recovered when it has as many ready pods as before, or as it wants now, and no
- * more crash loops than before.
- */
-export function recoveryProblem(
-  { pods: all = [], replicas, rules }: StartContext,
-  progress: RolloutProgress,
-  onNodes: readonly Pod[],
-): RecoveryProblem | undefined {
-  let unseen: RecoveryProblem | undefined;
-  for (const { uid, before, pods, owner, crashing = 0, isFinite } of evictedWorkloadsWithPods(
-    progress,
-    all,
-  )) {
-    const namespace =
-      owner === undefined ? pods[0]?.metadata?.namespace : workloadNamed(owner).object.namespace;
-    if (namespace !== undefined && !rules.countsWorkloadsIn(namespace)) continue;
-    const crashes = pods.filter(isCrashLooping);
-    if (crashes.length > crashing) return { cause: describeUnreadyPod(crashes[0]!) };
-    const desired = own(replicas, uid);
-    const isUp = (pod: Pod): boolean =>
-      isFinite === true ? !isUnreadyAndUnfinished(pod) : isReady(pod);
-    const ready = countWhere(pods, isUp);
-    const wanted = Math.min(before, desired ?? before);
-    if (ready >= wanted) continue;
-    const unready = pods.find((pod) => !isUp(pod));
-    if (unready !== undefined) return { cause: describeUnreadyPod(unready) };
-    const cause = `${owner === undefined ? `the workload with UID ${uid}` : describeOwner(owner)} has ${ready} of ${wanted} pods`;
-    if (desired !== undefined) return { cause, missing: 'wanted' };
-    if (isFinite !== true) unseen ??= { cause, missing: 'unseen' };
+    const { resource, object } = workloadNamed(owner);
+    if (resource !== undefined) awaited.push({ uid, resource, object });
   }
-  const evicted = new Set<string | undefined>(progress.workloads.map(([uid]) => uid));
-  const others = onNodes.filter((pod) => !evicted.has(workloadOf(pod)));
-  const pod =
-    others.find(isCrashLooping) ??
-    others.find((each) => shouldBeReady(each) && isUnreadyAndUnfinished(each));
-  return pod === undefined ? unseen : { cause: describeUnreadyPod(pod) };
+  return awaited.slice(0, maximumReads);
 }
