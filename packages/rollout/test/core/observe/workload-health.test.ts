@@ -4,7 +4,7 @@ import { provenWorkloads } from '../../../src/core/observe/proven.js';
 import { createWorkloadHealth } from '../../../src/core/observe/workload-health.js';
 import { templateKey } from '../../../src/core/observe/workload-names.js';
 import type { PoolMemory } from '../../../src/core/record/progress.js';
-import { ownedBy } from '../../support/builders.js';
+import { ownedBy, pod } from '../../support/builders.js';
 import {
   crashingPod,
   member,
@@ -31,19 +31,22 @@ import {
 
 type Row<Expected> = PoolTraits & { rule: string } & Expected;
 
-/** The node `a` was updated ten minutes ago. The nodes `x`, `y` and `z` are old. */
+/**
+ * The node `a` was updated ten minutes ago. The nodes `x`, `y` and `z` are old. A node
+ * named `joined` only looks updated.
+ */
 function workloadHealth(traits: PoolTraits) {
   const oldNodes = ['x', 'y', 'z'];
   const nodes = [updatedNode('a', 10), ...oldNodes.map((name) => member(name, 'waiting'))];
   return createWorkloadHealth(poolContext({ nodes, ...traits }), traits.memory ?? {}, {
     isOld: (name) => oldNodes.includes(name),
     isNew: ({ state }) => state === 'done',
-    mayBeNew: () => false,
+    mayBeNew: ({ name }) => name === 'joined',
   });
 }
 
 const crashing = crashingPod('a');
-const ofApi = (pod: Pod): Pod => withMetadata(pod, ownedBy('ReplicaSet', 'api'));
+const ofApi = (original: Pod): Pod => withMetadata(original, ownedBy('ReplicaSet', 'api'));
 const wasReady = (count: number): PoolMemory => ({ wasReady: { [webKey]: count } });
 
 describe('a pod on an updated node', () => {
@@ -150,6 +153,62 @@ describe('a pod on an updated node', () => {
   ])('$rule', ({ stages, ...traits }) => {
     const health = workloadHealth({ pods: [crashing, readyPod('z')], ...traits });
     expect(health.regressionsOn('a').map(({ stage }) => stage)).toEqual(stages);
+  });
+});
+
+describe('the regressions on a node', () => {
+  it('are sorted by their cause within a stage', () => {
+    const pods = ['2', '1', '3'].map((name) => withMetadata(crashing, { name }));
+    const regressions = workloadHealth({ pods, memory: wasReady(3) }).regressionsOn('a');
+    expect(regressions.map((regression) => regression.pod.metadata?.name)).toEqual(['1', '2', '3']);
+  });
+});
+
+const rejected = pod('a', { status: { phase: 'Failed', reason: 'OutOfcpu' } });
+
+describe('a failure', () => {
+  const policy = { workloadNamespaces: ['x'] };
+  const nodes = [updatedNode('a', 10), member('joined', 'done')];
+
+  it.each<Row<{ subject: Pod; isIgnored: boolean }>>([
+    { rule: 'in another namespace is ignored', policy, subject: crashing, isIgnored: true },
+    { rule: 'counts there if the pod was rejected', policy, subject: rejected, isIgnored: false },
+    {
+      rule: 'counts there if it is not set up',
+      policy,
+      subject: startingPod('a'),
+      isIgnored: false,
+    },
+    {
+      rule: 'on a node that looks updated is ignored if the proof covers the last update',
+      memory: { proven: { [webKey]: millisecondsAgo(10) } },
+      subject: crashingPod('joined'),
+      isIgnored: true,
+    },
+    {
+      rule: 'on such a node counts if the proof is older',
+      memory: { proven: { [webKey]: millisecondsAgo(11) } },
+      subject: crashingPod('joined'),
+      isIgnored: false,
+    },
+  ])('$rule', ({ subject, isIgnored, ...traits }) => {
+    const health = workloadHealth({ nodes, pods: [subject], ...traits });
+    expect(health.isIgnored(subject, 'fails')).toBe(isIgnored);
+  });
+});
+
+describe('a node is judged', () => {
+  const pods = [crashing, rejected];
+
+  it.each<Row<{ judged: Pod[] }>>([
+    { rule: 'with its rejected pods', judged: pods },
+    {
+      rule: 'without an ignored rejection',
+      policy: { mayChange: ['shop/web'] },
+      judged: [crashing],
+    },
+  ])('$rule', ({ judged, ...traits }) => {
+    expect(workloadHealth({ pods, ...traits }).judged('a')).toEqual(judged);
   });
 });
 
