@@ -1,279 +1,258 @@
-// When disruption budgets keep a drain from beginning. It is not enough that a budget allows no
-// disruption: many operators open theirs only during the drain.
+// Decides how PodDisruptionBudgets affect the order of drains. A budget that allows no disruption
+// is not enough to rule a drain out, because many operators move their pod only once they see the
+// cordon. Such a node is drained last, and alone. `budget-waits.ts` has the reasons for which a
+// drain does not begin at all.
 import type { Node } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
-import { makeRoomHelp } from '../../drain/budget-help.js';
-import { exhaustedSince, hasUnreadyCondition } from '../../drain/budget-status.js';
-import { describeDrainBlocker, describePermanentRefusal } from '../../drain/budgets.js';
+import { describeDrainBlocker, type DrainBlocker } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
-import { hasDrainLimit } from '../../drain/force.js';
 import { clockSkewMilliseconds } from '../../drain/pods.js';
-import { lastUpdateTimes, parseDrainRefusal, updateTimes } from '../../node/history.js';
+import {
+  lastUpdateTimes,
+  parseDrainRefusal,
+  type UpdateTimes,
+  updateTimes,
+} from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { controllerOf, listed, memoized } from '../../objects/helpers.js';
-import { isoTime, minute, shownTime } from '../../objects/time.js';
+import { memoized } from '../../objects/helpers.js';
+import { isoTime, parseTime, shownTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import type { RolloutPool, RolloutContext, UpdatesAround } from '../types.js';
+import type { RolloutContext, RolloutPool, UpdatesAround } from '../types.js';
+import {
+  impossibleDrainBlocker,
+  unplacedReplicaBlocker,
+  usedByUpdatesBlocker,
+} from './budget-waits.js';
+import { canceledDrainBlocker } from './canceled-drains.js';
 import { waitingSince } from './order.js';
-import { canceledDrainBlocker, unplacedClause } from './canceled-drains.js';
 
+/** Returns why disruption budgets or a canceled drain keep the node's drain from beginning. */
 export function budgetBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  // A forced drain deletes the pods, which needs no budget's consent.
   if (member.settings.isDrainForced === true) return undefined;
-  const waiting =
-    futile(rollout, member) ??
+
+  const reasonToWait =
+    impossibleDrainBlocker(rollout, member) ??
     canceledDrainBlocker(rollout, member) ??
-    usedByUpdates(rollout, member) ??
-    awaitsRoom(rollout, member);
-  if (waiting !== undefined) return waiting;
-  const last = whyDrainGoesLast(rollout, member);
-  if (last !== undefined) return rollout.mayTry() ? undefined : last;
-  const short = rollout.disruptions.findShortage(member.name);
-  const why = 'does not allow all the pods that are tied to the node to leave now';
-  return (
-    short &&
-    blocked('BUDGET_IN_USE', `pod ${short.pod}: its disruption budget ${short.budget} ${why}`)
+    usedByUpdatesBlocker(rollout, member) ??
+    unplacedReplicaBlocker(rollout, member);
+  if (reasonToWait !== undefined) return reasonToWait;
+
+  const reasonToGoLast = whyDrainGoesLast(rollout, member);
+  if (reasonToGoLast !== undefined) return rollout.mayTry() ? undefined : reasonToGoLast;
+
+  // A used-up budget was handled above. This one allows fewer evictions than the drain needs.
+  const shortage = rollout.disruptions.findShortage(member.name);
+  if (shortage === undefined) return undefined;
+  return blocked(
+    'BUDGET_IN_USE',
+    `pod ${shortage.pod}: its disruption budget ${shortage.budget} ` +
+      'does not allow all the pods that are tied to the node to leave now',
   );
 }
 
-/**
- * A drain that plainly cannot end. One that is left to machine-controller-manager must be able to
- * begin right away, because that deletes what it cannot evict. A timeout that is configured for a
- * conductor does not apply to a budget that was used up before the drain.
- */
-function futile({ disruptions, policy }: RolloutContext, member: RolloutNode): Blocker | undefined {
-  const { canGiveBack } = disruptions.facts;
-  const needsRoom =
-    !canGiveBack || (member.selection === 'handed-over' && hasDrainLimit(policy, member.settings));
-  for (const eviction of disruptions.on(member.name)) {
-    const { blocker, deadlock } = eviction;
-    const binding =
-      canGiveBack && deadlock === undefined
-        ? undefined
-        : disruptions.blockerAfterOverride(eviction);
-    if (binding !== undefined) {
-      return blocked('DRAIN_IMPOSSIBLE', describeDrainBlocker(binding), binding);
-    }
-    if (needsRoom && blocker?.code === 'BUDGET_USED_UP') {
-      return blocked(
-        'BUDGET_IN_USE',
-        describeDrainBlocker(blocker),
-        outlastsUpdates(eviction) ? blocker : {},
-      );
-    }
-  }
-  return undefined;
-}
-
-/** Whether a budget that is used up may still refuse the pod once the running updates are over. */
-const outlastsUpdates = ({ pod, budgets, blocker }: Eviction): boolean =>
-  blocker?.code === 'BUDGET_USED_UP' &&
-  (hasUnreadyCondition(pod) || budgets.some(describePermanentRefusal));
-
-/** How long after an update its evicted pods may take to become ready again. */
-const recoveryMilliseconds = 30 * minute;
+const triedLast = 'the drain is tried when no other node can be updated';
 
 /**
- * A node whose budgets our own updates use up waits uncordoned. If two pools each start a drain at
- * the same instant, both drains can still compete for one budget.
- */
-function usedByUpdates(
-  { disruptions, updatesAround, now }: RolloutContext,
-  { name }: RolloutNode,
-): Blocker | undefined {
-  const short = disruptions.findShortage(name);
-  if (short === undefined) return undefined;
-  const { running, endedAfter } = updatesAround();
-  if (running.length > 0) {
-    const cause = `its disruption budget ${short.budget} allows no further disruption while these nodes are updated: ${listed(running, 5)}`;
-    const persistentBlocker = disruptions.on(name).find(outlastsUpdates)?.blocker;
-    return blocked(
-      'BUDGET_IN_USE',
-      persistentBlocker === undefined
-        ? `pod ${short.pod}: ${cause}`
-        : describeDrainBlocker(persistentBlocker),
-      persistentBlocker ?? { shownAs: 'QUEUED' },
-    );
-  }
-  // Pods that are tied to a node start only once it is released, so an update uses their budget for
-  // longer than it holds its slot.
-  for (const { blocker, budgets } of disruptions.on(name)) {
-    if (blocker?.code !== 'BUDGET_USED_UP') continue;
-    const update = endedAfter(exhaustedSince(budgets[0]!) ?? '');
-    if (update === undefined || Date.parse(now) >= update.ended + recoveryMilliseconds) continue;
-    const until = isoTime(update.ended + recoveryMilliseconds);
-    const cause = `pod ${blocker.pod}: its disruption budget ${blocker.budgets[0]} has not recovered from the update of ${update.name}`;
-    return blocked('BUDGET_IN_USE', cause, {
-      help: `the node waits at most until ${shownTime(until)}`,
-      until,
-    });
-  }
-  return undefined;
-}
-
-/**
- * A pod of the budget has no node yet. A drain frees no capacity for it, so the drain could only
- * wait too. Only replicas count: other pods may end by themselves behind the cordon.
- */
-function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | undefined {
-  if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) {
-    return undefined;
-  }
-  const refused = rollout.disruptions
-    .on(name)
-    .find(
-      (eviction) =>
-        controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedClause(rollout, eviction),
-    );
-  return (
-    refused &&
-    blocked(
-      'BUDGET_IN_USE',
-      `${describeDrainBlocker(refused.blocker!)}${unplacedClause(rollout, refused)}`,
-      {
-        help: makeRoomHelp,
-      },
-    )
-  );
-}
-
-export function updatesAround({ nodes, slots, cluster }: RolloutPool): UpdatesAround {
-  // A failed node keeps its slot until a user acts, so it is not waited for.
-  const idle = new Set(
-    nodes
-      .filter(
-        ({ state, phase }) =>
-          state === 'failed' ||
-          phase === 'Failed' ||
-          (state === 'waiting' && phase === 'Candidate'),
-      )
-      .map(({ name }) => name),
-  );
-  const finished = nodes
-    .flatMap(({ name, phase, marks, startedAt }) => {
-      const times =
-        phase === 'Idle' ? (updateTimes(marks, startedAt) ?? lastUpdateTimes(marks)) : undefined;
-      return times === undefined ? [] : [{ name, ...times }];
-    })
-    .sort((a, b) => b.ended - a.ended);
-  const covering = (time: number) =>
-    finished.find(({ begun, ended }) => time >= begun - clockSkewMilliseconds && time <= ended);
-  return {
-    running: [
-      ...[...slots.keys()].filter((name) => !idle.has(name)),
-      ...(cluster.awayElsewhere ?? []),
-    ].sort(),
-    endedAfter: memoized((time) => covering(Date.parse(time))),
-  };
-}
-
-/**
- * Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier
- * drain of the node is likely to end the same way again.
+ * Returns why the node is drained after all others: a budget refuses one of its pods now, or its
+ * next drain is likely to be canceled like an earlier one.
  */
 export function whyDrainGoesLast(
-  { disruptions, policy, canceledDrains }: RolloutContext,
-  { name, node, settings }: RolloutNode,
+  rollout: RolloutContext,
+  member: RolloutNode,
 ): Blocker | undefined {
-  if (settings.isDrainForced === true) return undefined;
-  const last = 'the drain is tried when no other node can be updated';
-  for (const eviction of disruptions.on(name)) {
-    const isTried =
-      eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
-    const blocker = isTried
-      ? eviction.blocker
-      : eviction.blocker && disruptions.blockerAfterOverride(eviction);
-    if (blocker !== undefined) {
-      return blocked('BUDGET_IN_USE', `${describeDrainBlocker(blocker)}; ${last}`, blocker);
-    }
+  if (member.settings.isDrainForced === true) return undefined;
+
+  for (const eviction of rollout.disruptions.on(member.name)) {
+    const refusal = findDelayingRefusal(rollout, eviction);
+    if (refusal === undefined) continue;
+    return blocked('BUDGET_IN_USE', `${describeDrainBlocker(refusal)}; ${triedLast}`, refusal);
   }
-  const { count = 0, reason } = parseDrainRefusal(node) ?? {};
-  const isLikely =
-    count > 1 || (count === 1 && canceledDrains().some((each) => each.name === name));
-  return isLikely
-    ? blocked('BUDGET_IN_USE', `an earlier drain was canceled (${reason})`, { help: last })
-    : undefined;
+  return earlierDrainBlocker(rollout, member);
 }
 
-/**
- * Such nodes go last and alone: two drains may each need the other's node, and a node that can go
- * soon should not wait for hours.
- */
+/** Returns why a budget refuses the eviction now, unless the policy simply overrides the budget. */
+function findDelayingRefusal(
+  { disruptions, policy }: RolloutContext,
+  eviction: Eviction,
+): DrainBlocker | undefined {
+  const { blocker } = eviction;
+  if (blocker === undefined) return undefined;
+
+  // An override covers only permanent refusals. If `onDrainTimeout` is set, the node goes last
+  // despite an override, even with `force`.
+  if (blocker.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined) return blocker;
+
+  return disruptions.blockerAfterOverride(eviction);
+}
+
+/** One canceled drain counts only while its obstacle is still there. Several always count. */
+function earlierDrainBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  const refusal = parseDrainRefusal(member.node);
+  if (refusal === undefined) return undefined;
+
+  const isLikelyToRecur =
+    refusal.count > 1 ||
+    (refusal.count === 1 && rollout.canceledDrains().some(({ name }) => name === member.name));
+  if (!isLikelyToRecur) return undefined;
+
+  const cause = `an earlier drain was canceled (${refusal.reason})`;
+  return blocked('BUDGET_IN_USE', cause, { help: triedLast });
+}
+
+/** Whether a node that goes last may be drained now. */
 export function mayTry(rollout: RolloutContext): boolean {
-  const isAboutToGo = (member: RolloutNode): boolean =>
-    rollout.disruptions
-      .on(member.name)
-      .every((eviction) => rollout.disruptions.blockerAfterOverride(eviction) === undefined) &&
-    usedByUpdates(rollout, member)?.until !== undefined;
-  const isBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
-  return !isBusy && !rollout.nodes.some((each) => each.state === 'waiting' && isAboutToGo(each));
+  // Such a node is drained alone, because two drains may each need the other's node.
+  const isPoolBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
+  if (isPoolBusy) return false;
+
+  // Its drain may take hours, which a node that can start soon should not have to wait for.
+  return !rollout.nodes.some((member) => canStartSoon(rollout, member));
 }
 
-/** An agent needs a moment for its question and its report. */
+/** Whether the node is in the limited wait for a budget to recover from a finished update. */
+function canStartSoon(rollout: RolloutContext, member: RolloutNode): boolean {
+  if (member.state !== 'waiting') return false;
+
+  const { disruptions } = rollout;
+  const isBlockedPermanently = disruptions
+    .on(member.name)
+    .some((eviction) => disruptions.blockerAfterOverride(eviction) !== undefined);
+  if (isBlockedPermanently) return false;
+
+  return usedByUpdatesBlocker(rollout, member)?.until !== undefined;
+}
+
+/** The time that an agent gets to check whether its host needs the update, and to report that. */
 const hostReportMilliseconds = 30_000;
 
 /**
- * Hosts ask at different times. So a node that is to go last is not the canary until each of the
- * others has had its turn to ask.
+ * Returns why a node that goes last must not become the canary yet. The hosts of a recurring pool
+ * ask for their update at different times, so each of the others first gets its turn to ask.
  */
 export function awaitsOtherHosts(
   rollout: RolloutContext,
   member: RolloutNode,
 ): Blocker | undefined {
-  const { driver, nodes, now } = rollout;
-  if (driver.hostCheckInterval === undefined || member.isOnRequest === true) return undefined;
-  const time = Date.parse(now);
-  const longest = driver.hostCheckInterval + hostReportMilliseconds;
-  const end = (waitingSince(member.node) ?? 0) + longest;
-  // A time in the future is from a wrong clock.
-  const last = time < end && end <= time + longest ? whyDrainGoesLast(rollout, member) : undefined;
-  const mayAsk = ({ phase, isOfThisRollout }: RolloutNode): boolean =>
-    phase === 'Idle' && isOfThisRollout !== true;
-  if (last === undefined || !nodes.some(mayAsk)) return undefined;
-  const until = isoTime(end);
-  return blocked(
-    'BUDGET_IN_USE',
-    `${last.cause}, and the other hosts have until ${shownTime(until)} to ask`,
-    {
-      ...last,
-      until,
-      shownAs: 'ASKING',
-    },
-  );
+  const { hostCheckInterval } = rollout.driver;
+  if (hostCheckInterval === undefined || member.isOnRequest === true) return undefined;
+
+  // A node that does not show when it asked counts as having asked long ago. A time in the future
+  // comes from a wrong clock, and causes no wait either.
+  const askedAt = waitingSince(member.node) ?? 0;
+  const waitEndsAt = askedAt + hostCheckInterval + hostReportMilliseconds;
+  const time = Date.parse(rollout.now);
+  const isWithinWait = askedAt <= time && time < waitEndsAt;
+  if (!isWithinWait) return undefined;
+
+  const reasonToGoLast = whyDrainGoesLast(rollout, member);
+  if (reasonToGoLast === undefined || !rollout.nodes.some(mayStillAsk)) return undefined;
+
+  const until = isoTime(waitEndsAt);
+  const cause = `${reasonToGoLast.cause}, and the other hosts have until ${shownTime(until)} to ask`;
+  return blocked('BUDGET_IN_USE', cause, { ...reasonToGoLast, until, shownAs: 'ASKING' });
+}
+
+function mayStillAsk({ phase, isOfThisRollout }: RolloutNode): boolean {
+  return phase === 'Idle' && isOfThisRollout !== true;
 }
 
 /**
- * Those nodes, in order, whose pods the budgets allow to be evicted together. Only nodes that
- * `take` accepts use up a budget.
+ * Yields the candidates whose pods the budgets allow to be evicted together, in the order in which
+ * they should start.
+ *
+ * @param take is called for each node that fits, when its turn has come. A node that it rejects
+ *   uses up no budget.
  */
 export function* fitting(
   rollout: RolloutContext,
-  nodes: readonly RolloutNode[],
+  candidates: readonly RolloutNode[],
   take: (member: RolloutNode) => boolean,
 ): Iterable<Node> {
   const reservations = rollout.disruptions.reservations();
-  const ranked = nodes.map((member) => {
-    const resists = whyDrainGoesLast(rollout, member) !== undefined;
-    const refusal = parseDrainRefusal(member.node);
-    // Nodes that were given back go last, in the order in which their drains were canceled. One
-    // whose obstacle has gone is nearly empty, and gets one turn ahead.
-    const isFreed = !resists && refusal !== undefined && drainNoteOf(member.node).obstacle;
-    return {
-      member,
-      resists,
-      rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists),
-    };
-  });
   let isFirst = true;
-  for (const { member, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
-    // The first has been checked already, and may be forced.
-    if (
-      (!isFirst && (resists || reservations.shortage(member.name) !== undefined)) ||
-      !take(member)
-    ) {
-      continue;
-    }
+
+  for (const { member, goesLast } of sortByTurn(rollout, candidates)) {
+    // The first node needs no check. It has passed `budgetBlocker`, and its drain may be forced.
+    const fits = isFirst || (!goesLast && reservations.shortage(member.name) === undefined);
+    if (!fits || !take(member)) continue;
+
     reservations.reserve(member.name);
     isFirst = false;
     yield member.node;
   }
+}
+
+/** The sort is stable, so candidates of equal rank keep their order. */
+function sortByTurn(rollout: RolloutContext, candidates: readonly RolloutNode[]) {
+  return candidates
+    .map((member) => {
+      const goesLast = whyDrainGoesLast(rollout, member) !== undefined;
+      return { member, goesLast, rank: rankCandidate(member, goesLast) };
+    })
+    .sort((a, b) => a.rank - b.rank);
+}
+
+const ranks = { obstacleGone: -1, ordinary: 0, goesLast: 1 } as const;
+
+/**
+ * Lower ranks start first. The rank of a node that was given back is the time of that, so such
+ * nodes follow all others, in the order in which their drains were canceled.
+ */
+function rankCandidate({ node }: RolloutNode, goesLast: boolean): number {
+  const usualRank = goesLast ? ranks.goesLast : ranks.ordinary;
+  const refusal = parseDrainRefusal(node);
+  if (refusal === undefined) return usualRank;
+
+  // The node is nearly empty already, so it gets one turn ahead once its obstacle has gone.
+  if (!goesLast && drainNoteOf(node).obstacle !== undefined) return ranks.obstacleGone;
+
+  return Date.parse(refusal.at) || usualRank;
+}
+
+/** Finds the running and finished updates that may be using a disruption budget. */
+export function updatesAround(pool: RolloutPool): UpdatesAround {
+  const finishedUpdates = listFinishedUpdates(pool.nodes);
+  return {
+    running: listRunningUpdates(pool),
+    endedAfter: memoized((time) => findUpdateAt(finishedUpdates, time)),
+  };
+}
+
+interface FinishedUpdate extends UpdateTimes {
+  readonly name: string;
+}
+
+/** Lists the last update of each node that has been released, beginning with the latest end. */
+function listFinishedUpdates(nodes: readonly RolloutNode[]): readonly FinishedUpdate[] {
+  const updates: FinishedUpdate[] = [];
+  for (const { name, phase, marks, startedAt } of nodes) {
+    if (phase !== 'Idle') continue;
+    const times = updateTimes(marks, startedAt) ?? lastUpdateTimes(marks);
+    if (times !== undefined) updates.push({ name, ...times });
+  }
+  return updates.sort((a, b) => b.ended - a.ended);
+}
+
+function listRunningUpdates({ nodes, slots, cluster }: RolloutPool): readonly string[] {
+  const inactiveNames = new Set(nodes.filter(hasFailedOrNotBegun).map(({ name }) => name));
+  const inThisPool = [...slots.keys()].filter((name) => !inactiveNames.has(name));
+  const inOtherPools = cluster.awayElsewhere ?? [];
+  return [...inThisPool, ...inOtherPools].sort();
+}
+
+/** A failed node keeps its slot until a user acts, so it makes no sense to wait for it. */
+function hasFailedOrNotBegun({ state, phase }: RolloutNode): boolean {
+  if (state === 'failed' || phase === 'Failed') return true;
+  return state === 'waiting' && phase === 'Candidate';
+}
+
+/** Finds the first of the updates that was under way at the given time (RFC 3339). */
+function findUpdateAt(
+  updates: readonly FinishedUpdate[],
+  timeText: string,
+): FinishedUpdate | undefined {
+  const time = parseTime(timeText);
+  if (time === undefined) return undefined;
+  return updates.find(({ begun, ended }) => time >= begun - clockSkewMilliseconds && time <= ended);
 }

@@ -1,5 +1,6 @@
-// A disruption budget that a drain has used up may allow disruptions again just because the node is
-// back in service. The next drain would then use it up again.
+// A disruption budget that a canceled drain has used up may allow disruptions again just because
+// the node is back in service. The next drain would then use it up again. This file tells that case
+// from a real recovery of the budget.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { covers } from '../../drain/budget-coverage.js';
 import { allowedDisruptions, allowsEvictionsSince } from '../../drain/budget-status.js';
@@ -10,40 +11,54 @@ import { minute, parseTime } from '../../objects/time.js';
 import type { CanceledDrain } from '../node.js';
 import type { RolloutContext } from '../types.js';
 
-/** How long the scheduler, an operator or a readiness probe may take to react. */
+/** How long the scheduler, an operator or a readiness probe may take to react to the uncordon. */
 const reactionMilliseconds = 5 * minute;
-/**
- * The same if another pod has returned to the node. The budget's pods may depend on it, and it has
- * to start first.
- */
-const returnMilliseconds = 15 * minute;
 
-/** Whether the next drain would get no further, although the budget is open now. */
+/**
+ * How long the budget may take to react if a pod that it does not cover has returned to the node.
+ * The budget's pods may depend on that pod, which has to start first.
+ */
+const indirectReactionMilliseconds = 15 * minute;
+
+/** Whether the node's next drain would get no further, although the budget is open now. */
 export function wouldCloseAgain(
   rollout: RolloutContext,
-  { name, at, obstacle, count }: CanceledDrain,
+  canceledDrain: CanceledDrain,
   budget: PodDisruptionBudget,
 ): boolean {
+  const { name, at, obstacle, count } = canceledDrain;
   const uncordonedAt = Date.parse(at);
   const openedAt = parseTime(allowsEvictionsSince(budget));
-  const returned = rollout
-    .podsOn(name)
-    .filter((pod) => hasReturnedAfterUncordon(pod, uncordonedAt));
-  const needsThisNode = obstacle?.room !== undefined || returned.some((pod) => covers(budget, pod));
+  const returnedPods = rollout.podsOn(name).filter((pod) => hasReturned(pod, uncordonedAt));
+
+  // If replacements may run only on this node, or nothing shows when the budget opened, no
+  // replacement can be counted on. The budget must then allow all pods to leave at once.
+  const needsThisNode =
+    obstacle?.room !== undefined || returnedPods.some((pod) => covers(budget, pod));
   if (needsThisNode || openedAt === undefined) {
-    // No replacement can be counted on, so all pods have to leave at once.
-    const pods = rollout.disruptions.coveredOn(name).get(budget) ?? [];
-    return pods.length > (allowedDisruptions(budget) ?? 0);
+    const podsToEvict = rollout.disruptions.coveredOn(name).get(budget) ?? [];
+    return exceedsBudget(podsToEvict, budget);
   }
-  // An opening that took longer may have been a recovery, but not if the next drain has ended in
-  // the same way.
-  return (
-    count > 1 ||
-    openedAt <= uncordonedAt + (returned.length > 0 ? returnMilliseconds : reactionMilliseconds)
-  );
+
+  // A budget that opened long after the uncordon may have recovered by itself. That is no longer
+  // plausible once a second drain has been canceled.
+  if (count > 1) return true;
+
+  const reactionTime =
+    returnedPods.length > 0 ? indirectReactionMilliseconds : reactionMilliseconds;
+  return openedAt <= uncordonedAt + reactionTime;
 }
 
-function hasReturnedAfterUncordon(pod: Pod, uncordonedAt: number): boolean {
-  const delay = (landedAt(pod) ?? -Infinity) - uncordonedAt;
-  return needsReplacement(pod) && delay >= -clockSkewMilliseconds && delay <= reactionMilliseconds;
+/** Whether a long-running pod was placed on the node right after the uncordon. */
+function hasReturned(pod: Pod, uncordonedAt: number): boolean {
+  const placedAt = landedAt(pod);
+  if (placedAt === undefined || !needsReplacement(pod)) return false;
+
+  const delay = placedAt - uncordonedAt;
+  return delay >= -clockSkewMilliseconds && delay <= reactionMilliseconds;
+}
+
+/** Whether these are more pods than the budget lets leave now. A stale status lets none leave. */
+export function exceedsBudget(pods: readonly Pod[], budget: PodDisruptionBudget): boolean {
+  return pods.length > (allowedDisruptions(budget) ?? 0);
 }
