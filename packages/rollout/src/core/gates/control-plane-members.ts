@@ -1,105 +1,154 @@
-// What control plane nodes show of etcd and the API server: mirror pods, roles and a condition.
+// Judges etcd and the API server on control plane nodes. The planner does not talk to either, so it
+// goes by what the cluster shows: mirror pods, role labels and a node condition.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { controlPlaneLabels, findCondition } from '@gardener-inplace/api/helpers';
-import { mirrorAnnotation } from '../../drain/pods.js';
+import { indexPods, mirrorAnnotation } from '../../drain/pods.js';
 import { isReady, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import type { ControlPlaneNode } from '../types.js';
 
-type PodsOn = (name: string) => readonly Pod[];
-type Signs = readonly (string | undefined)[];
+/** Why a control plane node keeps the others from going down. */
+export type ControlPlaneProblem = NonNullable<ControlPlaneNode['problem']>;
 
 const components = ['etcd', 'kube-apiserver'] as const;
-/**
- * k3s and RKE2 report the health of a node's etcd member in this condition (k3s, pkg/etcd/etcd.go).
- */
-const voter = 'EtcdIsVoter';
+type Component = (typeof components)[number];
+
+/** k3s and RKE2 report the health of a node's etcd member in this condition (pkg/etcd/etcd.go). */
+const voterCondition = 'EtcdIsVoter';
 const etcdRole = 'node-role.kubernetes.io/etcd';
 
-const formatRoleLabels = ({ metadata }: Node): string =>
-  controlPlaneLabels.filter((key) => metadata?.labels?.[key] !== undefined).join(' and ');
+/** What shows that a node runs etcd or the API server: a mirror pod, or the condition. */
+type Sign = Component | typeof voterCondition;
 
-/** A member that etcd still lists counts towards its majority, whatever the labels say. */
-export const removalAdvice = (node: Node): string =>
-  `replace it: remove its etcd member if it has one, then its label ${formatRoleLabels(node)}, and join another node`;
+/** What a control plane node shows of etcd and the API server. */
+export interface ControlPlaneMember {
+  readonly node: Node;
+  /** The mirror pods of etcd and the API server. */
+  readonly pods: readonly Pod[];
+  readonly signs: readonly Sign[];
+  /** What the node should show, judging by all control plane nodes. */
+  readonly expectedSigns: readonly Sign[];
+}
+
+/**
+ * Observes the control plane nodes of a cluster. What one of them shows is expected of all. That
+ * tells a missing pod from a cluster that has no such pods, such as one that runs k3s.
+ */
+export function observeMembers(
+  nodes: readonly Node[],
+  pods: readonly Pod[],
+): readonly ControlPlaneMember[] {
+  const names = new Set(nodes.map(nameOf));
+  const componentPodsOn = indexPods(
+    pods.filter(
+      (pod) => names.has(pod.spec?.nodeName ?? '') && identifyComponent(pod) !== undefined,
+    ),
+  );
+  const members = nodes.map((node) => {
+    const componentPods = componentPodsOn(nameOf(node));
+    return { node, pods: componentPods, signs: listSigns(node, componentPods) };
+  });
+
+  const allSigns = [...new Set(members.flatMap(({ signs }) => signs))];
+  const isEtcdRoleInUse = nodes.some(hasEtcdRole);
+  return members.map((member) => ({
+    ...member,
+    expectedSigns: allSigns.filter((sign) => fitsRoles(sign, member.node, isEtcdRoleInUse)),
+  }));
+}
 
 /**
  * A mirror pod is named after its manifest and its node: `etcd-NODE` with kubeadm, `etcd-main-NODE`
  * with gardenadm.
  */
-export const identifyComponent = (pod: Pod): string | undefined =>
-  pod.metadata?.annotations?.[mirrorAnnotation] === undefined
-    ? undefined
-    : components.find((each) => nameOf(pod).startsWith(`${each}-`));
-
-const listComponentSigns = (node: Node, podsOn: PodsOn): Signs => [
-  ...podsOn(nameOf(node)).map(identifyComponent),
-  findCondition(node, voter)?.type,
-];
-
-/**
- * What one member shows is expected of all, so a missing pod does not pass for a cluster without
- * such pods, as with k3s. Only the role `etcd` makes a difference: k3s and RKE2 can run etcd and
- * the API server on separate nodes.
- */
-export function expectations(members: readonly Node[], podsOn: PodsOn): (node: Node) => Signs {
-  const shown = members.flatMap((node) => listComponentSigns(node, podsOn));
-  const runsEtcd = (node: Node): boolean =>
-    formatRoleLabels(node).includes(etcdRole) ||
-    !members.some((each) => formatRoleLabels(each).includes(etcdRole));
-  return (node) =>
-    shown.filter((each) =>
-      each === 'kube-apiserver' ? formatRoleLabels(node) !== etcdRole : runsEtcd(node),
-    );
+function identifyComponent(pod: Pod): Component | undefined {
+  if (pod.metadata?.annotations?.[mirrorAnnotation] === undefined) return undefined;
+  return components.find((component) => nameOf(pod).startsWith(`${component}-`));
 }
 
-const isEtcd = (sign: string | undefined): boolean => sign === 'etcd' || sign === voter;
-
-/**
- * The names of the nodes that show etcd, if they are exactly two. A third that should counts too:
- * its pod may be missing for a moment.
- */
-export function etcdPair(
-  members: readonly Node[],
-  podsOn: PodsOn,
-  expectedSigns: (node: Node) => Signs,
-): readonly string[] {
-  const hasLeft = (node: Node): boolean =>
-    findCondition(node, voter)?.status === 'False' && !expectedSigns(node).some(isEtcd);
-  const showing = members.filter(
-    (node) =>
-      formatRoleLabels(node).includes(etcdRole) ||
-      (listComponentSigns(node, podsOn).some(isEtcd) && !hasLeft(node)),
-  );
-  const hasThird = members.some(
-    (node) => !showing.includes(node) && expectedSigns(node).some(isEtcd),
-  );
-  return showing.length === 2 && !hasThird ? showing.map(nameOf) : [];
+function listSigns(node: Node, pods: readonly Pod[]): readonly Sign[] {
+  const signs: Sign[] = pods.map(identifyComponent).filter((sign) => sign !== undefined);
+  if (findCondition(node, voterCondition) !== undefined) signs.push(voterCondition);
+  return signs;
 }
 
-export function findMemberProblem(
-  node: Node,
-  pods: readonly Pod[],
-  expected: Signs,
-): ControlPlaneNode['problem'] {
-  if (expected.includes(voter) && findCondition(node, voter)?.status !== 'True') {
+/**
+ * Whether a node with these roles should show the sign. Only the role `etcd` makes a difference,
+ * because k3s and RKE2 can run etcd and the API server on separate nodes.
+ */
+function fitsRoles(sign: Sign, node: Node, isEtcdRoleInUse: boolean): boolean {
+  if (isSignOfEtcd(sign)) return hasEtcdRole(node) || !isEtcdRoleInUse;
+
+  const runsOnlyEtcd = hasEtcdRole(node) && roleLabelsOf(node).length === 1;
+  return !runsOnlyEtcd;
+}
+
+const isSignOfEtcd = (sign: Sign): boolean => sign === 'etcd' || sign === voterCondition;
+
+const hasEtcdRole = (node: Node): boolean => roleLabelsOf(node).includes(etcdRole);
+
+const roleLabelsOf = ({ metadata }: Node): readonly string[] =>
+  controlPlaneLabels.filter((key) => metadata?.labels?.[key] !== undefined);
+
+/** Returns the names of the etcd members if there are exactly two, and otherwise no names. */
+export function findEtcdPair(members: readonly ControlPlaneMember[]): readonly string[] {
+  const etcdMembers = members.filter(runsEtcd);
+  if (etcdMembers.length !== 2) return [];
+
+  // A third node that should run etcd counts too, because its pod may be missing for a moment.
+  const hasThird = members.some((member) => !runsEtcd(member) && shouldRunEtcd(member));
+  return hasThird ? [] : etcdMembers.map(({ node }) => nameOf(node));
+}
+
+function runsEtcd(member: ControlPlaneMember): boolean {
+  if (hasEtcdRole(member.node)) return true;
+
+  const isNoVoter = findCondition(member.node, voterCondition)?.status === 'False';
+  const hasLeftEtcd = isNoVoter && !shouldRunEtcd(member);
+  return member.signs.some(isSignOfEtcd) && !hasLeftEtcd;
+}
+
+function shouldRunEtcd({ expectedSigns }: ControlPlaneMember): boolean {
+  return expectedSigns.some(isSignOfEtcd);
+}
+
+/** Returns what is wrong with the node's etcd member or API server, if anything. */
+export function findMemberProblem(member: ControlPlaneMember): ControlPlaneProblem | undefined {
+  const { node, pods, signs, expectedSigns } = member;
+
+  const isVoter = findCondition(node, voterCondition)?.status === 'True';
+  if (expectedSigns.includes(voterCondition) && !isVoter) {
     return {
-      cause: `does not have the condition ${voter}=True`,
+      cause: `does not have the condition ${voterCondition}=True`,
       help: 'if this lasts, check its etcd member',
     };
   }
-  const [unready] = pods
-    .flatMap((pod) => (isReady(pod) && !isTerminating(pod) ? [] : podName(pod)))
+
+  const [unreadyPod] = pods
+    .filter((pod) => !isReady(pod) || isTerminating(pod))
+    .map(podName)
     .sort();
-  if (unready !== undefined) {
+  if (unreadyPod !== undefined) {
     return {
-      cause: `has the pod ${unready}, which is not ready`,
+      cause: `has the pod ${unreadyPod}, which is not ready`,
       help: 'if this lasts, check that pod',
     };
   }
-  const missing = components.find(
-    (each) => expected.includes(each) && !pods.some((pod) => identifyComponent(pod) === each),
+
+  const missingComponent = components.find(
+    (component) => expectedSigns.includes(component) && !signs.includes(component),
   );
-  if (missing === undefined) return undefined;
-  const help = `if this lasts, check its kubelet, or ${removalAdvice(node)}`;
-  return { cause: `has no ${missing} pod, unlike other control plane nodes`, help };
+  if (missingComponent === undefined) return undefined;
+  return {
+    cause: `has no ${missingComponent} pod, unlike other control plane nodes`,
+    help: `if this lasts, check its kubelet, or ${removalAdvice(node)}`,
+  };
+}
+
+/**
+ * Says how to replace a control plane node. Removing its labels is not enough, because a member
+ * that etcd still lists counts towards the majority.
+ */
+export function removalAdvice(node: Node): string {
+  const labels = roleLabelsOf(node).join(' and ');
+  return `replace it: remove its etcd member if it has one, then its label ${labels}, and join another node`;
 }

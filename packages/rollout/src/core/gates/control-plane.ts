@@ -1,175 +1,98 @@
-// etcd needs a majority of its members, so at most one control plane node is unavailable, whatever
-// the limit. gardenlet does the same (gardener#15030). Setting a node aside does not bring its vote
-// back. It ends the wait for that node only if the node no longer exists.
+// Protects the quorum of etcd: at most one control plane node is unavailable, whatever the limit.
+// gardenlet does the same (gardener#15030). A node is checked before its start, its ready mark and
+// its reboot. Setting a node aside does not bring its vote back, so that ends the wait for the node
+// only if it no longer exists.
 import { marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { holdsSlot } from '@gardener-inplace/node-state';
-import { decodeNode } from '@gardener-inplace/node-state/internal';
-import { indexPods } from '../../drain/pods.js';
 import { conductedSince } from '../../node/other-programs.js';
-import { isSilent } from '../../node/heartbeats.js';
-import { holdBlocker } from '../../node/hold.js';
-import { whyBeingRemoved } from '../../node/taints.js';
 import { because, blocked, type Blocker } from '../../objects/blocker.js';
-import { isReady, nameOf, own, parseJson } from '../../objects/helpers.js';
+import { isReady, nameOf, own } from '../../objects/helpers.js';
+import { parseTime } from '../../objects/time.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
-import type { RolloutProgress } from '../record/progress.js';
-import { readPoolRecord } from '../record/record.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
-import type {
-  ClusterFacts,
-  ControlPlane,
-  ControlPlaneNode,
-  RolloutContext,
-  StartContext,
-} from '../types.js';
+import type { ClusterFacts, ControlPlane, RolloutContext, StartContext } from '../types.js';
+import type { ControlPlaneProblem } from './control-plane-members.js';
 import {
-  identifyComponent,
-  etcdPair,
-  expectations,
-  removalAdvice,
-  findMemberProblem,
-} from './control-plane-members.js';
-
-type ControlPlaneProblem = NonNullable<ControlPlaneNode['problem']>;
-type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
-
-const permanentProblem = (cause: string, help: string): ControlPlaneProblem => ({
-  cause,
-  help,
-  isPermanent: true,
-});
-
-const updating: ControlPlaneProblem = { cause: 'is being updated' };
-const notYetHealthy: ControlPlaneProblem = { cause: 'has not proved healthy since its update' };
-const silent: ControlPlaneProblem = {
-  cause: 'has not renewed its Lease',
-  help: 'if this lasts, check its kubelet',
-};
-const failed = permanentProblem('has failed its update', 'fix the cause, then retry its update');
-const lost = permanentProblem(
-  'was lost in an update',
-  'bring it back, or replace its etcd member and set it aside as gone',
-);
+  describeControlPlane,
+  findTrackProblems,
+  peerProblems,
+  type Tracks,
+} from './control-plane-state.js';
 
 /**
- * The control plane nodes that a driver sees, each with what keeps it from serving. Undefined if
- * the pool has none.
+ * Returns a function that says why a node must not start because of another control plane node. The
+ * node's own state does not count, so that an update can repair it.
  *
- * @param slots the pool's nodes that have a slot in its record
- * @param isOrderOpen neither a Kubernetes version nor the caller's comparator says whether workers
- *   go first
+ * @param tracks the tracked nodes of the pool
+ * @param closedNodes the nodes of the pool whose turn has come, and that are closed to new pods
  */
-export function observeControlPlane(
-  members: readonly Pick<RolloutNode, 'node' | 'selection'>[],
-  {
-    nodes,
-    otherNodes = [],
-    pods = [],
-    otherPods = [],
-    awayElsewhere = [],
-    otherRecords = [],
-    heartbeats,
-  }: ClusterFacts,
-  slots: Iterable<string>,
-  now: string,
-  isOrderOpen: boolean,
-): ControlPlane | undefined {
-  if (!members.some(({ node }) => isControlPlaneNode(node))) return undefined;
-  const byName = new Map(
-    [...otherNodes, ...nodes].filter(isControlPlaneNode).map((node) => [nameOf(node), node]),
-  );
-  const records = otherRecords.flatMap((text) => readPoolRecord(parseJson(text)) ?? []);
-  const taken = new Set([
-    ...slots,
-    ...awayElsewhere,
-    ...records.flatMap(({ selected }) => Object.keys(selected)),
-  ]);
-  const tracks = records.flatMap(({ progress }) => progress?.tracked ?? []);
-  const tracked = findTrackProblems(tracks, (name) => byName.has(name));
-  const podsOn = indexPods(
-    [...pods, ...otherPods].filter(
-      (pod) => byName.has(pod.spec?.nodeName ?? '') && identifyComponent(pod) !== undefined,
-    ),
-  );
-  const expectedSigns = expectations([...byName.values()], podsOn);
-  const pair = etcdPair([...byName.values()], podsOn, expectedSigns);
-  const manual = new Set(members.filter(hasManualSelection).map(({ node }) => nameOf(node)));
-  const goesLast = isOrderOpen && byName.size === 1;
-
-  const controlPlane = new Map<string, ControlPlaneNode>(
-    [...tracked].map(([name, problem]) => [name, { problem }]),
-  );
-  for (const [name, node] of byName) {
-    const phase = conductedSince(node) === undefined ? decodeNode(node).phase : 'Draining';
-    let inUpdate: ControlPlaneProblem | undefined;
-    if (phase === 'Failed') inUpdate = failed;
-    else if (holdsSlot(phase) || taken.has(name)) inUpdate = updating;
-    const silence = isSilent(heartbeats, name) ? silent : undefined;
-    const problem =
-      inUpdate ??
-      findNodeProblem(node) ??
-      silence ??
-      findMemberProblem(node, podsOn(name), expectedSigns(node)) ??
-      tracked.get(name);
-    const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
-    const isDraining = phase === 'Draining' && isReady(node);
-    // In a manual pool no node starts until a user has selected it.
-    const isAgreed =
-      manual.has(name) || node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
-    const onlyEtcdPeer =
-      pair.includes(name) && !isAgreed ? pair.find((other) => other !== name) : undefined;
-    controlPlane.set(name, {
-      problem,
-      isSelected,
-      isGranted: taken.has(name) && !holdsSlot(phase),
-      isDraining,
-      onlyEtcdPeer,
-      goesLast,
-    });
-  }
-  return new Map([...controlPlane].sort(([a], [b]) => (a < b ? -1 : 1)));
-}
-
-function findNodeProblem(node: Node): ControlPlaneProblem | undefined {
-  if (!isReady(node)) {
-    return permanentProblem('is not ready', `repair it, or ${removalAdvice(node)}`);
-  }
-  if (whyBeingRemoved(node) !== undefined) return { cause: 'is being removed' };
-  return node.spec?.unschedulable === true
-    ? permanentProblem('is cordoned', `uncordon it, or ${removalAdvice(node)}`)
-    : undefined;
-}
-
-/** Only its track remembers that a node which no longer exists belonged to the control plane. */
-function findTrackProblems(
+export function controlPlaneGate(
+  context: Pick<StartContext, 'controlPlane'> & Partial<Pick<StartContext, 'nodeNamed'>>,
   tracks: Tracks,
-  exists: (name: string) => boolean,
-): ReadonlyMap<string, ControlPlaneProblem> {
-  const problems = new Map<string, ControlPlaneProblem>();
-  for (const { name, state, isControlPlane } of tracks) {
-    if (state === 'back' || state === 'waiting') continue;
-    if (!exists(name)) {
-      if (isControlPlane === true) problems.set(name, lost);
-    } else if (state !== 'unhealthy') {
-      problems.set(name, state === 'updating' ? updating : notYetHealthy);
-    }
+  closedNodes: readonly string[] = [],
+): (node: Node) => BlockerOfPolicy | undefined {
+  const { controlPlane, nodeNamed } = context;
+  if (controlPlane === undefined) return () => undefined;
+
+  const trackProblems = findTrackProblems(tracks, (name) => controlPlane.has(name));
+  const peers: Peers = { controlPlane, nodeNamed, trackProblems, closedNodes };
+  return (node) => (isControlPlaneNode(node) ? startBlocker(peers, nameOf(node)) : undefined);
+}
+
+/** The observed control plane, and what the pool knows about its own nodes beyond that. */
+interface Peers {
+  readonly controlPlane: ControlPlane;
+  readonly nodeNamed: StartContext['nodeNamed'] | undefined;
+  readonly trackProblems: ReadonlyMap<string, ControlPlaneProblem>;
+  readonly closedNodes: readonly string[];
+}
+
+function startBlocker(peers: Peers, name: string): BlockerOfPolicy | undefined {
+  const allNames = new Set([...peers.controlPlane.keys(), ...peers.trackProblems.keys()]);
+  const peerNames = [...allNames].filter((other) => other !== name);
+
+  for (const peer of peerNames) {
+    const problem = findPeerProblem(peers, peer);
+    if (problem !== undefined) return peerBlocker(peer, problem);
   }
-  return problems;
+
+  const outageBlocker = twoMembersBlocker(peers.controlPlane, name);
+  if (outageBlocker !== undefined) return outageBlocker;
+
+  // Two nodes that are both next must not wait for each other. The caller starts only one of them.
+  if (isNext(peers, name)) return undefined;
+
+  const nextPeer = peerNames.find((peer) => isNext(peers, peer));
+  return nextPeer === undefined ? undefined : goesFirst(nextPeer);
+}
+
+function findPeerProblem(peers: Peers, name: string): ControlPlaneProblem | undefined {
+  const member = peers.nodeNamed?.(name);
+  if (member?.state === 'failed') return peerProblems.failed;
+
+  const observedProblem = peers.controlPlane.get(name)?.problem;
+  if (observedProblem !== undefined) return observedProblem;
+
+  if (member?.state === 'updating' || member?.isPending === true) return peerProblems.updating;
+  return peers.trackProblems.get(name);
+}
+
+function isNext({ controlPlane, closedNodes }: Peers, name: string): boolean {
+  return controlPlane.get(name)?.isSelected === true || closedNodes.includes(name);
+}
+
+/** Returns the blocker of a node that waits because it is the turn of the named one. */
+export function goesFirst(name: string): BlockerOfPolicy {
+  return peerBlocker(name, { cause: 'goes first' });
+}
+
+function peerBlocker(name: string, { cause, help }: ControlPlaneProblem): BlockerOfPolicy {
+  return asPolicyBlocker(blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, { help }));
 }
 
 /**
- * The exported types list only the codes that they began with, because widening them would break
- * exhaustive switches.
- */
-const peerBlocker = (name: string, { cause, help }: ControlPlaneProblem) =>
-  blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, {
-    help,
-  }) as unknown as BlockerOfPolicy;
-
-/**
- * Two members are both needed for a majority. So are two of three, if the Node of a dead third was
- * deleted or has lost its role.
+ * If etcd has two members, it needs both for a majority. It also needs both of the remaining two if
+ * the Node of a dead third member was deleted or has lost its role.
  */
 function twoMembersBlocker(
   controlPlane: ControlPlane | undefined,
@@ -177,174 +100,170 @@ function twoMembersBlocker(
 ): BlockerOfPolicy | undefined {
   const peer = controlPlane?.get(name)?.onlyEtcdPeer;
   if (peer === undefined) return undefined;
-  const cause = `${[name, peer].sort().join(' and ')} are the only etcd members, so etcd stops while either is down`;
+
+  const pair = [name, peer].sort().join(' and ');
+  const cause = `${pair} are the only etcd members, so etcd stops while either is down`;
   const help = `add a third member, or accept the outage: annotate both nodes with ${marks.acceptEtcdOutage}=true`;
-  return blocked('TWO_ETCD_MEMBERS', cause, { help }) as unknown as BlockerOfPolicy;
-}
-
-export const needsAgreement = (blocker: Blocker | undefined): boolean =>
-  blocker?.code === 'TWO_ETCD_MEMBERS';
-
-/**
- * Why a node must not start because of another control plane node. The node's own state does not
- * count, so its repair can go on.
- *
- * @param tracks those of the node's pool
- * @param turns the nodes of that pool that are closed to new pods
- */
-export function controlPlaneGate(
-  {
-    controlPlane,
-    nodeNamed,
-  }: Pick<StartContext, 'controlPlane'> & Partial<Pick<StartContext, 'nodeNamed'>>,
-  tracks: Tracks,
-  turns: readonly string[] = [],
-): (node: Node) => BlockerOfPolicy | undefined {
-  if (controlPlane === undefined) return () => undefined;
-  const tracked = findTrackProblems(tracks, (name) => controlPlane.has(name));
-  const findProblem = (name: string): ControlPlaneProblem | undefined => {
-    const { state, isPending } = nodeNamed?.(name) ?? {};
-    const inUpdate = state === 'updating' || isPending === true ? updating : undefined;
-    return state === 'failed'
-      ? failed
-      : (controlPlane.get(name)?.problem ?? inUpdate ?? tracked.get(name));
-  };
-  const isNext = (name: string): boolean =>
-    controlPlane.get(name)?.isSelected === true || turns.includes(name);
-  return (node) => {
-    if (!isControlPlaneNode(node)) return undefined;
-    const others = [...new Set([...controlPlane.keys(), ...tracked.keys()])].filter(
-      (name) => name !== nameOf(node),
-    );
-    const unavailablePeer = others.find((name) => findProblem(name) !== undefined);
-    if (unavailablePeer !== undefined) {
-      return peerBlocker(unavailablePeer, findProblem(unavailablePeer)!);
-    }
-    // Two nodes that are both next must not wait for each other. The caller starts only one.
-    const next = isNext(nameOf(node)) ? undefined : others.find(isNext);
-    return (
-      twoMembersBlocker(controlPlane, nameOf(node)) ??
-      (next === undefined ? undefined : goesFirst(next))
-    );
-  };
+  return asPolicyBlocker(blocked('TWO_ETCD_MEMBERS', cause, { help }));
 }
 
 /**
- * Why a drained node does not get its ready mark: another control plane node has become unavailable
- * since its start. A node that is down itself takes no vote away. Of two that are drained at once,
- * the first by name goes.
- */
-export function quorumBlocker(
-  { controlPlane }: Pick<RolloutContext, 'controlPlane'>,
-  { name, node }: RolloutNode,
-  isUp = isReady(node),
-): BlockerOfPolicy | undefined {
-  if (!isControlPlaneNode(node) || !isUp) return undefined;
-  for (const [other, { problem, isDraining }] of controlPlane() ?? []) {
-    if (other !== name && problem !== undefined && !(isDraining === true && other > name)) {
-      return peerBlocker(other, problem);
-    }
-  }
-  return twoMembersBlocker(controlPlane(), name);
-}
-
-/**
- * Why a node that has started stops before its ready mark or its reboot, if only a user can end
- * that.
- */
-export function agreementBlocker(
-  controlPlane: ControlPlane | undefined,
-  member: RolloutNode,
-): BlockerOfPolicy | undefined {
-  if (controlPlane?.get(member.name)?.onlyEtcdPeer === undefined) return undefined;
-  const wantsReboot = member.phase === 'Updating' && rebootRequest(member) !== undefined;
-  const isDraining =
-    member.selection === 'handed-over'
-      ? conductedSince(member.node) !== undefined
-      : member.phase === 'Draining';
-  if (!wantsReboot && !isDraining) return undefined;
-  const blocker = quorumBlocker(
-    { controlPlane: () => controlPlane },
-    member,
-    wantsReboot || isReady(member.node),
-  );
-  return needsAgreement(blocker) ? blocker : undefined;
-}
-
-/** The agreement that a node of the pool waits for, before or after its start. */
-export function awaitedAgreement(
-  { controlPlane, nodes }: RolloutContext,
-  starts: Starts | undefined,
-): BlockerOfPolicy | undefined {
-  if (controlPlane() === undefined) return undefined;
-  return nodes
-    .map((each) => agreementBlocker(controlPlane(), each) ?? starts?.skipped.get(each.name))
-    .find(needsAgreement);
-}
-
-/**
- * When we saw the agent's request to reboot, or `asked` before that. Undefined unless the agent
- * waits for permission.
- */
-export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | undefined {
-  const note = node.metadata?.annotations?.[marks.reboot] ?? '';
-  return note === 'asked' ? note : /^seen (.+)/.exec(note)?.[1];
-}
-
-/**
- * Why a node that has asked must not reboot yet. An update can take long, so what was known at its
- * start no longer counts.
- */
-export function rebootBlocker(
-  rollout: RolloutContext,
-  member: RolloutNode,
-): BlockerOfPolicy | undefined {
-  const members = [...(rollout.controlPlane()?.keys() ?? [])];
-  const { heartbeats } = rollout.cluster;
-  const lacksFreshHeartbeat = (name: string): boolean =>
-    name !== member.name &&
-    !(
-      Date.parse(own(heartbeats, name)?.aliveAfter ?? '') >= Date.parse(rebootRequest(member) ?? '')
-    );
-  // A living kubelet creates its Lease again. Only where no member has one do the Nodes have to do.
-  const silentPeer = members.some((name) => own(heartbeats, name) !== undefined)
-    ? members.find(lacksFreshHeartbeat)
-    : undefined;
-  // Its agent has asked, so its etcd may be voting even if its kubelet is down.
-  const blocker =
-    quorumBlocker(rollout, member, true) ??
-    (silentPeer === undefined ? undefined : peerBlocker(silentPeer, silent));
-  return (
-    blocker && because(blocker.code, `${member.name} waits to reboot: ${blocker.cause}`, blocker)
-  );
-}
-
-/**
- * Pools that store a slot at the same moment could all withdraw it and meet again for ever. So the
- * first node by name keeps its own.
- */
-export const winsTie = (controlPlane: ControlPlane, name: string): boolean =>
-  [...controlPlane].every(
-    ([other, { problem, isGranted }]) =>
-      other === name || problem === undefined || (isGranted === true && other > name),
-  );
-
-export const goesFirst = (name: string): BlockerOfPolicy =>
-  peerBlocker(name, { cause: 'goes first' });
-
-/**
- * The workers, and the first control plane node that `admit` lets through. The others must not use
- * up capacity that workers could have.
+ * Keeps the workers, and the first control plane node that `admit` lets through. The other control
+ * plane nodes cannot start, so they must not use up capacity that workers could have.
  */
 export function oneControlPlaneNode<T>(
   items: readonly T[],
   nodeOf: (item: T) => Node,
   admit: (items: readonly T[]) => Iterable<T> = (all) => all,
 ): readonly T[] {
-  const controlPlaneItems = items.filter((each) => isControlPlaneNode(nodeOf(each)));
+  const controlPlaneItems = items.filter((item) => isControlPlaneNode(nodeOf(item)));
   if (controlPlaneItems.length <= 1) return items;
+
   const [first] = admit(controlPlaneItems);
-  return items.filter((each) => each === first || !controlPlaneItems.includes(each));
+  return items.filter((item) => item === first || !controlPlaneItems.includes(item));
+}
+
+/**
+ * Whether the node keeps its unused slot although other pools have just stored slots for control
+ * plane nodes too. If all of them withdrew, they could collide again and again. So the first node
+ * by name keeps its slot, unless a peer has any other problem.
+ */
+export function winsTie(controlPlane: ControlPlane, name: string): boolean {
+  return [...controlPlane].every(([peer, { problem, isGranted }]) => {
+    if (peer === name || problem === undefined) return true;
+    return isGranted === true && peer > name;
+  });
+}
+
+/**
+ * Returns why a drained node does not get its ready mark: another control plane node has become
+ * unavailable since its start, or etcd has only two members.
+ *
+ * @param mayBeVoting whether the node's etcd member may be up. If not, the update costs no vote.
+ */
+export function quorumBlocker(
+  { controlPlane }: Pick<RolloutContext, 'controlPlane'>,
+  { name, node }: RolloutNode,
+  mayBeVoting = isReady(node),
+): BlockerOfPolicy | undefined {
+  if (!isControlPlaneNode(node) || !mayBeVoting) return undefined;
+
+  for (const [peer, { problem, isDraining }] of controlPlane() ?? []) {
+    if (peer === name || problem === undefined) continue;
+
+    // Of two nodes that are drained at the same time, the first by name goes on.
+    const waitsForThisNode = isDraining === true && peer > name;
+    if (!waitsForThisNode) return peerBlocker(peer, problem);
+  }
+  return twoMembersBlocker(controlPlane(), name);
+}
+
+/**
+ * Returns the state of the agent's request to reboot: `asked` if it is new, and afterwards the time
+ * at which we saw it. Returns undefined unless the agent waits for permission.
+ */
+export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | undefined {
+  const annotation = node.metadata?.annotations?.[marks.reboot] ?? '';
+  if (annotation === 'asked') return annotation;
+  return /^seen (.+)/.exec(annotation)?.[1];
+}
+
+/**
+ * Returns why a node whose agent has asked must not reboot yet. An update can take long, so what
+ * was known about the peers at its start no longer counts.
+ */
+export function rebootBlocker(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): BlockerOfPolicy | undefined {
+  // The agent has asked, so the node's etcd member may be voting even if its kubelet is down.
+  const mayBeVoting = true;
+  const blocker = quorumBlocker(rollout, member, mayBeVoting) ?? staleLeaseBlocker(rollout, member);
+  if (blocker === undefined) return undefined;
+
+  return because(blocker.code, `${member.name} waits to reboot: ${blocker.cause}`, blocker);
+}
+
+/** Waits for a peer that is not known to have renewed its Lease since we saw the request. */
+function staleLeaseBlocker(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): BlockerOfPolicy | undefined {
+  const names = [...(rollout.controlPlane()?.keys() ?? [])];
+  const { heartbeats } = rollout.cluster;
+
+  // A running kubelet creates its Lease again, so a missing Lease counts as silence. Only if no
+  // control plane node has one do we rely on the Nodes alone.
+  const areLeasesKnown = names.some((name) => own(heartbeats, name) !== undefined);
+  if (!areLeasesKnown) return undefined;
+
+  const requestSeenAt = parseTime(rebootRequest(member));
+  const hasRenewedSinceRequest = (name: string): boolean => {
+    const aliveAfter = parseTime(own(heartbeats, name)?.aliveAfter);
+    if (requestSeenAt === undefined || aliveAfter === undefined) return false;
+    return aliveAfter >= requestSeenAt;
+  };
+  const silentPeer = names.find((name) => name !== member.name && !hasRenewedSinceRequest(name));
+  return silentPeer === undefined ? undefined : peerBlocker(silentPeer, peerProblems.silent);
+}
+
+/** Finds a node of the pool that waits for a user to accept an etcd outage, and says why. */
+export function awaitedAgreement(
+  { controlPlane, nodes }: RolloutContext,
+  starts: Starts | undefined,
+): BlockerOfPolicy | undefined {
+  if (controlPlane() === undefined) return undefined;
+
+  return nodes
+    .map((member) => agreementBlocker(controlPlane(), member) ?? starts?.skipped.get(member.name))
+    .find(needsAgreement);
+}
+
+/**
+ * Returns why a node that has started stops before its ready mark or its reboot, if the reason is
+ * that no user has accepted the etcd outage.
+ */
+export function agreementBlocker(
+  controlPlane: ControlPlane | undefined,
+  member: RolloutNode,
+): BlockerOfPolicy | undefined {
+  if (controlPlane?.get(member.name)?.onlyEtcdPeer === undefined) return undefined;
+
+  const wantsReboot = member.phase === 'Updating' && rebootRequest(member) !== undefined;
+  if (!wantsReboot && !isBeingDrained(member)) return undefined;
+
+  const mayBeVoting = wantsReboot || isReady(member.node);
+  const blocker = quorumBlocker({ controlPlane: () => controlPlane }, member, mayBeVoting);
+  return needsAgreement(blocker) ? blocker : undefined;
+}
+
+function isBeingDrained({ selection, node, phase }: RolloutNode): boolean {
+  return selection === 'handed-over' ? conductedSince(node) !== undefined : phase === 'Draining';
+}
+
+/** Whether the blocker asks a user to accept an etcd outage. */
+export function needsAgreement(blocker: Blocker | undefined): boolean {
+  return blocker?.code === 'TWO_ETCD_MEMBERS';
+}
+
+/**
+ * Describes the control plane nodes that a driver sees. Returns undefined if the pool has none.
+ *
+ * @param slots the pool's nodes that have a slot in its record
+ * @param isOrderOpen neither a Kubernetes version nor the caller's comparator says whether workers
+ *   go first
+ */
+export function observeControlPlane(
+  members: readonly Pick<RolloutNode, 'node' | 'selection'>[],
+  cluster: ClusterFacts,
+  slots: Iterable<string>,
+  now: string,
+  isOrderOpen: boolean,
+): ControlPlane | undefined {
+  if (!members.some(({ node }) => isControlPlaneNode(node))) return undefined;
+
+  const manualNodes = new Set(members.filter(hasManualSelection).map(({ node }) => nameOf(node)));
+  return describeControlPlane(cluster, { slots, manualNodes, isOrderOpen }, now);
 }
 
 /**
@@ -357,4 +276,12 @@ export function requireControlPlaneNodes(rollout: RolloutContext): readonly stri
   const controlPlane = rollout.controlPlane();
   if (controlPlane === undefined) throw new Error('the pool has no control plane node');
   return [...controlPlane.keys()];
+}
+
+/**
+ * The exported type does not list the codes of this file, because a wider type would break the
+ * exhaustive switches of callers.
+ */
+function asPolicyBlocker(blocker: Blocker): BlockerOfPolicy {
+  return blocker as BlockerOfPolicy;
 }

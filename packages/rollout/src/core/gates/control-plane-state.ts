@@ -1,0 +1,187 @@
+// Describes the control plane nodes of all pools as their peers see them: which of them is
+// unavailable and why, and which is about to go down. `control-plane.ts` decides on that basis.
+import { marks, type Node } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { holdsSlot, type Phase } from '@gardener-inplace/node-state';
+import { decodeNode } from '@gardener-inplace/node-state/internal';
+import { type Heartbeats, isSilent } from '../../node/heartbeats.js';
+import { holdBlocker } from '../../node/hold.js';
+import { conductedSince } from '../../node/other-programs.js';
+import { whyBeingRemoved } from '../../node/taints.js';
+import { isReady, nameOf, parseJson } from '../../objects/helpers.js';
+import type { Track } from '../record/progress.js';
+import { type PoolRecord, readPoolRecord } from '../record/record.js';
+import type { ClusterFacts, ControlPlane, ControlPlaneNode } from '../types.js';
+import {
+  type ControlPlaneMember,
+  type ControlPlaneProblem,
+  findEtcdPair,
+  findMemberProblem,
+  observeMembers,
+  removalAdvice,
+} from './control-plane-members.js';
+
+/** The problems whose words are the same for every node. */
+export const peerProblems = {
+  updating: { cause: 'is being updated' },
+  notYetHealthy: { cause: 'has not proved healthy since its update' },
+  silent: { cause: 'has not renewed its Lease', help: 'if this lasts, check its kubelet' },
+  failed: permanentProblem('has failed its update', 'fix the cause, then retry its update'),
+  lost: permanentProblem(
+    'was lost in an update',
+    'bring it back, or replace its etcd member and set it aside as gone',
+  ),
+} as const satisfies Record<string, ControlPlaneProblem>;
+
+function permanentProblem(cause: string, help: string): ControlPlaneProblem {
+  return { cause, help, isPermanent: true };
+}
+
+/** What the pool that is being planned adds to the facts of the cluster. */
+interface OwnPool {
+  /** The nodes that have a slot in its record. */
+  readonly slots: Iterable<string>;
+  /** The nodes that start only when a user selects them. */
+  readonly manualNodes: ReadonlySet<string>;
+  /** Neither a Kubernetes version nor the caller's comparator says whether workers go first. */
+  readonly isOrderOpen: boolean;
+}
+
+/** What is known beyond the objects of one control plane node. */
+interface SharedFacts {
+  readonly now: string;
+  readonly heartbeats: Heartbeats | undefined;
+  /** The nodes that have a slot in any pool. */
+  readonly slotHolders: ReadonlySet<string>;
+  /** What the records of other pools say against their nodes. */
+  readonly trackProblems: ReadonlyMap<string, ControlPlaneProblem>;
+  readonly etcdPair: readonly string[];
+  readonly manualNodes: ReadonlySet<string>;
+  readonly goesLast: boolean;
+}
+
+/** Describes all control plane nodes, including those that other pools have lost in an update. */
+export function describeControlPlane(
+  cluster: ClusterFacts,
+  pool: OwnPool,
+  now: string,
+): ControlPlane {
+  const nodesByName = indexControlPlaneNodes(cluster);
+  const pods = [...(cluster.pods ?? []), ...(cluster.otherPods ?? [])];
+  const members = observeMembers([...nodesByName.values()], pods);
+
+  const otherRecords = readOtherRecords(cluster);
+  const otherTracks = otherRecords.flatMap(({ progress }) => progress?.tracked ?? []);
+  const facts: SharedFacts = {
+    now,
+    heartbeats: cluster.heartbeats,
+    slotHolders: new Set([
+      ...pool.slots,
+      ...(cluster.awayElsewhere ?? []),
+      ...otherRecords.flatMap(({ selected }) => Object.keys(selected)),
+    ]),
+    trackProblems: findTrackProblems(otherTracks, (name) => nodesByName.has(name)),
+    etcdPair: findEtcdPair(members),
+    manualNodes: pool.manualNodes,
+    goesLast: pool.isOrderOpen && members.length === 1,
+  };
+
+  // A node that no longer exists has only the problem from its track.
+  const controlPlane = new Map<string, ControlPlaneNode>();
+  for (const [name, problem] of facts.trackProblems) controlPlane.set(name, { problem });
+  for (const member of members) controlPlane.set(nameOf(member.node), describeNode(member, facts));
+
+  return new Map([...controlPlane].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+function indexControlPlaneNodes({ nodes, otherNodes = [] }: ClusterFacts): Map<string, Node> {
+  const controlPlaneNodes = [...otherNodes, ...nodes].filter(isControlPlaneNode);
+  return new Map(controlPlaneNodes.map((node) => [nameOf(node), node]));
+}
+
+/** A record that cannot be read is left out. */
+function readOtherRecords({ otherRecords = [] }: ClusterFacts): readonly PoolRecord[] {
+  return otherRecords
+    .map((text) => readPoolRecord(parseJson(text)))
+    .filter((record) => record !== undefined);
+}
+
+/** Tracked nodes, in their stored form or unpacked. */
+export type Tracks = Iterable<Omit<Track, 'baseline'>>;
+
+/**
+ * Returns what their tracks say against control plane nodes, by node name.
+ *
+ * @param isKnown whether a control plane node of this name is known
+ */
+export function findTrackProblems(
+  tracks: Tracks,
+  isKnown: (name: string) => boolean,
+): ReadonlyMap<string, ControlPlaneProblem> {
+  const problems = new Map<string, ControlPlaneProblem>();
+  for (const { name, state, isControlPlane } of tracks) {
+    if (state === 'back' || state === 'waiting') continue;
+
+    if (!isKnown(name)) {
+      // Only its track remembers that a node which no longer exists belonged to the control plane.
+      if (isControlPlane === true) problems.set(name, peerProblems.lost);
+    } else if (state === 'updating') {
+      problems.set(name, peerProblems.updating);
+    } else if (state !== 'unhealthy') {
+      // An `unhealthy` node has come back, so its present state decides.
+      problems.set(name, peerProblems.notYetHealthy);
+    }
+  }
+  return problems;
+}
+
+function describeNode(member: ControlPlaneMember, facts: SharedFacts): ControlPlaneNode {
+  const { node } = member;
+
+  // A conductor writes no claim, so the marks do not show its drain.
+  const phase = conductedSince(node) === undefined ? decodeNode(node).phase : 'Draining';
+  return {
+    problem: findProblem(member, phase, facts),
+    isSelected: phase === 'Selected' && holdBlocker(node, facts.now) === undefined,
+    isGranted: facts.slotHolders.has(nameOf(node)) && !holdsSlot(phase),
+    isDraining: phase === 'Draining' && isReady(node),
+    onlyEtcdPeer: hasAcceptedOutage(node, facts) ? undefined : findOnlyEtcdPeer(node, facts),
+    goesLast: facts.goesLast,
+  };
+}
+
+/** An update comes first, because it explains most of the other problems. */
+function findProblem(
+  member: ControlPlaneMember,
+  phase: Phase,
+  facts: SharedFacts,
+): ControlPlaneProblem | undefined {
+  const { node } = member;
+  const name = nameOf(node);
+
+  if (phase === 'Failed') return peerProblems.failed;
+  if (holdsSlot(phase) || facts.slotHolders.has(name)) return peerProblems.updating;
+
+  if (!isReady(node)) {
+    return permanentProblem('is not ready', `repair it, or ${removalAdvice(node)}`);
+  }
+  if (whyBeingRemoved(node) !== undefined) return { cause: 'is being removed' };
+  if (node.spec?.unschedulable === true) {
+    return permanentProblem('is cordoned', `uncordon it, or ${removalAdvice(node)}`);
+  }
+  if (isSilent(facts.heartbeats, name)) return peerProblems.silent;
+
+  return findMemberProblem(member) ?? facts.trackProblems.get(name);
+}
+
+/** Whether a user has agreed that etcd stops while this node is down. */
+function hasAcceptedOutage(node: Node, { manualNodes }: SharedFacts): boolean {
+  // In a manual pool no node starts until a user has selected it, which counts as agreement.
+  if (manualNodes.has(nameOf(node))) return true;
+  return node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
+}
+
+function findOnlyEtcdPeer(node: Node, { etcdPair }: SharedFacts): string | undefined {
+  const name = nameOf(node);
+  return etcdPair.includes(name) ? etcdPair.find((other) => other !== name) : undefined;
+}
