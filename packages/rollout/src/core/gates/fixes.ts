@@ -1,4 +1,5 @@
-// Which nodes may start while a pool is stopped, because their update may end the stop.
+// Decides which nodes may start while an unhealthy node or a failed workload stops the pool. The
+// update of such a node is called a fix, because it may bring a version that ends the stop.
 import { own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
@@ -9,96 +10,110 @@ import { mayHaveFailedKernel } from '../observe/later-versions.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { isLeftOut } from '../record/set-aside.js';
 
-/**
- * Whether the node's update would be a fix. An unhealthy node has nothing to lose, so any update of
- * it counts. If none is left, one canary tries the pool's new target, or the next reboot of a host
- * that has the version, or else of another host.
- */
+/** Whether the node's update would be a fix. */
 export function takesFix(observation: Observation, member: RolloutNode): boolean {
-  const { context, progress, ill, stops } = observation;
+  // A requested update brings no new version.
   if (member.isOnRequest === true) return false;
+
   if (mayBringLaterVersion(observation, member)) return true;
-  if (ill !== undefined || stops.length === 0) return own(ill, member.name) !== undefined;
-  const isNextReboot =
-    context.isRecurring === true && createAffectedNodeTest(progress)(member.name);
-  const isDue =
-    isNextReboot ||
-    stops.every(({ hasNewTarget }) => hasNewTarget) ||
-    context.time >= otherHostAt(observation);
-  const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
-    name !== member.name &&
-    (state === 'updating' ||
-      state === 'failed' ||
-      (isOfThisRollout === true && !isLeftOut(context.setAside, name)));
-  return isDue && !context.nodes.some(isCanary);
+
+  // An unhealthy node has nothing to lose, so any update of it is a fix. Healthy nodes wait.
+  const { ill: unhealthyNodes, stops } = observation;
+  if (unhealthyNodes !== undefined) return own(unhealthyNodes, member.name) !== undefined;
+
+  // If a stop has outlasted the unhealthy nodes, one canary may try another version.
+  if (stops.length === 0) return false;
+  return mayTryAnotherVersion(observation, member) && !hasOtherCanary(observation, member);
 }
 
 /**
- * An InPlacePool that names no version learns of a later one only from a host that has the failed
- * one. If none is left, another host may become that one a week after the failure. Returns that
- * time in milliseconds, or infinity.
- *
- * No other pool gets such a host. Its version changes only when a user changes it, and a Shoot
- * cannot go back to its old image.
+ * Whether this host may get the later version that would let all stops lapse. The unhealthy node
+ * may be held, or may never ask for an update again. So any host that has the failed version
+ * already may go, one at a time.
  */
-export function otherHostAt({ context, progress, stops }: Observation): number {
-  const { isRecurring, configuredVersion, nodes, setAside } = context;
-  const hostsChooseVersion = isRecurring === true && configuredVersion === undefined;
-  if (!hostsChooseVersion || stops.length === 0) return Infinity;
-  const isAffected = createAffectedNodeTest(progress);
-  if (nodes.some(({ name }) => isAffected(name) && !isLeftOut(setAside, name))) return Infinity;
-  // That host may go too, and the next one waits for a week again. The pool may know only one of
-  // the two times.
-  const lastUpdate = Math.max(
-    parseTime(progress.lastEndedAt) ?? 0,
-    ...stops.map(({ accused }) => accused?.until ?? 0),
-  );
-  return Math.max(lastUpdate, ...stops.map(({ seenAt }) => Date.parse(seenAt))) + week;
-}
+function mayBringLaterVersion(observation: Observation, member: RolloutNode): boolean {
+  if (!awaitsOnlyLaterVersion(observation)) return false;
 
-/**
- * A conductor learns of a new version only when a node that it has updated becomes a candidate
- * again, or an unhealthy one does. Without such a node, a user has to tell it.
- */
-export function cannotNoticeFix(
-  { context, ill }: Observation,
-  { hasNewTarget }: FailedWorkload,
-): boolean {
-  const { isTargetKnown, members = [] } = context;
-  if (isTargetKnown !== false || hasNewTarget === true || ill !== undefined) return false;
-  return !members.some(({ isOfThisRollout }) => isOfThisRollout === true);
+  const { context, progress, stops } = observation;
+  const hasFailedVersion =
+    stops.every((stop) => mayHaveFailedKernel(stop, member)) &&
+    createAffectedNodeTest(progress)(member.name);
+  if (!hasFailedVersion) return false;
+
+  return !context.nodes.some(({ name, state }) => name !== member.name && state === 'updating');
 }
 
 /** Whether everything that stops a recurring pool would lapse if the pool had a later version. */
-function awaitsLaterVersion({ context, stops, findings }: Observation): boolean {
-  const areGone = stops.length > 0 && stops.every((each) => context.time >= lapsesAt(each));
-  return (
-    context.isRecurring === true && areGone && findings.every(({ stage }) => stage === 'starting')
-  );
+function awaitsOnlyLaterVersion({ context, stops, findings }: Observation): boolean {
+  if (context.isRecurring !== true || stops.length === 0) return false;
+
+  const canAllStopsLapse = stops.every((stop) => context.time >= lapsesAt(stop));
+  return canAllStopsLapse && findings.every(({ stage }) => stage === 'starting');
+}
+
+function mayTryAnotherVersion(observation: Observation, member: RolloutNode): boolean {
+  const { context, progress, stops } = observation;
+
+  // In a recurring pool, the next update of a host with the failed version may bring a later one.
+  if (context.isRecurring === true && createAffectedNodeTest(progress)(member.name)) return true;
+
+  if (stops.every(({ hasNewTarget }) => hasNewTarget)) return true;
+
+  const allowedAt = otherHostAllowedAt(observation);
+  return allowedAt !== undefined && context.time >= allowedAt;
+}
+
+/** Whether another node is getting this rollout's version, or has got it or failed to. */
+function hasOtherCanary({ context }: Observation, member: RolloutNode): boolean {
+  return context.nodes.some(({ name, state, isOfThisRollout }) => {
+    if (name === member.name) return false;
+    if (state === 'updating' || state === 'failed') return true;
+    return isOfThisRollout === true && !isLeftOut(context.setAside, name);
+  });
 }
 
 /**
- * The unhealthy node may be held, or never ask for an update again. So any host that has the
- * version already may then go, one at a time.
+ * Returns from when a host without the failed version may be updated despite a stop, in
+ * milliseconds. Returns undefined if no such host may.
+ *
+ * An InPlacePool that names no version learns of a later one only from a host that has the failed
+ * one. If no such host is left, another may take that role after a week. No other kind of pool gets
+ * this exception: its version changes only when a user changes it, and a Shoot cannot go back to
+ * its old image.
  */
-function mayBringLaterVersion(observation: Observation, member: RolloutNode): boolean {
-  const { context, progress, stops } = observation;
-  if (
-    !awaitsLaterVersion(observation) ||
-    !stops.every((stop) => mayHaveFailedKernel(stop, member))
-  ) {
-    return false;
-  }
-  return (
-    createAffectedNodeTest(progress)(member.name) &&
-    !context.nodes.some(({ name, state }) => name !== member.name && state === 'updating')
-  );
+export function otherHostAllowedAt({ context, progress, stops }: Observation): number | undefined {
+  const { isRecurring, configuredVersion, nodes, setAside } = context;
+  const doHostsChooseVersion = isRecurring === true && configuredVersion === undefined;
+  if (!doHostsChooseVersion || stops.length === 0) return undefined;
+
+  const isAffected = createAffectedNodeTest(progress);
+  const hasAffectedHost = nodes.some(({ name }) => isAffected(name) && !isLeftOut(setAside, name));
+  if (hasAffectedHost) return undefined;
+
+  // That other host may disappear too, so each update starts the week again. The pool may know only
+  // when the last update ended, or only when it began.
+  const lastUpdateEnd = parseTime(progress.lastEndedAt) ?? 0;
+  const lastUpdateStarts = stops.map(({ accused }) => accused?.until ?? 0);
+  const failureTimes = stops.map(({ seenAt }) => Date.parse(seenAt));
+  return Math.max(lastUpdateEnd, ...lastUpdateStarts, ...failureTimes) + week;
 }
 
-/** Only unhealthy nodes may take a fix at the same time. */
+/** Returns how many nodes may take a fix at the same time, or infinity for no limit. */
 export function roomForFix(observation: Observation): number {
-  return (observation.stops.length > 0 && observation.ill === undefined) ||
-    awaitsLaterVersion(observation)
-    ? 1
-    : Infinity;
+  // Only unhealthy nodes may take a fix together, because they have nothing to lose.
+  const isFixForHealthyNode = observation.stops.length > 0 && observation.ill === undefined;
+  return isFixForHealthyNode || awaitsOnlyLaterVersion(observation) ? 1 : Infinity;
+}
+
+/**
+ * Whether a user has to tell the conductor that the version is fixed. A conductor does not know the
+ * pool's target. It learns of a new one only when a node that it has updated, or an unhealthy node,
+ * becomes a candidate again.
+ */
+export function cannotNoticeFix(observation: Observation, workload: FailedWorkload): boolean {
+  const { isTargetKnown, members = [] } = observation.context;
+  if (isTargetKnown !== false || workload.hasNewTarget === true) return false;
+
+  const hasUnhealthyNode = observation.ill !== undefined;
+  return !hasUnhealthyNode && !members.some(({ isOfThisRollout }) => isOfThisRollout === true);
 }

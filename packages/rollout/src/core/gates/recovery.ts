@@ -1,9 +1,9 @@
-// What may still end a stop without a user, once that stop needs manual action. `roll` waits for it
-// instead of exiting.
+// Finds what may still end a stop without a user, although the stop has raised an alert. `roll`
+// waits for such a recovery instead of exiting.
 import type { Pod } from '@gardener-inplace/api';
 import { type Blocker, needsManualAction } from '../../objects/blocker.js';
 import type { Observation } from '../observation.js';
-import { crashedWithin, longestBackoff, type PodProblem, diagnosePod } from '../observe/pods.js';
+import { crashedWithin, diagnosePod, longestBackoff, type PodProblem } from '../observe/pods.js';
 import { isPodOf } from '../observe/workload-names.js';
 import type { Recovery } from '../outcome.js';
 import { dueWorkloadTrial } from '../proof/trial.js';
@@ -12,58 +12,65 @@ import { takesFix } from './fixes.js';
 import { blockerFor } from './table.js';
 import { overdueStops } from './version-stop.js';
 
-export const findRecovery = (observation: Observation): Recovery => ({
-  areWorkloadsRecovering: overdueStops(observation).every((workload) =>
-    isRecovering(observation, workload),
-  ),
-  dueNodes: findDueNodes(observation),
-});
+/** Says whether the failed workloads are recovering, and which nodes may still end the stop. */
+export function findRecovery(observation: Observation): Recovery {
+  const workloads = overdueStops(observation);
+  return {
+    areWorkloadsRecovering: workloads.every((workload) => isRecovering(observation, workload)),
+    dueNodes: findDueNodes(observation),
+  };
+}
 
 /** Whether the workload runs on an updated node, or is starting on one and fails on none. */
 function isRecovering({ context, updated }: Observation, workload: FailedWorkload): boolean {
   if (workload.wellSince !== undefined) return true;
-  const { podsOn, time } = context;
-  const unready = updated.flatMap(({ name, node }) => {
-    const pods = podsOn(name).filter((pod) => isPodOf(workload, pod));
-    return pods.flatMap((pod) => {
-      const problem = diagnosePod(pod, time, node);
-      return problem === undefined ? [] : { pod, problem };
-    });
-  });
-  return (
-    unready.length > 0 && unready.every(({ pod, problem }) => isStartingAgain(pod, problem, time))
-  );
+
+  let hasStartingPod = false;
+  for (const { name, node } of updated) {
+    const pods = context.podsOn(name).filter((pod) => isPodOf(workload, pod));
+    for (const pod of pods) {
+      const problem = diagnosePod(pod, context.time, node);
+      if (problem === undefined) continue;
+      if (!isStarting(pod, problem, context.time)) return false;
+      hasStartingPod = true;
+    }
+  }
+  return hasStartingPod;
 }
 
-/**
- * After a repair in place, a pod that has been unready for long runs again, and needs some minutes
- * to become ready.
- */
-function isStartingAgain(pod: Pod, problem: PodProblem, time: number): boolean {
+/** Whether a pod that is not ready may only need more time. */
+function isStarting(pod: Pod, problem: PodProblem, time: number): boolean {
   if (problem.hasError) return false;
-  return problem.stage !== 'failed' || crashedWithin(pod, longestBackoff, time);
+  if (problem.stage !== 'failed') return true;
+
+  // The pod has been unready for long, but its last crash was recent and it shows no error now. Its
+  // node may have been repaired in place, and the pod needs some minutes to become ready.
+  return crashedWithin(pod, longestBackoff, time);
 }
 
-/**
- * A closed window or a soak ends by itself. A failure that the user is asked to accept does not.
- */
-const blockerEndsByItself = (blocker: Blocker | undefined): boolean =>
-  blocker === undefined || (!needsManualAction(blocker) && blocker.action === undefined);
-
-/**
- * The waiting nodes that will take a fix, or be drained to try a workload, when their turn comes.
- */
+/** Lists the waiting nodes that will take a fix, or be drained to try a workload, in their turn. */
 function findDueNodes(observation: Observation): readonly string[] {
   const { context, progress } = observation;
-  const mayTakeFix = blockerEndsByItself(blockerFor('fix', observation));
-  const mayTryWorkload = blockerEndsByItself(blockerFor('workloadTrial', observation));
-  const triesWorkload = mayTryWorkload
+  const willFixStart = opensWithoutUser(blockerFor('fix', observation));
+  const willTrialStart = opensWithoutUser(blockerFor('workloadTrial', observation));
+  const triesWorkload = willTrialStart
     ? dueWorkloadTrial(context, progress, observation)
     : undefined;
+
   return context.nodes
-    .filter((member) => member.state === 'waiting')
-    .filter((member) =>
-      takesFix(observation, member) ? mayTakeFix : triesWorkload?.(member.name) === true,
-    )
+    .filter((member) => {
+      if (member.state !== 'waiting') return false;
+      if (takesFix(observation, member)) return willFixStart;
+      return triesWorkload?.(member.name) === true;
+    })
     .map(({ name }) => name);
+}
+
+/**
+ * Whether a gate is open, or its blocker ends by itself. A closed window or a soak does. A failure
+ * that the user is asked to accept does not.
+ */
+function opensWithoutUser(blocker: Blocker | undefined): boolean {
+  if (blocker === undefined) return true;
+  return !needsManualAction(blocker) && blocker.action === undefined;
 }

@@ -1,5 +1,6 @@
-// How a user gets a failing application back onto old nodes. This is only advice: no plan moves a
-// pod for it.
+// Works out the way back for an application that fails on updated nodes: the nodes that a user
+// cordons, and the pods that the user then deletes so that they start on old nodes. This is only
+// advice. No plan cordons a node or moves a pod for it.
 import type { Pod } from '@gardener-inplace/api';
 import { wayBackOwner } from '@gardener-inplace/node-state/internal';
 import { indexHosts } from '../../drain/placement.js';
@@ -12,85 +13,205 @@ import { createAffectedNodeTest } from '../observe/affected-nodes.js';
 import { showsFailure } from '../observe/failed-workloads.js';
 import {
   crashedWithin,
-  isActive,
-  hasProblem,
-  longestBackoff,
   diagnosePod,
+  hasProblem,
+  isActive,
+  longestBackoff,
 } from '../observe/pods.js';
 import { belongsToNode } from '../observe/workload-health.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
 import type { WayBack, WayBackSteps } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 
-/**
- * A message is bounded, so it says where the lists are. The plugin replaces these words with its
- * command.
- */
-export const seeExplain = "see the kubectl plugin's explain";
+/** Lists what is left to do for the way back of all workloads that block the version. */
+export function wayBackSteps(observation: Observation): WayBackSteps | undefined {
+  // A stop whose fix is under way is left out, because a cordon would hold up that fix.
+  const stops = observation.stops.filter(({ unattendedSince }) => unattendedSince !== undefined);
+  if (stops.length === 0) return undefined;
 
-const sortedNodeNames = (nodes: readonly RolloutNode[]): readonly string[] =>
-  nodes.map(({ name }) => name).sort();
+  const suspectNodes = listSuspectNodes(observation);
+  const moves = stops
+    .map((workload) => planPodMove(observation, workload, suspectNodes))
+    .filter((move) => move !== undefined);
+  const podsToDelete = moves
+    .filter(({ obstacle }) => obstacle === undefined)
+    .flatMap(({ pods }) => pods);
 
-/** Among `context.nodes`, one that keeps its slot has no marks. */
-const membersOf = ({ context }: Observation): readonly RolloutNode[] => context.members ?? [];
+  // Nodes may join or return after the pods have left, and then need a cordon too.
+  const needsCordons = podsToDelete.length > 0 || isWayBackInUse(stops, suspectNodes);
+  const nodesToAvoid = needsCordons ? suspectNodes : [];
 
-/** The nodes that have the version, may have it, or will have it when they next take pods. */
-function suspectNodes(observation: Observation): readonly RolloutNode[] {
+  return {
+    cordon: sortedNames(nodesToAvoid.filter(needsWayBackCordon)),
+    pods: podsToDelete.map((pod) => ({
+      namespace: pod.metadata?.namespace ?? '',
+      name: nameOf(pod),
+    })),
+    notes: [...describeObstacles(moves), ...listCaveats(observation, podsToDelete, nodesToAvoid)],
+  };
+}
+
+/** `context.nodes` would not do here, because it drops the marks of a node that keeps its slot. */
+function membersOf({ context }: Observation): readonly RolloutNode[] {
+  return context.members ?? [];
+}
+
+/** Lists the nodes that have the version, may have it, or will have it when they next take pods. */
+function listSuspectNodes(observation: Observation): readonly RolloutNode[] {
   const isAffected = createAffectedNodeTest(observation.progress);
   return membersOf(observation).filter((member) => {
-    if (isAffected(member.name) || own(observation.ill, member.name) !== undefined) return true;
-    if (member.state === 'updating') return member.isUntouched !== true || !mayBeCanceled(member);
-    return member.state !== 'waiting' && !observation.workloadHealth.isOld(member.name);
+    const { name, state } = member;
+    if (isAffected(name) || own(observation.ill, name) !== undefined) return true;
+    if (state === 'waiting') return false;
+    if (state === 'updating') return !willBeGivenBack(member);
+    return !observation.workloadHealth.isOld(name);
   });
 }
 
-/** Returns a function that says why deleting a pod would not bring it to an old node. */
-function obstaclesIn(
+/** Whether the stop cancels the node's drain while the node still has the old version. */
+function willBeGivenBack(member: RolloutNode): boolean {
+  return member.isUntouched === true && mayBeCanceled(member);
+}
+
+/** The pods of one workload that have to leave the suspect nodes. */
+interface PodMove {
+  readonly workload: FailedWorkload;
+  readonly pods: readonly Pod[];
+  /** Why deleting them would not bring them to old nodes. */
+  readonly obstacle: string | undefined;
+}
+
+/** Returns undefined unless a pod of the workload is failing on a suspect node. */
+function planPodMove(
   observation: Observation,
-  suspects: readonly RolloutNode[],
-): (pod: Pod) => string | undefined {
-  const suspected = new Set(suspects);
-  const old = membersOf(observation).filter((each) => !suspected.has(each));
-  const hostsOf = indexHosts(() =>
-    old.filter((each) => each.isReady && !each.marks.cordoned).map(({ node }) => node),
+  workload: FailedWorkload,
+  suspectNodes: readonly RolloutNode[],
+): PodMove | undefined {
+  const { podsOn, time } = observation.context;
+
+  // A pod that works stays, because it may hold a quorum or have its volume on that node.
+  const hasToLeave = (pod: Pod): boolean =>
+    isActive(pod) && isPodOf(workload, pod) && hasProblem(pod, workload.trouble, time);
+  const pods = inOrder(suspectNodes.flatMap(({ name }) => podsOn(name).filter(hasToLeave)));
+
+  // If all of these pods are only slow, they may still be loading.
+  if (!pods.some((pod) => isFailing(pod, time))) return undefined;
+
+  return { workload, pods, obstacle: findObstacle(observation, pods, suspectNodes) };
+}
+
+function isFailing(pod: Pod, time: number): boolean {
+  if (crashedWithin(pod, longestBackoff, time)) return true;
+
+  const problem = diagnosePod(pod, time, undefined);
+  return problem !== undefined && showsFailure(problem);
+}
+
+/** Says why deleting one of the pods would not bring it to an old node. */
+function findObstacle(
+  observation: Observation,
+  pods: readonly Pod[],
+  suspectNodes: readonly RolloutNode[],
+): string | undefined {
+  const suspects = new Set(suspectNodes);
+  const oldNodes = membersOf(observation).filter((member) => !suspects.has(member));
+  const findHosts = indexHosts(() =>
+    oldNodes.filter((member) => member.isReady && !member.marks.cordoned).map(({ node }) => node),
   );
-  return (pod) => {
+
+  for (const pod of pods) {
     if (belongsToNode(pod)) return 'its pods belong to their nodes';
     if (controllerOf(pod) === undefined) {
       return 'it has no controller, so deleting it would lose it';
     }
-    if (old.length === 0) return 'the pool has no old node left';
+    if (oldNodes.length === 0) return 'the pool has no old node left';
     if (toleratesCordon(pod)) return 'its pods tolerate a cordon';
-    return hostsOf(pod).length === 0
-      ? 'no old node is ready and schedulable for its pods'
-      : undefined;
-  };
+    if (findHosts(pod).length === 0) return 'no old node is ready and schedulable for its pods';
+  }
+  return undefined;
 }
 
-/** A pod that works stays: it may hold a quorum, or have its volume on that node. */
-function planPodMove(
+/** Whether a user has begun the way back, and a workload still waits for a new target. */
+function isWayBackInUse(
+  stops: readonly FailedWorkload[],
+  suspectNodes: readonly RolloutNode[],
+): boolean {
+  return (
+    suspectNodes.some(hasWayBackCordon) && stops.some(({ hasNewTarget }) => hasNewTarget !== true)
+  );
+}
+
+function needsWayBackCordon(member: RolloutNode): boolean {
+  // machine-controller-manager would remove the cordon, whatever its owner.
+  if (isUpdatedByManager(member)) return false;
+  return !member.marks.cordoned || willBeUncordonedByUs(member);
+}
+
+function isUpdatedByManager({ state, selection, marks }: RolloutNode): boolean {
+  return state === 'updating' && selection === 'handed-over' && marks.claim === undefined;
+}
+
+/** We remove our cordon after the update, unless the way back has become its owner by then. */
+function willBeUncordonedByUs(member: RolloutNode): boolean {
+  const { state, marks } = member;
+  if (state !== 'updating' || marks.claim === undefined) return false;
+  return marks.cordonOwner !== undefined && !hasWayBackCordon(member);
+}
+
+function describeObstacles(moves: readonly PodMove[]): readonly string[] {
+  return moves
+    .filter(({ obstacle }) => obstacle !== undefined)
+    .map(
+      ({ workload, obstacle }) =>
+        `${workloadTitle(workload)} cannot go back to old nodes, because ${obstacle}`,
+    );
+}
+
+/** Lists what a user should know before following the steps. */
+function listCaveats(
   observation: Observation,
-  workload: FailedWorkload,
-  suspects: readonly RolloutNode[],
-) {
-  const { podsOn, time } = observation.context;
-  const hasToGo = (pod: Pod): boolean =>
-    isActive(pod) && isPodOf(workload, pod) && hasProblem(pod, workload.trouble, time);
-  const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter(hasToGo)));
-  // A pod that is only slow may still be loading.
-  const fails = (pod: Pod): boolean =>
-    crashedWithin(pod, longestBackoff, time) || showsFailure(diagnosePod(pod, time, undefined)!);
-  if (!pods.some(fails)) return undefined;
-  return { workload, pods, obstacle: pods.map(obstaclesIn(observation, suspects)).find(Boolean) };
+  podsToDelete: readonly Pod[],
+  nodesToAvoid: readonly RolloutNode[],
+): readonly string[] {
+  const caveats = [
+    {
+      text: 'these pods are ready now, but have just crashed',
+      names: podsToDelete.filter(isReady).map(podName),
+    },
+    {
+      text: 'machine-controller-manager will uncordon these nodes, so look again then',
+      names: sortedNames(nodesToAvoid.filter(isUpdatedByManager)),
+    },
+    {
+      text: 'someone else has cordoned these nodes, and has to uncordon them',
+      names: sortedNames(membersOf(observation).filter(hasForeignCordon)),
+    },
+  ];
+  return caveats
+    .filter(({ names }) => names.length > 0)
+    .map(({ text, names }) => `${text}: ${names.join(', ')}`);
 }
 
-/** What a message says about the way back of one workload. */
+/** Whether the node has a cordon that neither an update nor the way back explains. */
+function hasForeignCordon(member: RolloutNode): boolean {
+  if (member.state !== 'done' && member.state !== 'waiting') return false;
+  return member.marks.cordoned && !hasWayBackCordon(member);
+}
+
+/**
+ * A message has a limited length, so it says where to find the lists of nodes and pods. The plugin
+ * replaces these words with its command.
+ */
+export const seeExplain = "see the kubectl plugin's explain";
+
+/** Returns the phrase about the way back for the help of a stop, if any pod has to move. */
 export function wayBackAdvice(
   observation: Observation,
   workload: FailedWorkload,
 ): readonly string[] {
-  const move = planPodMove(observation, workload, suspectNodes(observation));
+  const move = planPodMove(observation, workload, listSuspectNodes(observation));
   if (move === undefined) return [];
+
   if (move.obstacle !== undefined) {
     return [`it cannot go back to old nodes, because ${move.obstacle}`];
   }
@@ -99,77 +220,23 @@ export function wayBackAdvice(
   ];
 }
 
-/** We would uncordon it after its update, unless the cordon has another owner by then. */
-const hasCordonOfUpdate = (member: RolloutNode): boolean =>
-  member.state === 'updating' &&
-  member.marks.claim !== undefined &&
-  member.marks.cordonOwner !== undefined &&
-  !hasWayBackCordon(member);
-
-const isUpdatedByManager = ({ state, selection, marks }: RolloutNode): boolean =>
-  state === 'updating' && selection === 'handed-over' && marks.claim === undefined;
-
-const isForeignCordon = (member: RolloutNode): boolean =>
-  member.marks.cordoned &&
-  !hasWayBackCordon(member) &&
-  (member.state === 'done' || member.state === 'waiting');
-
-const noteOn = (text: string, names: readonly string[]): readonly string[] =>
-  names.length === 0 ? [] : [`${text}: ${names.join(', ')}`];
-
 /**
- * What is left to do for all workloads that block the version. A cordon would hold up a fix
- * that is under way.
+ * Joins the steps with their undo, for the pool's status. The undo is read from the nodes, so it
+ * outlasts the pods, the stop and the rollout.
  */
-export function wayBackSteps(observation: Observation): WayBackSteps | undefined {
-  const unattended = observation.stops.filter(
-    ({ unattendedSince }) => unattendedSince !== undefined,
-  );
-  if (unattended.length === 0) return undefined;
-  const suspects = suspectNodes(observation);
-  const moves = unattended.flatMap(
-    (workload) => planPodMove(observation, workload, suspects) ?? [],
-  );
-  const pods = moves.flatMap((move) => (move.obstacle === undefined ? move.pods : []));
-  // Nodes may join or return after the pods have left.
-  const isInUse =
-    suspects.some(hasWayBackCordon) && unattended.some(({ hasNewTarget }) => hasNewTarget !== true);
-  const closing = pods.length > 0 || isInUse ? suspects : [];
-  const open = closing.filter(
-    (each) => !isUpdatedByManager(each) && (!each.marks.cordoned || hasCordonOfUpdate(each)),
-  );
-  return {
-    cordon: sortedNodeNames(open),
-    pods: pods.map((pod) => ({ namespace: pod.metadata?.namespace ?? '', name: nameOf(pod) })),
-    notes: [
-      ...moves.flatMap(({ workload, obstacle }) =>
-        obstacle
-          ? `${workloadTitle(workload)} cannot go back to old nodes, because ${obstacle}`
-          : [],
-      ),
-      ...noteOn(
-        'these pods are ready now, but have just crashed',
-        pods.filter(isReady).map(podName),
-      ),
-      ...noteOn(
-        'machine-controller-manager will uncordon these nodes, so look again then',
-        sortedNodeNames(closing.filter(isUpdatedByManager)),
-      ),
-      ...noteOn(
-        'someone else has cordoned these nodes, and has to uncordon them',
-        sortedNodeNames(membersOf(observation).filter(isForeignCordon)),
-      ),
-    ],
-  };
-}
-
-/** The undo is read from the nodes, so it outlasts the pods, the stop and the rollout. */
 export function buildWayBack(
   nodes: readonly RolloutNode[],
   steps: WayBackSteps | undefined,
 ): WayBack | undefined {
   const { cordon = [], pods = [], notes = [] } = steps ?? {};
-  const uncordon = [...cordon, ...sortedNodeNames(nodes.filter(hasWayBackCordon))].sort();
-  if (uncordon.length + pods.length + notes.length === 0) return undefined;
+  const alreadyCordoned = sortedNames(nodes.filter(hasWayBackCordon));
+  const uncordon = [...cordon, ...alreadyCordoned].sort();
+
+  const isEmpty = uncordon.length === 0 && pods.length === 0 && notes.length === 0;
+  if (isEmpty) return undefined;
   return { cordonOwner: wayBackOwner, cordon, pods, uncordon, notes };
+}
+
+function sortedNames(nodes: readonly RolloutNode[]): readonly string[] {
+  return nodes.map(({ name }) => name).sort();
 }
