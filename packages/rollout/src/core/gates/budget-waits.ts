@@ -18,7 +18,7 @@ import { isoTime, minute, shownTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import { unplacedClause } from './canceled-drains.js';
-import { findUsedUpBudget } from './drain-obstacles.js';
+import { usedUpBudgetOf } from './drain-obstacles.js';
 
 /** Returns why the node's drain could never end, or could end by deleting a protected pod. */
 export function impossibleDrainBlocker(
@@ -118,7 +118,7 @@ function recoveringBudgetBlocker(
   evictions: readonly Eviction[],
 ): Blocker | undefined {
   for (const eviction of evictions) {
-    const budget = findUsedUpBudget(eviction);
+    const budget = usedUpBudgetOf(eviction);
     if (budget === undefined) continue;
 
     const usedUpAt = exhaustedSince(budget);

@@ -60,13 +60,13 @@ function wasUsedUpByDrain(
 
 /** Finds a pod that has no node yet, and belongs to the eviction's used-up budget. */
 export function findUnplacedPod(rollout: RolloutContext, eviction: Eviction): Pod | undefined {
-  const budget = findUsedUpBudget(eviction);
+  const budget = usedUpBudgetOf(eviction);
   if (budget === undefined) return undefined;
   return rollout.unplaced().find((pod) => covers(budget, pod));
 }
 
 /** Returns the budget that refuses the eviction, if the reason is that it is used up. */
-export function findUsedUpBudget({ blocker, budgets }: Eviction): PodDisruptionBudget | undefined {
+export function usedUpBudgetOf({ blocker, budgets }: Eviction): PodDisruptionBudget | undefined {
   // Only a pod with exactly one budget gets that code.
   return blocker?.code === 'BUDGET_USED_UP' ? budgets[0] : undefined;
 }
