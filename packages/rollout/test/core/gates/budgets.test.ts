@@ -1,11 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Obstacle } from '@gardener-inplace/node-state/internal';
-import { awaitsOtherHosts, budgetBlocker, fitting } from '../../../src/core/gates/budgets.js';
+import {
+  awaitsOtherHosts,
+  budgetBlocker,
+  fitting,
+  updatesAround,
+} from '../../../src/core/gates/budgets.js';
 import {
   canceledDrainBlocker,
   describeCanceledDrain,
 } from '../../../src/core/gates/canceled-drains.js';
+import type { RolloutNode } from '../../../src/core/node.js';
 import type { RolloutContext } from '../../../src/core/types.js';
 import { createNodesRollout } from '../../../src/drivers/nodes/driver.js';
 import { formatRefusal } from '../../../src/node/history.js';
@@ -164,6 +170,28 @@ describe('the drain of a node', () => {
   });
 });
 
+describe('a node that has a slot', () => {
+  it.each<Pick<RolloutNode, 'state' | 'phase'> & { rule: string; running: readonly string[] }>([
+    {
+      rule: 'counts as running before its claim',
+      state: 'updating',
+      phase: 'Candidate',
+      running: ['a'],
+    },
+    {
+      rule: 'does not count while it still waits',
+      state: 'waiting',
+      phase: 'Candidate',
+      running: [],
+    },
+    { rule: 'does not count once it has failed', state: 'failed', phase: 'Failed', running: [] },
+  ])('$rule', ({ state, phase, running }) => {
+    const rollout = rolloutOf({ nodes: [beingDrained('a')] });
+    const nodes = [{ ...nodeA(rollout), state, phase }];
+    expect(updatesAround({ ...rollout, nodes }).running).toEqual(running);
+  });
+});
+
 const atBudget: Obstacle = { pod: 'shop/web-b', budget: 'shop/web' };
 const selfMade: Obstacle = { ...atBudget, isSelfMade: true };
 const withoutRoom = (nodes: number): Obstacle => ({
@@ -294,6 +322,12 @@ describe('a node that is given back stores', () => {
       nodes: [beingDrained('a'), givenBack('b', 90, atBudget, 2)],
       budgets: [usedUp],
       stored: { message: 'asked 3 times: refused' },
+    },
+    {
+      rule: 'a count that leaves out the attempts at other obstacles',
+      nodes: [beingDrained('a'), givenBack('b', 90, { pod: 'shop/web-b' }, 2)],
+      budgets: [usedUp],
+      stored: { message: 'refused' },
     },
   ])('$rule', ({ stored, ...pool }) => {
     const rollout = rolloutOf({ nodes: [beingDrained('a'), waiting('b')], ...pool });

@@ -177,6 +177,7 @@ describe('the drained control plane node b', () => {
 describe('the unused slot of b', () => {
   it.each<{ rule: string; peers: Peers; isKept: boolean }>([
     { rule: 'wins against that of c', peers: { c: { problem, isGranted: true } }, isKept: true },
+    { rule: 'is kept beside a healthy peer', peers: { a: {}, b: { problem } }, isKept: true },
     { rule: 'loses against that of a', peers: { a: { problem, isGranted: true } }, isKept: false },
     { rule: 'loses against a running update', peers: { c: { problem } }, isKept: false },
   ])('$rule', ({ peers, isKept }) => {
