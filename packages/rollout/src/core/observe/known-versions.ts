@@ -1,25 +1,159 @@
-// What is known about the version on a node. We know which nodes we have updated, but not what any
-// of them runs now.
+// What is known about the version on a node. We know which nodes we have updated, and when, but not
+// what any of them runs now.
 import type { Node } from '@gardener-inplace/api';
 import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
-import { findCondition, isReady, lazy, own } from '../../objects/helpers.js';
+import { findCondition, isReady, lazy } from '../../objects/helpers.js';
 import { day, parseTime } from '../../objects/time.js';
 import { awaitsVersion, kernelOf, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { createAffectedNodeTest } from './affected-nodes.js';
 import { activeStops } from './failed-workloads.js';
+import { wasUnhealthy } from './nodes.js';
 import type { KnownVersions } from './workload-health.js';
+
+/** The clues to the versions in a pool. Functions without arguments compute their result once. */
+interface VersionClues {
+  readonly context: StartContext;
+  readonly progress: RolloutProgress;
+  readonly isAffected: (name: string) => boolean;
+  /** The tracked nodes that are past an update, even if they now wait for another one. */
+  readonly pastUpdate: ReadonlySet<string>;
+  readonly membersByName: () => ReadonlyMap<string, RolloutNode>;
+  /** The kernels of the nodes that this rollout has updated. */
+  readonly newKernels: () => ReadonlySet<string | undefined>;
+  /** The kernels of the nodes that wait for the version. */
+  readonly oldKernels: () => ReadonlySet<string | undefined>;
+  /**
+   * When the oldest node that has needed the update was created. A node that is no younger cannot
+   * have joined with the new version. Undefined if no node has needed the update.
+   */
+  readonly oldestOutdatedAt: () => number | undefined;
+  /** Whether a recent update, other than a requested one, has brought a version to any node. */
+  readonly hasNewVersion: () => boolean;
+}
+
+/** Returns the functions that say whether a node has the version that is being rolled out. */
+export function knownVersions(
+  context: StartContext,
+  progress: RolloutProgress,
+  tracks: readonly Track[],
+): KnownVersions {
+  const clues = collectClues(context, progress, tracks);
+  return {
+    isOld: (name) => isOld(clues, name),
+    isNew: (member) => isNew(clues, member),
+    mayBeNew: (member) =>
+      hasUnknownVersion(clues, member) && clues.newKernels().has(kernelOf(member)),
+  };
+}
+
+function collectClues(
+  context: StartContext,
+  progress: RolloutProgress,
+  tracks: readonly Track[],
+): VersionClues {
+  const { members = context.nodes } = context;
+  const pastUpdate = tracks.filter(({ state }) => state !== 'updating');
+  const isOfThisRollout = (member: RolloutNode): boolean => member.isOfThisRollout === true;
+  const hasGotVersion = (member: RolloutNode): boolean =>
+    member.state === 'done' && member.isOnRequest !== true && isRecent(context, member);
+
+  return {
+    context,
+    progress,
+    isAffected: createAffectedNodeTest(progress),
+    pastUpdate: new Set(pastUpdate.map(({ name }) => name)),
+    membersByName: lazy(() => new Map(members.map((member) => [member.name, member]))),
+    newKernels: lazy(() => new Set(members.filter(isOfThisRollout).map(kernelOf))),
+    oldKernels: lazy(() => new Set(members.filter(awaitsVersion).map(kernelOf))),
+    oldestOutdatedAt: lazy(() => findOldestOutdated(context, members)),
+    hasNewVersion: lazy(() => members.some(hasGotVersion)),
+  };
+}
+
+function findOldestOutdated(
+  context: StartContext,
+  members: readonly RolloutNode[],
+): number | undefined {
+  const outdated = members.filter((member) => !needsNoUpdate(member) || isRecent(context, member));
+  if (outdated.length === 0) return undefined;
+  return outdated.map(creationTimeOf).reduce((oldest, time) => Math.min(oldest, time));
+}
+
+const needsNoUpdate = ({ state }: RolloutNode): boolean => state === 'done' || state === 'leaving';
+
+/** A node without a creation time counts as older than all others. */
+const creationTimeOf = ({ node }: RolloutNode): number =>
+  parseTime(node.metadata?.creationTimestamp) ?? 0;
+
+function isOld(clues: VersionClues, name: string): boolean {
+  const member = clues.membersByName().get(name);
+  if (member === undefined || !isUnsuspected(clues, member)) return false;
+  if (needsNoUpdate(member)) return hasYetToAsk(clues, member);
+
+  // A node that waits only for a requested update may have the version already.
+  if (member.isOnRequest === true) return false;
+  return member.state === 'waiting' || member.isUntouched === true;
+}
+
+function isNew(clues: VersionClues, member: RolloutNode): boolean {
+  if (member.state !== 'done' || isOld(clues, member.name)) return false;
+  if (clues.context.isRecurring !== true) return true;
+
+  // In a recurring pool, a host can be done without having got the version.
+  if (hasUnknownVersion(clues, member)) return false;
+  const hasHadOnlyRequest = member.isOnRequest === true && member.isOfThisRollout !== true;
+  return !(hasHadOnlyRequest && clues.hasNewVersion());
+}
+
+/** Whether the node is up to date without a recent update of ours. It may have either version. */
+function hasUnknownVersion(clues: VersionClues, member: RolloutNode): boolean {
+  if (member.state !== 'done' || !isUnsuspected(clues, member)) return false;
+  return !isRecent(clues.context, member) && !hasYetToAsk(clues, member);
+}
+
+/** Whether the node is ready, and the record does not suggest that an update has changed it. */
+function isUnsuspected(clues: VersionClues, { name, node }: RolloutNode): boolean {
+  return (
+    isReady(node) &&
+    !clues.pastUpdate.has(name) &&
+    !wasUnhealthy(clues.progress, name) &&
+    !clues.isAffected(name)
+  );
+}
+
+/**
+ * In a recurring pool that names no version, a host that says it is up to date may just not have
+ * asked for the update yet.
+ */
+function hasYetToAsk(clues: VersionClues, member: RolloutNode): boolean {
+  const { context } = clues;
+  const isVersionUnnamed = context.isRecurring === true && context.configuredVersion === undefined;
+  if (!isVersionUnnamed || isRecent(context, member)) return false;
+
+  return !mayHaveJoinedWithVersion(clues, member) && !showsNewKernel(clues, member);
+}
+
+function mayHaveJoinedWithVersion(clues: VersionClues, member: RolloutNode): boolean {
+  if (successTime(member.marks) !== undefined) return false;
+  const oldestOutdatedAt = clues.oldestOutdatedAt();
+  return oldestOutdatedAt !== undefined && creationTimeOf(member) > oldestOutdatedAt;
+}
+
+/** Whether the node has a kernel that updated nodes have, and that no waiting node has. */
+function showsNewKernel({ newKernels, oldKernels }: VersionClues, member: RolloutNode): boolean {
+  const kernel = kernelOf(member);
+  return kernel !== undefined && newKernels().has(kernel) && !oldKernels().has(kernel);
+}
 
 /** Whether the node was updated in the running rollout or in the last 24 hours. */
 export function isRecent(context: StartContext, member: RolloutNode): boolean {
   const { progress, memory, isNewRollout } = context;
   const isRolling = progress !== undefined && isNewRollout !== true;
-  return (
-    (isRolling && member.isOfThisRollout === true) ||
-    isOfLastDay(context, progress ?? memory, successTime(member.marks))
-  );
+  if (isRolling && member.isOfThisRollout === true) return true;
+  return isOfLastDay(context, progress ?? memory, successTime(member.marks));
 }
 
 /**
@@ -32,115 +166,38 @@ export function isOfLastDay(
   updatedAt: number | undefined,
 ): boolean {
   if (updatedAt === undefined) return false;
-  const [oldest] = activeStops(context, memory?.failedWorkloads);
-  return (oldest === undefined ? context.time : Date.parse(oldest.seenAt)) - updatedAt < day;
+  const [firstStop] = activeStops(context, memory?.failedWorkloads);
+  const clock = firstStop === undefined ? context.time : Date.parse(firstStop.seenAt);
+  return clock - updatedAt < day;
 }
 
-export const isNodeDown = ({ heartbeats }: StartContext, { name, node }: RolloutNode): boolean =>
-  !isReady(node) || isDead(heartbeats, name);
+export function isNodeDown({ heartbeats }: StartContext, { name, node }: RolloutNode): boolean {
+  return !isReady(node) || isDead(heartbeats, name);
+}
 
-/**
- * Whether the node went down more than 24 hours after its update. The controller may see that much
- * later.
- */
+/** Whether the node is down, and went down more than 24 hours after its update. */
 export function wentDownLate(
   context: StartContext,
   memory: PoolMemory,
   member: RolloutNode,
 ): boolean {
-  const updatedAt = isNodeDown(context, member) ? successTime(member.marks) : undefined;
+  if (!isNodeDown(context, member)) return false;
+
+  const updatedAt = successTime(member.marks);
   if (updatedAt === undefined || isOfLastDay(context, memory, updatedAt)) return false;
+
+  // The controller may see an outage much later than it began, so the time on the Node decides. If
+  // the Node shows none, the outage counts as late.
   return wasUpForADay(member.node, updatedAt) ?? true;
 }
 
 /**
  * Whether a node that is not ready had lasted for 24 hours after its update. Undefined if the Node
- * does not show when it went down.
+ * does not show when it went down, or if the time of the update is unknown.
  */
 export function wasUpForADay(node: Node, updatedAt: number | undefined): boolean | undefined {
-  const downAt = isReady(node)
-    ? undefined
-    : parseTime(findCondition(node, 'Ready')?.lastTransitionTime);
-  return downAt === undefined || updatedAt === undefined ? undefined : downAt - updatedAt >= day;
-}
+  if (isReady(node) || updatedAt === undefined) return undefined;
 
-const nodeCreationTime = ({ node }: RolloutNode): number =>
-  parseTime(node.metadata?.creationTimestamp) ?? 0;
-
-export function knownVersions(
-  context: StartContext,
-  progress: RolloutProgress,
-  tracks: readonly Track[],
-): KnownVersions {
-  const { members = context.nodes, isRecurring = false, configuredVersion } = context;
-  const isAffected = createAffectedNodeTest(progress);
-  const touched = new Set(
-    tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name),
-  );
-  const byName = lazy(() => new Map(members.map((each) => [each.name, each])));
-  const newKernels = lazy(
-    () => new Set(members.filter((each) => each.isOfThisRollout === true).map(kernelOf)),
-  );
-  const oldKernels = lazy(() => new Set(members.filter(awaitsVersion).map(kernelOf)));
-  const needsNone = ({ state }: RolloutNode): boolean => state === 'done' || state === 'leaving';
-  /**
-   * The creation of the oldest node that has needed the update. A node that is no younger cannot
-   * have joined with it.
-   */
-  const beforeVersion = lazy(() =>
-    members
-      .filter((each) => !needsNone(each) || isRecent(context, each))
-      .reduce((first, each) => Math.min(first, nodeCreationTime(each)), Infinity),
-  );
-
-  /**
-   * Where no version is configured, a host that says it is up to date may just not have asked for
-   * the update yet.
-   */
-  function hasYetToAsk(member: RolloutNode): boolean {
-    if (!isRecurring || configuredVersion !== undefined || isRecent(context, member)) return false;
-    const mayHaveJoinedWithIt =
-      successTime(member.marks) === undefined && nodeCreationTime(member) > beforeVersion();
-    const kernel = kernelOf(member);
-    const showsNewKernel =
-      kernel !== undefined && newKernels().has(kernel) && !oldKernels().has(kernel);
-    return !mayHaveJoinedWithIt && !showsNewKernel;
-  }
-
-  const isUnsuspected = ({ name, node }: RolloutNode): boolean =>
-    isReady(node) &&
-    !touched.has(name) &&
-    own(progress.ill, name) === undefined &&
-    !isAffected(name);
-
-  function isOld(name: string): boolean {
-    const member = byName().get(name);
-    if (member === undefined || !isUnsuspected(member)) return false;
-    if (needsNone(member)) return hasYetToAsk(member);
-    return (
-      member.isOnRequest !== true && (member.state === 'waiting' || member.isUntouched === true)
-    );
-  }
-
-  const isUnknown = (member: RolloutNode): boolean =>
-    member.state === 'done' &&
-    isUnsuspected(member) &&
-    !isRecent(context, member) &&
-    !hasYetToAsk(member);
-
-  const hasNewVersion = lazy(() =>
-    members.some(
-      (each) => each.state === 'done' && each.isOnRequest !== true && isRecent(context, each),
-    ),
-  );
-  const mayLackVersion = (member: RolloutNode): boolean =>
-    isUnknown(member) ||
-    (member.isOnRequest === true && member.isOfThisRollout !== true && hasNewVersion());
-
-  return {
-    isOld,
-    isNew: (member) =>
-      member.state === 'done' && !isOld(member.name) && !(isRecurring && mayLackVersion(member)),
-    mayBeNew: (member) => isUnknown(member) && newKernels().has(kernelOf(member)),
-  };
+  const downAt = parseTime(findCondition(node, 'Ready')?.lastTransitionTime);
+  return downAt === undefined ? undefined : downAt - updatedAt >= day;
 }

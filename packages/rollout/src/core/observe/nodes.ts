@@ -1,70 +1,20 @@
+// Reads how far a single node has come, from its marks, its slot and the pool's record. Drivers use
+// this to complete their `RolloutNode`s, and gates and steps share its questions about a node.
 import type { Node } from '@gardener-inplace/api';
 import { holdsSlot, type NodeState } from '@gardener-inplace/node-state';
 import { hasAttemptEndedSinceClaim } from '@gardener-inplace/node-state/internal';
-import { conductedSince } from '../../node/other-programs.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { endOfDelay } from '../../node/load-balancers.js';
+import { conductedSince } from '../../node/other-programs.js';
 import { isHealthyNode, startingTaint } from '../../node/taints.js';
-import { isReady } from '../../objects/helpers.js';
+import { isReady, own } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import type { NodeFacts, RolloutNode, UpdateState } from '../node.js';
-import type { RolloutPool, Removal } from '../types.js';
+import type { PoolMemory } from '../record/progress.js';
+import type { Removal, RolloutPool } from '../types.js';
 
-export const hasSlotInPool = (
-  { slots }: Pick<RolloutPool, 'slots'>,
-  { name }: NodeFacts,
-): boolean => slots.has(name);
-
-/** Without a target, a pause would leave the node waiting with its slot. */
-export const needsSlot = (pool: RolloutPool, member: RolloutNode): boolean =>
-  member.target !== undefined &&
-  !member.isUpdated &&
-  !member.isGoing &&
-  !member.isLeaving &&
-  !hasSlotInPool(pool, member);
-
-/** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
-const isUntouched = ({ phase, marks }: NodeState): boolean =>
-  phase === 'Draining' ? !hasAttemptEndedSinceClaim(marks) : !holdsSlot(phase);
-
-/**
- * A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update
- * is at work on it.
- */
-export const classifyDeparture = (node: Node, state: NodeState, uid: string): Removal =>
-  (node.metadata?.uid ?? '') === uid && isReady(node) && isUntouched(state)
-    ? 'intended'
-    : 'unexplained';
-
-/** Whether the node is compared with a baseline after its uncordon. */
-export const isCompared = ({ record }: Pick<RolloutPool, 'record'>, { name }: NodeFacts): boolean =>
-  record?.progress?.baselines?.[
-    record.progress.tracked?.find((track) => track.name === name)?.baseline ?? -1
-  ]?.node !== undefined;
-
-/**
- * Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new.
- */
-export const isFitForRelease = (pool: Pick<RolloutPool, 'record'>, facts: NodeFacts): boolean =>
-  isHealthyNode(facts.node, facts.settings.problemConditions) ||
-  (facts.isReady && isCompared(pool, facts));
-
-export const isTracked = ({ record }: Pick<RolloutPool, 'record'>, { name }: NodeFacts): boolean =>
-  record?.progress?.tracked?.some((track) => track.name === name) === true;
-
-/** When our drain of the node began. */
-export const drainStartOf = ({ selection, node, marks }: NodeFacts): string | undefined =>
-  selection === 'handed-over' ? conductedSince(node) : marks.claim?.since;
-
-/**
- * When the first pod may be evicted in a drain that began at `since`, in milliseconds. Its timeouts
- * count from there.
- */
-export function earliestEvictionTime(facts: NodeFacts, since: string, time: number): number {
-  const begun = Date.parse(since);
-  // A node that is down does not wait.
-  return Math.max(begun, Math.min(endOfDelay(facts.node) ?? begun, time));
-}
+type PoolWithRecord = Pick<RolloutPool, 'record'>;
+type PoolWithSlots = Pick<RolloutPool, 'slots' | 'record'>;
 
 /**
  * A node is back a little after its agent reports success. This bound keeps a controller's downtime
@@ -72,46 +22,141 @@ export function earliestEvictionTime(facts: NodeFacts, since: string, time: numb
  */
 const returnAllowance = 5 * minute;
 
-/** How far a node is that we claim ourselves, by its marks and its slot. */
-function deriveUpdateState(
-  pool: Pick<RolloutPool, 'slots' | 'record'>,
-  facts: NodeFacts,
-): UpdateState {
-  const { name, node, marks, phase } = facts;
+/** A host can report any time, but RFC 3339 ends with the year 9999. */
+const latestPlausibleEnd = Date.UTC(9999, 0);
+
+/** Adds the state of the update to the facts that a driver has just read. It modifies `facts`. */
+export function withUpdateState<F extends NodeFacts>(
+  pool: PoolWithSlots,
+  facts: F,
+): F & UpdateState {
+  return Object.assign(facts, deriveUpdateState(pool, facts));
+}
+
+/** Returns the state of a node that we claim ourselves. A conductor derives its own. */
+function deriveUpdateState(pool: PoolWithSlots, facts: NodeFacts): UpdateState {
   if (facts.isGoing) return { state: 'leaving' };
-  if (phase === 'Failed') return { state: 'failed' };
+  if (facts.phase === 'Failed') return { state: 'failed' };
+
   // A node that has registered again does not inherit the slot of the earlier Node with its name.
-  if (pool.slots.get(name)?.uid === (node.metadata?.uid ?? '')) {
-    return {
-      state: 'updating',
-      isUntouched: isUntouched(facts),
-      isReturning: phase === 'Succeeded' && !isFitForRelease(pool, facts),
-    };
+  const hasOwnSlot = pool.slots.get(facts.name)?.uid === uidOf(facts);
+  if (hasOwnSlot) {
+    const isReturning = facts.phase === 'Succeeded' && !isFitForRelease(pool, facts);
+    return { state: 'updating', isUntouched: isUntouched(facts), isReturning };
   }
+
   if (!facts.isUpdated) return { state: facts.isLeaving ? 'leaving' : 'waiting' };
-  // It was given back, and has the version by other means. The record must see it wait, or it would
-  // count as a canary or as a success.
-  const isGivenBack =
-    phase === 'Candidate' &&
-    pool.record?.progress?.tracked?.some(
-      (track) => track.name === name && track.state === 'updating',
-    );
-  if (isGivenBack === true) return { state: 'waiting' };
-  const isRunning = pool.record?.progress?.running.some((entry) => entry.name === name) === true;
-  if (isRunning && startingTaint(node) !== undefined) {
+
+  // Such a node has the version by other means. The record must see it wait, or it would count as
+  // a canary or as a success.
+  if (wasJustGivenBack(pool, facts)) return { state: 'waiting' };
+
+  return deriveStateAfterRelease(pool, facts);
+}
+
+/** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
+function isUntouched({ phase, marks }: NodeState): boolean {
+  return phase === 'Draining' ? !hasAttemptEndedSinceClaim(marks) : !holdsSlot(phase);
+}
+
+/** Whether the node is a candidate again, while the record still tracks its update. */
+function wasJustGivenBack({ record }: PoolWithRecord, { name, phase }: NodeFacts): boolean {
+  if (phase !== 'Candidate') return false;
+  const tracked = record?.progress?.tracked ?? [];
+  return tracked.some((track) => track.name === name && track.state === 'updating');
+}
+
+/** Returns the state of a node that has the pool's target, and no slot. */
+function deriveStateAfterRelease({ record }: PoolWithRecord, facts: NodeFacts): UpdateState {
+  const { name, node, marks } = facts;
+  const isRecordedAsRunning = record?.progress?.running.some((entry) => entry.name === name);
+
+  // The update is over only when the node takes pods again.
+  if (isRecordedAsRunning && startingTaint(node) !== undefined) {
     return { state: 'updating', isReturning: true };
   }
-  const times = isRunning ? lastUpdateTimes(marks) : undefined;
-  const isEndKnown =
-    times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);
-  const endedAt = isEndKnown ? timestamp(times.ended + returnAllowance) : undefined;
+
+  // `lastUpdate` has the form `TARGET@TIME`.
   const isOfThisRollout =
     facts.wasOnlyDrained !== true && marks.lastUpdate?.startsWith(`${facts.target}@`);
+  const endedAt = isRecordedAsRunning ? latestReturnTime(facts) : undefined;
   return { state: 'done', hasSuccess: true, isOfThisRollout, endedAt };
 }
 
-/** Completes the facts that a driver has just read. It takes the object over. */
-export const withUpdateState = <F extends NodeFacts>(
-  pool: Pick<RolloutPool, 'slots' | 'record'>,
-  facts: F,
-): F & UpdateState => Object.assign(facts, deriveUpdateState(pool, facts));
+/** Returns by when the node was back from its last update, if its marks show that update's end. */
+function latestReturnTime({ marks }: NodeFacts): string | undefined {
+  const times = lastUpdateTimes(marks);
+  if (times === undefined) return undefined;
+
+  const isEndKnown = times.ended > times.begun && times.ended < latestPlausibleEnd;
+  return isEndKnown ? timestamp(times.ended + returnAllowance) : undefined;
+}
+
+/** The UID as slots and tracks store it, which is empty if the Node has none. */
+export function uidOf({ node }: Pick<NodeFacts, 'node'>): string {
+  return node.metadata?.uid ?? '';
+}
+
+export function hasSlotInPool({ slots }: Pick<RolloutPool, 'slots'>, { name }: NodeFacts): boolean {
+  return slots.has(name);
+}
+
+/** Whether the node needs the update, stays in the pool, and has no slot yet. */
+export function needsSlot(pool: RolloutPool, member: RolloutNode): boolean {
+  // If a node without a target got a slot, a pause would leave it waiting with that slot.
+  if (member.target === undefined) return false;
+
+  const staysInPool = !member.isGoing && !member.isLeaving;
+  return staysInPool && !member.isUpdated && !hasSlotInPool(pool, member);
+}
+
+export function isTracked({ record }: PoolWithRecord, { name }: NodeFacts): boolean {
+  return record?.progress?.tracked?.some((track) => track.name === name) === true;
+}
+
+/** Whether the record lists the node as unhealthy. */
+export function wasUnhealthy({ ill }: PoolMemory, name: string): boolean {
+  return own(ill, name) !== undefined;
+}
+
+/** Whether the node is compared with a baseline after its uncordon. */
+export function isCompared({ record }: PoolWithRecord, { name }: NodeFacts): boolean {
+  const progress = record?.progress;
+  const index = progress?.tracked?.find((track) => track.name === name)?.baseline;
+  return index !== undefined && progress?.baselines?.[index]?.node !== undefined;
+}
+
+/** Whether an updated node may be uncordoned. */
+export function isFitForRelease(pool: PoolWithRecord, facts: NodeFacts): boolean {
+  if (isHealthyNode(facts.node, facts.settings.problemConditions)) return true;
+
+  // Only the comparison can tell whether a problem is new, so a compared node need only be ready.
+  return facts.isReady && isCompared(pool, facts);
+}
+
+/**
+ * A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update
+ * is at work on it.
+ */
+export function classifyDeparture(node: Node, state: NodeState, trackedUid: string): Removal {
+  const isTrackedNode = uidOf({ node }) === trackedUid;
+  return isTrackedNode && isReady(node) && isUntouched(state) ? 'intended' : 'unexplained';
+}
+
+/** When our drain of the node began. */
+export function drainStartOf({ selection, node, marks }: NodeFacts): string | undefined {
+  return selection === 'handed-over' ? conductedSince(node) : marks.claim?.since;
+}
+
+/**
+ * When the first pod may be evicted in a drain that began at `since`, in milliseconds. The drain's
+ * timeouts count from there.
+ */
+export function earliestEvictionTime(facts: NodeFacts, since: string, time: number): number {
+  const drainStart = Date.parse(since);
+  const delayEnd = endOfDelay(facts.node) ?? drainStart;
+
+  // A node that is down does not wait for load balancers, so its drain may be running although
+  // that delay has not ended yet.
+  return Math.max(drainStart, Math.min(delayEnd, time));
+}

@@ -2,211 +2,178 @@
 // not the cause, or that a user allows the fault. The entry of an accepted node stays, but needs no
 // new canary.
 import { successTime } from '../../node/history.js';
-import { own } from '../../objects/helpers.js';
-import { day, minute, parseTime, timestamp } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
-import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
+import { day, minute, timestamp } from '../../objects/time.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
 import {
+  faultsAwaitingCanary,
+  isAboutAll,
   markFaultsAnswered,
   type PastFault,
-  isAboutAll,
-  faultsAwaitingCanary,
 } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { failureTime, isExplainedByOldNodes } from './failed-workloads.js';
-import { isJustBack } from './unreleased-slots.js';
-import { isNodeDown } from './known-versions.js';
-import { startupAllowance } from './pods.js';
+import type { Fault } from './current-faults.js';
+import { isExplainedByOldNodes } from './failed-workloads.js';
 import { isAccepted, isAllowed } from './stop-ends.js';
-import type { Finding, WorkloadHealth } from './workload-health.js';
-import { identifyWorkload } from './workload-names.js';
+import type { WorkloadHealth } from './workload-health.js';
 
 /** An outage must not fill the record. */
 const maximumFaultCharacters = 8000;
 
-type Fault = Pick<PastFault, 'node' | 'subject'>;
-
-const faultKey = ({ node = '', subject = '' }: Fault): string => `${node} ${subject}`;
-
-function faultsInFinding({ node, pod, subjects = [] }: Finding): readonly Fault[] {
-  if (pod !== undefined) return [{ node: node.name, subject: identifyWorkload(pod).name }];
-  return subjects.length === 0
-    ? [{ node: node.name }]
-    : subjects.map((subject) => ({ node: node.name, subject }));
-}
-
-interface FaultFacts {
-  readonly findings: readonly Finding[];
-  /** The active stops: the failed workloads that block the version. */
-  readonly stops: readonly FailedWorkload[];
-  readonly failedWorkloads: readonly FailedWorkload[];
-  readonly updated: readonly RolloutNode[];
-}
-
-/** The canaries that have failed a check for five minutes. */
-function failingChecks(
-  { time }: StartContext,
-  { checks = [], tracked = [] }: RolloutProgress,
-): readonly Fault[] {
-  const isUnhealthy = (node: string | undefined): boolean =>
-    tracked.some(({ name, state }) => name === node && state === 'unhealthy');
-  const hasLasted = (since: string | undefined): boolean =>
-    time - (parseTime(since) ?? time) >= startupAllowance;
-  const failing = checks.filter(({ when, isOk }) => when === 'after' && isOk === false);
-  return failing
-    .filter(({ node, since }) => isUnhealthy(node) && hasLasted(since))
-    .map(({ node }) => ({ node }));
-}
-
-/**
- * When a stop lapses, no pod has shown that the later version works. So that version begins with a
- * canary, and so does each rollout while the warning lasts.
- */
-function lapses(
-  { isNewRollout }: StartContext,
-  before: readonly FailedWorkload[],
-  after: readonly FailedWorkload[],
-): readonly Fault[] {
-  const known = isNewRollout === true ? [] : before.map(({ lapsedAt }) => lapsedAt);
-  return after
-    .filter((each) => hasLapsed(each) && !known.includes(each.lapsedAt))
-    .map(({ name }) => ({ subject: name }));
-}
-
-/** The faults that the pool's target shows at the moment. */
-export function findCurrentFaults(
+/** Adds the current faults to the stored ones, and removes those that have been explained. */
+export function followPastFaults(
   context: StartContext,
-  progress: RolloutProgress,
-  facts: FaultFacts,
-): readonly Fault[] {
-  const { rules, nodeNamed, time } = context;
-  const { canaries, tracked = [], failedWorkloads = [], ill } = progress;
-  const isStarting = (member: RolloutNode): boolean =>
-    isJustBack(member, time) &&
-    tracked.some(
-      ({ name, state }) => name === member.name && (state === 'updating' || state === 'worse'),
-    );
-  const isCompared = ({ name }: RolloutNode): boolean =>
-    rules.isCompared || canaries.includes(name);
-  // A node with a baseline counts as unhealthy only after five minutes, which is time enough to
-  // boot the old kernel.
-  const down = facts.updated.filter(
-    (each) => isNodeDown(context, each) && isCompared(each) && !isStarting(each),
-  );
-  // A failure that ended while no controller was running may have lasted until now.
-  const persistent = failedWorkloads.filter(
-    (each) => each.failingSince !== undefined && failureTime(each, time) >= startupAllowance,
-  );
-  const ofThisTarget = [...facts.stops, ...persistent].filter(
-    ({ hasNewTarget }) => hasNewTarget !== true,
-  );
+  { harms: stored = [], failedWorkloads = [] }: RolloutProgress,
+  currentFaults: readonly Fault[],
+  workloadHealth: WorkloadHealth,
+): RolloutProgress['harms'] {
+  // An entry about all nodes covers every further fault, for as long as it needs a new canary.
+  if (faultsAwaitingCanary(stored).some(isAboutAll)) return stored;
+
   const faults = [
-    ...facts.findings
-      .filter(({ node, stage }) => stage === 'failed' && node.state !== 'waiting')
-      .flatMap(faultsInFinding),
-    ...down.map(({ name }) => ({ node: name })),
-    ...failingChecks(context, progress),
-    ...lapses(context, failedWorkloads, facts.failedWorkloads),
-    ...ofThisTarget.flatMap(({ name, nodes }) => nodes.map((node) => ({ node, subject: name }))),
+    ...answerFaultsOfAcceptedNodes(context, stored),
+    ...findBriefFailures(context, failedWorkloads),
+    ...findNewFaults(context, stored, currentFaults),
   ];
-  const isRecoveringByFix = ({ node = '' }: Fault): boolean => {
-    const member = nodeNamed(node);
-    return member !== undefined && own(ill, node) !== undefined && isJustBack(member, time);
-  };
-  return faults.filter((fault) => !isRecoveringByFix(fault));
-}
-
-function updateTimeOf({ nodeNamed }: StartContext, name = ''): number {
-  const member = nodeNamed(name);
-  return (member && successTime(member.marks)) ?? 0;
-}
-
-/** A host's clock may be ahead, and a fault must not look older than the updates of its nodes. */
-function afterUpdates(
-  context: StartContext,
-  seenAt: string,
-  nodes: readonly (string | undefined)[],
-): string {
-  const latest = Math.max(...nodes.map((name) => updateTimeOf(context, name)));
-  return latest > Date.parse(seenAt) ? timestamp(latest) : seenAt;
+  const unexplained = dropExplainedFaults(context, faults, failedWorkloads, workloadHealth);
+  return fitIntoRecord(context, latestOfEachFault(unexplained));
 }
 
 /**
- * A failure of a few minutes costs no canary. But a quick downgrade may have ended it, so the time
- * that follows must not clear the version for the nodes that still wait.
+ * Accepting a node makes a new canary unnecessary. But the acceptance can be undone, and then the
+ * node must not count as proof that the version works. So its entries stay.
  */
-function briefFailures(
+function answerFaultsOfAcceptedNodes(
+  context: StartContext,
+  faults: readonly PastFault[],
+): readonly PastFault[] {
+  return faults.map((fault) =>
+    isOnAcceptedNode(context, fault) ? { ...fault, isAnswered: true } : fault,
+  );
+}
+
+function isOnAcceptedNode(context: StartContext, { node }: Fault): boolean {
+  return node !== undefined && isAccepted(context, node);
+}
+
+/**
+ * A failure of a few minutes needs no new canary. But a quick downgrade may have ended it, so the
+ * time that follows must not clear the version for the nodes that still wait.
+ */
+function findBriefFailures(
   context: StartContext,
   workloads: readonly FailedWorkload[],
 ): readonly PastFault[] {
-  const brief = workloads.filter(
+  const brieflyFailed = workloads.filter(
     ({ failedFor = 0, hasNewTarget }) => failedFor >= minute && hasNewTarget !== true,
   );
-  const isOpen = brief.length > 0 && context.nodes.some(({ state }) => state === 'waiting');
-  if (!isOpen) return [];
-  return brief.map(({ name, seenAt, nodes }) => ({
+  if (brieflyFailed.length === 0) return [];
+  if (!context.nodes.some(({ state }) => state === 'waiting')) return [];
+
+  return brieflyFailed.map(({ name, seenAt, nodes }) => ({
     subject: name,
-    seenAt: afterUpdates(context, seenAt, nodes),
+    seenAt: notBeforeUpdates(context, seenAt, nodes),
     isAnswered: true,
   }));
 }
 
-/** Adds the current faults to the stored ones, and removes those that have been explained. */
-export function followPastFaults(
+/**
+ * A current fault is new unless a stored entry for it still needs a canary, and its node has not
+ * been updated since.
+ */
+function findNewFaults(
   context: StartContext,
-  { harms = [], failedWorkloads = [] }: RolloutProgress,
+  stored: readonly PastFault[],
   currentFaults: readonly Fault[],
-  workloadHealth: WorkloadHealth,
-): RolloutProgress['harms'] {
-  const { rules, now } = context;
-  const cleared = failedWorkloads.filter(
-    (each) => isAllowed(context, each) || isExplainedByOldNodes(workloadHealth, each),
+): readonly PastFault[] {
+  const known = faultsAwaitingCanary(stored).filter(
+    (fault) => findUpdatesAfter(context, fault.seenAt, [nodeNameOf(fault)]).length === 0,
   );
-  const isExplained = ({ subject }: Fault): boolean =>
-    subject !== undefined &&
-    (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
-  const isOfAccepted = ({ node }: Fault): boolean =>
-    node !== undefined && isAccepted(context, node);
-  const isOfLastUpdate = ({ node, seenAt }: PastFault): boolean =>
-    updateTimeOf(context, node) <= Date.parse(seenAt);
-  const dated = (fault: Fault): PastFault => ({
-    ...fault,
-    seenAt: afterUpdates(context, now, [fault.node]),
-  });
-  const open = faultsAwaitingCanary(harms);
-  if (open.some(isAboutAll)) return harms;
-  const known = new Set(open.filter(isOfLastUpdate).map(faultKey));
-  const added = currentFaults
-    .filter((fault) => !known.has(faultKey(fault)) && !isOfAccepted(fault))
-    .map(dated);
-  // Accepting a node makes a new canary unnecessary. But the acceptance can be undone, and then the
-  // node must not count as proof that the version works.
-  const stored = harms.map((fault) =>
-    isOfAccepted(fault) ? { ...fault, isAnswered: true } : fault,
-  );
-  const unexplained = [...stored, ...briefFailures(context, failedWorkloads), ...added].filter(
-    (each) => !isExplained(each),
-  );
-  const latest = new Map(unexplained.map((each) => [faultKey(each), each]));
-  const all = [...latest.values()].sort((a, b) => (faultKey(a) < faultKey(b) ? -1 : 1));
-  if (all.length === 0) return undefined;
-  if (JSON.stringify(all).length <= maximumFaultCharacters) return all;
-  return [{ seenAt: now, isAnswered: faultsAwaitingCanary(all).length === 0 || undefined }];
+  const knownKeys = new Set(known.map(faultKey));
+
+  return currentFaults
+    .filter((fault) => !knownKeys.has(faultKey(fault)) && !isOnAcceptedNode(context, fault))
+    .map((fault) => ({
+      ...fault,
+      seenAt: notBeforeUpdates(context, context.now, [nodeNameOf(fault)]),
+    }));
 }
 
-/**
- * A new target is another version, and has its own canary. But a recurring pool's next round may
- * bring the same version, and a downgraded host may not ask for a new target.
- */
+/** Empty if the fault is about no particular node. */
+const nodeNameOf = ({ node = '' }: Fault): string => node;
+
+const faultKey = (fault: Fault): string => `${nodeNameOf(fault)} ${fault.subject ?? ''}`;
+
+/** A host's clock may be ahead, and a fault must not look older than the updates of its nodes. */
+function notBeforeUpdates(context: StartContext, seenAt: string, nodes: readonly string[]): string {
+  const laterUpdates = findUpdatesAfter(context, seenAt, nodes);
+  return laterUpdates.length === 0 ? seenAt : timestamp(Math.max(...laterUpdates));
+}
+
+/** Returns when these nodes were last updated, for those that were updated after `time`. */
+function findUpdatesAfter(
+  { nodeNamed }: StartContext,
+  time: string,
+  nodes: readonly string[],
+): readonly number[] {
+  return nodes
+    .map((name) => nodeNamed(name))
+    .filter((member) => member !== undefined)
+    .map(({ marks }) => successTime(marks))
+    .filter((updatedAt) => updatedAt !== undefined)
+    .filter((updatedAt) => updatedAt > Date.parse(time));
+}
+
+/** A fault is explained if a user allows it, or if its workload fails on old nodes too. */
+function dropExplainedFaults(
+  context: StartContext,
+  faults: readonly PastFault[],
+  failedWorkloads: readonly FailedWorkload[],
+  workloadHealth: WorkloadHealth,
+): readonly PastFault[] {
+  const explainedWorkloads = failedWorkloads.filter(
+    (workload) => isAllowed(context, workload) || isExplainedByOldNodes(workloadHealth, workload),
+  );
+  const isExplained = (subject: string): boolean =>
+    context.rules.mayChange(subject) || explainedWorkloads.some(({ name }) => name === subject);
+
+  return faults.filter(({ subject }) => subject === undefined || !isExplained(subject));
+}
+
+/** Keeps the last entry for each node and subject, and sorts the entries. */
+function latestOfEachFault(faults: readonly PastFault[]): readonly PastFault[] {
+  const byKey = new Map(faults.map((fault) => [faultKey(fault), fault]));
+  return [...byKey.values()].sort((a, b) => (faultKey(a) < faultKey(b) ? -1 : 1));
+}
+
+/** If there are too many faults, one entry about all nodes replaces them. */
+function fitIntoRecord(
+  { now }: StartContext,
+  faults: readonly PastFault[],
+): RolloutProgress['harms'] {
+  if (faults.length === 0) return undefined;
+  if (JSON.stringify(faults).length <= maximumFaultCharacters) return faults;
+
+  const needsCanary = faultsAwaitingCanary(faults).length > 0;
+  return [{ seenAt: now, isAnswered: needsCanary ? undefined : true }];
+}
+
+/** Returns the past faults that a new rollout takes over from the one before. */
 export function faultsInNewRollout(
   context: StartContext,
   { harms }: RolloutProgress,
 ): RolloutProgress['harms'] {
   const { isNewRollout, isNewRound, isRecurring, time } = context;
-  const recent = harms?.filter(
+  const remaining = harms?.filter(
     ({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day,
   );
-  if (isNewRollout !== true || isNewRound === true) return recent;
-  return isRecurring === true ? markFaultsAnswered(recent) : undefined;
+
+  // The version may be the same if the driver has reported no new target, or only the next round of
+  // a recurring pool.
+  const mayBeSameVersion = isNewRollout !== true || isNewRound === true;
+  if (mayBeSameVersion) return remaining;
+
+  // A new target is another version, and has its own canary. A recurring pool still keeps the
+  // entries, because a host that was downgraded may not ask for the new target.
+  return isRecurring === true ? markFaultsAnswered(remaining) : undefined;
 }

@@ -1,9 +1,13 @@
+// Lets a caller skip the plan after a change to a Node that does not matter, such as a heartbeat.
 import { marks, type Node } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableNode, readMarks, suffixedKeys } from '@gardener-inplace/node-state/internal';
 import { holdAnnotation } from '../../node/hold.js';
 import { warnOfDroppedFeatures } from '../../objects/read.js';
 import { allocatableDevices } from './baseline.js';
+
+/** As in machine-controller-manager, the values of these labels do not matter. */
+const presenceOnlyMarks: readonly string[] = [marks.candidate, marks.selected];
 
 /**
  * Whether a change to a node can affect a plan. Heartbeats, images, CPU, memory and unrelated
@@ -14,10 +18,12 @@ import { allocatableDevices } from './baseline.js';
  */
 export function hasRelevantChange(before: ObjectInput<Node>, after: ObjectInput<Node>): boolean {
   for (const node of [before, after]) warnOfDroppedFeatures(node);
-  return relevantPart(readableNode(before)) !== relevantPart(readableNode(after));
+  return (
+    serializeRelevantFields(readableNode(before)) !== serializeRelevantFields(readableNode(after))
+  );
 }
 
-function relevantPart(node: Node): string {
+function serializeRelevantFields(node: Node): string {
   const { metadata, spec, status } = node;
   return JSON.stringify([
     metadata?.uid,
@@ -37,12 +43,11 @@ function relevantPart(node: Node): string {
   ]);
 }
 
-/** As in machine-controller-manager, the values of these labels do not matter. */
-const presenceCounts: readonly string[] = [marks.candidate, marks.selected];
-
-const relevantMarkValues = (
-  texts: Readonly<Record<string, string>> | undefined,
-): readonly (string | boolean | undefined)[] =>
-  Object.values(marks).map((mark) =>
-    presenceCounts.includes(mark) ? texts?.[mark] !== undefined : texts?.[mark],
-  );
+function relevantMarkValues(
+  labelsOrAnnotations: Readonly<Record<string, string>> | undefined,
+): readonly (string | boolean | undefined)[] {
+  return Object.values(marks).map((mark) => {
+    const value = labelsOrAnnotations?.[mark];
+    return presenceOnlyMarks.includes(mark) ? value !== undefined : value;
+  });
+}

@@ -1,25 +1,23 @@
 // Which of the recently updated nodes are unhealthy. While one is, no other node starts and the
 // rollout does not end.
-import { holdsSlot } from '@gardener-inplace/node-state';
 import { whyBeingRemoved } from '../../node/taints.js';
-import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { own } from '../../objects/helpers.js';
-import { shownTime, parseTime, timestamp } from '../../objects/time.js';
-import { awaitsVersion, type RolloutNode } from '../node.js';
+import { advice, blocked, type Blocker, type Cause } from '../../objects/blocker.js';
+import { shownTime, timestamp } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
+import type { BlockerOfPolicy } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { notReady } from './baseline.js';
 import { createAffectedNodeTest } from './affected-nodes.js';
-import { followFailedWorkloads, activeStops } from './failed-workloads.js';
+import { findCurrentFaults } from './current-faults.js';
+import { activeStops, followFailedWorkloads } from './failed-workloads.js';
 import { isLateOutage } from './follow-node.js';
-import { followPastFaults, findCurrentFaults } from './past-faults.js';
-import { isNodeDown, isRecent } from './known-versions.js';
-import { rejectionProblem, startupAllowance } from './pods.js';
-import { findRegressions } from './regressions.js';
+import { isRecent } from './known-versions.js';
+import { findProblemsOn, type JudgedPool } from './node-findings.js';
+import { wasUnhealthy } from './nodes.js';
+import { followPastFaults } from './past-faults.js';
 import type { Tracking } from './tracks.js';
-import { belongsToNode, type Finding, type WorkloadHealth } from './workload-health.js';
+import type { Finding } from './workload-health.js';
 import { isPodOf } from './workload-names.js';
 
 export interface Health {
@@ -37,58 +35,37 @@ export interface Health {
   readonly allowsOnlyFixes: boolean;
 }
 
+interface WatchedPool extends JudgedPool {
+  /** Whether a node has a version on which a workload has failed. */
+  readonly isAffected: (name: string) => boolean;
+}
+
 /** An outage must not fill the record. */
 const maximumUnhealthy = 100;
 
-const unfinishedFix = {
-  stage: 'slow',
-  cause: 'the update that may make it healthy again has not finished',
-} as const;
-
-/** @param context without unreleased slots */
+/**
+ * Judges the recently updated nodes and their pods.
+ *
+ * @param context with the states that the driver reports, not those of `withEffectiveStates`
+ */
 export function observeHealth(
   context: StartContext,
   progress: RolloutProgress,
   tracking: Tracking,
 ): Health {
-  const { members = [], setAside, nodeNamed } = context;
-  const { tracks, workloadHealth, roles } = tracking;
+  const { workloadHealth, roles } = tracking;
   const isAffected = createAffectedNodeTest(progress);
-  const wasUnhealthy = ({ name }: RolloutNode): boolean => own(progress.ill, name) !== undefined;
-  const isWatched = (member: RolloutNode): boolean => {
-    if (wasUnhealthy(member) || tracks.has(member.name)) return true;
-    return (
-      (isAffected(member.name) || isRecent(context, member)) &&
-      !isLateOutage(context, progress, roles, member)
-    );
-  };
-  const counts = (member: RolloutNode): boolean =>
-    !setAside?.has(member.name) &&
-    !member.isGoing &&
-    member.isInOtherPool !== true &&
-    whyBeingRemoved(member.node) === undefined;
-  const isJudged = (member: RolloutNode): boolean => isWatched(member) && counts(member);
-  // A forecast has no members, and only its canaries count.
-  const judged = (
-    members.length > 0 ? members : progress.canaries.flatMap((name) => nodeNamed(name) ?? [])
-  ).filter(isJudged);
-  const onJudged = judged.flatMap((node): readonly Finding[] => {
-    const { name, state, phase } = node;
-    const isInUpdate =
-      (state === 'updating' || state === 'failed' || holdsSlot(phase)) &&
-      !tracking.unreleasedSlots.has(name);
-    if (isInUpdate) return wasUnhealthy(node) ? [{ ...unfinishedFix, node }] : [];
-    return findingsOn(context, progress, tracking, node).map((each) => ({ ...each, node }));
-  });
-  const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;
-  const joined = hasMovedPods
-    ? members.filter((each) => workloadHealth.mayBeNew(each) && !isWatched(each) && counts(each))
-    : [];
-  const allFindings = [...onJudged, ...joined.flatMap((each) => movedPodsOn(each, workloadHealth))];
+  const pool = { ...tracking, context, progress, isAffected };
 
+  const judged = listJudgedNodes(pool);
   const updated = judged.filter(({ state }) => state === 'done');
+  const problems = [
+    ...judged.flatMap((member) => findProblemsOn(pool, member)),
+    ...findProblemsOnJoinedNodes(pool),
+  ];
+
   const failedWorkloads = followFailedWorkloads(context, progress.failedWorkloads ?? [], {
-    findings: allFindings,
+    findings: problems,
     workloadHealth,
     updated,
     isAffected,
@@ -96,134 +73,152 @@ export function observeHealth(
     roles,
   });
   const stops = activeStops(context, failedWorkloads);
-  // A pod that crashes again and again never shows five minutes of failure by itself.
-  const findings = allFindings
-    .map((finding): Finding =>
-      finding.hasError && stops.some((one) => isPodOf(one, finding.pod))
-        ? { ...finding, stage: 'failed' }
-        : finding,
-    )
-    .sort((a, b) => Number(b.stage === 'failed') - Number(a.stage === 'failed'));
-  const unhealthy = new Set([
-    ...findings
-      .filter(({ node, stage }) => stage === 'failed' || (stage === 'slow' && wasUnhealthy(node)))
-      .map(({ node }) => node.name),
-    ...stops
-      .flatMap(({ nodes }) => nodes)
-      .filter((name) => judged.some((each) => each.name === name)),
-  ]);
-  const names = [...unhealthy].sort().slice(0, maximumUnhealthy);
-  const currentFaults = findCurrentFaults(context, progress, {
+
+  const findings = failuresFirst(problems.map((finding) => failIfStopped(finding, stops)));
+  const unhealthy = listUnhealthyNodes(progress, judged, findings, stops);
+  const faults = findCurrentFaults(context, progress, {
     findings,
     stops,
     failedWorkloads,
     updated,
   });
+
   return {
-    harms: followPastFaults(context, progress, currentFaults, workloadHealth),
-    allowsOnlyFixes: unhealthy.size + stops.length > 0,
+    harms: followPastFaults(context, progress, faults, workloadHealth),
+    allowsOnlyFixes: unhealthy.length > 0 || stops.length > 0,
     updated,
     findings,
     failedWorkloads,
     stops,
-    ill: unhealthy.size > 0 ? Object.fromEntries(names.map((name) => [name, ''])) : undefined,
+    ill: unhealthyNodesToStore(unhealthy),
   };
+}
+
+function listJudgedNodes(pool: WatchedPool): readonly RolloutNode[] {
+  const { members = [], nodeNamed } = pool.context;
+  const isJudged = (member: RolloutNode): boolean =>
+    isWatched(pool, member) && isOurConcern(pool.context, member);
+  if (members.length > 0) return members.filter(isJudged);
+
+  // A forecast has no members, and only its canaries count.
+  const canaries = pool.progress.canaries.map((name) => nodeNamed(name));
+  return canaries.filter((member) => member !== undefined).filter(isJudged);
+}
+
+/** Whether a problem of the node may be the fault of an update. */
+function isWatched(pool: WatchedPool, member: RolloutNode): boolean {
+  const { context, progress, tracks, roles } = pool;
+  if (wasUnhealthy(progress, member.name) || tracks.has(member.name)) return true;
+
+  const hasSuspectVersion = pool.isAffected(member.name) || isRecent(context, member);
+  return hasSuspectVersion && !isLateOutage(context, progress, roles, member);
+}
+
+/** A node is not judged while it is set aside, is being removed, or another pool has it. */
+function isOurConcern({ setAside }: StartContext, member: RolloutNode): boolean {
+  if (setAside?.has(member.name) || member.isInOtherPool === true) return false;
+  return !member.isGoing && whyBeingRemoved(member.node) === undefined;
 }
 
 /**
- * A node that has joined is not judged. But our drains send pods there, and must not go on while
- * those fail.
+ * A node that may have joined the pool with the new version is not judged. But our drains send pods
+ * there, and must not go on while those pods fail.
  */
-const movedPodsOn = (node: RolloutNode, workloadHealth: WorkloadHealth): readonly Finding[] =>
-  workloadHealth
-    .regressionsOn(node.name)
-    .flatMap((each) =>
-      each.wasHealthy && workloadHealth.isMissed(each.pod) ? { ...each, node } : [],
-    );
+function findProblemsOnJoinedNodes(pool: WatchedPool): readonly Finding[] {
+  const { context, progress, workloadHealth } = pool;
+  const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;
+  if (!hasMovedPods) return [];
 
-function findingsOn(
-  context: StartContext,
+  const joined = (context.members ?? [])
+    .filter((member) => workloadHealth.mayBeNew(member))
+    .filter((member) => !isWatched(pool, member) && isOurConcern(context, member));
+  return joined.flatMap((member) =>
+    workloadHealth
+      .regressionsOn(member.name)
+      .filter(({ pod, wasHealthy }) => wasHealthy && workloadHealth.isMissed(pod))
+      .map((regression) => ({ ...regression, node: member })),
+  );
+}
+
+/**
+ * A pod that crashes again and again never shows five minutes of failure by itself. So any error
+ * counts as a failure once the pod's workload blocks the version.
+ */
+function failIfStopped(finding: Finding, stops: readonly FailedWorkload[]): Finding {
+  const isFailure = finding.hasError && stops.some((stop) => isPodOf(stop, finding.pod));
+  return isFailure ? { ...finding, stage: 'failed' } : finding;
+}
+
+function failuresFirst(findings: readonly Finding[]): readonly Finding[] {
+  return [
+    ...findings.filter(({ stage }) => stage === 'failed'),
+    ...findings.filter(({ stage }) => stage !== 'failed'),
+  ];
+}
+
+/** Returns the names of the unhealthy nodes, sorted. */
+function listUnhealthyNodes(
   progress: RolloutProgress,
-  { tracks, unreleasedSlots, workloadHealth }: Tracking,
-  member: RolloutNode,
-): readonly Omit<Finding, 'node'>[] {
-  const { rules, time, isRecurring = false } = context;
-  const { name, state } = member;
-  const track = tracks.get(name);
-  const unreleasedSlot = unreleasedSlots.get(name);
-  const wasUnhealthy = own(progress.ill, name) !== undefined;
-  const failed = (cause: string | undefined, subjects?: readonly string[]) =>
-    cause === undefined ? [] : [{ stage: 'failed', cause, subjects } as const];
-  const isCanary = progress.canaries.includes(name);
-  const isCompared = rules.isCompared || isCanary;
-  // A node is often degraded for a moment after its update, until its own pods have started.
-  const degradedFor = time - (parseTime(track?.since) ?? time);
-  const isSettled =
-    wasUnhealthy ||
-    unreleasedSlot?.isFailed === true ||
-    (!unreleasedSlot?.isCheck && degradedFor > startupAllowance);
-  if (unreleasedSlot?.code === 'NODE_LOST') return [];
-  if (isNodeDown(context, member)) {
-    return isCompared && (unreleasedSlot === undefined || isSettled) ? failed(notReady.text) : [];
-  }
-  // Without a memory of the last rollout, its faults cannot be distinguished from older problems.
-  if (
-    state === 'waiting' &&
-    track === undefined &&
-    !wasUnhealthy &&
-    !isRecurring &&
-    progress.exposed === undefined
-  ) {
-    return [];
-  }
-  const podRegressions = workloadHealth
-    .regressionsOn(name, track)
+  judged: readonly RolloutNode[],
+  findings: readonly Finding[],
+  stops: readonly FailedWorkload[],
+): readonly string[] {
+  // A slow pod or an unfinished fix does not make a node unhealthy, but keeps it so.
+  const byFinding = findings
     .filter(
-      ({ pod, stage }) =>
-        (isCompared || !belongsToNode(pod)) &&
-        (!awaitsVersion(member) || wasUnhealthy || stage === 'failed'),
-    );
-  const regression =
-    track?.state === 'waiting' && wasUnhealthy
-      ? findRegressions(context, workloadHealth, track, member)[0]
-      : undefined;
-  const ofNode =
-    isSettled && unreleasedSlot
-      ? failed(`it ${unreleasedSlot.cause}`, unreleasedSlot.subjects)
-      : failed(regression?.text);
-  const rejection =
-    isCanary && track
-      ? rejectionProblem(workloadHealth.judged(name, track), Date.parse(track.startedAt), time)
-      : undefined;
-  return [...ofNode, ...failed(rejection), ...podRegressions];
+      ({ node, stage }) =>
+        stage === 'failed' || (stage === 'slow' && wasUnhealthy(progress, node.name)),
+    )
+    .map(({ node }) => node.name);
+
+  // A node stays unhealthy for as long as a workload that has failed there blocks the version.
+  const byStop = stops
+    .flatMap(({ nodes }) => nodes)
+    .filter((name) => judged.some((member) => member.name === name));
+
+  return [...new Set([...byFinding, ...byStop])].sort();
+}
+
+/** The record stores the names as the keys of a map, whose values have no meaning. */
+function unhealthyNodesToStore(names: readonly string[]): RolloutProgress['ill'] {
+  if (names.length === 0) return undefined;
+  return Object.fromEntries(names.slice(0, maximumUnhealthy).map((name) => [name, '']));
 }
 
 /** Reports the finding. A workload that blocks the version has a blocker of its own. */
-export function unhealthyNodeBlocker(
-  { node: { name }, pod, stage, cause, until }: Finding,
-  isCanary = false,
-): BlockerOfPolicy {
-  const codeOnUpdatedNode = pod === undefined ? 'NODE_WORSE' : 'PODS_NOT_STARTING';
+export function unhealthyNodeBlocker(finding: Finding, isCanary = false): BlockerOfPolicy {
+  const codeOnUpdatedNode = finding.pod === undefined ? 'NODE_WORSE' : 'PODS_NOT_STARTING';
   const code = isCanary ? 'CANARY_UNHEALTHY' : codeOnUpdatedNode;
-  const onNode = `on ${isCanary ? 'canary' : 'updated node'} ${name}, ${cause}`;
-  const ofNode = `${isCanary ? `canary ${name} is unhealthy` : `${name} has been unhealthy since its update`}: ${cause}`;
-  const repair = `repair ${pod === undefined ? 'it' : 'the applications'}, or give the pool a fixed version`;
-  const wayOut = advice({
-    type: 'accept',
-    node: name,
-    intro: `${repair}; to go on with the node as it is,`,
-  });
-  const end = until === undefined ? undefined : timestamp(until);
-  const wait = {
-    help: `the rollout waits for that${end === undefined ? '' : `, and decides at ${shownTime(end)} at the latest`}`,
-    until: end,
-  };
-  const shownAs = stage === 'starting' ? 'STARTING' : undefined;
-  const failureCause = pod === undefined ? ofNode : onNode;
+
   const blocker: Blocker =
-    stage === 'failed'
-      ? blocked(code, failureCause, wayOut)
-      : blocked(code, onNode, { ...wait, shownAs });
-  // The exported types list only the codes that they began with.
+    finding.stage === 'failed'
+      ? blocked(code, describeFailure(finding, isCanary), adviseRepair(finding))
+      : blocked(code, describeProblemOnNode(finding, isCanary), adviseWaiting(finding));
+
+  // `BlockerOfPolicy` is exported, and lists only the codes that it began with.
   return blocker as BlockerOfPolicy;
+}
+
+function describeFailure(finding: Finding, isCanary: boolean): string {
+  const { node, pod, cause } = finding;
+  if (pod !== undefined) return describeProblemOnNode(finding, isCanary);
+  if (isCanary) return `canary ${node.name} is unhealthy: ${cause}`;
+  return `${node.name} has been unhealthy since its update: ${cause}`;
+}
+
+function describeProblemOnNode({ node, cause }: Finding, isCanary: boolean): string {
+  return `on ${isCanary ? 'canary' : 'updated node'} ${node.name}, ${cause}`;
+}
+
+function adviseRepair({ node, pod }: Finding) {
+  const repair = pod === undefined ? 'repair it' : 'repair the applications';
+  const intro = `${repair}, or give the pool a fixed version; to go on with the node as it is,`;
+  return advice({ type: 'accept', node: node.name, intro });
+}
+
+function adviseWaiting(finding: Finding): Pick<Cause, 'help' | 'until' | 'shownAs'> {
+  const until = finding.until === undefined ? undefined : timestamp(finding.until);
+  const deadline = until === undefined ? '' : `, and decides at ${shownTime(until)} at the latest`;
+  const shownAs = finding.stage === 'starting' ? 'STARTING' : undefined;
+  return { help: `the rollout waits for that${deadline}`, until, shownAs };
 }

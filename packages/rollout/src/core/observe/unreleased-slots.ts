@@ -1,14 +1,16 @@
-// Why a node that is back keeps its slot, and from when it counts as failed.
+// A node that is back from its update keeps its slot while it is degraded, or has not passed its
+// checks. This file says why it keeps the slot, and from when it counts as failed.
 import { successTime } from '../../node/history.js';
 import { minute, parseTime, timestamp } from '../../objects/time.js';
 import { actionsAt } from '../../policy/actions.js';
-import { failureText, firstUnpassed, type Probe, buildProbes } from '../calls/checks.js';
+import { buildProbes, failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { awaitedHook } from '../calls/hooks.js';
 import type { RolloutNode } from '../node.js';
-import type { Track } from '../record/progress.js';
 import type { UnreleasedSlot } from '../outcome.js';
+import type { Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { startupAllowance } from './pods.js';
+import { hasBeenBack } from './regressions.js';
 
 /** What a plan decides about a tracked node. Without a `track`, the node is no longer tracked. */
 export interface TrackOutcome {
@@ -16,99 +18,121 @@ export interface TrackOutcome {
   readonly unreleasedSlot?: UnreleasedSlot;
 }
 
+/** From when a node that keeps its slot counts as failed, in milliseconds. */
+type FailureTime = number | 'already failed';
+
+/**
+ * Keeps the slot of a node that is back, and marks its track as `worse`. The node fails once the
+ * policy's `recoveryTimeout` has passed.
+ *
+ * @param stored the track as the record has it
+ * @param current the track with the node's current facts
+ * @param notBefore the node does not begin to count as failed before this time
+ */
+export function holdSlot(
+  context: StartContext,
+  stored: Track,
+  current: Track,
+  cause: string,
+  notBefore?: number,
+): Required<TrackOutcome> {
+  const wasHeld = stored.state === 'worse';
+  const since = wasHeld ? (stored.since ?? context.now) : context.now;
+  const timeout = Date.parse(since) + context.rules.recovery;
+  const deadline = Math.max(timeout, notBefore ?? timeout);
+
+  // A failure is never taken back while the node is degraded, so that readers and conductors with
+  // other timeouts agree.
+  const hasFailed = current.hasFailed === true || (wasHeld && stored.hasFailed === true);
+  const slot = keepSlotUntil(context, 'NODE_WORSE', cause, hasFailed ? 'already failed' : deadline);
+
+  const member = context.nodeNamed(current.name);
+  const isStarting = !slot.isFailed && member !== undefined && isJustBack(member, context.time);
+  return {
+    track: { ...current, state: 'worse', since, hasFailed: slot.isFailed },
+    unreleasedSlot: isStarting ? { ...slot, isStarting } : slot,
+  };
+}
+
+export function keepSlotUntil(
+  { time }: StartContext,
+  code: UnreleasedSlot['code'],
+  cause: string,
+  failsAt: FailureTime,
+): UnreleasedSlot {
+  if (failsAt === 'already failed' || time >= failsAt) return { code, cause, isFailed: true };
+  return { code, cause, isFailed: false, until: timestamp(failsAt) };
+}
+
 /**
  * Whether the node reported its success so recently that its kubelet, devices and own pods may
  * still be starting.
  */
 export function isJustBack({ marks }: Pick<RolloutNode, 'marks'>, time: number): boolean {
-  const reportedAt = marks.results.includes('successful')
-    ? parseTime(marks.attempt?.ended)
-    : undefined;
-  return [reportedAt, successTime(marks)].some(
-    (each) => each !== undefined && Math.abs(time - each) <= startupAllowance,
-  );
+  // The host's clock may be ahead of ours.
+  const isAboutNow = (moment: number | undefined): boolean =>
+    moment !== undefined && Math.abs(time - moment) <= startupAllowance;
+
+  const hasSuccessResult = marks.results.includes('successful');
+  if (hasSuccessResult && isAboutNow(parseTime(marks.attempt?.ended))) return true;
+  return isAboutNow(successTime(marks));
 }
 
-/**
- * Checks that have begun go on while the hooks learn that the node has failed by them, or has
- * recovered.
- */
-const hookBeforeChecks = (
+/** Keeps the slot of a node that is back. Undefined once the node has passed its checks. */
+export function holdSlotForChecks(
   context: StartContext,
-  { name, state, hasFailedCheck }: Track,
-): string | undefined =>
-  state === 'back' || state === 'unhealthy' || (state === 'worse' && hasFailedCheck === true)
-    ? undefined
-    : awaitedHook(context, name);
-
-/** The checks after a node. They begin once its hooks have run. */
-export const probesAfter = (context: StartContext, track: Track): readonly Probe[] =>
-  hookBeforeChecks(context, track) === undefined
-    ? buildProbes(context, 'after', track.name, track.startedAt)
-    : [];
-
-/** Undefined once a node that is back has passed its checks. */
-export function checkedBack(
-  context: StartContext,
-  track: Track,
-  present: Track,
+  stored: Track,
+  current: Track,
 ): TrackOutcome | undefined {
-  const probes = probesAfter(context, track);
-  const probe = firstUnpassed(probes);
-  const hook =
-    actionsAt(context.policy.checks, 'after').length > 0
-      ? hookBeforeChecks(context, track)
-      : undefined;
-  const cause =
-    hook === undefined
-      ? probe && `has not passed ${failureText(probe)}`
-      : `is back, and its checks wait for ${hook}`;
+  const probes = probesAfter(context, stored);
+  const cause = whyChecksHaveNotPassed(context, stored, probes);
   if (cause === undefined) return undefined;
+
   // The node fails only by a check's result, and not because no program was running to make the
-  // check.
-  const isRefused = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
-  // Any other failure is over. The hooks have to learn that, because a check may wait for what they
-  // undo.
-  const from = track.hasFailed === true && track.hasFailedCheck !== true ? present : track;
-  const earliest = isRefused ? 0 : (Math.floor(context.time / minute) + 2) * minute;
-  const { track: held, unreleasedSlot } = heldBack(context, from, present, cause, earliest);
+  // check. Without a fresh failure, the deadline stays at least a minute ahead.
+  const hasFreshFailure = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
+  const minuteAfterNext = (Math.floor(context.time / minute) + 2) * minute;
+  const notBefore = hasFreshFailure ? undefined : minuteAfterNext;
+
+  // A failure for any other reason is over, so the timeout starts again. The hooks have to learn
+  // that the node has recovered, because a check may wait for what they undo.
+  const hadOtherFailure = stored.hasFailed === true && stored.hasFailedCheck !== true;
+  const earlier = hadOtherFailure ? current : stored;
+
+  const { track, unreleasedSlot } = holdSlot(context, earlier, current, cause, notBefore);
   return {
-    track: { ...held, hasFailedCheck: unreleasedSlot.isFailed },
+    track: { ...track, hasFailedCheck: unreleasedSlot.isFailed },
     unreleasedSlot: { ...unreleasedSlot, isCheck: true },
   };
 }
 
-/** @param earliest the node does not begin to count as failed before this time */
-export function heldBack(
-  context: StartContext,
-  { state, hasFailed, since: stored }: Track,
-  present: Track,
-  cause: string,
-  earliest = 0,
-): Required<TrackOutcome> {
-  const since = (state === 'worse' ? stored : undefined) ?? context.now;
-  // A failure is never taken back while the node is degraded, so that readers and conductors with
-  // other timeouts agree.
-  const end =
-    present.hasFailed === true || (state === 'worse' && hasFailed === true)
-      ? -Infinity
-      : Math.max(earliest, Date.parse(since) + context.rules.recovery);
-  const unreleasedSlot = keepSlotUntil(context, 'NODE_WORSE', cause, end);
-  const member = context.nodeNamed(present.name);
-  const isStarting =
-    !unreleasedSlot.isFailed && member !== undefined && isJustBack(member, context.time);
-  return {
-    track: { ...present, state: 'worse', since, hasFailed: unreleasedSlot.isFailed },
-    unreleasedSlot: isStarting ? { ...unreleasedSlot, isStarting } : unreleasedSlot,
-  };
+/** Returns the checks that follow a node's update. They begin once its hooks have run. */
+export function probesAfter(context: StartContext, track: Track): readonly Probe[] {
+  if (findHookBeforeChecks(context, track) !== undefined) return [];
+  return buildProbes(context, 'after', track.name, track.startedAt);
 }
 
-export const keepSlotUntil = (
-  { time }: StartContext,
-  code: UnreleasedSlot['code'],
-  cause: string,
-  end: number,
-): UnreleasedSlot =>
-  time >= end
-    ? { code, cause, isFailed: true }
-    : { code, cause, isFailed: false, until: timestamp(end) };
+/** Returns a phrase that follows the node's name. */
+function whyChecksHaveNotPassed(
+  context: StartContext,
+  track: Track,
+  probes: readonly Probe[],
+): string | undefined {
+  if (actionsAt(context.policy.checks, 'after').length === 0) return undefined;
+
+  const hook = findHookBeforeChecks(context, track);
+  if (hook !== undefined) return `is back, and its checks wait for ${hook}`;
+
+  const probe = firstUnpassed(probes);
+  return probe === undefined ? undefined : `has not passed ${failureText(probe)}`;
+}
+
+/**
+ * Describes the hook that the node's checks wait for, if any. Checks that have begun go on while
+ * the hooks learn that the node has failed those checks, or has recovered.
+ */
+function findHookBeforeChecks(context: StartContext, track: Track): string | undefined {
+  const hasFailedCheck = track.state === 'worse' && track.hasFailedCheck === true;
+  const haveChecksBegun = hasBeenBack(track) || hasFailedCheck;
+  return haveChecksBegun ? undefined : awaitedHook(context, track.name);
+}
