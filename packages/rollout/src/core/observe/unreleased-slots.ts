@@ -29,21 +29,21 @@ type FailureTime = number | 'already failed';
  * @param current the track with the node's current facts
  * @param notBefore the node does not begin to count as failed before this time
  */
-export function holdSlot(
+export function keepSlotAfterUpdate(
   context: StartContext,
   stored: Track,
   current: Track,
   cause: string,
   notBefore?: number,
 ): Required<TrackOutcome> {
-  const wasHeld = stored.state === 'worse';
-  const since = wasHeld ? (stored.since ?? context.now) : context.now;
+  const hadKeptSlot = stored.state === 'worse';
+  const since = hadKeptSlot ? (stored.since ?? context.now) : context.now;
   const timeout = Date.parse(since) + context.rules.recovery;
   const deadline = Math.max(timeout, notBefore ?? timeout);
 
   // A failure is never taken back while the node is degraded, so that readers and conductors with
   // other timeouts agree.
-  const hasFailed = current.hasFailed === true || (wasHeld && stored.hasFailed === true);
+  const hasFailed = current.hasFailed === true || (hadKeptSlot && stored.hasFailed === true);
   const slot = keepSlotUntil(context, 'NODE_WORSE', cause, hasFailed ? 'already failed' : deadline);
 
   const member = context.nodeNamed(current.name);
@@ -79,7 +79,7 @@ export function isJustBack({ marks }: Pick<RolloutNode, 'marks'>, time: number):
 }
 
 /** Keeps the slot of a node that is back. Undefined once the node has passed its checks. */
-export function holdSlotForChecks(
+export function keepSlotForChecks(
   context: StartContext,
   stored: Track,
   current: Track,
@@ -99,7 +99,13 @@ export function holdSlotForChecks(
   const hadOtherFailure = stored.hasFailed === true && stored.hasFailedCheck !== true;
   const earlier = hadOtherFailure ? current : stored;
 
-  const { track, unreleasedSlot } = holdSlot(context, earlier, current, cause, notBefore);
+  const { track, unreleasedSlot } = keepSlotAfterUpdate(
+    context,
+    earlier,
+    current,
+    cause,
+    notBefore,
+  );
   return {
     track: { ...track, hasFailedCheck: unreleasedSlot.isFailed },
     unreleasedSlot: { ...unreleasedSlot, isCheck: true },
