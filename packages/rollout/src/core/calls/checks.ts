@@ -1,9 +1,20 @@
+// Reads what is known about the policy's checks, from the caller's answers and from the record, and
+// decides what the record keeps. gates/calls.ts decides which checks are due.
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
+import { parseTime } from '../../objects/time.js';
 import { actionsAt, type Moment, timeoutOfAction } from '../../policy/actions.js';
 import type { Check } from '../../policy/values.js';
-import type { StartContext } from '../types.js';
 import type { CallAnswer, CheckResult } from '../record/calls.js';
+import type { StartContext } from '../types.js';
+
+/**
+ * An answer is fresh for this long, plus the check's timeout. Callers repeat a check after half of
+ * this time, so a check that answers within its timeout is never without a fresh answer.
+ */
+export const checkResultLifetimeMilliseconds = 20_000;
+
+const maximumDetailLength = 100;
 
 /** One check for one node, and what is known about it. */
 export interface Probe {
@@ -16,91 +27,120 @@ export interface Probe {
    * a restart or a reader does not forget it.
    */
   readonly state: 'passed' | 'failed' | 'unknown';
+  /** The state comes from a fresh answer, and not from the record. */
   readonly isFresh?: true;
+  /** Why the check failed. */
   readonly detail?: string | undefined;
 }
 
+type ProbeSubject = Pick<Probe, 'id' | 'action' | 'when' | 'node'>;
+
 /**
- * Callers repeat a check after half of this, so a check that answers within its timeout is never
- * without a fresh answer.
+ * Builds a probe for each check that runs before or after a node.
+ *
+ * @param occasion part of the id, so that the checks have to run again when it changes
  */
-export const checkResultLifetimeMilliseconds = 20_000;
-
-/** The detail of a call's answer is stored, so it is kept short and on one line. */
-export const shortenDetail = ({ detail }: CallAnswer): string =>
-  detail.replace(/\s+/g, ' ').slice(0, 100);
-
-/** @param occasion part of the id, so that the check has to run again when it changes */
 export function buildProbes(
-  { policy, answers, progress, time }: StartContext,
+  context: StartContext,
   when: Moment,
   node: string,
   occasion = '',
 ): readonly Probe[] {
-  return actionsAt(policy.checks, when).map((action): Probe => {
-    const probe = { id: `check/${action.name}/${when}/${node}/${occasion}`, action, when, node };
-    const answer = own(answers, probe.id);
-    const age = time - Date.parse(answer?.at ?? '');
-    // A caller may take the time first, and its answers a little later.
-    if (
-      answer !== undefined &&
-      age > -checkResultLifetimeMilliseconds &&
-      age <= checkResultLifetimeMilliseconds + timeoutOfAction(action)
-    ) {
-      return {
-        ...probe,
-        isFresh: true,
-        ...(answer.isOk === true
-          ? { state: 'passed' }
-          : { state: 'failed', detail: shortenDetail(answer) }),
-      };
-    }
-    const stored = progress?.checks?.find(
-      (each) => each.name === action.name && each.when === when && each.node === node,
-    );
-    return stored?.isOk === false
-      ? { ...probe, state: 'failed', detail: stored.detail }
-      : { ...probe, state: 'unknown' };
+  return actionsAt(context.policy.checks, when).map((action) => {
+    const id = `check/${action.name}/${when}/${node}/${occasion}`;
+    const subject = { id, action, when, node };
+    return readFreshAnswer(context, subject) ?? readStoredResult(context, subject);
   });
 }
 
-/** The probe that is in the way. A failure says more than a missing answer. */
-export const firstUnpassed = (probes: readonly Probe[]): Probe | undefined =>
-  probes.find(({ state }) => state === 'failed') ?? probes.find(({ state }) => state === 'unknown');
+function readFreshAnswer(
+  { answers, time }: StartContext,
+  subject: ProbeSubject,
+): Probe | undefined {
+  const answer = own(answers, subject.id);
+  if (!answer || !isFresh(answer, subject.action, time)) return undefined;
 
-export const failureText = ({ action, detail }: Probe): string =>
-  `check ${action.name} (${detail ?? 'no answer yet'})`;
-
-export function checkBlocker(probe: Probe): Blocker<'CHECK_FAILED' | 'CHECK_PENDING'> {
-  const { action, when, node, state, detail } = probe;
-  return state === 'failed'
-    ? blocked('CHECK_FAILED', `check ${action.name} fails ${when} ${node}: ${detail}`)
-    : blocked('CHECK_PENDING', `waiting for an answer of check ${action.name} ${when} ${node}`);
+  if (answer.isOk === true) return { ...subject, isFresh: true, state: 'passed' };
+  return { ...subject, isFresh: true, state: 'failed', detail: shortenDetail(answer) };
 }
 
-/**
- * What the record keeps of each check. It changes only with the result, so a check that keeps
- * passing causes no write.
- */
+function isFresh(answer: CallAnswer, check: Check, time: number): boolean {
+  const answeredAt = parseTime(answer.at);
+  if (answeredAt === undefined) return false;
+
+  // The age may be negative, because a caller may read the time first and its answers later.
+  const age = time - answeredAt;
+  if (age <= -checkResultLifetimeMilliseconds) return false;
+  return age <= checkResultLifetimeMilliseconds + timeoutOfAction(check);
+}
+
+/** The detail of a call's answer is stored, so it is kept short and on one line. */
+export function shortenDetail({ detail }: CallAnswer): string {
+  return detail.replace(/\s+/g, ' ').slice(0, maximumDetailLength);
+}
+
+function readStoredResult({ progress }: StartContext, subject: ProbeSubject): Probe {
+  const { action, when, node } = subject;
+  const stored = progress?.checks?.find(
+    (result) => result.name === action.name && result.when === when && result.node === node,
+  );
+
+  if (stored?.isOk === false) return { ...subject, state: 'failed', detail: stored.detail };
+  return { ...subject, state: 'unknown' };
+}
+
+/** Finds the probe to report. A failure says more than a missing answer, so it comes first. */
+export function firstUnpassed(probes: readonly Probe[]): Probe | undefined {
+  const failed = probes.find(({ state }) => state === 'failed');
+  return failed ?? probes.find(({ state }) => state === 'unknown');
+}
+
+/** Describes a check that has not passed, as a part of a message. */
+export function failureText({ action, detail }: Probe): string {
+  return `check ${action.name} (${detail ?? 'no answer yet'})`;
+}
+
+/** Returns the blocker for a check that has not passed. */
+export function checkBlocker(probe: Probe): Blocker<'CHECK_FAILED' | 'CHECK_PENDING'> {
+  const { action, when, node, state, detail } = probe;
+  if (state === 'failed') {
+    return blocked('CHECK_FAILED', `check ${action.name} fails ${when} ${node}: ${detail}`);
+  }
+  return blocked('CHECK_PENDING', `waiting for an answer of check ${action.name} ${when} ${node}`);
+}
+
+/** Returns the results to store: one for each check and moment. Undefined if there is no check. */
 export function summarizeCheckResults(
-  { policy, progress, now }: StartContext,
+  context: StartContext,
   probes: readonly Probe[],
 ): readonly CheckResult[] | undefined {
-  const results = (['before', 'after'] as const).flatMap((when) =>
-    actionsAt(policy.checks, when).map(({ name }): CheckResult => {
-      const stored = progress?.checks?.find((each) => each.name === name && each.when === when) ?? {
-        name,
-        when,
-      };
-      const known = probes.filter(
-        (each) => each.action.name === name && each.when === when && each.state !== 'unknown',
-      );
-      if (known.length === 0) return stored;
-      const failed = known.filter(({ state }) => state === 'failed');
-      const { node, detail } = failed.find((each) => each.node === stored.node) ?? failed[0] ?? {};
-      const isOk = failed.length === 0;
-      return { name, when, isOk, detail, node, since: stored.isOk === isOk ? stored.since : now };
-    }),
-  );
+  const summarizeAt = (when: Moment): readonly CheckResult[] =>
+    actionsAt(context.policy.checks, when).map(({ name }) =>
+      summarizeCheck(context, name, when, probes),
+    );
+
+  const results = [...summarizeAt('before'), ...summarizeAt('after')];
   return results.length === 0 ? undefined : results;
+}
+
+/** The summary changes only with the result, so a check that keeps passing causes no write. */
+function summarizeCheck(
+  { progress, now }: StartContext,
+  name: string,
+  when: Moment,
+  probes: readonly Probe[],
+): CheckResult {
+  const stored = progress?.checks?.find((result) => result.name === name && result.when === when);
+  const known = probes.filter(
+    (probe) => probe.action.name === name && probe.when === when && probe.state !== 'unknown',
+  );
+  if (known.length === 0) return stored ?? { name, when };
+
+  // The record keeps naming the same node for as long as the check fails for it.
+  const failures = known.filter(({ state }) => state === 'failed');
+  const failure = failures.find(({ node }) => node === stored?.node) ?? failures[0];
+
+  const isOk = failure === undefined;
+  const since = stored?.isOk === isOk ? stored.since : now;
+  return { name, when, isOk, detail: failure?.detail, node: failure?.node, since };
 }

@@ -1,24 +1,34 @@
-// The last gate before a node starts: checks pass → the due hooks are stored → they succeed → the
-// node starts.
+// The last gate before a node starts: the policy's checks and hooks. First the checks have to pass.
+// Then the due hooks are stored in the record, and once they have succeeded, the node starts.
+// A plan only lists the calls that it needs. The caller makes them, and later plans read the
+// answers.
 import { blocked } from '../../objects/blocker.js';
-import { listed } from '../../objects/helpers.js';
+import { countWhere, listed } from '../../objects/helpers.js';
 import { isCallable, timeoutOfAction } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import type { Observation } from '../observation.js';
-import { canaryProbes } from '../proof/soak.js';
-import { probesAfter } from '../observe/unreleased-slots.js';
-import type { RolloutProgress } from '../record/progress.js';
-import type { BlockerOfPolicy } from '../outcome.js';
-import type { StartContext } from '../types.js';
+import type { Check } from '../../policy/values.js';
 import {
+  buildProbes,
   checkBlocker,
   firstUnpassed,
   type Probe,
-  buildProbes,
   summarizeCheckResults,
 } from '../calls/checks.js';
-import { followHooks, hookBlocker, hookCall, isAnnounced, nextHooked } from '../calls/hooks.js';
-import type { Call } from '../record/calls.js';
+import {
+  followHooks,
+  hookBlocker,
+  hookCall,
+  type HookFacts,
+  isAnnounced,
+  nextHooked,
+} from '../calls/hooks.js';
+import type { Observation } from '../observation.js';
+import { probesAfter } from '../observe/unreleased-slots.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import { canaryProbes } from '../proof/soak.js';
+import type { Call, HookedNode } from '../record/calls.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { StartContext } from '../types.js';
 
 export interface CallGate {
   /** Those of the next nodes that may start now. */
@@ -31,126 +41,218 @@ export interface CallGate {
   readonly stored: Pick<RolloutProgress, 'checks' | 'hooks'>;
 }
 
-/** @param next the nodes that every other gate lets start */
+/** What the checks say about the next nodes. A node in neither list waits for an answer. */
+interface Clearance {
+  /** The checks before these nodes. */
+  readonly probes: readonly Probe[];
+  /** The nodes for which every check has passed. */
+  readonly cleared: readonly string[];
+  /** The nodes for which a check has failed. */
+  readonly refused: readonly string[];
+  readonly blocker: BlockerOfPolicy | undefined;
+}
+
+const notChecked: Clearance = { probes: [], cleared: [], refused: [], blocker: undefined };
+
+/**
+ * Decides which of the next nodes the checks and hooks let start, and which calls are due.
+ *
+ * @param driverView the pool as the driver sees it, without unreleased slots
+ * @param next the nodes that every other gate lets start
+ */
 export function decideCalls(
-  given: StartContext,
+  driverView: StartContext,
   observation: Observation,
   next: readonly string[],
 ): CallGate {
-  if (!given.rules.hasCalls) {
+  if (!driverView.rules.hasCalls) {
     return { start: next, calls: [], stored: { checks: undefined, hooks: undefined } };
   }
-  const { context, unreleasedSlots, tracks, progress } = observation;
-  const facts = { given, context, unreleasedSlots };
-  const announced = next.filter((name) => isAnnounced(given, name));
-  const overdue = nextHooked(
-    followHooks(facts, announced).filter(({ node }) => !announced.includes(node)),
-  );
+
+  const { context, progress, unreleasedSlots } = observation;
+  const hookFacts = { driverView, context, unreleasedSlots };
+  const announced = next.filter((name) => isAnnounced(driverView, name));
 
   const ofCanaries = canaryProbes(context, progress, observation);
-  const ofReturned = [...unreleasedSlots].flatMap(([name, { isCheck }]) =>
-    isCheck ? probesAfter(context, tracks.get(name)!) : [],
-  );
-  // A check result from before the last node returned, or before its hooks ran, describes an
-  // earlier state of the cluster.
-  const before =
-    overdue === undefined
-      ? next.map((name) => buildProbes(context, 'before', name, progress.lastEndedAt))
-      : [];
-  const obstacles = new Map(
-    before.map((probes, index) => [next[index]!, firstUnpassed([...probes, ...ofCanaries])]),
-  );
-  const cleared = next.filter((name) => obstacles.has(name) && obstacles.get(name) === undefined);
-  // Only a failed check cancels an announced start. A missing result is usual after a restart.
-  const kept = announced.filter((name) => obstacles.get(name)?.state !== 'failed');
-  const hooks = followHooks(facts, [...kept, ...cleared]);
+  const ofReturnedNodes = probeReturnedNodes(observation);
+  const clearance = isHookDueForOtherNode(hookFacts, announced)
+    ? notChecked
+    : checkNextNodes(observation, next, ofCanaries);
+  const probes = [...ofReturnedNodes, ...ofCanaries, ...clearance.probes];
 
-  const lacking = lackingBlocker(given);
-  const ready = cleared.filter(
-    (name) => !hooks.some(({ node, due }) => node === name && due.length > 0),
-  );
-  // The first start ends the choice of a wave, so it waits for the calls of the other nodes.
-  const isWhole =
-    !given.rules.hasWaves ||
-    next.every((name) => ready.includes(name) || obstacles.get(name)?.state === 'failed');
-  const start = lacking === undefined && isWhole ? ready : [];
-  const probes = [...ofReturned, ...ofCanaries, ...before.flat()];
-  // The checks that have just freed a slot are not run again, but their results are the latest
-  // ones.
-  const passed = (given.progress?.tracked ?? [])
-    .flatMap(({ name, startedAt }) => buildProbes(context, 'after', name, startedAt))
-    .filter(({ state }) => state === 'passed');
-  const hooked = nextHooked(hooks);
-  const byHook = hooked && hookBlocker(hooked);
-  const obstacle = firstUnpassed([...obstacles.values()].flatMap((probe) => probe ?? []));
-  // A node that failed by a check is asked again before a run ends over it.
-  const unasked =
-    given.answers &&
-    ofReturned.find(({ node, isFresh }) => !isFresh && unreleasedSlots.get(node)!.isFailed);
-  const calls = [
-    ...probes.map((probe) => checkCall(given, progress, probe)),
-    hookCall(facts, hooks) ?? [],
-  ].flat();
+  // Only a failed check cancels an announced start. A missing result is usual after a restart.
+  const stillAnnounced = announced.filter((name) => !clearance.refused.includes(name));
+  const hooks = followHooks(hookFacts, [...stillAnnounced, ...clearance.cleared]);
+
+  const missingAction = missingActionBlocker(driverView);
   return {
-    start,
-    calls: calls.filter(({ action }) => isCallable(action)),
-    unfinished: lacking ?? byHook ?? (unasked && checkBlocker({ ...unasked, state: 'unknown' })),
-    blocker: obstacle && checkBlocker(obstacle),
+    start: missingAction === undefined ? chooseStarts(driverView, next, clearance, hooks) : [],
+    calls: listCalls(hookFacts, progress, probes, hooks),
+    unfinished:
+      missingAction ?? dueHookBlocker(hooks) ?? recheckBlocker(hookFacts, ofReturnedNodes),
+    blocker: clearance.blocker,
     stored: {
-      checks: summarizeCheckResults(given, [...probes, ...passed]),
+      checks: summarizeCheckResults(driverView, [...probes, ...findPassedProbes(hookFacts)]),
       hooks: hooks.length === 0 ? undefined : hooks,
     },
   };
 }
 
-const checkCall = (
+/** Lists the checks of the nodes that are back, and keep their slots until those checks pass. */
+function probeReturnedNodes({ context, unreleasedSlots, tracks }: Observation): readonly Probe[] {
+  return [...unreleasedSlots]
+    .filter(([, slot]) => slot.isCheck === true)
+    .flatMap(([name]) => probesAfter(context, tracks.get(name)!));
+}
+
+/**
+ * The checks before the next nodes wait for such a hook, because a result from before it has run
+ * would describe an earlier state of the cluster.
+ */
+function isHookDueForOtherNode(facts: HookFacts, announced: readonly string[]): boolean {
+  const ofOtherNodes = followHooks(facts, announced).filter(
+    ({ node }) => !announced.includes(node),
+  );
+  return nextHooked(ofOtherNodes) !== undefined;
+}
+
+/** A node has to pass its own checks, and the canaries have to keep passing theirs. */
+function checkNextNodes(
+  { context, progress }: Observation,
+  next: readonly string[],
+  ofCanaries: readonly Probe[],
+): Clearance {
+  const results = next.map((name) => {
+    // A check result from before the last node returned is stale.
+    const probes = buildProbes(context, 'before', name, progress.lastEndedAt);
+    return { name, probes, obstacle: firstUnpassed([...probes, ...ofCanaries]) };
+  });
+
+  const cleared = results.filter(({ obstacle }) => obstacle === undefined);
+  const refused = results.filter(({ obstacle }) => obstacle?.state === 'failed');
+  const obstacles = results.map(({ obstacle }) => obstacle).filter((probe) => probe !== undefined);
+  const firstObstacle = firstUnpassed(obstacles);
+
+  return {
+    probes: results.flatMap(({ probes }) => probes),
+    cleared: cleared.map(({ name }) => name),
+    refused: refused.map(({ name }) => name),
+    blocker: firstObstacle === undefined ? undefined : checkBlocker(firstObstacle),
+  };
+}
+
+/** Blocks a rollout whose record names a check or hook that the policy does not define. */
+function missingActionBlocker({ policy, answers }: StartContext): BlockerOfPolicy | undefined {
+  // A caller without answers makes no calls. Its report shows the stored results instead.
+  if (answers === undefined) return undefined;
+
+  const missing = [
+    ...nameUncallableActions('check', policy.checks),
+    ...nameUncallableActions('hook', policy.hooks),
+  ];
+  if (missing.length === 0) return undefined;
+
+  const cause = `the rollout was started with ${listed(missing, 3)}, which this policy lacks`;
+  return blocked('CHECK_MISSING', cause, { help: 'pass the policy that it was started with' });
+}
+
+function nameUncallableActions(kind: Call['kind'], actions: readonly Check[] = []): string[] {
+  return actions.filter((action) => !isCallable(action)).map(({ name }) => `${kind} ${name}`);
+}
+
+/** Chooses the nodes whose checks have passed and whose hooks have run. */
+function chooseStarts(
+  { rules }: StartContext,
+  next: readonly string[],
+  { cleared, refused }: Clearance,
+  hooks: readonly HookedNode[],
+): readonly string[] {
+  const hasDueHook = (name: string): boolean =>
+    hooks.some(({ node, due }) => node === name && due.length > 0);
+  const ready = cleared.filter((name) => !hasDueHook(name));
+  if (!rules.hasWaves) return ready;
+
+  // No node can join a wave once its first node has started. So that start waits for the calls of
+  // the other nodes.
+  const isWaveComplete = next.every((name) => ready.includes(name) || refused.includes(name));
+  return isWaveComplete ? ready : [];
+}
+
+/** Lists a call for each check and for the next hook, as far as the policy defines them. */
+function listCalls(
+  facts: HookFacts,
+  progress: RolloutProgress,
+  probes: readonly Probe[],
+  hooks: readonly HookedNode[],
+): readonly Call[] {
+  const calls = probes.map((probe) => checkCall(facts.driverView, progress, probe));
+  const nextHook = hookCall(facts, hooks);
+  if (nextHook !== undefined) calls.push(nextHook);
+
+  return calls.filter(({ action }) => isCallable(action));
+}
+
+function checkCall(
   { nodeNamed }: StartContext,
   { running }: RolloutProgress,
   { id, action, when, node }: Probe,
-): Call => ({
-  id,
-  kind: 'check',
-  name: action.name,
-  when,
-  node,
-  target: nodeNamed(node)?.target,
-  action,
-  othersAway: running.filter(({ name }) => name !== node && nodeNamed(name)?.state !== 'done')
-    .length,
-  timeoutMilliseconds: timeoutOfAction(action),
-});
-
-/** Only for a caller that makes calls. A report shows the stored results instead. */
-function lackingBlocker({
-  policy: { checks = [], hooks = [] },
-  answers,
-}: StartContext): BlockerOfPolicy | undefined {
-  const names = Object.entries({ check: checks, hook: hooks }).flatMap(([kind, actions]) =>
-    actions.filter((action) => !isCallable(action)).map(({ name }) => `${kind} ${name}`),
-  );
-  if (answers === undefined || names.length === 0) return undefined;
-  return blocked(
-    'CHECK_MISSING',
-    `the rollout was started with ${listed(names, 3)}, which this policy lacks`,
-    {
-      help: 'pass the policy that it was started with',
-    },
-  );
+): Call {
+  return {
+    id,
+    kind: 'check',
+    name: action.name,
+    when,
+    node,
+    target: nodeNamed(node)?.target,
+    action,
+    othersAway: countWhere(
+      running,
+      ({ name }) => name !== node && nodeNamed(name)?.state !== 'done',
+    ),
+    timeoutMilliseconds: timeoutOfAction(action),
+  };
 }
 
-/** The checks and due hooks that a record names, without their definitions. */
-export function recordedActions({ checks = [], hooks = [] }: Partial<RolloutProgress> = {}): Pick<
-  PoolPolicy,
-  'checks' | 'hooks'
-> {
-  const whenOf = (name: string) =>
-    checks.filter((each) => each.name === name).length > 1 ? 'both' : undefined;
+function dueHookBlocker(hooks: readonly HookedNode[]): BlockerOfPolicy | undefined {
+  const entry = nextHooked(hooks);
+  return entry === undefined ? undefined : hookBlocker(entry);
+}
+
+/** A node that has failed by a check is checked again before a run ends because of it. */
+function recheckBlocker(
+  { driverView, unreleasedSlots }: HookFacts,
+  ofReturnedNodes: readonly Probe[],
+): BlockerOfPolicy | undefined {
+  const makesCalls = Boolean(driverView.answers);
+  if (!makesCalls) return undefined;
+
+  const unanswered = ofReturnedNodes.find(
+    ({ node, isFresh }) => !isFresh && unreleasedSlots.get(node)!.isFailed,
+  );
+  return unanswered === undefined ? undefined : checkBlocker({ ...unanswered, state: 'unknown' });
+}
+
+/** The checks that have just freed a slot are not run again, but theirs are the latest results. */
+function findPassedProbes({ driverView, context }: HookFacts): readonly Probe[] {
+  const storedTracks = driverView.progress?.tracked ?? [];
+  return storedTracks
+    .flatMap(({ name, startedAt }) => buildProbes(context, 'after', name, startedAt))
+    .filter(({ state }) => state === 'passed');
+}
+
+/** Lists the checks and due hooks that a record names. It does not hold their definitions. */
+export function recordedActions(
+  progress: Partial<RolloutProgress> = {},
+): Pick<PoolPolicy, 'checks' | 'hooks'> {
+  const { checks = [], hooks = [] } = progress;
+
+  // A check that runs both before and after nodes has two results.
+  const moments = new Map<string, 'before' | 'after' | 'both'>();
+  for (const { name, when } of checks) moments.set(name, moments.has(name) ? 'both' : when);
+
+  const dueHooks = new Set(hooks.flatMap(({ due }) => due));
   return {
-    checks: [
-      ...new Map(
-        checks.map(({ name, when }) => [name, { name, when: whenOf(name) ?? when } as const]),
-      ).values(),
-    ],
-    hooks: [...new Set(hooks.flatMap(({ due }) => due))].map((name) => ({ name })),
+    checks: [...moments].map(([name, when]) => ({ name, when })),
+    hooks: [...dueHooks].map((name) => ({ name })),
   };
 }

@@ -1,86 +1,103 @@
-// Rules about several nodes: the policy's limit per label, and the caller's gates. Both are asked
-// again after each grant.
+// The rules that depend on which other nodes are unavailable: the policy's `maxUnavailablePer` and
+// the caller's gates. Both are asked again after each node that gets a slot.
 import type { Node } from '@gardener-inplace/api';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, nameOf, own } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
+import { callerBlocker, type GateFacts } from '../gate.js';
+import type { RolloutNode } from '../node.js';
 import { isLeftOut } from '../record/set-aside.js';
-import type { UnavailableNodes, RolloutContext, StartContext } from '../types.js';
-import { callerBlocker } from '../gate.js';
+import type { RolloutContext, StartContext, UnavailableNodes } from '../types.js';
 import { minReadyWait } from './limit.js';
 
-/**
- * What the marks and slots show. The stages add the nodes that keep their slot, and those that they
- * pick.
- */
-export function findUnavailableNodes(rollout: RolloutContext): UnavailableNodes {
-  const unavailable = rollout.nodes.filter(
-    (member) =>
-      !isLeftOut(rollout.setAside, member.name) &&
-      (['updating', 'failed'].includes(member.state) ||
-        member.isPending === true ||
-        !member.isAvailable ||
-        minReadyWait(rollout, member)),
-  );
-  const absent = (rollout.driver.absent?.() ?? []).filter(
-    (name) => !isLeftOut(rollout.setAside, name),
-  );
-  return new Map([
-    ...unavailable.map(({ name, node }) => [name, node] as const),
-    ...absent.map((name) => [name, undefined] as const),
-  ]);
+/** Says why a node must not start while the given nodes are unavailable. */
+export function neighbourBlocker(
+  { policy, gates = [], podsOn, now }: Pick<StartContext, 'policy' | 'gates' | 'podsOn' | 'now'>,
+  node: Node,
+  unavailable: UnavailableNodes,
+): Blocker | undefined {
+  const facts: GateFacts = {
+    pods: podsOn(nameOf(node)),
+    now,
+    // This is a getter because few gates read the list, and an outage makes it long.
+    get away() {
+      return listOtherNodes(unavailable, node);
+    },
+  };
+  return labelLimitBlocker(policy, node, unavailable) ?? callerBlocker(gates, node, facts);
+}
+
+/** A node that no longer exists is listed with only its name. */
+function listOtherNodes(unavailable: UnavailableNodes, node: Node): readonly Node[] {
+  return [...unavailable]
+    .filter(([name]) => name !== nameOf(node))
+    .map(([name, other]) => other ?? { metadata: { name, labels: {} } });
 }
 
 /**
- * A node that is already unavailable takes nothing from its group. One that no longer exists may
- * have belonged to any.
+ * Applies `maxUnavailablePer`. For each of its labels, the nodes with the same value form a group,
+ * and so do the nodes without the label.
  */
 export function labelLimitBlocker(
   { maxUnavailablePer = {} }: PoolPolicy,
   node: Node,
   unavailable: UnavailableNodes,
 ): Blocker | undefined {
-  for (const [label, limit] of unavailable.has(nameOf(node))
-    ? []
-    : Object.entries(maxUnavailablePer)) {
+  // A node that is unavailable already takes nothing more from its group.
+  if (unavailable.has(nameOf(node))) return undefined;
+
+  for (const [label, limit] of Object.entries(maxUnavailablePer)) {
     const value = own(node.metadata?.labels, label);
-    const peers = [...unavailable].filter(
-      ([, other]) => other === undefined || own(other.metadata?.labels, label) === value,
-    );
+    const peers = describeUnavailablePeers(unavailable, label, value);
     if (peers.length < limit) continue;
-    const names = listed(
-      peers
-        .map(([name, other]) =>
-          other === undefined ? `${name} (lost, so its labels are unknown)` : name,
-        )
-        .sort(),
-    );
+
     const group = value === undefined ? `nodes without the label ${label}` : `${label}=${value}`;
-    return blocked(
-      'LIMIT_PER_LABEL',
-      `maxUnavailablePer (${limit}) for ${group} is used up by ${names}`,
-      {
-        help: 'it starts once such a node is back or set aside',
-      },
-    );
+    const cause = `maxUnavailablePer (${limit}) for ${group} is used up by ${listed(peers.sort())}`;
+    const help = 'it starts once such a node is back or set aside';
+    return blocked('LIMIT_PER_LABEL', cause, { help });
   }
   return undefined;
 }
 
-export function neighbourBlocker(
-  { policy, gates = [], podsOn, now }: Pick<StartContext, 'policy' | 'gates' | 'podsOn' | 'now'>,
-  node: Node,
+/** A node that no longer exists may have belonged to any group, so it counts in each. */
+function describeUnavailablePeers(
   unavailable: UnavailableNodes,
-): Blocker | undefined {
-  const facts = {
-    pods: podsOn(nameOf(node)),
-    now,
-    // The other unavailable nodes. Few gates read this list, and an outage makes it long.
-    get away() {
-      return [...unavailable].flatMap(([name, other]) =>
-        name === nameOf(node) ? [] : (other ?? { metadata: { name, labels: {} } }),
-      );
-    },
-  };
-  return labelLimitBlocker(policy, node, unavailable) ?? callerBlocker(gates, node, facts);
+  label: string,
+  value: string | undefined,
+): string[] {
+  const peers: string[] = [];
+  for (const [name, other] of unavailable) {
+    if (other === undefined) peers.push(`${name} (lost, so its labels are unknown)`);
+    else if (own(other.metadata?.labels, label) === value) peers.push(name);
+  }
+  return peers;
+}
+
+/**
+ * Finds the nodes that the marks and slots show as unavailable. The stages add the nodes with an
+ * unreleased slot, and those that they pick.
+ */
+export function findUnavailableNodes(rollout: RolloutContext): UnavailableNodes {
+  const { nodes, driver, setAside } = rollout;
+  const unavailable = new Map<string, Node | undefined>();
+
+  for (const member of nodes) {
+    if (isLeftOut(setAside, member.name)) continue;
+    if (isUnavailable(rollout, member)) unavailable.set(member.name, member.node);
+  }
+  for (const name of driver.absent?.() ?? []) {
+    if (!isLeftOut(setAside, name)) unavailable.set(name, undefined);
+  }
+  return unavailable;
+}
+
+function isUnavailable(rollout: RolloutContext, member: RolloutNode): boolean {
+  const { state, isPending, isAvailable } = member;
+  const mayBeInUpdate = state === 'updating' || state === 'failed' || isPending === true;
+  return mayBeInUpdate || !isAvailable || minReadyWait(rollout, member) !== undefined;
+}
+
+/** Whether any node of the pool is being updated. */
+export function hasRunningUpdate({ nodes }: StartContext): boolean {
+  return nodes.some(({ state }) => state === 'updating');
 }

@@ -1,405 +1,234 @@
-// The stages that waiting nodes go through, in order. Only checks and hooks come after them.
+// The stages that decide which waiting nodes start next. Each stage reads the queue and returns
+// what it changes. Only checks and hooks come after them.
 import type { Node } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { holdBlocker } from '../../node/hold.js';
-import { isReady, nameOf } from '../../objects/helpers.js';
-import { hasManualSelection, type RolloutNode } from '../node.js';
+import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
-import { createRoomCheck, newTrack } from '../observe/tracks.js';
-import { isCanaryNext, missingCanaries, needsNextCanary } from '../proof/canaries.js';
-import { dueWorkloadTrial, dueTrial, movesPodsThatFailed } from '../proof/trial.js';
-import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
+import { missingCanaries } from '../proof/canaries.js';
 import type { StartContext } from '../types.js';
-import { closeForJobs, followTurns, waitsForJobs, yieldTurns } from './closing.js';
-import { goesFirst, needsAgreement, oneControlPlaneNode } from './control-plane.js';
-import { roomForFix, takesFix } from './fixes.js';
+import { closeForJobs } from './closing.js';
+import { followTurns, waitsForJobs, yieldTurns } from './closing-turns.js';
 import { podMarkGate, requestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
-import { currentZone, isLeftBehind, workersFirst } from './order.js';
+import { currentZone } from './order.js';
 import { podHoldStart } from './pod-marks.js';
-import { countAllowedStarts } from './policy.js';
+import { collectUnavailable, createQueueSorter, eligible, type Queue, sift } from './queue.js';
 import {
-  collectUnavailable,
-  eligible,
-  createQueueSorter,
-  type NodeGate,
-  emptyMap,
-  type Queue,
-  createQuorumGate,
-  sift,
-  tracksIn,
-} from './queue.js';
-import { canaryPlaces, stageFirst } from './staging.js';
-import { blockerFor, hasSomethingToFix } from './table.js';
-import { missesWindow, windowTurns } from './window.js';
+  awaitEtcdAgreement,
+  explainControlPlaneWaits,
+  putWorkersFirst,
+} from './stages-control-plane.js';
+import { pickNodes, restartLostNodes } from './stages-pick.js';
+import {
+  allowCountedNodes,
+  allowRepairs,
+  allowUserSelection,
+  allowWorkloadTrial,
+  awaitBetterCanary,
+  countRoom,
+  preferTrialNodes,
+} from './stages-room.js';
+import { stageFirst } from './staging.js';
+import { canaryPlaces } from './staging-canaries.js';
+import { windowTurns } from './window-turns.js';
 
-/** @param given the pool as the driver sees it, without unreleased slots */
-export type Stage = (queue: Queue, observation: Observation, given: StartContext) => Partial<Queue>;
+/**
+ * @param driverView the pool as the driver sees it. In `observation.context`, a node with an
+ *   unreleased slot counts as updating or failed instead.
+ */
+export type Stage = (
+  queue: Queue,
+  observation: Observation,
+  driverView: StartContext,
+) => Partial<Queue>;
 
+/** The stages for the nodes that we select, in order. */
 export const stages: readonly Stage[] = [
-  userRequests,
-  etcdMembers,
-  repairs,
-  alreadyCounted,
-  workloadTrial,
-  canary,
-  trial,
-  turns,
-  zones,
-  neighbours,
-  podMarks,
-  timeWindows,
-  soleControlPlane,
-  restarts,
-  pick,
-  staging,
-  jobs,
-  controlPlanePeers,
+  // Which nodes wait for a user?
+  applyUserRequests,
+  awaitEtcdAgreement,
+
+  // How many nodes may start, and of which kind?
+  countRoom,
+  allowRepairs,
+  allowCountedNodes,
+  allowWorkloadTrial,
+  awaitBetterCanary,
+  preferTrialNodes,
+
+  // Whose turn is it?
+  restoreTurns,
+  applyZonesAndCanaryPlaces,
+  applyNeighbourRules,
+  applyPodMarks,
+  applyWindows,
+  putWorkersFirst,
+  restartLostNodes,
+  pickNodes,
+
+  // What do the picked nodes and their peers still wait for?
+  awaitStaging,
+  awaitJobs,
+  explainControlPlaneWaits,
 ];
 
-/** A user has chosen the node and its time. */
+/** Fewer stages apply to a node that a user has selected, because the user has chosen its time. */
 export const stagesForUserSelection: readonly Stage[] = [
-  userRequests,
-  neighbours,
-  chosen,
-  restarts,
-  pick,
-  staging,
-  controlPlanePeers,
+  applyUserRequests,
+  applyNeighbourRules,
+  allowUserSelection,
+  restartLostNodes,
+  pickNodes,
+  awaitStaging,
+  explainControlPlaneWaits,
 ];
 
-function userRequests(queue: Queue, { context }: Observation) {
+/** Skips the nodes that a user holds or has set aside. */
+function applyUserRequests(queue: Queue, { context }: Observation): Partial<Queue> {
   return sift(queue, (node) => requestGate(node, context));
 }
 
-/**
- * Like a node that is held, one that waits for a user's agreement keeps no zone's turn and no
- * canary's place.
- */
-function etcdMembers(queue: Queue, observation: Observation, given: StartContext) {
-  if (given.controlPlane === undefined) return {};
-  const quorum = createQuorumGate(queue, observation, given);
-  return sift(queue, (node) =>
-    needsAgreement(quorum(node)) && !given.isBlocked?.(node) ? quorum(node) : undefined,
-  );
+/** Reads from the record which nodes were closed to new pods, and still have their turn. */
+function restoreTurns(queue: Queue, { context, progress }: Observation): Partial<Queue> {
+  return { turns: followTurns(context, progress, queue.nodes, queue.selectionBlocker) };
 }
 
 /**
- * The caller's gates have already been asked about the nodes whose marks show them as unavailable.
+ * Skips the nodes of other zones, and those that wait for a canary that has begun to stage.
+ *
+ * Such a canary decides the zone, and gives way to repairs. Otherwise the canary and the other
+ * nodes would wait for each other.
  */
-function neighbours(queue: Queue, observation: Observation, given: StartContext) {
-  const unavailable = collectUnavailable(queue, observation, given);
-  const asked = {
-    ...given,
-    gates:
-      unavailable.size > (given.away?.size ?? 0) || queue.hasManualSelection ? given.gates : [],
-  };
-  if (
-    unavailable.size === 0 ||
-    (given.policy.maxUnavailablePer === undefined && !asked.gates?.length)
-  ) {
-    return {};
-  }
-  return sift(
-    queue,
-    (node) => neighbourBlocker(asked, node, unavailable) as BlockerOfPolicy | undefined,
-  );
-}
+function applyZonesAndCanaryPlaces(
+  queue: Queue,
+  { context, progress }: Observation,
+): Partial<Queue> {
+  const candidates = eligible(queue);
+  const places = canaryPlaces(context, candidates, missingCanaries(context, progress));
 
-/**
- * Only another update helps a node that the last version broke. So it waits neither for the pods
- * that it lost nor for its own slot, and a fix does not wait for what it may end.
- */
-function repairs(
-  { nodes, free, selectionBlocker }: Queue,
-  observation: Observation,
-  { isCounted }: StartContext,
-) {
-  const room = selectionBlocker === undefined ? Math.min(free, countAllowedStarts(observation)) : 0;
-  if (room > 0 || free < 0) return { room };
-  const hasSlot = ({ node, isWorking }: RolloutNode): boolean =>
-    !isWorking && isReady(node) && node.spec?.unschedulable !== true;
-  const isAnythingBroken = hasSomethingToFix(observation);
-  const needsFix = (member: RolloutNode): boolean =>
-    isAnythingBroken ? takesFix(observation, member) : isLeftBehind(observation, member.node);
-  const repairable = nodes.filter(
-    (each) => needsFix(each) && (free > 0 || hasSlot(each) || isCounted?.(each.node)),
-  );
-  if (repairable.length === 0 || blockerFor('fix', observation) !== undefined) return { room };
+  const listZoneCandidates = () => candidates.filter(({ node }) => places.gate(node) === undefined);
+  const zone = currentZone(context, progress, listZoneCandidates);
+
   return {
-    only: repairable,
-    room: Math.min(
-      free || repairable.length,
-      countAllowedStarts(observation),
-      roomForFix(observation),
-    ),
-  };
-}
-
-/**
- * A node is not counted twice. If the limit is used up, those that use it without being updated may
- * start.
- */
-function alreadyCounted(
-  { nodes, free, room }: Queue,
-  observation: Observation,
-  { isCounted }: StartContext,
-) {
-  if (isCounted === undefined || room > 0 || free !== 0) return {};
-  const countedNodes = nodes.filter(({ node }) => isCounted(node));
-  if (countedNodes.length === 0 || blockerFor('next', observation) !== undefined) return {};
-  return {
-    only: countedNodes,
-    room: Math.min(countedNodes.length, countAllowedStarts(observation)),
-  };
-}
-
-function chosen(queue: Queue, observation: Observation) {
-  const forFix = blockerFor('chosenFix', observation);
-  const forOthers = blockerFor('chosen', observation);
-  const gate: NodeGate = (node) =>
-    takesFix(observation, observation.context.nodeNamed(nameOf(node))!) ? forFix : forOthers;
-  const roomAfterFault = needsNextCanary(observation) ? 1 - queue.ahead.length : Infinity;
-  return {
-    ...sift(queue, gate),
-    room: Math.min(queue.room, roomForFix(observation), roomAfterFault),
-  };
-}
-
-/**
- * A node is drained alone to try a workload. It is not updated, so it waits neither for the end of
- * a stop nor for a soak.
- */
-function workloadTrial({ nodes, free, room }: Queue, observation: Observation) {
-  const isTrial =
-    room <= 0 && free > 0
-      ? dueWorkloadTrial(observation.context, observation.progress, observation)
-      : undefined;
-  if (isTrial === undefined || blockerFor('workloadTrial', observation) !== undefined) return {};
-  const trialNodes = nodes.filter((each) => isTrial(each.name) && !takesFix(observation, each));
-  return trialNodes.length === 0 ? {} : { only: trialNodes, room: 1, isWorkloadTrial: true };
-}
-
-/** A node that an earlier update has left with a problem does not wait for a better canary. */
-function canary(queue: Queue, observation: Observation, { notYetCanary, nodeNamed }: StartContext) {
-  if (
-    notYetCanary === undefined ||
-    queue.room <= 0 ||
-    queue.only.length > 0 ||
-    !isCanaryNext(observation)
-  ) {
-    return {};
-  }
-  const gate = (name: string) =>
-    observation.tracks.has(name) ? undefined : notYetCanary(nodeNamed(name)!);
-  return sift(queue, (node) => gate(nameOf(node)) as BlockerOfPolicy | undefined);
-}
-
-/** A node whose pods can try the canary goes first, and alone. */
-function trial(queue: Queue, observation: Observation) {
-  const isTrial =
-    queue.room > 0 ? dueTrial(observation.context, observation.progress, observation) : undefined;
-  const trialNodes =
-    isTrial === undefined ? [] : eligible(queue).filter(({ name }) => isTrial(name));
-  const best = trialNodes.filter(
-    ({ name, node }) =>
-      movesPodsThatFailed(observation.context, observation, name) &&
-      !observation.context.isBlocked?.(node),
-  );
-  const loaded = new Set((best.length > 0 ? best : trialNodes).map(({ node }) => node));
-  return loaded.size === 0 ? {} : { room: 1, loaded };
-}
-
-function turns({ nodes, selectionBlocker }: Queue, { context, progress }: Observation) {
-  return { turns: followTurns(context, progress, nodes, selectionBlocker) };
-}
-
-/**
- * Canaries that have staged decide the zone and give way to repairs. Otherwise each would wait for
- * the other.
- */
-function zones(queue: Queue, { context, progress }: Observation) {
-  const canaries = canaryPlaces(context, eligible(queue), missingCanaries(context, progress));
-  const zone = currentZone(context, progress, () =>
-    eligible(queue).filter(({ node }) => canaries.gate(node) === undefined),
-  );
-  return {
-    ...sift(queue, (node) => zoneGate(node, zone) ?? canaries.gate(node)),
-    places: canaries.left,
+    ...sift(queue, (node) => zoneGate(node, zone) ?? places.gate(node)),
+    places: places.left,
     stored: { zone },
   };
 }
 
-function podMarks(queue: Queue, { context, progress }: Observation) {
-  const { zone } = queue.stored;
-  const podHoldSince = podHoldStart(
-    context,
-    eligible(queue),
-    zone === progress.zone ? progress.podHoldSince : undefined,
-    queue.room,
+/** Skips the nodes that must not be unavailable together with those that already are. */
+function applyNeighbourRules(
+  queue: Queue,
+  observation: Observation,
+  driverView: StartContext,
+): Partial<Queue> {
+  const { policy, podsOn, now, away, gates: callerGates = [] } = driverView;
+  const unavailable = collectUnavailable(queue, observation, driverView);
+  if (unavailable.size === 0) return {};
+
+  // For the nodes that we select, the caller's gates have already seen the nodes whose marks show
+  // them as unavailable.
+  const hasFurtherNodes = unavailable.size > (away?.size ?? 0);
+  const gates = hasFurtherNodes || queue.hasManualSelection ? callerGates : [];
+  if (policy.maxUnavailablePer === undefined && gates.length === 0) return {};
+
+  const rules = { policy, gates, podsOn, now };
+  return sift(
+    queue,
+    (node) => neighbourBlocker(rules, node, unavailable) as BlockerOfPolicy | undefined,
   );
-  const gate: NodeGate = (node) =>
+}
+
+/**
+ * Skips the nodes with do-not-disturb pods until the timeout that they share has passed. A node
+ * whose marked pods are all jobs stays in the queue: `awaitJobs` gives it a timeout of its own.
+ */
+function applyPodMarks(queue: Queue, { context, progress }: Observation): Partial<Queue> {
+  // Each zone gets a new timeout.
+  const { zone } = queue.stored;
+  const storedSince = zone === progress.zone ? progress.podHoldSince : undefined;
+  const podHoldSince = podHoldStart(context, eligible(queue), storedSince, queue.room);
+
+  const gate = (node: Node) =>
     waitsForJobs(context, queue.turns, node) ? undefined : podMarkGate(context, node, podHoldSince);
   return { ...sift(queue, gate), stored: { zone, podHoldSince } };
 }
 
 /**
- * A late node stays in the queue: jobs that finish need no grace period, so their node is closed to
- * new pods whether it fits the window or not.
+ * Finds the nodes that have to wait for a later window, because their pods take long to stop.
+ *
+ * These nodes stay in the queue. A job that finishes needs no grace period, so its node is closed
+ * to new pods whether it fits the window or not.
  */
-function timeWindows(queue: Queue, { context, progress }: Observation) {
-  const { room, selectionBlocker, skipped } = queue;
-  const byWindow = windowTurns(context, progress, eligible(queue));
-  return {
-    late: byWindow.skipped,
-    first: byWindow.first,
-    turns: yieldTurns(context, queue.turns, {
-      fitting: byWindow.passed,
-      late: byWindow.skipped,
-      room,
-    }),
-    skipped:
-      byWindow.skipped.size > 0 && (selectionBlocker === undefined || room > 0)
-        ? new Map([...skipped, ...byWindow.skipped])
-        : skipped,
-    blocker: byWindow.blocker,
-    lateSince: (started: number) => byWindow.lateSince(room, started),
-  };
-}
-
-function soleControlPlane(queue: Queue, observation: Observation) {
-  const { controlPlane, isBlocked, admit = (all) => all } = observation.context;
-  if (controlPlane?.size !== 1) return {};
-  const workers = eligible(queue).filter(
-    ({ name, node }) => !controlPlane.has(name) && !isBlocked?.(node) && !queue.late.has(name),
+function applyWindows(queue: Queue, { context, progress }: Observation): Partial<Queue> {
+  const { room } = queue;
+  const { fitting, late, first, blocker, lateSince } = windowTurns(
+    context,
+    progress,
+    eligible(queue),
   );
-  const canStart = (): boolean => {
-    const [first] = admit(workers.map(({ node }) => node));
-    return first !== undefined;
+
+  // While a blocker stops the whole pool, the waits of single nodes are not reported.
+  const isPoolBlocked = queue.selectionBlocker !== undefined && room <= 0;
+  const reportsLateNodes = late.size > 0 && !isPoolBlocked;
+
+  return {
+    late,
+    first,
+    turns: yieldTurns(context, queue.turns, { fitting, late, room }),
+    skipped: reportsLateNodes ? new Map([...queue.skipped, ...late]) : queue.skipped,
+    blocker,
+    lateSince: (started) => lateSince(room, started),
   };
-  return sift(queue, (node) => workersFirst(observation, node, canStart, queue.turns));
 }
 
-/**
- * Lost nodes that have registered again and need the update. They use the slot that they have kept.
- */
-function restarts(queue: Queue, observation: Observation, given: StartContext) {
-  const { unreleasedSlots, progress } = observation;
-  if (queue.free < 0 || unreleasedSlots.size === 0) return {};
-  const quorum = createQuorumGate(queue, observation, given);
-  const nodes = [...unreleasedSlots.keys()]
-    .flatMap((name) => given.nodeNamed(name) ?? [])
-    .filter(
-      (member) =>
-        member.state === 'waiting' &&
-        hasManualSelection(member) === queue.hasManualSelection &&
-        !given.isBlocked?.(member.node),
-    )
-    .filter(
-      (each) =>
-        blockerFor(takesFix(observation, each) ? 'fixAgain' : 'again', observation) === undefined,
-    )
-    .filter(
-      (member) =>
-        holdBlocker(member.node, given.now) === undefined &&
-        !missesWindow(given, progress, member) &&
-        !quorum(member.node),
-    )
-    .map(({ node }) => node);
-  if (nodes.length === 0) return {};
-  return { again: [...(given.admit?.(nodes) ?? nodes)].map(nameOf) };
-}
-
-function pick(queue: Queue, observation: Observation, given: StartContext) {
-  const { context, tracks } = observation;
-  if (queue.room <= 0 || queue.again.length > 0) return {};
-  const quorum = createQuorumGate(queue, observation, given);
-  const isDue = ({ name, node }: RolloutNode): boolean =>
-    !context.isBlocked?.(node) &&
-    (!queue.late.has(name) || waitsForJobs(context, queue.turns, node)) &&
-    quorum(node) === undefined;
-  const due = eligible(queue).filter(isDue);
-  const ordered = createQueueSorter(queue, observation)(due.map(({ node }) => node));
-  const ranked =
-    context.controlPlane === undefined
-      ? ordered
-      : oneControlPlaneNode(ordered, (node) => node, context.admit);
-  const hasRoom = createRoomCheck(tracksIn(queue, observation));
-  const picked: Track[] = [];
-  const unavailable = collectUnavailable(queue, observation, given);
-  const mayGo = (node: Node): boolean =>
-    picked.length === 0 || neighbourBlocker(given, node, unavailable) === undefined;
-  for (const node of context.admit?.(ranked, mayGo) ?? ranked) {
-    if (context.admit === undefined && !mayGo(node)) continue;
-    unavailable.set(nameOf(node), node);
-    const track = newTrack(context, context.nodeNamed(nameOf(node))!, tracks.get(nameOf(node)));
-    if (
-      !hasRoom(track) &&
-      (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))
-    ) {
-      break;
-    }
-    if (picked.push(track) >= queue.room) break;
-  }
-  return { picked };
-}
-
-function staging(queue: Queue, observation: Observation) {
+/** Keeps back the picked nodes that have to stage their update first. */
+function awaitStaging(queue: Queue, observation: Observation): Partial<Queue> {
+  // The node of a workload trial is only drained, so it has nothing to stage.
   if (queue.isWorkloadTrial === true) return {};
-  const { picked, waits, ask } = stageFirst(observation.context, {
+
+  const { context } = observation;
+  const { picked, waits, toAsk } = stageFirst(context, {
     picked: queue.picked,
     candidates: queue.again.length > 0 ? [] : eligible(queue),
     inOrder: createQueueSorter(queue, observation),
     places: queue.places,
-    freeSlots: queue.hasManualSelection ? queue.free : observation.context.freeSlots,
+    freeSlots: queue.hasManualSelection ? queue.free : context.freeSlots,
     blocker: queue.selectionBlocker,
   });
-  const blocker = queue.blocker ?? (picked.length === 0 ? [...waits.values()][0] : undefined);
-  const skipped = waits.size === 0 ? queue.skipped : new Map([...queue.skipped, ...waits]);
-  return { picked, staging: waits, toStage: ask.map(nameOf), skipped, blocker };
+
+  const [firstWait] = waits.values();
+  const stagingBlocker = picked.length === 0 ? firstWait : undefined;
+  return {
+    picked,
+    staging: waits,
+    toStage: toAsk.map(nameOf),
+    skipped: waits.size === 0 ? queue.skipped : new Map([...queue.skipped, ...waits]),
+    blocker: queue.blocker ?? stagingBlocker,
+  };
 }
 
-function jobs(queue: Queue, { context }: Observation) {
-  const { nodes, picked, room, late, selectionBlocker, skipped } = queue;
+/** Closes the picked nodes that run marked jobs to new pods, instead of starting them. */
+function awaitJobs(queue: Queue, { context }: Observation): Partial<Queue> {
   const closing = closeForJobs(context, queue.turns, {
-    candidates: nodes,
-    chosen: picked,
-    room,
-    late,
-    blocker: selectionBlocker,
+    candidates: queue.nodes,
+    chosen: queue.picked,
+    room: queue.room,
+    late: queue.late,
+    blocker: queue.selectionBlocker,
   });
+
+  // A node that waits for both its jobs and its staging reports the staging.
+  const skipped =
+    closing.skipped.size === 0
+      ? queue.skipped
+      : new Map([...queue.skipped, ...closing.skipped, ...queue.staging]);
+
   return {
-    picked: closing.picked.filter(({ name }) => !late.has(name)),
-    skipped:
-      closing.skipped.size === 0
-        ? skipped
-        : new Map([...skipped, ...closing.skipped, ...queue.staging]),
+    // A node that waits for a later window was only picked to be closed.
+    picked: closing.picked.filter(({ name }) => !queue.late.has(name)),
+    skipped,
     blocker: closing.blocker ?? queue.blocker,
     stored: { ...queue.stored, closed: closing.closed },
-  };
-}
-
-/**
- * The control plane nodes that wait for another one, which may be the one that is picked or closed
- * to new pods now.
- */
-function controlPlanePeers(queue: Queue, observation: Observation, given: StartContext) {
-  if (given.controlPlane === undefined) return {};
-  const quorum = createQuorumGate(queue, observation, given);
-  const peers = queue.nodes.filter(
-    ({ node }) => !given.isBlocked?.(node) && isControlPlaneNode(node),
-  );
-  const next = [...queue.picked, ...(queue.stored.closed ?? [])].map(({ name }) => name);
-  const first = next.find((name) => peers.some((each) => each.name === name));
-  const gate: NodeGate = (node) => {
-    if (nameOf(node) === first) return undefined;
-    return quorum(node) ?? (first === undefined ? undefined : goesFirst(first));
-  };
-  return {
-    skipped: new Map([
-      ...sift({ nodes: peers, skipped: emptyMap }, gate).skipped,
-      ...queue.skipped,
-    ]),
   };
 }

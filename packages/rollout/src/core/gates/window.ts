@@ -1,30 +1,36 @@
+// Judges single nodes against the maintenance windows. The pool's gate (`windowClosed`) allows for
+// the time that any node takes. The rules here add the long grace periods of a node's own pods.
+// A node that then fits no window at all may start when a window opens.
 import type { Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { isCritical } from '../../drain/critical-pods.js';
 import { longestGraceMilliseconds } from '../../drain/force.js';
 import { defaultGraceMilliseconds, graceMillisecondsOf } from '../../drain/grace.js';
-import { selectedPods } from '../../policy/pod-selector.js';
 import { staysBecause } from '../../drain/pods.js';
 import { blocked } from '../../objects/blocker.js';
-import { lazy, listed, nameOf, podName } from '../../objects/helpers.js';
-import { minute } from '../../objects/time.js';
+import { compareStrings, lazy, listed, memoized, nameOf, podName } from '../../objects/helpers.js';
+import { minute, parseTime } from '../../objects/time.js';
+import { selectedPods } from '../../policy/pod-selector.js';
 import { resolvePolicy } from '../../policy/policy.js';
 import {
   isAlwaysOpen,
   longestWindow,
   nextOpening,
-  windowOpenSince,
   windowBlocker,
+  windowOpenSince,
   windowTime,
 } from '../../policy/windows.js';
 import type { RolloutNode } from '../node.js';
-import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
+import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { estimateNodeDuration } from './policy.js';
 
-// The pool's gate (`windowClosed`) allows for the time that any node takes. This one adds the grace
-// periods of each node's pods.
+/** For this long after a window has opened, a node that fits no window may start. */
+const openingMilliseconds = 15 * minute;
+
+/** A window with less time to spare could be missed every time, so it counts as too short. */
+const spareMilliseconds = minute;
 
 type WindowContext = Pick<
   StartContext,
@@ -32,191 +38,205 @@ type WindowContext = Pick<
 >;
 type WindowSubject = Pick<RolloutNode, 'node' | 'settings'>;
 
-/** For this long after a window has opened, a node that fits no window may start. */
-const openingMilliseconds = 15 * minute;
-/** A window with less to spare could be missed every time. */
-const spareMilliseconds = minute;
-
-/**
- * How long the pods of a node may take to stop, and the slowest of them. Undefined without windows,
- * or if no pod is slower than usual.
- */
-export function graceOn(
-  { rules: { policy }, podsOn, time }: WindowContext,
-  member: WindowSubject,
-): { time: number; pod: Pod } | undefined {
-  if (isAlwaysOpen(policy)) return undefined;
-  const timeFor = (pod: Pod): number =>
-    Math.min(
-      graceMillisecondsOf(pod),
-      (Date.parse(pod.metadata?.deletionTimestamp ?? '') || Infinity) - time,
-    );
-  const slow = selectedPods(podsOn(nameOf(member.node)), policy.drainPodSelector)
-    .filter((pod) => timeFor(pod) > defaultGraceMilliseconds && staysBecause(pod) === undefined)
-    .sort((a, b) => timeFor(b) - timeFor(a));
-  if (slow.length === 0) return undefined;
-  // Critical pods begin to stop once the others are gone.
-  const inTurn = [slow.find((pod) => !isCritical(pod)), slow.find(isCritical)].reduce(
-    (sum, pod) => sum + (pod ? timeFor(pod) : 0),
-    0,
-  );
-  const timeout =
-    member.settings.isDrainForced === true
-      ? 0
-      : longestGraceMilliseconds(resolvePolicy(policy), member.settings);
-  return timeout > 0 ? { time: Math.min(inTurn, timeout), pod: slow[0]! } : undefined;
+/** How long the pods of a node may take to stop, in milliseconds, and the slowest of them. */
+interface Grace {
+  readonly time: number;
+  readonly pod: Pod;
 }
 
-const graceText = (pod: Pod): string =>
-  `pod ${podName(pod)} has a grace period of ${durationText(graceMillisecondsOf(pod))}`;
+/** When a window is open for long enough. `until` is undefined if the windows are unknown. */
+type Fit =
+  | { readonly when: 'now' }
+  | { readonly when: 'later'; readonly until: string | undefined }
+  | { readonly when: 'never' };
+
+/** The windows of one plan. Searching them is slow, so each answer is computed at most once. */
+export interface WindowSchedule {
+  readonly context: WindowContext;
+  readonly progress: RolloutProgress;
+  /** The milliseconds that a node takes, apart from long grace periods. */
+  readonly nodeDuration: () => number;
+  /** When the current window opened. Undefined if none is open. */
+  readonly openedAt: () => number | undefined;
+  /** When the next window opens that is long enough for an ordinary node, RFC 3339. */
+  readonly nextOpening: () => string | undefined;
+  readonly fit: (graceMilliseconds: number) => Fit;
+}
+
+/** Says why the grace periods of its pods keep a waiting node from starting now. */
+export function windowWait(
+  schedule: WindowSchedule,
+  member: WindowSubject,
+): BlockerOfPolicy | undefined {
+  // The pool may be busy at every opening. So once a node that fits no window has been passed over
+  // for a free slot, it takes the first free slot of a later window.
+  const wasPassedOverBefore = (openedAt: number): boolean => {
+    const lateSince = parseTime(schedule.progress.lateSince);
+    return lateSince !== undefined && lateSince < openedAt;
+  };
+  return judgeNode(schedule, member, wasPassedOverBefore);
+}
 
 /**
- * Judges single nodes against the windows. Nodes with the same grace period share one look at the
- * calendar.
+ * Whether the windows no longer allow a node to begin that has a slot already.
+ *
+ * @param slotSince when the node got its slot. Omit it for a node that has kept an earlier one.
  */
-function judgeWindows(context: WindowContext, progress: RolloutProgress) {
-  const estimate = lazy(() => estimateNodeDuration(context, progress));
+export function missesWindow(
+  context: WindowContext,
+  progress: RolloutProgress,
+  member: WindowSubject,
+  slotSince?: string,
+): boolean {
+  const isSlotRecent = (): boolean => {
+    const grantedAt = parseTime(slotSince);
+    return grantedAt !== undefined && context.time < grantedAt + openingMilliseconds;
+  };
+  return judgeNode(readWindows(context, progress), member, isSlotRecent) !== undefined;
+}
+
+export function readWindows(context: WindowContext, progress: RolloutProgress): WindowSchedule {
+  const nodeDuration = lazy(() => estimateNodeDuration(context, progress));
   const longest = lazy(() => longestWindow(context));
-  const opened = lazy(() => windowOpenSince(context));
-  const next = lazy(() => nextOpening(context, estimate()));
-  const known = new Map<number, ReturnType<typeof windowBlocker> | 'never'>();
-  const fit = (grace: number) => {
-    if (!known.has(grace)) {
-      const misfit =
-        estimate() + grace + spareMilliseconds > longest()
-          ? 'never'
-          : windowBlocker(context, estimate() + grace);
-      known.set(
-        grace,
-        misfit !== 'never' && misfit?.code === 'WINDOW_TOO_SHORT' ? 'never' : misfit,
-      );
-    }
-    return known.get(grace);
-  };
   return {
-    fitsNone(member: WindowSubject): boolean {
-      const grace = graceOn(context, member);
-      return grace !== undefined && fit(grace.time) === 'never';
-    },
-    /**
-     * @param isDue whether a node that fits no window may start although this one has been open for
-     *   a while
-     */
-    blockerOf(
-      member: WindowSubject,
-      isDue: (openedAt: number) => boolean,
-    ): BlockerOfPolicy | undefined {
-      const grace = graceOn(context, member);
-      const misfit = grace && fit(grace.time);
-      if (grace === undefined || misfit === undefined) return undefined;
-      const at = opened();
-      if (
-        misfit === 'never' &&
-        at !== undefined &&
-        (context.time < at + openingMilliseconds || isDue(at))
-      ) {
-        return undefined;
-      }
-      const until = misfit === 'never' ? next() : misfit.until;
-      const needs = `${graceText(grace.pod)}, so node ${nameOf(member.node)} may take ${durationText(estimate() + grace.time)}`;
-      const cause = `${needs}, ${misfit === 'never' ? 'which fits no window' : 'and no window is open for that long'}`;
-      const when = misfit === 'never' ? 'it starts when the next one opens,' : 'it can start';
-      return blocked('WINDOW_CLOSED', cause, {
-        help: until && `${when} at ${windowTime(context, Date.parse(until))}`,
-        until,
-      });
-    },
+    context,
+    progress,
+    nodeDuration,
+    openedAt: lazy(() => windowOpenSince(context)),
+    nextOpening: lazy(() => nextOpening(context, nodeDuration())),
+    fit: memoized((grace) => findFit(context, nodeDuration() + grace, longest())),
   };
 }
 
-/**
- * Whether the window no longer allows a node to begin that got its slot at `since`, or that has
- * kept it.
- */
-export const missesWindow = (
-  context: WindowContext,
-  progress: RolloutProgress,
-  member: WindowSubject,
-  since = '',
-): boolean =>
-  judgeWindows(context, progress).blockerOf(
-    member,
-    () => context.time < Date.parse(since) + openingMilliseconds,
-  ) !== undefined;
+function findFit(context: WindowContext, needed: number, longest: number): Fit {
+  if (needed + spareMilliseconds > longest) return { when: 'never' };
 
-const wasPassedOver =
-  ({ lateSince = '' }: RolloutProgress) =>
-  (openedAt: number): boolean =>
-    Date.parse(lateSince) < openedAt;
-
-/** Why the grace periods of its pods keep a waiting node from starting now. */
-export const windowWait = (
-  context: WindowContext,
-  progress: RolloutProgress,
-  member: WindowSubject,
-): BlockerOfPolicy | undefined =>
-  judgeWindows(context, progress).blockerOf(member, wasPassedOver(progress));
+  const blocker = windowBlocker(context, needed);
+  if (blocker === undefined) return { when: 'now' };
+  if (blocker.code === 'WINDOW_TOO_SHORT') return { when: 'never' };
+  return { when: 'later', until: blocker.until };
+}
 
 /**
- * Which of the nodes the windows let start now. One that fits no window goes first when a window
- * opens. The pool may be busy at every opening, so once it has been passed over for a free slot
- * (`lateSince`), it takes the first free slot of a later window.
+ * @param mayStartLate whether a node that fits no window may start although the current window has
+ *   been open for a while
  */
-export function windowTurns(
-  context: WindowContext,
-  progress: RolloutProgress,
-  nodes: readonly RolloutNode[],
-) {
-  const { fitsNone, blockerOf } = judgeWindows(context, progress);
-  const isDue = wasPassedOver(progress);
-  const refused = new Map<RolloutNode, BlockerOfPolicy>();
-  for (const member of nodes) {
-    const blocker = blockerOf(member, isDue);
-    if (blocker !== undefined) refused.set(member, blocker);
+function judgeNode(
+  schedule: WindowSchedule,
+  member: WindowSubject,
+  mayStartLate: (openedAt: number) => boolean,
+): BlockerOfPolicy | undefined {
+  const { context } = schedule;
+  const grace = graceOn(context, member);
+  if (grace === undefined) return undefined;
+
+  const fit = schedule.fit(grace.time);
+  if (fit.when === 'now') return undefined;
+  if (fit.when === 'later') {
+    const cause = `${describeNeed(schedule, member, grace)}, and no window is open for that long`;
+    return waitForWindow(context, cause, 'it can start', fit.until);
   }
-  const tooLong = nodes.filter(fitsNone);
-  const startable = nodes.filter(({ node }) => !context.isBlocked?.(node));
-  const waits = startable.map((each) => refused.get(each)).filter((each) => each !== undefined);
-  const passed = nodes.filter((each) => !refused.has(each));
-  const opening = tooLong.filter((each) => !refused.has(each));
-  return {
-    passed,
-    /** A node with marked jobs may get its turn without having passed, but not ahead of these. */
-    first: new Set((opening.length > 0 ? opening : passed).map(({ node }) => node)),
-    skipped: new Map([...refused].map(([{ node }, blocker]) => [nameOf(node), blocker])),
-    /** The shortest wait, if every node that could start has one. */
-    blocker:
-      waits.length < startable.length
-        ? undefined
-        : waits.sort((a, b) => Date.parse(a.until ?? '') - Date.parse(b.until ?? ''))[0],
-    /** The value to store, given how many nodes could start and how many do. */
-    lateSince(room: number, started: number): string | undefined {
-      if (started > 0 || tooLong.length === 0) return undefined;
-      const isPassedOver =
-        room > 0 && tooLong.some((each) => !context.isBlocked?.(each.node) && refused.has(each));
-      return progress.lateSince ?? (isPassedOver ? context.now : undefined);
-    },
-  };
+
+  const openedAt = schedule.openedAt();
+  if (openedAt !== undefined) {
+    const hasJustOpened = context.time < openedAt + openingMilliseconds;
+    if (hasJustOpened || mayStartLate(openedAt)) return undefined;
+  }
+  const cause = `${describeNeed(schedule, member, grace)}, which fits no window`;
+  const outlook = 'it starts when the next one opens,';
+  return waitForWindow(context, cause, outlook, schedule.nextOpening());
 }
 
-/** One warning for all nodes that fit no window, until their drain is over. */
+function describeNeed(schedule: WindowSchedule, { node }: WindowSubject, grace: Grace): string {
+  const total = durationText(schedule.nodeDuration() + grace.time);
+  return `${describeGracePeriod(grace.pod)}, so node ${nameOf(node)} may take ${total}`;
+}
+
+function describeGracePeriod(pod: Pod): string {
+  return `pod ${podName(pod)} has a grace period of ${durationText(graceMillisecondsOf(pod))}`;
+}
+
+function waitForWindow(
+  context: WindowContext,
+  cause: string,
+  outlook: string,
+  until: string | undefined,
+): BlockerOfPolicy {
+  if (until === undefined) return blocked('WINDOW_CLOSED', cause);
+
+  const help = `${outlook} at ${windowTime(context, Date.parse(until))}`;
+  return blocked('WINDOW_CLOSED', cause, { help, until });
+}
+
+/**
+ * Computes how long the pods of a node may take to stop. Undefined if the policy has no windows, or
+ * if the drain waits for no pod that is slower than usual.
+ */
+export function graceOn(context: WindowContext, member: WindowSubject): Grace | undefined {
+  const { policy } = context.rules;
+  if (isAlwaysOpen(policy)) return undefined;
+
+  const slowPods = findSlowPods(context, member);
+  const [slowest] = slowPods;
+  if (slowest === undefined || member.settings.isDrainForced === true) return undefined;
+
+  const limit = longestGraceMilliseconds(resolvePolicy(policy), member.settings);
+  if (limit <= 0) return undefined;
+
+  // Critical pods begin to stop once the others are gone, so the two times add up.
+  const ordinaryTime = slowPods.find(({ pod }) => !isCritical(pod))?.time ?? 0;
+  const criticalTime = slowPods.find(({ pod }) => isCritical(pod))?.time ?? 0;
+  return { time: Math.min(ordinaryTime + criticalTime, limit), pod: slowest.pod };
+}
+
+/** Finds the pods to be evicted that may take longer than by default, the slowest first. */
+function findSlowPods(
+  { rules, podsOn, time }: WindowContext,
+  { node }: WindowSubject,
+): readonly Grace[] {
+  return selectedPods(podsOn(nameOf(node)), rules.policy.drainPodSelector)
+    .filter((pod) => timeToStop(pod, time) > defaultGraceMilliseconds)
+    .filter((pod) => staysBecause(pod) === undefined)
+    .map((pod) => ({ time: timeToStop(pod, time), pod }))
+    .sort((a, b) => b.time - a.time);
+}
+
+/** A terminating pod has only the rest of its grace period, which ends at `deletionTimestamp`. */
+function timeToStop(pod: Pod, now: number): number {
+  const gracePeriod = graceMillisecondsOf(pod);
+  const deadline = parseTime(pod.metadata?.deletionTimestamp);
+  return deadline ? Math.min(gracePeriod, deadline - now) : gracePeriod;
+}
+
+/** Whether the grace periods of its pods make the node take longer than any window is open. */
+export function fitsNoWindow(schedule: WindowSchedule, member: WindowSubject): boolean {
+  const grace = graceOn(schedule.context, member);
+  return grace !== undefined && schedule.fit(grace.time).when === 'never';
+}
+
+/** Returns one warning for all nodes that fit no window, until their drains are over. */
 export function windowWarnings(
   context: StartContext,
   progress: RolloutProgress,
 ): readonly WindowWarning[] {
-  const { fitsNone } = judgeWindows(context, progress);
-  const nodes = context.nodes
-    .filter((each) => (each.state === 'waiting' || each.isUntouched === true) && fitsNone(each))
-    .sort((a, b) => (nameOf(a.node) < nameOf(b.node) ? -1 : 1));
-  if (nodes[0] === undefined) return [];
-  const names = nodes.map(({ node }) => nameOf(node));
-  const outcome = `${names.length === 1 ? 'it' : 'each'} starts when one opens, and may still be unavailable when it closes`;
-  return [
-    {
-      code: 'FITS_NO_WINDOW',
-      detail: `no window is long enough for ${listed(names, 3)} (${graceText(graceOn(context, nodes[0])!.pod)}), so ${outcome}`,
-      help: 'widen the window, or lower the grace period',
-      nodes: names,
-    },
-  ];
+  const schedule = readWindows(context, progress);
+  const tooSlow = context.nodes
+    .filter((member) => isBeforeEndOfDrain(member) && fitsNoWindow(schedule, member))
+    .sort((a, b) => compareStrings(nameOf(a.node), nameOf(b.node)));
+
+  const [example] = tooSlow;
+  const grace = example === undefined ? undefined : graceOn(context, example);
+  if (grace === undefined) return [];
+
+  const names = tooSlow.map(({ node }) => nameOf(node));
+  const problem = `no window is long enough for ${listed(names, 3)}`;
+  const subject = names.length === 1 ? 'it' : 'each';
+  const outcome = `${subject} starts when one opens, and may still be unavailable when it closes`;
+  const detail = `${problem} (${describeGracePeriod(grace.pod)}), so ${outcome}`;
+  const help = 'widen the window, or lower the grace period';
+  return [{ code: 'FITS_NO_WINDOW', detail, help, nodes: names }];
+}
+
+function isBeforeEndOfDrain({ state, isUntouched }: RolloutNode): boolean {
+  return state === 'waiting' || isUntouched === true;
 }

@@ -1,0 +1,158 @@
+// Follows the turns that closing.ts has given to nodes with marked jobs: whether a node keeps its
+// turn, when it is closed to new pods, and until when it waits for its jobs.
+import type { Node } from '@gardener-inplace/api';
+import { closedBy } from '../../node/closed.js';
+import { hasTrait, needsManualAction } from '../../objects/blocker.js';
+import { countWhere, nameOf } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { ClosedNode, RolloutProgress } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { hasOnlyJobs, markEnd } from './pod-marks.js';
+import { readWindows, windowWait } from './window.js';
+
+/**
+ * Returns the stored turns that still hold, each with the time at which its node is closed.
+ *
+ * @param wanted the waiting nodes that are neither held nor set aside
+ * @param poolBlocker why no node of the pool may start
+ */
+export function followTurns(
+  context: StartContext,
+  progress: RolloutProgress,
+  wanted: readonly RolloutNode[],
+  poolBlocker: BlockerOfPolicy | undefined,
+): ReadonlyMap<string, ClosedNode> {
+  const { closed = [] } = progress;
+  const turns = new Map<string, ClosedNode>();
+  if (closed.length === 0 || waitsForUser(context, poolBlocker)) return turns;
+
+  const wantedByName = new Map(wanted.map((member) => [nameOf(member.node), member]));
+  for (const turn of closed) {
+    const member = wantedByName.get(turn.name);
+    if (member === undefined || isBlockedAndCordoned(context, member.node)) continue;
+
+    turns.set(turn.name, rescheduleTurn(context, progress, { turn, member }, poolBlocker));
+  }
+  return turns;
+}
+
+/** No node stays closed while the rollout cannot go on without a user. */
+function waitsForUser(
+  { isStopped, freeSlots, nodes }: StartContext,
+  poolBlocker: BlockerOfPolicy | undefined,
+): boolean {
+  if (isStopped === true) return true;
+  if (poolBlocker !== undefined && needsManualAction(poolBlocker)) return true;
+
+  // A failed node keeps its slot until a user acts.
+  return freeSlots <= 0 && nodes.some(({ state }) => state === 'failed');
+}
+
+/** Such a node loses its turn. For example, a user has cordoned it, and the policy skips it. */
+function isBlockedAndCordoned({ isBlocked }: StartContext, node: Node): boolean {
+  return isBlocked?.(node) === true && node.spec?.unschedulable === true;
+}
+
+/** Decides from when the node is closed. Until a time in the future, it takes pods again. */
+function rescheduleTurn(
+  context: StartContext,
+  progress: RolloutProgress,
+  { turn, member }: { readonly turn: ClosedNode; readonly member: RolloutNode },
+  poolBlocker: BlockerOfPolicy | undefined,
+): ClosedNode {
+  const { rules, time, now } = context;
+  const { name } = turn;
+  const isOpen = !isDueToClose(turn, time);
+  if (isOpen && isScheduled(poolBlocker)) return turn;
+
+  // A job that ends needs no grace period, so the node's own window counts only once its jobs have
+  // had their time.
+  const ignoresOwnWindow = isScheduled(poolBlocker) || isTurnRunning(context, turn);
+  const wait = ignoresOwnWindow ? poolBlocker : windowWait(readWindows(context, progress), member);
+
+  // During a long wait, the node takes pods. It is closed again early enough for them to finish,
+  // because a window may be shorter than a job.
+  if (isScheduled(wait)) {
+    const closesAt = Date.parse(wait.until) - rules.podHold;
+    if (closesAt > time) return { name, since: timestamp(closesAt) };
+  }
+
+  // The node was opened for a wait that is now over, or ends sooner than expected.
+  if (isOpen) return { name, since: now };
+
+  // A process may have died before it set the taint. The jobs then get their whole timeout.
+  const isTaintMissing = context.restartsOpenNodes === true && closedBy(member.node) === undefined;
+  return isTaintMissing ? { ...turn, since: now } : turn;
+}
+
+/** Whether the time has come from which the node has to be closed. */
+export function isDueToClose({ since }: ClosedNode, time: number): boolean {
+  return Date.parse(since) <= time;
+}
+
+/** Whether the blocker says when the next node can start. */
+export function isScheduled(
+  blocker: BlockerOfPolicy | undefined,
+): blocker is BlockerOfPolicy & { readonly until: string } {
+  return blocker?.until !== undefined && hasTrait(blocker, 'scheduled');
+}
+
+/** Whether the node is closed, and still waits for its jobs. */
+function isTurnRunning(context: StartContext, turn: ClosedNode): boolean {
+  return isDueToClose(turn, context.time) && hasTimeLeft(context, turn);
+}
+
+/** Whether the node's marked pods may still take time to finish. */
+export function hasTimeLeft(context: StartContext, turn: ClosedNode): boolean {
+  return context.time < jobDeadline(context, turn);
+}
+
+/** A node waits for `podHoldTimeout` after it is closed, or until its last mark has ended. */
+export function jobDeadline(context: StartContext, { name, since }: ClosedNode): number {
+  const { node } = context.nodeNamed(name)!;
+  return Math.min(Date.parse(since) + context.rules.podHold, markEnd(context, node));
+}
+
+/** What the windows say about the waiting nodes, and how many nodes may start. */
+interface Demand {
+  /** The nodes that the windows let start now. */
+  readonly fitting: readonly RolloutNode[];
+  /** The nodes that wait for a later window, by name. */
+  readonly late: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly room: number;
+}
+
+/** Drops the turns that only wait for a later window, if other nodes need their slots. */
+export function yieldTurns(
+  context: StartContext,
+  turns: ReadonlyMap<string, ClosedNode>,
+  { fitting, late, room }: Demand,
+): ReadonlyMap<string, ClosedNode> {
+  if (turns.size === 0) return turns;
+
+  const otherNodes = countWhere(
+    fitting,
+    ({ node }) => !context.isBlocked?.(node) && !turns.has(nameOf(node)),
+  );
+  const couldOtherNodeStart = room > 0 && otherNodes > 0;
+  const hasRoomForAll = otherNodes + turns.size <= room;
+  if (!couldOtherNodeStart || hasRoomForAll) return turns;
+
+  return new Map(
+    [...turns].filter(([name, turn]) => !late.has(name) || isTurnRunning(context, turn)),
+  );
+}
+
+/**
+ * Whether the node waits for its marked pods in a turn of its own, and not under the timeout that
+ * the other marked nodes share.
+ */
+export function waitsForJobs(
+  context: StartContext,
+  turns: ReadonlyMap<string, ClosedNode>,
+  node: Node,
+): boolean {
+  return turns.has(nameOf(node)) || hasOnlyJobs(context, node);
+}

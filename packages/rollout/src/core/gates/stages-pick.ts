@@ -1,0 +1,141 @@
+// The two stages that name the nodes to start. Lost nodes that have registered again come first.
+// If there are none, nodes are picked from the queue until its room is used up.
+import type { Node } from '@gardener-inplace/api';
+import { holdBlocker } from '../../node/hold.js';
+import { nameOf } from '../../objects/helpers.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
+import type { Observation } from '../observation.js';
+import { createRoomCheck, newTrack } from '../observe/tracks.js';
+import type { Track } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { waitsForJobs } from './closing-turns.js';
+import { oneControlPlaneNode } from './control-plane.js';
+import { takesFix } from './fixes.js';
+import { hasRunningUpdate, neighbourBlocker } from './neighbours.js';
+import {
+  collectUnavailable,
+  createQueueSorter,
+  createQuorumGate,
+  eligible,
+  type Queue,
+  tracksIn,
+} from './queue.js';
+import { blockerFor } from './table.js';
+import { missesWindow } from './window.js';
+
+/** Picks the nodes that start, and creates their tracks. */
+export function pickNodes(
+  queue: Queue,
+  observation: Observation,
+  driverView: StartContext,
+): Partial<Queue> {
+  if (queue.room <= 0 || queue.again.length > 0) return {};
+
+  const { context, tracks } = observation;
+  const candidates = rankCandidates(queue, observation, driverView);
+  const fitsIntoRecord = createRoomCheck(tracksIn(queue, observation));
+  const unavailable = collectUnavailable(queue, observation, driverView);
+  const picked: Track[] = [];
+
+  // An earlier stage has applied the rules about neighbours. Only a pick changes their answer.
+  const mayGo = (node: Node): boolean =>
+    picked.length === 0 || neighbourBlocker(driverView, node, unavailable) === undefined;
+  const admit = context.admit ?? admitEachNode;
+
+  for (const node of admit(candidates, mayGo)) {
+    const name = nameOf(node);
+    unavailable.set(name, node);
+
+    // Even a full record lets one node be updated at a time, or the rollout could never end.
+    const track = newTrack(context, context.nodeNamed(name)!, tracks.get(name));
+    if (!fitsIntoRecord(track) && (picked.length > 0 || hasRunningUpdate(context))) break;
+
+    picked.push(track);
+    if (picked.length >= queue.room) break;
+  }
+  return { picked };
+}
+
+/** Lists the nodes that may be picked, in the order of their turns. */
+function rankCandidates(
+  queue: Queue,
+  observation: Observation,
+  driverView: StartContext,
+): readonly Node[] {
+  const { context } = observation;
+  const quorumGate = createQuorumGate(queue, observation, driverView);
+  const mayBePicked = ({ name, node }: RolloutNode): boolean => {
+    if (context.isBlocked?.(node)) return false;
+
+    // A node that waits for a later window may still be closed to new pods, so that its jobs end.
+    if (queue.late.has(name) && !waitsForJobs(context, queue.turns, node)) return false;
+
+    return quorumGate(node) === undefined;
+  };
+
+  const candidates = eligible(queue).filter(mayBePicked);
+  const sortNodes = createQueueSorter(queue, observation);
+  const sorted = sortNodes(candidates.map(({ node }) => node));
+  if (context.controlPlane === undefined) return sorted;
+  return oneControlPlaneNode(sorted, (node) => node, context.admit);
+}
+
+/** The default for `admit`. It is lazy, because each pick changes the answers of `mayGo`. */
+function* admitEachNode(nodes: readonly Node[], mayGo: (node: Node) => boolean): Iterable<Node> {
+  for (const node of nodes) {
+    if (mayGo(node)) yield node;
+  }
+}
+
+/**
+ * Starts the lost nodes that have registered again and need the update. They use the slots that
+ * they have kept.
+ */
+export function restartLostNodes(
+  queue: Queue,
+  observation: Observation,
+  driverView: StartContext,
+): Partial<Queue> {
+  if (queue.free < 0 || observation.unreleasedSlots.size === 0) return {};
+
+  const quorumGate = createQuorumGate(queue, observation, driverView);
+  const nodes = findReregisteredNodes(queue, observation, driverView)
+    .filter((member) => mayRestart(member, observation, driverView))
+    .map(({ node }) => node)
+    .filter((node) => quorumGate(node) === undefined);
+  if (nodes.length === 0) return {};
+
+  const admitted = driverView.admit?.(nodes) ?? nodes;
+  return { again: [...admitted].map(nameOf) };
+}
+
+/** Finds the nodes of this queue that keep a slot, although the driver sees them as waiting. */
+function findReregisteredNodes(
+  queue: Queue,
+  { unreleasedSlots }: Observation,
+  { nodeNamed, isBlocked }: StartContext,
+): readonly RolloutNode[] {
+  const reregistered: RolloutNode[] = [];
+  for (const name of unreleasedSlots.keys()) {
+    const member = nodeNamed(name);
+    if (member?.state !== 'waiting') continue;
+
+    const belongsToQueue = hasManualSelection(member) === queue.hasManualSelection;
+    if (belongsToQueue && !isBlocked?.(member.node)) reregistered.push(member);
+  }
+  return reregistered;
+}
+
+/** Such a node is not in the queue, so the earlier stages have not judged it. */
+function mayRestart(
+  member: RolloutNode,
+  observation: Observation,
+  driverView: StartContext,
+): boolean {
+  const purpose = takesFix(observation, member) ? 'fixAgain' : 'again';
+  return (
+    blockerFor(purpose, observation) === undefined &&
+    holdBlocker(member.node, driverView.now) === undefined &&
+    !missesWindow(driverView, observation.progress, member)
+  );
+}

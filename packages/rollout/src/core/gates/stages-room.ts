@@ -1,0 +1,157 @@
+// The stages that decide how many nodes may start now (`room`), and whether only certain nodes may
+// (`only`). They hold the exceptions by which a node starts although the pool is blocked or has no
+// free slot. stages.ts has their order.
+import type { Node } from '@gardener-inplace/api';
+import { isReady, nameOf } from '../../objects/helpers.js';
+import type { RolloutNode } from '../node.js';
+import type { Observation } from '../observation.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import { isCanaryNext, needsNextCanary } from '../proof/canaries.js';
+import { dueTrial, dueWorkloadTrial, movesPodsThatFailed } from '../proof/trial.js';
+import type { StartContext } from '../types.js';
+import { roomForFix, takesFix } from './fixes.js';
+import { countAllowedStarts } from './policy.js';
+import { eligible, type Queue, sift } from './queue.js';
+import { blockerFor, hasSomethingToFix } from './table.js';
+
+/** Unless the pool is blocked, as many nodes may start as both the limit and the policy allow. */
+export function countRoom(queue: Queue, observation: Observation): Partial<Queue> {
+  if (queue.selectionBlocker !== undefined) return { room: 0 };
+  return { room: Math.min(queue.free, countAllowedStarts(observation)) };
+}
+
+/**
+ * Lets repairs start when no other node may.
+ *
+ * Only another update helps a node that the last version broke. So that node waits neither for the
+ * pods that it lost nor for the slot that it uses itself, and a fix does not wait for the problem
+ * that it may end.
+ */
+export function allowRepairs(
+  { nodes, free, room }: Queue,
+  observation: Observation,
+  driverView: StartContext,
+): Partial<Queue> {
+  if (room > 0 || free < 0) return {};
+
+  const needsRepair = hasSomethingToFix(observation) ? takesFix : isLeftBehind;
+  const hasFreeSlot = free > 0;
+  const repairs = nodes.filter(
+    (member) =>
+      needsRepair(observation, member) && (hasFreeSlot || usesSlotAlready(driverView, member)),
+  );
+  if (repairs.length === 0 || blockerFor('fix', observation) !== undefined) return {};
+
+  const slots = hasFreeSlot ? free : repairs.length;
+  return {
+    only: repairs,
+    room: Math.min(slots, countAllowedStarts(observation), roomForFix(observation)),
+  };
+}
+
+/** Whether the node still has a version that the pool has left in the middle of its rollout. */
+function isLeftBehind({ tracks }: Observation, { node }: RolloutNode): boolean {
+  return tracks.get(nameOf(node))?.state === 'waiting';
+}
+
+/** Whether a waiting node counts against the limit already, so that it needs no free slot. */
+function usesSlotAlready({ isCounted }: StartContext, { node, isWorking }: RolloutNode): boolean {
+  const isReadyAndUncordoned = isReady(node) && node.spec?.unschedulable !== true;
+  if (!isWorking && isReadyAndUncordoned) return true;
+  return isCounted?.(node) ?? false;
+}
+
+/**
+ * If the limit is used up, lets the nodes start that count against it without being updated. A node
+ * is not counted twice.
+ */
+export function allowCountedNodes(
+  { nodes, free, room }: Queue,
+  observation: Observation,
+  { isCounted }: StartContext,
+): Partial<Queue> {
+  if (isCounted === undefined || room > 0 || free !== 0) return {};
+
+  const counted = nodes.filter(({ node }) => isCounted(node));
+  if (counted.length === 0 || blockerFor('next', observation) !== undefined) return {};
+
+  return { only: counted, room: Math.min(counted.length, countAllowedStarts(observation)) };
+}
+
+/**
+ * Lets one node be drained to try a workload, if a slot is free but no node may be updated. That
+ * node is not updated, so it waits neither for the end of a stop nor for a soak.
+ */
+export function allowWorkloadTrial(
+  { nodes, free, room }: Queue,
+  observation: Observation,
+): Partial<Queue> {
+  if (room > 0 || free <= 0) return {};
+
+  const triesWorkload = dueWorkloadTrial(observation.context, observation.progress, observation);
+  if (triesWorkload === undefined) return {};
+  if (blockerFor('workloadTrial', observation) !== undefined) return {};
+
+  const trialNodes = nodes.filter(
+    (member) => triesWorkload(member.name) && !takesFix(observation, member),
+  );
+  if (trialNodes.length === 0) return {};
+
+  return { only: trialNodes, room: 1, isWorkloadTrial: true };
+}
+
+/** If the next node becomes a canary, skips the nodes that should wait for a better one. */
+export function awaitBetterCanary(
+  queue: Queue,
+  observation: Observation,
+  { notYetCanary, nodeNamed }: StartContext,
+): Partial<Queue> {
+  const isOrdinaryStart = queue.room > 0 && queue.only.length === 0;
+  if (notYetCanary === undefined || !isOrdinaryStart || !isCanaryNext(observation)) return {};
+
+  return sift(queue, (node) => {
+    // A node that an earlier update has left with a problem does not wait.
+    const name = nameOf(node);
+    if (observation.tracks.has(name)) return undefined;
+
+    return notYetCanary(nodeNamed(name)!) as BlockerOfPolicy | undefined;
+  });
+}
+
+/** If a trial is due, a node whose pods can try the canaries goes first, and alone. */
+export function preferTrialNodes(queue: Queue, observation: Observation): Partial<Queue> {
+  if (queue.room <= 0) return {};
+
+  const { context, progress } = observation;
+  const triesCanary = dueTrial(context, progress, observation);
+  if (triesCanary === undefined) return {};
+
+  const trialNodes = eligible(queue).filter(({ name }) => triesCanary(name));
+  if (trialNodes.length === 0) return {};
+
+  // The best trial moves a workload that has failed before.
+  const best = trialNodes.filter(
+    ({ name, node }) =>
+      movesPodsThatFailed(context, observation, name) && !context.isBlocked?.(node),
+  );
+  const preferred = best.length > 0 ? best : trialNodes;
+  return { room: 1, loaded: new Set(preferred.map(({ node }) => node)) };
+}
+
+/** Applies the gates of table.ts that hold even for a node that a user has selected. */
+export function allowUserSelection(queue: Queue, observation: Observation): Partial<Queue> {
+  const blockerForFixes = blockerFor('chosenFix', observation);
+  const blockerForOthers = blockerFor('chosen', observation);
+  const gate = (node: Node) => {
+    const member = observation.context.nodeNamed(nameOf(node))!;
+    return takesFix(observation, member) ? blockerForFixes : blockerForOthers;
+  };
+
+  // After a fault, the next node is updated alone, whoever has selected it.
+  const roomAfterFault = needsNextCanary(observation) ? 1 - queue.ahead.length : Infinity;
+
+  return {
+    ...sift(queue, gate),
+    room: Math.min(queue.room, roomForFix(observation), roomAfterFault),
+  };
+}

@@ -1,0 +1,88 @@
+// Limits how many nodes stage a new operating system. Staging may damage a node that is in service,
+// for example by filling its disk. So a node that was asked to stage it takes the place of a
+// canary, and other nodes are no longer asked once staging has failed on several.
+import type { Node } from '@gardener-inplace/api';
+import { stagingOf } from '@gardener-inplace/node-state/internal';
+import { isUnanswered } from '../../node/staging-requests.js';
+import { blocked } from '../../objects/blocker.js';
+import { listed, nameOf } from '../../objects/helpers.js';
+import type { RolloutNode } from '../node.js';
+import type { StartContext } from '../types.js';
+import type { NodeGate } from './queue.js';
+import { countUsableSlots, mayHaveStagedOs } from './staging.js';
+
+/** After this many failures, no further node is asked to stage the operating system. */
+const maximumFailures = 3;
+
+interface CanaryPlaces {
+  /** How many more nodes may begin to stage the operating system. It may be negative. */
+  readonly left: number;
+  /** Refuses the nodes that have to wait for those that have begun. */
+  readonly gate: NodeGate;
+}
+
+/**
+ * Decides how many more nodes may stage the operating system, and which nodes have to wait.
+ *
+ * A node that was asked keeps its place as a canary even if it fails or cannot be drained. Only a
+ * user frees the place, by holding the node or setting it aside.
+ *
+ * @param waiting the waiting nodes that no user keeps back
+ * @param missingCanaries how many canaries have yet to start. Undefined after the soak, or if the
+ *   policy has no canaries.
+ */
+export function canaryPlaces(
+  context: StartContext,
+  waiting: readonly RolloutNode[],
+  missingCanaries: number | undefined,
+): CanaryPlaces {
+  const atRisk = waiting.filter(({ node }) => isAtRisk(node, context.now));
+  const failed = atRisk.filter(({ node }) => stagingOf(node).report?.state === 'failed');
+  if (failed.length >= maximumFailures) return stopAsking(failed);
+
+  // The order changes while hosts are still answering. Without this limit, each new first in line
+  // would be asked before any has failed.
+  const usableSlots = countUsableSlots(context, context.freeSlots);
+  const maximumAtRisk = Math.max(maximumFailures, 2 * usableSlots);
+
+  const { left, gate } = reserveForCanaries(waiting, missingCanaries);
+  return { left: Math.min(left, maximumAtRisk - atRisk.length), gate };
+}
+
+/** Whether the node may have begun to stage the operating system, and has not succeeded yet. */
+function isAtRisk(node: Node, now: string): boolean {
+  return (
+    mayHaveStagedOs(node) && stagingOf(node).report?.state !== 'staged' && !isUnanswered(node, now)
+  );
+}
+
+/** Only nodes that have begun already, or have no operating system to stage, may go on. */
+function stopAsking(failed: readonly RolloutNode[]): CanaryPlaces {
+  const names = listed(failed.map(({ name }) => name).sort(), 3);
+  const cause = `staging has failed on ${names}, so no other node is asked`;
+  const blocker = blocked('STAGING_FAILED', cause, { help: 'fix the cause, or hold those nodes' });
+
+  const wouldBeginToStageOs = (node: Node): boolean =>
+    stagingOf(node).report?.os !== undefined && !mayHaveStagedOs(node);
+  return { left: 0, gate: (node) => (wouldBeginToStageOs(node) ? blocker : undefined) };
+}
+
+const refuseNone: NodeGate = () => undefined;
+
+/** Once as many nodes have begun as canaries are missing, all other nodes wait for them. */
+function reserveForCanaries(
+  waiting: readonly RolloutNode[],
+  missingCanaries: number | undefined,
+): CanaryPlaces {
+  if (missingCanaries === undefined) return { left: Infinity, gate: refuseNone };
+  if (missingCanaries <= 0) return { left: missingCanaries, gate: refuseNone };
+
+  const canaries = waiting.map(({ node }) => node).filter(mayHaveStagedOs);
+  const left = missingCanaries - canaries.length;
+  if (left > 0) return { left, gate: refuseNone };
+
+  const names = listed(canaries.map(nameOf), 3);
+  const cause = `the new operating system is first staged and tried on ${names}`;
+  const blocker = blocked('STAGING', cause, { help: 'to choose another canary, hold that node' });
+  return { left, gate: (node) => (mayHaveStagedOs(node) ? undefined : blocker) };
+}
