@@ -209,12 +209,14 @@ function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): Blocke
   const until = timestamp(jobDeadline(context, turn));
 
   if (!isDueToClose(turn, context.time)) {
-    const help = `the node takes pods until ${shownTime(turn.since)}, and is then tainted NoSchedule again`;
+    const closesAt = shownTime(turn.since);
+    const help = `the node takes pods until ${closesAt}, and is then tainted NoSchedule again`;
     return blocked('HELD_BY_POD', cause, { help, until });
   }
 
   const state = closedBy(node) === undefined ? 'is next' : 'is tainted NoSchedule';
-  const help = `the node ${state}, and waits for its do-not-disturb pods until ${shownTime(until)} at most`;
+  const wait = `waits for its do-not-disturb pods until ${shownTime(until)} at most`;
+  const help = `the node ${state}, and ${wait}`;
   return blocked('HELD_BY_POD', cause, { help, until });
 }
 

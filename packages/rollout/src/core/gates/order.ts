@@ -20,9 +20,9 @@ const ranks = {
   // A node that was announced to the hooks or closed to new pods keeps its turn.
   announced: 0,
   closed: 1,
-  // Little is lost on a node that an earlier update has left behind, and it shows whether this
-  // version is the fix.
-  leftBehind: 2,
+  // The record still tracks a node that an earlier update has left behind. Little is lost on such a
+  // node, and it shows whether this version is the fix.
+  tracked: 2,
   triesCanary: 3,
   ordinary: 4,
   hasMarkedPod: 5,
@@ -55,11 +55,11 @@ export function sortByTurn(
     if (isAnnounced(context, name)) return ranks.announced;
     if (turns.has(name)) return ranks.closed;
 
-    const isLeftBehind = tracks.has(name);
+    const isTracked = tracks.has(name);
     const isCordoned = node.spec?.unschedulable === true;
-    if (picksCanary && isCordoned && !isLeftBehind) return ranks.cordonedCanary;
+    if (picksCanary && isCordoned && !isTracked) return ranks.cordonedCanary;
     if (markedPod(context, node) !== undefined) return ranks.hasMarkedPod;
-    if (isLeftBehind) return ranks.leftBehind;
+    if (isTracked) return ranks.tracked;
     return loaded?.has(node) ? ranks.triesCanary : ranks.ordinary;
   };
 

@@ -182,7 +182,7 @@ export function stagingFailure(
   const since = askedAt(staging);
   if (since === undefined || Date.parse(now) < stagingDeadline(policy, since)) return undefined;
 
-  return blocked('STAGING_FAILED', 'staging has not ended within the update timeout', {
-    help: `check the node agent, or remove the annotation ${marks.staging} if another agent runs there now`,
-  });
+  const removal = `remove the annotation ${marks.staging} if another agent runs there now`;
+  const help = `check the node agent, or ${removal}`;
+  return blocked('STAGING_FAILED', 'staging has not ended within the update timeout', { help });
 }

@@ -32,10 +32,7 @@ const openingMilliseconds = 15 * minute;
 /** A window with less time to spare could be missed every time, so it counts as too short. */
 const spareMilliseconds = minute;
 
-type WindowContext = Pick<
-  StartContext,
-  'rules' | 'shootInfo' | 'now' | 'time' | 'podsOn' | 'isBlocked'
->;
+type WindowContext = Pick<StartContext, 'rules' | 'shootInfo' | 'now' | 'time' | 'podsOn'>;
 type WindowSubject = Pick<RolloutNode, 'node' | 'settings'>;
 
 /** How long the pods of a node may take to stop, in milliseconds, and the slowest of them. */
@@ -95,6 +92,7 @@ export function missesWindow(
   return judgeNode(readWindows(context, progress), member, isSlotRecent) !== undefined;
 }
 
+/** Prepares the windows for questions about any number of nodes. */
 export function readWindows(context: WindowContext, progress: RolloutProgress): WindowSchedule {
   const nodeDuration = lazy(() => estimateNodeDuration(context, progress));
   const longest = lazy(() => longestWindow(context));
