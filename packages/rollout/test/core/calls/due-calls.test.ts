@@ -228,6 +228,21 @@ describe('of the next two nodes', () => {
   });
 });
 
+it.each([
+  { rule: 'a check is told of another running update', state: 'updating', othersAway: 1 },
+  { rule: 'a check is not told of a finished update', state: 'done', othersAway: 0 },
+] as const)('$rule', ({ state, othersAway }) => {
+  const context = poolContext({
+    nodes: [member('a', 'waiting'), member('b', state)],
+    policy: { checks },
+  });
+  const observation = observe(context);
+  const progress = { ...observation.progress, running: [{ name: 'a' }, { name: 'b' }] };
+
+  const { calls } = decideCalls(context, Object.assign(observation, { progress }), ['a']);
+  expect(calls).toMatchObject([{ node: 'a', othersAway }]);
+});
+
 it('a record names each check and each due hook once', () => {
   const recorded = recordedActions({
     checks: [

@@ -5,7 +5,7 @@ import type { RolloutNode } from '../../../src/core/node.js';
 import type { Track } from '../../../src/core/record/progress.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { nameOf } from '../../../src/objects/helpers.js';
-import { controlPlane, pod } from '../../support/builders.js';
+import { controlPlane, ownedBy, pod } from '../../support/builders.js';
 import {
   member,
   type MemberTraits,
@@ -13,6 +13,7 @@ import {
   now,
   poolContext,
   type PoolTraits,
+  readyPod,
 } from '../start-builders.js';
 
 interface Row extends PoolTraits {
@@ -118,6 +119,11 @@ describe('the next node', () => {
       start: ['b'],
     },
     { rule: 'was left behind by an update', progress: tracked('b', 'waiting'), start: ['b'] },
+    {
+      rule: 'was announced to the hooks',
+      progress: { hooks: [{ node: 'b', event: 'before', since: now, due: [] }] },
+      start: ['b'],
+    },
     { rule: 'may be cordoned', nodes: cordoned, start: ['a'] },
     {
       rule: 'is not cordoned if it is a canary',
@@ -147,6 +153,34 @@ describe('the next node', () => {
       start: ['a'],
     },
   ])('$rule', expectStarts);
+});
+
+describe('after the soak, the next node', () => {
+  const soaked = { canaries: ['canary'], soakingSince: minutesAgo(20), soakedAt: minutesAgo(10) };
+  const database = pod('b', {
+    metadata: ownedBy('StatefulSet', 'db'),
+    status: { conditions: [{ type: 'Ready', status: 'True' }] },
+  });
+  const fault = { node: 'gone', subject: 'shop/db', seenAt: minutesAgo(90), isAnswered: true };
+
+  it.each<Row>([
+    { rule: 'has pods that try the canary', pods: [database], start: ['b'] },
+    { rule: 'is the first of several such nodes', start: ['a'] },
+    {
+      rule: 'moves a workload that has failed before',
+      progress: { ...soaked, harms: [fault] },
+      start: ['b'],
+    },
+  ])('$rule', (row) => {
+    expectStarts({
+      nodes: [member('canary', 'done'), waiting('a'), waiting('b')],
+      pods: [readyPod('a'), database],
+      policy: { canary: 1 },
+      progress: soaked,
+      freeSlots: 2,
+      ...row,
+    });
+  });
 });
 
 describe('maxUnavailablePer', () => {

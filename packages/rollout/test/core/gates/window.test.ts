@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { decideStarts } from '../../../src/core/gates/starts.js';
-import { graceOn, missesWindow } from '../../../src/core/gates/window.js';
+import { graceOn, missesWindow, windowWarnings } from '../../../src/core/gates/window.js';
 import { minute } from '../../../src/objects/time.js';
 import { ownedBy, pod } from '../../support/builders.js';
 import {
@@ -118,9 +118,16 @@ describe('a node that fits no window', () => {
     expect(missesWindow(context, progressWith(), z, slotSince)).toBe(misses);
   });
 
-  it('is named in a warning', () => {
-    expect(decideStarts(context).warnings).toMatchObject([
-      { code: 'FITS_NO_WINDOW', nodes: ['z'] },
-    ]);
+  it.each([
+    { rule: 'causes a warning while it waits', node: z, warns: true },
+    {
+      rule: 'causes a warning during its drain',
+      node: member('z', 'updating', { facts: { isUntouched: true } }),
+      warns: true,
+    },
+    { rule: 'causes no warning after its drain', node: member('z', 'updating'), warns: false },
+  ])('$rule', ({ node, warns }) => {
+    const warnings = windowWarnings({ ...context, nodes: [node] }, progressWith());
+    expect(warnings).toMatchObject(warns ? [{ code: 'FITS_NO_WINDOW', nodes: ['z'] }] : []);
   });
 });
