@@ -33,7 +33,7 @@ export type Turns = ReadonlyMap<string, ClosedNode>;
 interface Choice {
   /** The nodes that have passed the gates for single nodes. */
   readonly candidates: readonly RolloutNode[];
-  /** Those that were picked to fill the `room`. */
+  /** Those that were picked to fill the `room`. Nodes with a turn come before ordinary ones. */
   readonly chosen: readonly Track[];
   /** How many nodes may start now. */
   readonly room: number;

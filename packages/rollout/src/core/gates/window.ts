@@ -48,7 +48,7 @@ type Fit =
   | { readonly when: 'never' };
 
 /** The windows of one plan. Searching them is slow, so each answer is computed at most once. */
-export interface WindowSchedule {
+interface WindowSchedule {
   readonly context: WindowContext;
   readonly progress: RolloutProgress;
   /** The milliseconds that a node takes, apart from long grace periods. */
