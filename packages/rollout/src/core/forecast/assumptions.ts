@@ -1,3 +1,5 @@
+// What a forecast assumes about the future: how long an update takes, and that nodes, pods and
+// disruption budgets are healthy afterwards.
 import {
   type Input,
   marks,
@@ -23,43 +25,73 @@ export interface RolloutAssumptions {
   readonly maximumRounds?: number;
 }
 
-/** Times are milliseconds. */
+/** The assumptions with their defaults applied. Times and durations are in milliseconds. */
 export interface Assumed {
+  /** When the simulation starts. */
   readonly begun: number;
+  /** How long one node takes, including the policy's `loadBalancerDelay`. */
   readonly perNode: number;
   readonly maximumRounds: number;
-  /** What would start later than this is reported as left. */
+  /** The simulation stops at this time, and reports the nodes that have not started as left. */
   readonly horizon: number;
 }
 
+/** What the defaults are derived from. */
+interface PoolFacts {
+  readonly rules: Rules;
+  /** How long the finished updates took, in milliseconds. */
+  readonly durations: readonly number[];
+  /** The number of nodes. */
+  readonly size: number;
+}
+
+const hundredYears = 36_500 * day;
+const minutesPerNodeLimit = 1e9;
+
+/**
+ * Checks the caller's assumptions, and applies their defaults.
+ *
+ * @param caller the name of the public function, for error messages
+ * @throws TypeError if `now` or `minutesPerNode` is invalid
+ */
 export function assume(
   caller: string,
   assumptions: Input<RolloutAssumptions>,
-  known: { readonly rules: Rules; readonly durations: readonly number[]; readonly size: number },
+  pool: PoolFacts,
 ): Assumed {
   const begun = requireTime(assumptions?.now, `${caller}: now`);
-  const { minutesPerNode, maximumRounds = 10_000 + 4 * known.size } = assumptions;
-  if (minutesPerNode !== undefined && !(minutesPerNode >= 0 && minutesPerNode < 1e9)) {
+  const { minutesPerNode, maximumRounds = 10_000 + 4 * pool.size } = assumptions;
+  if (minutesPerNode !== undefined && !isValidMinutesPerNode(minutesPerNode)) {
     throw new TypeError(`${caller}: minutesPerNode must be a number of minutes, such as 10.`);
   }
-  const { expected, loadBalancerDelay } = known.rules;
-  const median = known.durations.toSorted((a, b) => a - b)[Math.floor(known.durations.length / 2)];
-  const perNode = Math.round(
-    minutesPerNode === undefined
-      ? (median ?? expected)
-      : minutesPerNode * minute + loadBalancerDelay,
-  );
-  return { begun, perNode, maximumRounds, horizon: begun + 36_500 * day };
+
+  const perNode = Math.round(estimateTimePerNode(minutesPerNode, pool));
+  return { begun, perNode, maximumRounds, horizon: begun + hundredYears };
+}
+
+const isValidMinutesPerNode = (minutes: number): boolean =>
+  minutes >= 0 && minutes < minutesPerNodeLimit;
+
+function estimateTimePerNode(
+  minutesPerNode: number | undefined,
+  { rules, durations }: PoolFacts,
+): number {
+  if (minutesPerNode !== undefined) return minutesPerNode * minute + rules.loadBalancerDelay;
+
+  const median = durations.toSorted((a, b) => a - b)[Math.floor(durations.length / 2)];
+  return median ?? rules.expected;
 }
 
 /**
- * When a node that started at `since` is back. One that is overdue is given a tenth of the usual
- * time.
+ * Returns when a node is back whose update began at `since`. An update that is overdue or nearly
+ * finished when the simulation starts still takes a tenth of the usual time.
  */
-export const simulatedUpdateEnd = ({ begun, perNode }: Assumed, since: number): number =>
-  Math.max(since + perNode, begun + Math.round(perNode / 10));
+export function simulatedUpdateEnd({ begun, perNode }: Assumed, since: number): number {
+  const earliestEnd = begun + Math.round(perNode / 10);
+  return Math.max(since + perNode, earliestEnd);
+}
 
-/** Workloads are assumed to recover: a simulation cannot know when they will. */
+/** Returns a ready copy of the pod. A simulation cannot know when a workload will recover. */
 export const healthyPod = (pod: Pod): Pod => ({
   ...pod,
   status: {
@@ -70,7 +102,7 @@ export const healthyPod = (pod: Pod): Pod => ({
   },
 });
 
-/** A node that is back from its update, and no longer selected. */
+/** Returns the Node as it is after its update: ready, schedulable and no longer selected. */
 export function healthyNode({ metadata }: Node): Node {
   const { [marks.selected]: _, ...labels } = metadata?.labels ?? {};
   return {
@@ -80,10 +112,12 @@ export function healthyNode({ metadata }: Node): Node {
   };
 }
 
-/** The budget once the pods that a rollout has evicted are ready again. */
+/** Returns the budget as it is once the pods that a rollout has evicted are ready again. */
 export function recovered(budget: PodDisruptionBudget): PodDisruptionBudget {
   const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
-  if (expectedPods <= desiredHealthy) return budget;
+  const canAllowDisruptions = expectedPods > desiredHealthy;
+  if (!canAllowDisruptions) return budget;
+
   return {
     ...budget,
     status: {

@@ -1,29 +1,25 @@
+// Models how PodDisruptionBudgets limit a simulated rollout. A pod counts against its budget for as
+// long as its node is being updated.
 import { budgetName } from '../../drain/budget-coverage.js';
 import { describeDrainBlocker } from '../../drain/budgets.js';
-import { indexEvictions } from '../../drain/evictions.js';
+import { type Eviction, indexEvictions } from '../../drain/evictions.js';
 import { blockerAfterOverride } from '../../drain/override.js';
 import { indexPods } from '../../drain/pods.js';
 import { Reservations } from '../../drain/reservations.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { nameOf } from '../../objects/helpers.js';
 import type { ForecastInput } from './input.js';
 
-/**
- * How disruption budgets limit a simulated rollout. A pod uses its budget for as long as its node
- * is being updated.
- */
+/** Answers questions about the budgets of a pool. Nodes are given by name. */
 export interface BudgetModel {
-  /** The budgets that the node's drain needs, as `namespace/name`. */
-  readonly of: (node: string) => ReadonlySet<string>;
-  /** Why the node can never be drained. */
+  /** Returns the budgets that the node's drain needs, as `namespace/name`. */
+  readonly neededBy: (node: string) => ReadonlySet<string>;
+  /** Returns why the node can never be drained, or undefined if it can. */
   readonly impossible: (node: string) => Blocker | undefined;
-  /** What these nodes take from the budgets. */
+  /** Returns new reservations that hold the evictions of these nodes. */
   readonly reservedBy: (updating: Iterable<string>) => Reservations;
 }
 
-/**
- * `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover.
- */
+/** Builds the model from the pods and budgets at the start of the forecast. */
 export function modelBudgets({
   nodes,
   pods = [],
@@ -31,23 +27,37 @@ export function modelBudgets({
   drains,
 }: Omit<ForecastInput, 'ask'>): BudgetModel {
   const evictions = indexEvictions({ nodes: [], ...drains, podsOn: indexPods(pods), budgets });
-  const byName = new Map(nodes.map((each) => [nameOf(each.node), each]));
+  const settingsByNode = new Map(nodes.map(({ name, settings }) => [name, settings]));
+
   return {
-    of: (node) =>
+    neededBy: (node) =>
       new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
     impossible(node) {
-      const { settings } = byName.get(node)!;
-      for (const eviction of settings.isDrainForced === true ? [] : evictions.on(node)) {
-        const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP';
-        const blocker = isStuck
-          ? eviction.blocker
-          : blockerAfterOverride(eviction, { budgets: drains?.override.budgets });
-        if (blocker !== undefined) {
-          return blocked('DRAIN_IMPOSSIBLE', describeDrainBlocker(blocker), blocker);
-        }
-      }
-      return undefined;
+      const settings = settingsByNode.get(node);
+      if (settings === undefined) throw new Error(`the forecast has no node ${node}`);
+
+      // A forced drain deletes pods instead of evicting them, so no budget can refuse it.
+      if (settings.isDrainForced === true) return undefined;
+      return findImpossibleEviction(evictions.on(node), drains);
     },
     reservedBy: (updating) => new Reservations(evictions.on, updating),
   };
+}
+
+function findImpossibleEviction(
+  evictions: readonly Eviction[],
+  drains: ForecastInput['drains'],
+): Blocker | undefined {
+  for (const eviction of evictions) {
+    // A budget that is used up at the start of a simulation stays used up, and
+    // `drainDespiteImpossibleBudgets` does not override such a budget.
+    const blocker =
+      eviction.blocker?.code === 'BUDGET_USED_UP'
+        ? eviction.blocker
+        : blockerAfterOverride(eviction, { budgets: drains?.override.budgets });
+    if (blocker !== undefined) {
+      return blocked('DRAIN_IMPOSSIBLE', describeDrainBlocker(blocker), blocker);
+    }
+  }
+  return undefined;
 }

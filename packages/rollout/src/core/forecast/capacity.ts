@@ -1,208 +1,264 @@
+// Counts how much of `maxUnavailable` a simulated pool and each of its groups use. The counts are
+// updated whenever a node changes, so that no step of a simulation has to look at every node.
 import { describeNodeOutage } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { byName, listed, nameOf } from '../../objects/helpers.js';
-import { coversUnavailable, limitUsedUp, computeLimitUse } from '../gates/limit.js';
+import { byName, countWhere, listed } from '../../objects/helpers.js';
+import { computeLimitUse, coversUnavailable, limitUsedUp } from '../gates/limit.js';
 import { isLeftOut, type SetAsideNodes } from '../record/set-aside.js';
 import type { Budget, NodeGroup } from '../types.js';
-import type { ForecastGroup, ForecastInput, ForecastNode } from './input.js';
+import type { ForecastGroup, ForecastInput } from './input.js';
+import { isBeingDeleted, type SimulatedNode } from './simulated-nodes.js';
 
-/** A node during a simulation. */
-export interface SimulatedNode extends ForecastNode {
-  readonly group: ForecastGroup;
-  /** It has the target, even if it counts as failed. */
-  readonly hasTarget: boolean;
-}
+/** How many nodes of a group may start. `free` is infinite if it has no limit of its own. */
+export type GroupRoom = Omit<NodeGroup, 'blocker'>;
 
-export type Room = Omit<NodeGroup, 'blocker'>;
-
-/** The nodes of a group by how they count. Those that are set aside count as available. */
-class Tally {
-  available = 0;
-  updated = 0;
-  joining: number;
-  readonly outdated = new Set<SimulatedNode>();
-  readonly selected = new Set<SimulatedNode>();
-  readonly down = new Set<SimulatedNode>();
-
-  constructor(readonly group: ForecastGroup) {
-    this.joining = group.joining;
-    this.updated = group.joining;
-  }
-
-  get isRolling(): boolean {
-    return this.outdated.size > 0 && this.updated < this.group.size;
-  }
-
-  /** The nodes beyond those that the group wants now. */
-  get leaving(): number {
-    return Math.max(
-      0,
-      this.updated + this.outdated.size - this.group.size - (this.isRolling ? this.group.surge : 0),
-    );
-  }
-}
-
-/**
- * Keeps count of the limits of a pool and its groups, so that no step of a simulation has to look
- * at every node.
- */
+/** The counts of a whole pool. A node that changes must be removed, and then added again. */
 export class Capacity {
-  private readonly tallies: ReadonlyMap<ForecastGroup, Tally>;
+  private readonly groups: readonly GroupCounts[];
+  private readonly countsByGroup: ReadonlyMap<ForecastGroup, GroupCounts>;
   private readonly maxUnavailable: number;
   private readonly setAside: SetAsideNodes | undefined;
 
-  /** @param lost nodes that keep a slot although they no longer exist */
+  /** @param lostNodes the nodes that keep a slot although they no longer exist */
   constructor(
-    { maxUnavailable, setAside }: ForecastInput,
+    { maxUnavailable, setAside }: Pick<ForecastInput, 'maxUnavailable' | 'setAside'>,
     groups: readonly ForecastGroup[],
-    private readonly lost: readonly string[],
+    private readonly lostNodes: readonly string[],
   ) {
-    this.tallies = new Map(groups.map((group) => [group, new Tally(group)]));
+    this.countsByGroup = new Map(groups.map((group) => [group, new GroupCounts(group)]));
+    this.groups = [...this.countsByGroup.values()];
     this.maxUnavailable = maxUnavailable;
     this.setAside = setAside;
   }
 
-  /** Adds a node to the counts, or takes it out. */
-  count(member: SimulatedNode, change: 1 | -1): void {
-    const tally = this.tallies.get(member.group)!;
-    const put = (set: Set<SimulatedNode>): void => {
-      if (change > 0) set.add(member);
-      else set.delete(member);
+  add(member: SimulatedNode): void {
+    this.countsOf(member.group).add(member, classifyAvailability(member, this.setAside));
+  }
+
+  remove(member: SimulatedNode): void {
+    this.countsOf(member.group).remove(member, classifyAvailability(member, this.setAside));
+  }
+
+  hasJoiningNodes(): boolean {
+    return this.groups.some(({ joining }) => joining > 0);
+  }
+
+  /** Counts the new nodes as available from now on. */
+  joinNewNodes(): void {
+    for (const counts of this.groups) {
+      counts.available += counts.joining;
+      counts.joining = 0;
+    }
+  }
+
+  /** Lists the nodes that hold a slot or are down. */
+  listUnavailable(): readonly SimulatedNode[] {
+    return this.groups.flatMap(({ selected, down }) => [...selected, ...down]);
+  }
+
+  countSelected(): number {
+    return sum(this.groups, ({ selected }) => selected.size);
+  }
+
+  /** Counts the free slots of the pool. The result is negative if lost nodes exceed the limit. */
+  countFreeSlots(): number {
+    // The limit already counts the nodes that the groups are short of. A lost node may be one of
+    // those, and must not count twice.
+    const missing = Math.max(
+      0,
+      sum(this.groups, (counts) => counts.missing),
+    );
+    const uncountedLostNodes = Math.max(0, this.lostNodes.length - missing);
+    return this.poolLimitUse().free - uncountedLostNodes;
+  }
+
+  /** @param returning updated nodes of any group that take pods, but still count as unavailable */
+  roomIn(group: ForecastGroup, returning: readonly SimulatedNode[]): GroupRoom {
+    const counts = this.countsOf(group);
+    const ownLimitUse = counts.ownLimitUse(
+      countWhere(returning, (member) => member.group === group),
+    );
+    const fitsOwnLimit = ownLimitUse === undefined || coversUnavailable(ownLimitUse);
+    const updatesUnderWay = countWhere([...counts.selected], ({ hasTarget }) => !hasTarget);
+
+    return {
+      free: ownLimitUse?.free ?? Infinity,
+      coversUnavailable:
+        counts.down.size > 0 && fitsOwnLimit && coversUnavailable(this.poolLimitUse()),
+      remaining: group.size - counts.updated - updatesUnderWay,
     };
-    const hasSlot = member.state === 'updating' || member.state === 'failed';
-    const isDown = member.isDown === true || (member.state === 'waiting' && !member.isWorking);
-    if (isLeftOut(this.setAside, nameOf(member.node)) || (!hasSlot && !isDown)) {
-      tally.available += change;
-    } else {
-      put(hasSlot ? tally.selected : tally.down);
-    }
-    if (member.hasTarget) tally.updated += change;
-    else put(tally.outdated);
-  }
-
-  /** The new nodes arrive. */
-  join(): void {
-    for (const tally of this.tallies.values()) {
-      tally.available = tally.available + tally.joining;
-      tally.joining = 0;
-    }
-  }
-
-  get isJoining(): boolean {
-    return this.all.some(({ joining }) => joining > 0);
-  }
-
-  /** The unavailable nodes: those that hold a slot or are down. */
-  get unavailable(): readonly SimulatedNode[] {
-    return this.all.flatMap(({ selected, down }) => [...selected, ...down]);
-  }
-
-  get selected(): number {
-    return sum(this.all, ({ selected }) => selected.size);
   }
 
   /**
-   * The free slots of the pool. A lost node counts only once: as missing, or by the slot that it
-   * keeps.
+   * Lists the outdated nodes of the groups that have enough updated ones. A node whose update has
+   * begun is not listed.
    */
-  get free(): number {
-    const missing = sum(
-      this.all,
-      ({ group, updated, joining, outdated }) => group.size - (updated - joining + outdated.size),
-    );
-    return (
-      tallyLimitUse(this.all, this.maxUnavailable).free -
-      Math.max(0, this.lost.length - Math.max(0, missing))
-    );
+  listSurplus(): readonly SimulatedNode[] {
+    return this.groups
+      .filter((counts) => !counts.needsUpdates)
+      .flatMap(({ outdated }) => [...outdated].filter(({ state }) => state !== 'updating'));
   }
 
-  /** @param waiting updated nodes that count as unavailable although they take pods */
-  roomIn(group: ForecastGroup, waiting: readonly SimulatedNode[]): Room {
-    const tally = this.tallies.get(group)!;
-    const notBack = waiting.filter((each) => each.group === group).length;
-    const own = group.limit && tallyLimitUse([tally], group.limit.maxUnavailable, notBack);
-    return {
-      free: own?.free ?? Infinity,
-      coversUnavailable:
-        tally.down.size > 0 &&
-        coversUnavailable(tallyLimitUse(this.all, this.maxUnavailable)) &&
-        (own === undefined || coversUnavailable(own)),
-      remaining:
-        group.size -
-        tally.updated -
-        [...tally.selected].filter(({ hasTarget }) => !hasTarget).length,
-    };
+  /** Whether the pool stays within its limit if one more available node is removed. */
+  canSpareNode(): boolean {
+    const beyondSize = sum(this.groups, ({ available, group }) => available - group.size);
+    return beyondSize + this.maxUnavailable > 0;
   }
 
-  /** The outdated nodes of the groups that have enough updated ones. */
-  get surplus(): readonly SimulatedNode[] {
-    return this.all.flatMap(({ isRolling, outdated }) =>
-      isRolling ? [] : [...outdated].filter(({ state }) => state !== 'updating'),
-    );
-  }
-
-  /** Whether the limit lets one more working node go. */
-  get hasSpare(): boolean {
-    return (
-      sum(this.all, ({ available, group }) => available - group.size) + this.maxUnavailable > 0
-    );
-  }
-
+  /** Returns a blocker while any group waits for its surge nodes. */
   surgeBlocker(): Blocker | undefined {
-    const lacking = ({ down }: Tally) => [...down].filter(({ hasTarget }) => hasTarget);
-    if (
-      !this.all.some(
-        (tally) =>
-          tally.group.surge > 0 && tally.isRolling && tally.joining + lacking(tally).length > 0,
-      )
-    ) {
-      return undefined;
+    if (!this.groups.some((counts) => counts.isWaitingForSurge())) return undefined;
+
+    const down = this.groups.flatMap((counts) => counts.listUpdatedButDown()).map(describeOutage);
+    if (down.length === 0) {
+      return blocked('WAITING_FOR_SURGE', 'surge nodes come first and have not joined yet');
     }
-    const down = this.all.flatMap(lacking).map(withOutage);
-    return down.length === 0
-      ? blocked('WAITING_FOR_SURGE', 'surge nodes come first and have not joined yet')
-      : blocked('WAITING_FOR_SURGE', `surge nodes come first; not available: ${listed(down)}`, {
-          help: 'if this lasts, repair them',
-        });
+    return blocked('WAITING_FOR_SURGE', `surge nodes come first; not available: ${listed(down)}`, {
+      help: 'if this lasts, repair them',
+    });
   }
 
-  /** The limit that keeps the nodes of a group from starting. Its own comes first. */
+  /** Returns a blocker if the group's own limit is used up, or else if the pool's limit is. */
   limitBlocker(group: ForecastGroup): Blocker | undefined {
-    const tally = this.tallies.get(group)!;
-    const own = group.limit && tallyLimitUse([tally], group.limit.maxUnavailable);
-    const users = [...tally.selected, ...tally.down].map(({ node }) => nameOf(node));
-    if (own?.free === 0) return group.limit?.usedUp(own, users.sort());
-    if (this.free > 0) return undefined;
-    const holders = this.all.flatMap(({ selected }) => [...selected]);
-    return limitUsedUp(
-      tallyLimitUse(this.all, this.maxUnavailable),
-      holders
-        .map(({ node, state }) => ({ name: nameOf(node), needsRetry: state === 'failed' }))
-        .sort(byName),
-      [
-        ...this.all.flatMap(({ down }) => [...down].map(withOutage)),
-        ...this.lost.map((name) => `${name} (lost)`),
-      ].sort(),
-    );
+    return this.countsOf(group).ownLimitBlocker() ?? this.poolLimitBlocker();
   }
 
-  private get all(): readonly Tally[] {
-    return [...this.tallies.values()];
+  private poolLimitBlocker(): Blocker | undefined {
+    if (this.countFreeSlots() > 0) return undefined;
+
+    const slotHolders = this.groups
+      .flatMap(({ selected }) => [...selected])
+      .map(({ name, state }) => ({ name, needsRetry: state === 'failed' }));
+    const outages = [
+      ...this.groups.flatMap(({ down }) => [...down].map(describeOutage)),
+      ...this.lostNodes.map((name) => `${name} (lost)`),
+    ];
+    return limitUsedUp(this.poolLimitUse(), slotHolders.sort(byName), outages.sort());
+  }
+
+  private poolLimitUse(): Budget {
+    return sumLimitUse(this.groups, this.maxUnavailable);
+  }
+
+  private countsOf(group: ForecastGroup): GroupCounts {
+    const counts = this.countsByGroup.get(group);
+    if (counts === undefined) throw new Error("a node's group is not among the forecast's groups");
+    return counts;
   }
 }
 
-const sum = (tallies: readonly Tally[], count: (tally: Tally) => number): number =>
-  tallies.reduce((total, each) => total + count(each), 0);
+/** How a node counts against `maxUnavailable`. A `selected` node holds a slot. */
+type Availability = 'available' | 'selected' | 'down';
 
-const tallyLimitUse = (tallies: readonly Tally[], maxUnavailable: number, notBack = 0): Budget =>
-  computeLimitUse({
+function classifyAvailability(
+  member: SimulatedNode,
+  setAside: SetAsideNodes | undefined,
+): Availability {
+  // A node that is set aside uses none of the limit, whatever its state.
+  if (isLeftOut(setAside, member.name)) return 'available';
+  if (member.state === 'updating' || member.state === 'failed') return 'selected';
+
+  const isDown = member.isDown === true || (member.state === 'waiting' && !member.isWorking);
+  return isDown ? 'down' : 'available';
+}
+
+/** The nodes of one group. Each is counted twice: by its availability, and by its version. */
+class GroupCounts {
+  available = 0;
+  readonly selected = new Set<SimulatedNode>();
+  readonly down = new Set<SimulatedNode>();
+
+  /** The number of nodes that have the target, including those that are still `joining`. */
+  updated: number;
+  readonly outdated = new Set<SimulatedNode>();
+
+  /** The number of new nodes that are not available yet. */
+  joining: number;
+
+  constructor(readonly group: ForecastGroup) {
+    this.updated = group.joining;
+    this.joining = group.joining;
+  }
+
+  add(member: SimulatedNode, availability: Availability): void {
+    if (availability === 'available') this.available += 1;
+    else this[availability].add(member);
+
+    if (member.hasTarget) this.updated += 1;
+    else this.outdated.add(member);
+  }
+
+  remove(member: SimulatedNode, availability: Availability): void {
+    if (availability === 'available') this.available -= 1;
+    else this[availability].delete(member);
+
+    if (member.hasTarget) this.updated -= 1;
+    else this.outdated.delete(member);
+  }
+
+  /** Whether the group has outdated nodes, and too few updated ones to do without them. */
+  get needsUpdates(): boolean {
+    return this.outdated.size > 0 && this.updated < this.group.size;
+  }
+
+  /** How many nodes the group is short of its size now. Negative if it has more. */
+  get missing(): number {
+    const present = this.updated - this.joining + this.outdated.size;
+    return this.group.size - present;
+  }
+
+  /** How many nodes the group has beyond those that it wants now. */
+  get leaving(): number {
+    const wanted = this.needsUpdates ? this.group.size + this.group.surge : this.group.size;
+    return Math.max(0, this.updated + this.outdated.size - wanted);
+  }
+
+  /** With surge, no update starts until the new nodes have joined and all updated nodes are up. */
+  isWaitingForSurge(): boolean {
+    if (this.group.surge <= 0 || !this.needsUpdates) return false;
+    return this.joining > 0 || this.listUpdatedButDown().length > 0;
+  }
+
+  listUpdatedButDown(): readonly SimulatedNode[] {
+    return [...this.down].filter(({ hasTarget }) => hasTarget);
+  }
+
+  /** Returns undefined if the group has no limit of its own. */
+  ownLimitUse(returning = 0): Budget | undefined {
+    const { limit } = this.group;
+    return limit === undefined ? undefined : sumLimitUse([this], limit.maxUnavailable, returning);
+  }
+
+  ownLimitBlocker(): Blocker | undefined {
+    const limitUse = this.ownLimitUse();
+    if (limitUse?.free !== 0) return undefined;
+
+    const unavailable = [...this.selected, ...this.down].map(({ name }) => name);
+    return this.group.limit?.usedUp(limitUse, unavailable.sort());
+  }
+}
+
+/** @param returning how many of the available nodes are counted as if they still held a slot */
+function sumLimitUse(
+  groups: readonly GroupCounts[],
+  maxUnavailable: number,
+  returning = 0,
+): Budget {
+  return computeLimitUse({
     maxUnavailable,
-    replicas: sum(tallies, ({ group }) => group.size),
-    available: sum(tallies, ({ available }) => available) - notBack,
-    selected: sum(tallies, ({ selected }) => selected.size) + notBack,
-    wantedSurge: sum(tallies, ({ group }) => group.surge),
-    leaving: sum(tallies, ({ leaving }) => leaving),
+    replicas: sum(groups, ({ group }) => group.size),
+    available: sum(groups, ({ available }) => available) - returning,
+    selected: sum(groups, ({ selected }) => selected.size) + returning,
+    wantedSurge: sum(groups, ({ group }) => group.surge),
+    leaving: sum(groups, ({ leaving }) => leaving),
   });
+}
 
-const withOutage = ({ node, obstacle }: SimulatedNode): string =>
-  `${nameOf(node)} (${obstacle?.code === 'SCALED_DOWN' ? 'being deleted' : describeNodeOutage(node)})`;
+function sum(groups: readonly GroupCounts[], count: (counts: GroupCounts) => number): number {
+  return groups.reduce((total, counts) => total + count(counts), 0);
+}
+
+function describeOutage(member: SimulatedNode): string {
+  const cause = isBeingDeleted(member) ? 'being deleted' : describeNodeOutage(member.node);
+  return `${member.name} (${cause})`;
+}

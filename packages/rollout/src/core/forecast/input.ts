@@ -1,3 +1,5 @@
+// Turns a rollout into the input of `simulate`: how far each node is, what keeps it from ever
+// starting, and how long updates have taken so far.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { isCordonOfMachineController } from '@gardener-inplace/node-state/internal';
@@ -17,64 +19,6 @@ import type { RolloutContext, StartInput } from '../types.js';
 import { recovered } from './assumptions.js';
 import { type ForecastGates, forecastGates, permanentGateBlocker } from './gates.js';
 
-/**
- * A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones
- * are removed.
- */
-export interface ForecastGroup {
-  readonly size: number;
-  /**
-   * How many nodes it has beyond `size` during the rollout. No update starts before they are up.
-   */
-  readonly surge: number;
-  /**
-   * New nodes that are on their way. They need no update, and arrive after the time for one node.
-   */
-  readonly joining: number;
-  /**
-   * Its own maxUnavailable, if it keeps one beside the pool's, and the blocker for when these nodes
-   * use it up.
-   */
-  readonly limit?:
-    | {
-        readonly maxUnavailable: number;
-        readonly usedUp: (limit: Limit, unavailable: readonly string[]) => Blocker;
-      }
-    | undefined;
-}
-
-/** A node at the start of a forecast. */
-export interface ForecastNode extends RolloutNode {
-  /** Default: one group for the whole pool. */
-  readonly group?: ForecastGroup | undefined;
-  /**
-   * Why it never starts, or never finishes if it is updating. Leave waits that end, and disruption
-   * budgets, to the forecast.
-   */
-  readonly obstacle?: Blocker | undefined;
-  /** It is out of service, and an update does not change that. */
-  readonly isDown?: boolean | undefined;
-  /** It waits, and does not start now. */
-  readonly isBlocked?: boolean | undefined;
-  /** It already runs the configuration of the target, so its update needs a slot but no time. */
-  readonly isApplied?: boolean | undefined;
-  /**
-   * How far an updating node is. `granted`: its update begins now. `draining`: it is given back if
-   * its pods cannot leave. `over`: it only has to be released. Default: it is under way.
-   */
-  readonly stage?: 'granted' | 'draining' | 'over' | undefined;
-  /** Set if that update is for a former target, so that the node waits for another afterwards. */
-  readonly again?: Pick<ForecastNode, 'obstacle'> | undefined;
-  /** When that update began, RFC 3339. Default: as in `progress`. */
-  readonly since?: string | undefined;
-  /**
-   * How long it still counts as unavailable after an update, and until when (RFC 3339) it does
-   * after the last one.
-   */
-  readonly minReadySeconds?: number | undefined;
-  readonly unavailableUntil?: string | undefined;
-}
-
 /** What a driver tells the forecast about its pool. */
 export interface ForecastInput extends Omit<
   StartInput,
@@ -86,134 +30,235 @@ export interface ForecastInput extends Omit<
   readonly groups?: readonly ForecastGroup[] | undefined;
   /** The gates that the forecast asks as its clock advances. */
   readonly ask: ForecastGates;
-  /** A budget that is used up stays so. See `recovered`. */
+  /** A budget that is used up here stays used up. Apply `recovered` to one that will not. */
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
-  /** What drains depend on beside pods and budgets. */
+  /** What drains depend on besides pods and budgets. */
   readonly drains?: DisruptionFacts;
-  /** Milliseconds that the finished updates took. Default: as in `progress`. */
+  /** How long the finished updates took, in milliseconds. Default: as in `progress`. */
   readonly durations?: readonly number[] | undefined;
 }
 
+/** A node at the start of a forecast. */
+export interface ForecastNode extends RolloutNode {
+  /** Default: one group for the whole pool. */
+  readonly group?: ForecastGroup | undefined;
+  /**
+   * Why the node never starts, or never finishes if it is updating. A driver need not set this for
+   * a disruption budget, and must not for a wait that ends: the forecast handles both.
+   */
+  readonly obstacle?: Blocker | undefined;
+  /** The node is out of service, and an update does not change that. */
+  readonly isDown?: boolean | undefined;
+  /** The node is waiting, and cannot start now. */
+  readonly isBlocked?: boolean | undefined;
+  /** The node already runs the target's configuration, so its update needs a slot but no time. */
+  readonly isApplied?: boolean | undefined;
+  /**
+   * How far an updating node is. Default: its update is under way.
+   *
+   * - `granted`: its update begins now.
+   * - `draining`: it is given back if its pods cannot leave.
+   * - `over`: it only has to be released.
+   */
+  readonly stage?: 'granted' | 'draining' | 'over' | undefined;
+  /** When the running update began, RFC 3339. Default: as in `progress`. */
+  readonly since?: string | undefined;
+  /** Set if the running update is for a former target, so that the node needs another one. */
+  readonly nextUpdate?: Pick<ForecastNode, 'obstacle'> | undefined;
+  /** How long the node still counts as unavailable after an update. */
+  readonly minReadySeconds?: number | undefined;
+  /** When that time ends for the update that the node has already had, RFC 3339. */
+  readonly unavailableUntil?: string | undefined;
+}
+
 /**
- * The input for a driver that claims and drains nodes. `simulate('caller', forecastInput(rollout),
- * assumptions)` is its whole forecast, unless it has groups.
+ * A part of the pool with a size of its own, such as a MachineDeployment. Once it has that many
+ * updated nodes, its outdated ones are removed.
+ */
+export interface ForecastGroup {
+  readonly size: number;
+  /** Extra nodes beyond `size` during the rollout. No update starts until they are up. */
+  readonly surge: number;
+  /** How many new nodes are on their way. They need no update, and take one node's time to join. */
+  readonly joining: number;
+  /** Set if the group has a `maxUnavailable` of its own, besides the pool's. */
+  readonly limit?:
+    | {
+        readonly maxUnavailable: number;
+        /** Builds the blocker that says that these nodes use the limit up. */
+        readonly usedUp: (limit: Limit, unavailable: readonly string[]) => Blocker;
+      }
+    | undefined;
+}
+
+type ForecastFacts = Partial<ForecastNode>;
+
+/**
+ * Builds the input for a driver that claims and drains nodes. A driver with groups has to add them.
+ *
+ * @param driverFacts what only the driver knows about a node. It overrides the facts derived here.
+ * @example simulate('caller', forecastInput(rollout), assumptions)
  */
 export function forecastInput<N extends RolloutNode>(
   rollout: UpdateContext<N>,
-  factsOf: (member: N) => Partial<ForecastNode> = () => ({}),
+  driverFacts: (member: N) => ForecastFacts = () => ({}),
 ): ForecastInput {
   const { driver, nodes, cluster } = rollout;
   const { isNewRollout, changing } = rollout.targets();
+  const isNewTargetDue = changing?.blocker?.until !== undefined;
+
   return {
     ...startInput(rollout),
-    nodes: nodes.flatMap((member) =>
-      member.state === 'leaving'
-        ? []
-        : { ...member, ...forecastFacts(rollout, member), ...factsOf(member) },
-    ),
+    nodes: nodes
+      .filter(({ state }) => state !== 'leaving')
+      .map((member) => ({
+        ...member,
+        ...describeAvailability(rollout, member),
+        ...describeUpdate(rollout, member),
+        ...driverFacts(member),
+      })),
     maxUnavailable: driver.limit.maxUnavailable,
-    ask: forecastGates(rollout, isRetried),
+    ask: forecastGates(rollout, isRetriedForNewTarget),
     gates: driver.gates,
-    isNewRollout: isNewRollout ?? changing?.blocker?.until !== undefined,
+    isNewRollout: isNewRollout ?? isNewTargetDue,
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
     budgets: hasRolloutBegun(rollout) ? cluster.budgets?.map(recovered) : cluster.budgets,
     drains: rollout.disruptions.facts,
-    durations: measuredDurations(rollout),
+    durations: measureDurations(rollout),
   };
 }
 
-/** A budget that was used up before the rollout began is not expected to recover. */
-export const hasRolloutBegun = ({ nodes, cluster }: RolloutContext): boolean =>
-  nodes.some((each) => isUpdateUnderWay(each) || (each.isUpdated && each.isReady)) ||
-  (cluster.awayElsewhere?.length ?? 0) > 0;
-
-const isUpdateUnderWay = ({ phase }: RolloutNode): boolean =>
-  holdsSlot(phase) && phase !== 'Failed';
-
-function forecastFacts(rollout: UpdateContext, member: RolloutNode): Partial<ForecastNode> {
-  const { policy } = rollout;
-  const { node, marks, phase, settings, state } = member;
-  const isCordoned =
-    node.spec?.unschedulable === true &&
-    marks.cordonOwner !== policy.owner &&
-    (!holdsSlot(phase) || marks.claim !== undefined) &&
-    !isCordonOfMachineController(marks);
-  const facts = {
-    isApplied: phase !== 'Updating' && rollout.driver.appliedConfiguration?.(member) === 'wanted',
-    isDown:
-      state === 'waiting'
-        ? !member.isAvailable
-        : isCordoned || (!member.isReady && !holdsSlot(phase)),
-    minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
+/** Describes when the node is out of service: for good, during its update, and afterwards. */
+function describeAvailability(rollout: UpdateContext, member: RolloutNode): ForecastFacts {
+  const { driver, policy } = rollout;
+  return {
+    isApplied: member.phase !== 'Updating' && driver.appliedConfiguration?.(member) === 'wanted',
+    isDown: staysOutOfService(rollout, member),
+    minReadySeconds: policy.waitMinReadySeconds ? member.settings.minReadySeconds : undefined,
     unavailableUntil: minReadyWait(rollout, member)?.until,
   };
-  if (state === 'waiting') return { ...facts, obstacle: permanentObstacle(rollout, member) };
-  if (isRetried(member)) return { ...facts, state: 'updating', stage: 'granted' };
-  return {
-    ...facts,
-    ...(state === 'failed'
-      ? { obstacle: failureReason(member.name, marks.failureMessage) }
-      : updateFacts(rollout, member)),
-  };
 }
 
-/** A failed node is tried again for a new target. */
-const isRetried = (member: RolloutNode): boolean =>
-  member.phase === 'Failed' &&
-  !hasManualSelection(member) &&
-  !member.isPaused &&
-  hasOutdatedClaim(member);
+function staysOutOfService(rollout: UpdateContext, member: RolloutNode): boolean {
+  if (member.state === 'waiting') return !member.isAvailable;
+  if (hasForeignCordon(rollout, member)) return true;
 
-function updateFacts(rollout: UpdateContext, member: RolloutNode): Partial<ForecastNode> {
-  const { marks, phase, isUpdated } = member;
+  // A node that holds a slot is expected to become ready again.
+  return !member.isReady && !holdsSlot(member.phase);
+}
+
+/** Whether the node has a cordon that does not belong to its update, and so outlasts it. */
+function hasForeignCordon({ policy }: UpdateContext, { node, marks, phase }: RolloutNode): boolean {
+  if (node.spec?.unschedulable !== true || marks.cordonOwner === policy.owner) return false;
+
+  // If a node holds a slot without our claim, its cordon is taken to be part of that update.
+  const isUnclaimedUpdate = holdsSlot(phase) && marks.claim === undefined;
+  return !isUnclaimedUpdate && !isCordonOfMachineController(marks);
+}
+
+/** Describes how far the node's update is, and what keeps it from starting or finishing. */
+function describeUpdate(rollout: UpdateContext, member: RolloutNode): ForecastFacts {
+  const { name, marks, state, phase, isUpdated } = member;
+  if (state === 'waiting') return { obstacle: permanentObstacle(rollout, member) };
+  if (isRetriedForNewTarget(member)) return { state: 'updating', stage: 'granted' };
+  if (state === 'failed') return { obstacle: failureReason(name, marks.failureMessage) };
+  if (holdsSlot(phase)) return describeRunningUpdate(rollout, member);
+  if (isUpdated) return { stage: 'over' };
+
+  // The node has a slot that its marks do not show yet. A paused pool does not use that slot.
+  return { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
+}
+
+/** Whether the planner retries a failed node at once, because the pool has a new target. */
+function isRetriedForNewTarget(member: RolloutNode): boolean {
+  if (member.phase !== 'Failed') return false;
+  return !hasManualSelection(member) && !member.isPaused && hasOutdatedClaim(member);
+}
+
+function describeRunningUpdate(rollout: UpdateContext, member: RolloutNode): ForecastFacts {
+  const { driver } = rollout;
+  const { marks, phase } = member;
   const since = marks.claim?.since ?? marks.reasonSince;
-  if (!holdsSlot(phase)) {
-    if (isUpdated) return { stage: 'over' };
-    return { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
-  }
-  // A drain is canceled if the pool has returned to the node's version.
+
   if (phase === 'Draining') {
-    return isUpdated && marks.claim?.target !== member.target
-      ? { stage: 'over' }
-      : { stage: 'draining', since };
+    // The drain is canceled if the pool has returned to the node's version.
+    const isCanceled = member.isUpdated && marks.claim?.target !== member.target;
+    return isCanceled ? { stage: 'over' } : { stage: 'draining', since };
   }
-  const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(member) : undefined;
-  if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(member) };
-  if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
+
+  const hasSucceeded = phase === 'Succeeded';
+  if (hasSucceeded) {
+    const verdict = driver.judgeSuccess(member);
+    if (verdict.is === 'unconfirmed') return { obstacle: driver.whyUnconfirmed(member) };
+
+    // The success is not for the wanted target, so the update begins again in the same slot.
+    if (verdict.is !== 'confirmed') return { stage: 'granted' };
+  }
+
+  // A user would have to select a manual node again for a second update.
   const obstacle = hasManualSelection(member) ? reasons.manual : permanentObstacle(rollout, member);
   return {
     since,
-    stage: success && 'over',
-    again: hasOutdatedClaim(member) ? { obstacle } : undefined,
+    stage: hasSucceeded ? 'over' : undefined,
+    nextUpdate: hasOutdatedClaim(member) ? { obstacle } : undefined,
   };
 }
 
-/** Why a waiting node never starts. */
+/** Returns why a waiting node never starts, or undefined if it will. */
 export function permanentObstacle(
   rollout: RolloutContext,
   member: RolloutNode,
 ): Blocker | undefined {
-  const obstacle = permanentGateBlocker(rollout, member);
+  const gateBlocker = permanentGateBlocker(rollout, member);
+
+  // A paused node does not become a candidate, whatever its gates say.
   if (member.isPaused && member.phase === 'Idle') return reasons.paused;
-  if (obstacle !== undefined || !hasManualSelection(member)) return obstacle;
+  if (gateBlocker !== undefined) return gateBlocker;
+  return hasManualSelection(member) ? manualNodeObstacle(rollout, member) : undefined;
+}
+
+function manualNodeObstacle(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
   if (rollout.isPaused) return reasons.paused;
   if (!member.marks.selected) return reasons.manual;
-  // A user may select a node that is not ready, but it does not come back.
+
+  // A user may select a node that is not ready, but such a node is not expected to come back.
   return member.isReady ? undefined : reasons.notReady;
 }
 
 /**
- * The default policy stores no measurements, but the nodes that this rollout has updated show their
- * own.
+ * Whether an update, in this pool or another, may have evicted pods. Only then are budgets expected
+ * to recover: one that was used up before the rollout began has another cause.
  */
-function measuredDurations({ record, nodes, rules }: RolloutContext): readonly number[] {
-  if (record?.progress?.expected !== undefined) return record.progress.durations;
-  return nodes.flatMap(({ node, isUpdated, phase, marks }) => {
-    const { begun = 0, ended = 0 } =
-      (isUpdated && phase === 'Idle' ? lastUpdateTimes(marks) : undefined) ?? {};
-    const duration = ended - begun;
-    return duration > 0 && duration < day
-      ? duration + skippedDelay(node, rules().loadBalancerDelay)
-      : [];
-  });
+export function hasRolloutBegun({ nodes, cluster }: RolloutContext): boolean {
+  const { awayElsewhere = [] } = cluster;
+  return nodes.some(isUpdatingOrBack) || awayElsewhere.length > 0;
+}
+
+function isUpdatingOrBack({ phase, isUpdated, isReady }: RolloutNode): boolean {
+  const isUpdating = holdsSlot(phase) && phase !== 'Failed';
+  return isUpdating || (isUpdated && isReady);
+}
+
+/** Lists how long the finished updates took, in milliseconds. */
+function measureDurations(rollout: RolloutContext): readonly number[] {
+  const progress = rollout.record?.progress;
+  if (progress?.expected !== undefined) return progress.durations;
+
+  // The default policy stores no measurements, but each node shows the times of its last update.
+  return rollout.nodes
+    .map((member) => measureLastUpdate(rollout, member))
+    .filter((duration) => duration !== undefined);
+}
+
+function measureLastUpdate(rollout: RolloutContext, member: RolloutNode): number | undefined {
+  if (!member.isUpdated || member.phase !== 'Idle') return undefined;
+
+  const times = lastUpdateTimes(member.marks);
+  if (times === undefined) return undefined;
+
+  const duration = times.ended - times.begun;
+  const isPlausible = duration > 0 && duration < day;
+  if (!isPlausible) return undefined;
+
+  return duration + skippedDelay(member.node, rollout.rules().loadBalancerDelay);
 }

@@ -1,133 +1,44 @@
-import type { Node } from '@gardener-inplace/api';
+// Sorts the waiting nodes of a simulation into queues of nodes that the gates treat alike.
+// `decideStarts` sees only the head of each queue. With all nodes at every step, a forecast would
+// take quadratic time.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import type { Reservations } from '../../drain/reservations.js';
 import { holdBlocker } from '../../node/hold.js';
-import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
+import { groupBy, zoneOf } from '../../objects/helpers.js';
 import { orderCandidates } from '../gates/order.js';
 import { hasOnlyJobs, markEnd } from '../gates/pod-marks.js';
-import type { StartContext } from '../types.js';
 import { graceOn } from '../gates/window.js';
+import type { StartContext } from '../types.js';
 import type { BudgetModel } from './budgets.js';
-import type { SimulatedNode } from './capacity.js';
 import type { ForecastGroup } from './input.js';
+import type { SimulatedNode } from './simulated-nodes.js';
 
 /**
- * How many more nodes of a queue are offered, in case nodes of other queues use up the disruption
- * budgets of the first ones.
+ * How many more nodes a queue offers than can start, in case nodes of other queues use up the
+ * disruption budgets of its first ones.
  */
 const substitutes = 8;
 
 /** Whether the node's own gates let it start now. */
-type IsOpen = (member: SimulatedNode) => boolean;
+type GateCheck = (member: SimulatedNode) => boolean;
 
-/** Waiting nodes that the gates treat alike, in the policy's order. */
-class SimulatedQueue {
-  readonly nodes: Set<SimulatedNode>;
-  /** How many of the nodes need each disruption budget. */
-  private readonly users = new Map<string, number>();
-
-  constructor(
-    nodes: readonly SimulatedNode[],
-    private readonly budgets: BudgetModel,
-  ) {
-    this.nodes = new Set(nodes);
-    for (const member of nodes) this.countUser(member, 1);
-  }
-
-  delete(member: SimulatedNode): void {
-    if (this.nodes.delete(member)) this.countUser(member, -1);
-  }
-
-  /**
-   * The first `room` nodes that can be drained together, and the first few that can be drained
-   * beside those that are `updating`.
-   */
-  head(room: number, updating: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
-    const together = this.fitting(room, this.budgets.reservedBy(updating), true, isOpen);
-    if (this.users.size === 0) return together;
-    return [
-      ...new Set([
-        ...this.fitting(
-          together.length + substitutes,
-          this.budgets.reservedBy(updating),
-          false,
-          isOpen,
-        ),
-        ...together,
-      ]),
-    ];
-  }
-
-  private fitting(
-    count: number,
-    reservations: Reservations,
-    areTogether: boolean,
-    isOpen: IsOpen,
-  ): readonly SimulatedNode[] {
-    const startable: SimulatedNode[] = [];
-    for (const member of this.nodes) {
-      if (!isOpen(member)) continue;
-      const short = reservations.shortage(nameOf(member.node));
-      if (short === undefined && areTogether) reservations.reserve(nameOf(member.node));
-      if (short === undefined) {
-        startable.push(member);
-        if (startable.length >= count) break;
-      } else if (this.users.get(short.budget) === this.nodes.size) {
-        // If all nodes need the budget that is in use, there is no point in looking further.
-        break;
-      }
-    }
-    return startable;
-  }
-
-  private countUser({ node }: SimulatedNode, change: number): void {
-    for (const budget of this.budgets.of(nameOf(node))) {
-      this.users.set(budget, (this.users.get(budget) ?? 0) + change);
-    }
-  }
-}
-
-/**
- * All waiting nodes. `decideStarts` sees only the head of each queue: with all nodes at every step,
- * a forecast would take quadratic time.
- */
+/** All queues of a pool. */
 export class Queues {
-  private readonly queues: SimulatedQueue[];
+  private readonly queues: Queue[];
 
   constructor(
     waiting: readonly SimulatedNode[],
     context: StartContext,
     private readonly budgets: BudgetModel,
   ) {
-    const byNode = new Map<Node, SimulatedNode>(waiting.map((each) => [each.node, each]));
     const groups = [...new Set(waiting.map(({ group }) => group))];
-    const queueKey = (member: SimulatedNode): string => {
-      const { node, group, isBlocked } = member;
-      const hold = holdBlocker(node, context.now);
-      return [
-        groups.indexOf(group),
-        zoneOf(node),
-        hold?.code,
-        hold?.until,
-        markEnd(context, node),
-        graceOn(context, member)?.time,
-        hasOnlyJobs(context, node),
-        isBlocked,
-        isControlPlaneNode(node),
-        context.controlPlane?.get(nameOf(node))?.onlyEtcdPeer,
-        ...Object.keys(context.policy.maxUnavailablePer ?? {}).map((label) =>
-          JSON.stringify(node.metadata?.labels?.[label]),
-        ),
-      ].join();
-    };
-    const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);
-    this.queues = [...groupBy(ordered, queueKey).values()].map(
-      (nodes) => new SimulatedQueue(nodes, budgets),
-    );
+    const ordered = sortByPolicy(waiting, context);
+    const nodesByKey = groupBy(ordered, (member) => queueKey(member, context, groups));
+    this.queues = [...nodesByKey.values()].map((nodes) => new Queue(nodes, budgets));
   }
 
+  /** Adds a node that needs a second update. It gets a queue of its own. */
   add(member: SimulatedNode): void {
-    this.queues.push(new SimulatedQueue([member], this.budgets));
+    this.queues.push(new Queue([member], this.budgets));
   }
 
   delete(member: SimulatedNode): void {
@@ -135,20 +46,135 @@ export class Queues {
   }
 
   /**
-   * Enough nodes of each queue to fill the free slots of its group. If no node of a queue can
-   * start, its first node is returned instead, marked as blocked.
+   * Returns enough nodes of each queue to fill the free slots of its group. If no node of a queue
+   * can start, its first node is returned as blocked, so that the policy still sees a waiting node.
+   *
+   * @param updating the names of the nodes that are being updated
    */
   heads(
-    roomIn: (group: ForecastGroup) => number,
+    countFreeSlots: (group: ForecastGroup) => number,
     updating: readonly string[],
-    isOpen: IsOpen,
+    passesGates: GateCheck,
   ): readonly SimulatedNode[] {
-    return this.queues.flatMap((queue) => {
+    const heads: SimulatedNode[] = [];
+    for (const queue of this.queues) {
       const [first] = queue.nodes;
-      if (first === undefined) return [];
-      const room = first.isBlocked === true ? 0 : roomIn(first.group);
-      const head = room > 0 ? queue.head(room, updating, isOpen) : [];
-      return head.length > 0 ? head : [{ ...first, isBlocked: true }];
-    });
+      if (first === undefined) continue;
+
+      // All nodes of a queue have the same group, and either all are blocked or none is.
+      const freeSlots = first.isBlocked === true ? 0 : countFreeSlots(first.group);
+      const head = freeSlots > 0 ? queue.head(freeSlots, updating, passesGates) : [];
+      if (head.length > 0) heads.push(...head);
+      else heads.push({ ...first, isBlocked: true });
+    }
+    return heads;
+  }
+}
+
+function sortByPolicy(
+  members: readonly SimulatedNode[],
+  context: StartContext,
+): readonly SimulatedNode[] {
+  const membersByNode = new Map(members.map((member) => [member.node, member]));
+
+  // `orderCandidates` returns the same Node objects that it is given.
+  return orderCandidates([...membersByNode.keys()], context).map((node) =>
+    membersByNode.get(node)!,
+  );
+}
+
+/** Joins the facts for which `decideStarts` may skip one node and take a later one. */
+function queueKey(
+  member: SimulatedNode,
+  context: StartContext,
+  groups: readonly ForecastGroup[],
+): string {
+  const { name, node } = member;
+  const hold = holdBlocker(node, context.now);
+  const limitedLabels = Object.keys(context.policy.maxUnavailablePer ?? {});
+  return [
+    groups.indexOf(member.group),
+    zoneOf(node),
+    hold?.code,
+    hold?.until,
+    markEnd(context, node),
+    graceOn(context, member)?.time,
+    hasOnlyJobs(context, node),
+    member.isBlocked,
+    isControlPlaneNode(node),
+    context.controlPlane?.get(name)?.onlyEtcdPeer,
+    ...limitedLabels.map((label) => JSON.stringify(node.metadata?.labels?.[label])),
+  ].join();
+}
+
+/** Waiting nodes that the gates treat alike, in the policy's order. */
+class Queue {
+  readonly nodes: Set<SimulatedNode>;
+  /** How many of the nodes need each disruption budget. */
+  private readonly nodeCountByBudget = new Map<string, number>();
+
+  constructor(
+    nodes: readonly SimulatedNode[],
+    private readonly budgets: BudgetModel,
+  ) {
+    this.nodes = new Set(nodes);
+    for (const member of nodes) this.changeBudgetCounts(member, 1);
+  }
+
+  delete(member: SimulatedNode): void {
+    if (this.nodes.delete(member)) this.changeBudgetCounts(member, -1);
+  }
+
+  /** Returns the first nodes that can be drained together, and a few substitutes for them. */
+  head(
+    freeSlots: number,
+    updating: readonly string[],
+    passesGates: GateCheck,
+  ): readonly SimulatedNode[] {
+    const together = this.findDrainable('together', freeSlots, updating, passesGates);
+    if (this.nodeCountByBudget.size === 0) return together;
+
+    const singly = this.findDrainable(
+      'singly',
+      together.length + substitutes,
+      updating,
+      passesGates,
+    );
+    return [...new Set([...singly, ...together])];
+  }
+
+  /**
+   * Returns the first `count` nodes whose evictions fit into the budgets beside those of the
+   * `updating` nodes: all of them `together`, or each one `singly`.
+   */
+  private findDrainable(
+    fit: 'together' | 'singly',
+    count: number,
+    updating: readonly string[],
+    passesGates: GateCheck,
+  ): readonly SimulatedNode[] {
+    const reservations = this.budgets.reservedBy(updating);
+    const drainable: SimulatedNode[] = [];
+    for (const member of this.nodes) {
+      if (!passesGates(member)) continue;
+
+      const shortage = reservations.shortage(member.name);
+      if (shortage !== undefined) {
+        // If all nodes of the queue need the exhausted budget, the search ends here.
+        if (this.nodeCountByBudget.get(shortage.budget) === this.nodes.size) break;
+        continue;
+      }
+
+      if (fit === 'together') reservations.reserve(member.name);
+      drainable.push(member);
+      if (drainable.length >= count) break;
+    }
+    return drainable;
+  }
+
+  private changeBudgetCounts({ name }: SimulatedNode, change: 1 | -1): void {
+    for (const budget of this.budgets.neededBy(name)) {
+      this.nodeCountByBudget.set(budget, (this.nodeCountByBudget.get(budget) ?? 0) + change);
+    }
   }
 }

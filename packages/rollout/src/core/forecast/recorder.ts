@@ -1,16 +1,18 @@
+// Collects what happens during a simulation, and turns it into a `RolloutForecast`. Times are in
+// milliseconds until they are written into the forecast.
 import { blocked, type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
-import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
+import { nameOf, zoneOf } from '../../objects/helpers.js';
 import { type Interval, minute, timestamp } from '../../objects/time.js';
 import { joinSpans, type Span } from '../../policy/calendar.js';
 import type { Rules } from '../../policy/rules.js';
 import { openIntervals } from '../../policy/windows.js';
 import type { RolloutNode } from '../node.js';
-import { failureReason } from '../status/reasons.js';
 import type { Starts } from '../outcome.js';
+import { failureReason } from '../status/reasons.js';
 import type { StartInput } from '../types.js';
 import { type Assumed, simulatedUpdateEnd } from './assumptions.js';
-import { isWaitedFor } from './gates.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
+import { isWaitedFor, never } from './wait-ends.js';
 
 /** The pool at the end of a simulation. */
 interface SimulationOutcome extends Pick<StartInput, 'nodes' | 'shootInfo'> {
@@ -20,59 +22,75 @@ interface SimulationOutcome extends Pick<StartInput, 'nodes' | 'shootInfo'> {
   readonly whyLeft: (node: string) => Blocker | undefined;
 }
 
+interface RecordedUpdate {
+  readonly start: number;
+  readonly end: number;
+  /** The update began before the simulation, so it belongs to no wave. */
+  readonly isResumed: boolean;
+}
+
+type Band = RolloutForecast['bands'][number];
+
 /** Only the total time of a node is measured. This share of it is shown as the drain. */
 const drainShare = 0.3;
 
-const interval = ([from, to]: Span): Interval => ({ from: timestamp(from), to: timestamp(to) });
-
-/** Collects what happens during a simulation, and turns it into a forecast. */
 export class ForecastRecorder {
-  private readonly updates = new Map<string, { readonly span: Span; readonly isNew: boolean }>();
+  /** The latest update of each node, by name. */
+  private readonly updates = new Map<string, RecordedUpdate>();
   private readonly canaries = new Set<string>();
-  private readonly waits: Readonly<Record<'soak' | 'pause', Span[]>> = { soak: [], pause: [] };
+  private readonly soaks: Span[] = [];
+  private readonly pauses: Span[] = [];
 
   constructor(
     private readonly assumed: Assumed,
     private readonly rules: Rules,
   ) {}
 
-  /** Returns when the node will be back. */
+  /** Records an update that begins at `time`. Returns when the node will be back. */
   start(node: string, time: number): number {
     const end = simulatedUpdateEnd(this.assumed, time);
-    this.updates.set(node, { span: [time, end], isNew: true });
+    this.updates.set(node, { start: time, end, isResumed: false });
     return end;
   }
 
-  /** The same for an update that began before the simulation. */
+  /**
+   * Records an update that is already running. Returns when the node will be back.
+   *
+   * @param since when it began, RFC 3339. If that is unknown or in the future, it begins with the
+   *   simulation.
+   */
   resume(node: string, since: string | undefined): number {
-    const time = Math.min(Date.parse(since ?? '') || Infinity, this.assumed.begun);
-    const end = simulatedUpdateEnd(this.assumed, time);
-    this.updates.set(node, { span: [time, end], isNew: false });
+    const { begun } = this.assumed;
+    const start = Math.min(parseKnownTime(since) ?? begun, begun);
+    const end = simulatedUpdateEnd(this.assumed, start);
+    this.updates.set(node, { start, end, isResumed: true });
     return end;
   }
 
+  /** Records the canaries of a step, and the soak or pause for which it waits. */
   note({ blocker, progress }: Pick<Starts, 'blocker' | 'progress'>): void {
     for (const name of progress?.canaries ?? []) this.canaries.add(name);
-    const until = Date.parse(blocker?.until ?? '');
-    if (blocker?.code === 'SOAKING') this.waits.soak.push([until - this.rules.soak, until]);
-    if (blocker?.code === 'PAUSE_BETWEEN_WAVES') {
-      this.waits.pause.push([until - this.rules.pause, until]);
-    }
+    if (blocker?.until === undefined) return;
+
+    const end = Date.parse(blocker.until);
+    if (blocker.code === 'SOAKING') this.soaks.push([end - this.rules.soak, end]);
+    if (blocker.code === 'PAUSE_BETWEEN_WAVES') this.pauses.push([end - this.rules.pause, end]);
   }
 
+  /** Builds the forecast, once the simulation has ended. */
   forecast(outcome: SimulationOutcome): RolloutForecast {
     const { begun, perNode } = this.assumed;
-    const nodes = outcome.nodes.map((node) => this.nodeForecast(node, outcome));
+    const nodes = outcome.nodes.map((member) => this.forecastNode(member, outcome));
     const left = nodes
       .filter((node) => node.outcome === 'left' || node.outcome === 'failed')
       .map(({ name }) => name);
+
+    // The update of a node that does not end up updated is part of no wave and no band.
     for (const name of left) this.updates.delete(name);
-    const end = [...this.updates.values()].reduce(
-      (latest, { span }) => Math.max(latest, span[1]),
-      begun,
-    );
+    const [start, end] = this.measureRollout();
+
     return {
-      waves: this.waves(),
+      waves: this.listWaves(),
       isComplete: left.length === 0,
       left,
       now: timestamp(begun),
@@ -80,90 +98,127 @@ export class ForecastRecorder {
       limit: outcome.limit,
       minutesPerNode: perNode / minute,
       nodes,
-      bands: this.bands(end, outcome),
+      bands: this.listBands([start, end], outcome.shootInfo),
     };
   }
 
-  private nodeForecast(
-    { node, state }: Pick<RolloutNode, 'node' | 'state'>,
-    { whyLeft, failures }: SimulationOutcome,
+  private forecastNode(
+    member: Pick<RolloutNode, 'node' | 'state'>,
+    outcome: SimulationOutcome,
   ): NodeForecast {
-    const name = nameOf(node);
-    const facts = { name, zone: zoneOf(node), isCanary: this.canaries.has(name), phases: [] };
-    const stays = (outcome: 'failed' | 'left', blocker: Blocker): NodeForecast => ({
-      ...facts,
-      outcome,
-      reason: formatCauseAndHelp(blocker),
-      blocker,
-    });
-    if (failures.has(name) || state === 'failed') {
-      return stays('failed', failures.get(name) ?? failureReason(name, 'its update failed'));
+    const name = nameOf(member.node);
+    const facts = {
+      name,
+      zone: zoneOf(member.node),
+      isCanary: this.canaries.has(name),
+      phases: [],
+    };
+
+    const failure = outcome.failures.get(name);
+    if (failure !== undefined || member.state === 'failed') {
+      const blocker = failure ?? failureReason(name, 'its update failed');
+      return { ...facts, outcome: 'failed', reason: formatCauseAndHelp(blocker), blocker };
     }
-    if (state !== 'done') {
-      return stays(
-        'left',
-        whyLeft(name) ?? blocked('SLOT', 'the simulation ended before its turn'),
-      );
+
+    if (member.state !== 'done') {
+      const blocker =
+        outcome.whyLeft(name) ?? blocked('SLOT', 'the simulation ended before its turn');
+      return { ...facts, outcome: 'left', reason: formatCauseAndHelp(blocker), blocker };
     }
+
     const update = this.updates.get(name);
     if (update === undefined) return { ...facts, outcome: 'done' };
-    const [from, to] = update.span;
-    const { loadBalancerDelay } = this.rules;
-    const drained =
-      from +
-      loadBalancerDelay +
-      Math.round((this.assumed.perNode - loadBalancerDelay) * drainShare);
-    const phases = [
-      { phase: 'Draining', ...interval([from, drained]) },
-      { phase: 'Updating', ...interval([drained, to]) },
-    ] as const;
-    return { ...facts, outcome: 'updated', phases };
+    return { ...facts, outcome: 'updated', phases: this.splitIntoPhases(update) };
   }
 
-  private waves(): readonly Wave[] {
-    const byStart = groupBy([...this.updates], ([, { span, isNew }]) =>
-      isNew ? String(span[0]) : undefined,
-    );
-    return [...byStart]
-      .map(([time, updates]) => ({
-        afterMinutes: (Number(time) - this.assumed.begun) / minute,
-        nodes: updates.map(([name]) => name),
-      }))
+  /** The wait for load balancers is shown as part of the drain. */
+  private splitIntoPhases({ start, end }: RecordedUpdate): NodeForecast['phases'] {
+    const { loadBalancerDelay } = this.rules;
+    const evictionTime = Math.round((this.assumed.perNode - loadBalancerDelay) * drainShare);
+    const drainEnd = start + loadBalancerDelay + evictionTime;
+    return [
+      { phase: 'Draining', ...toInterval([start, drainEnd]) },
+      { phase: 'Updating', ...toInterval([drainEnd, end]) },
+    ];
+  }
+
+  /** Returns the span that covers all updates and the start of the simulation. */
+  private measureRollout(): Span {
+    let earliest = this.assumed.begun;
+    let latest = this.assumed.begun;
+    for (const { start, end } of this.updates.values()) {
+      earliest = Math.min(earliest, start);
+      latest = Math.max(latest, end);
+    }
+    return [earliest, latest];
+  }
+
+  private listWaves(): readonly Wave[] {
+    const nodesByStart = new Map<number, string[]>();
+    for (const [name, { start, isResumed }] of this.updates) {
+      if (isResumed) continue;
+      const nodes = nodesByStart.get(start) ?? [];
+      nodes.push(name);
+      nodesByStart.set(start, nodes);
+    }
+
+    return [...nodesByStart]
+      .map(([start, nodes]) => ({ afterMinutes: (start - this.assumed.begun) / minute, nodes }))
       .sort((a, b) => a.afterMinutes - b.afterMinutes);
   }
 
-  private bands(end: number, { shootInfo }: SimulationOutcome): RolloutForecast['bands'] {
-    const canary = [...this.canaries]
-      .map((name) => this.updates.get(name)?.span)
-      .filter((span) => span !== undefined);
-    const spans = { canary, ...this.waits };
-    const start = [...this.updates.values()].reduce(
-      (earliest, { span }) => Math.min(earliest, span[0]),
-      this.assumed.begun,
-    );
-    const open = openIntervals(this.rules, interval([start, end]), shootInfo);
+  private listBands(rollout: Span, shootInfo: StartInput['shootInfo']): readonly Band[] {
+    const [, rolloutEnd] = rollout;
+    const canaryUpdates = [...this.canaries]
+      .map((name) => this.updates.get(name))
+      .filter((update) => update !== undefined)
+      .map(({ start, end }): Span => [start, end]);
+    const windows = openIntervals(this.rules, toInterval(rollout), shootInfo);
+
     return [
-      ...(['canary', 'soak', 'pause'] as const).flatMap((kind) =>
-        joinSpans(spans[kind].filter(([from]) => from < end)).map((span) => ({
-          kind,
-          ...interval(span),
-        })),
-      ),
-      ...open.map((each) => ({ kind: 'window' as const, ...each })),
+      ...joinIntoBands('canary', canaryUpdates, rolloutEnd),
+      ...joinIntoBands('soak', this.soaks, rolloutEnd),
+      ...joinIntoBands('pause', this.pauses, rolloutEnd),
+      ...windows.map((window): Band => ({ kind: 'window', ...window })),
     ];
   }
 }
 
-/** The next time at which the policy lets something start. */
+/** A time that is absent, unreadable or the Unix epoch counts as unknown. */
+function parseKnownTime(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+
+  const time = Date.parse(text);
+  return Number.isNaN(time) || time === 0 ? undefined : time;
+}
+
+/** Joins the spans that overlap, and leaves out those that begin once the last node is back. */
+function joinIntoBands(
+  kind: Band['kind'],
+  spans: readonly Span[],
+  rolloutEnd: number,
+): readonly Band[] {
+  const duringRollout = spans.filter(([start]) => start < rolloutEnd);
+  return joinSpans(duringRollout).map((span) => ({ kind, ...toInterval(span) }));
+}
+
+function toInterval([from, to]: Span): Interval {
+  return { from: timestamp(from), to: timestamp(to) };
+}
+
+/**
+ * Returns the next time at which the policy may let a node start, or `never`.
+ *
+ * @param withHolds whether the end of a user's hold counts too
+ */
 export function nextChance(
   { blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>,
   withHolds: boolean,
 ): number {
-  return [blocker, ...skipped.values()].reduce(
-    (next, wait) =>
-      wait?.until === undefined || !isWaitedFor(wait, withHolds)
-        ? next
-        : Math.min(next, Date.parse(wait.until)),
-    Infinity,
-  );
+  let nextEnd = never;
+  for (const wait of [blocker, ...skipped.values()]) {
+    if (wait?.until === undefined || !isWaitedFor(wait, withHolds)) continue;
+    nextEnd = Math.min(nextEnd, Date.parse(wait.until));
+  }
+  return nextEnd;
 }

@@ -1,285 +1,167 @@
+// Forecasts a rollout for every driver, by running `decideStarts` on a simulated clock. Every
+// update, check and hook succeeds, and failed nodes stay failed.
 import type { Input } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
-import { isReady, nameOf } from '../../objects/helpers.js';
-import { resolveRules } from '../../policy/rules.js';
-import { agreementBlocker } from '../gates/control-plane.js';
-import { resolveLimit } from '../gates/limit.js';
-import { decideStarts, startContext } from '../gates/starts.js';
+import { isReady } from '../../objects/helpers.js';
 import { windowWarnings } from '../gates/window.js';
-import { automatic, type RolloutNode } from '../node.js';
+import { automatic } from '../node.js';
 import { observe } from '../observation.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
-import type { Starts } from '../outcome.js';
-import { proofInForecast } from '../proof/state.js';
-import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
+import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { assume, healthyPod, type RolloutAssumptions } from './assumptions.js';
-import type { SimulatedNode } from './capacity.js';
-import { openingFor } from './gates.js';
-import type { ForecastGroup, ForecastInput } from './input.js';
+import { assume, type Assumed, type RolloutAssumptions } from './assumptions.js';
+import { advanceTo, findNextTime } from './clock.js';
+import type { ForecastInput } from './input.js';
+import { explainLeftNodes } from './left-nodes.js';
 import { SimulatedPool } from './pool.js';
-import { ForecastRecorder, nextChance } from './recorder.js';
+import { ForecastRecorder } from './recorder.js';
+import { createSimulatedNodes, type SimulatedNode } from './simulated-nodes.js';
+import { deriveStartingPoint, type StartingPoint } from './starting-point.js';
 import type { RolloutForecast } from './types.js';
 
+interface Simulation {
+  readonly startingPoint: StartingPoint;
+  /** The progress at the start. */
+  readonly progress: RolloutProgress;
+  readonly assumed: Assumed;
+  readonly pool: SimulatedPool;
+  readonly recorder: ForecastRecorder;
+}
+
 /**
- * The forecast of every driver: runs `decideStarts` on a simulated clock. Every update, check and
- * hook succeeds, and failed nodes stay failed.
+ * Simulates the rest of a rollout.
+ *
+ * @param caller the name of the public function, for error messages
  */
 export function simulate(
   caller: string,
   input: ForecastInput,
   assumptions: Input<RolloutAssumptions> & { readonly now: string },
 ): RolloutForecast {
-  const { context, unreleasedSlots, restarts, actual } = startingPoint(input, assumptions.now);
+  const simulation = prepareSimulation(caller, input, assumptions);
+  continueRunningUpdates(simulation);
+  runClock(simulation);
+  return buildForecast(simulation);
+}
+
+function prepareSimulation(
+  caller: string,
+  input: ForecastInput,
+  assumptions: Input<RolloutAssumptions> & { readonly now: string },
+): Simulation {
+  const startingPoint = deriveStartingPoint(input, assumptions.now);
+  const { context } = startingPoint;
   const { progress } = observe(context);
-  const { rules } = context;
   const assumed = assume(caller, assumptions, {
-    rules,
+    rules: context.rules,
     durations: input.durations ?? progress.durations,
     size: input.nodes.length,
   });
-  const recorder = new ForecastRecorder(assumed, rules);
-  const { groups = [{ size: input.nodes.length, surge: 0, joining: 0 }] } = input;
-  const nodes = simulatedNodes(input, context, groups[0]!).map((each) =>
-    restarts.has(nameOf(each.node)) ? { ...each, stage: 'granted' as const } : each,
-  );
-  const known = new Set(nodes.map(({ node }) => nameOf(node)));
-  const lost = context.nodes.filter(({ node }) => !known.has(nameOf(node)));
-  const pool = new SimulatedPool(
-    { ...input, nodes, groups },
-    lost,
-    { ...context, progress },
-    assumed.begun + assumed.perNode,
+
+  const groups = input.groups ?? [{ size: input.nodes.length, surge: 0, joining: 0 }];
+  const nodes = createSimulatedNodes(input, startingPoint, groups);
+  const joinTime = assumed.begun + assumed.perNode;
+  const pool = new SimulatedPool({ ...input, nodes, groups }, { ...context, progress }, joinTime);
+
+  const recorder = new ForecastRecorder(assumed, context.rules);
+  return { startingPoint, progress, assumed, pool, recorder };
+}
+
+/** Schedules the return of each node that is already being updated, unless it never finishes. */
+function continueRunningUpdates(simulation: Simulation): void {
+  const { startingPoint, progress, assumed, pool, recorder } = simulation;
+  const storedStarts = new Map(progress.running.map(({ name, since }) => [name, since]));
+  const running = [...pool.nodes.values()].filter(
+    ({ state, obstacle }) => state === 'updating' && obstacle === undefined,
   );
 
-  const started = new Map(progress.running.map(({ name, since }) => [name, since]));
-  // A copy, because `pool.start` writes to `pool.nodes`.
-  const initialNodes = [...pool.nodes.values()];
-  for (const { node, state, stage, since, obstacle, isApplied } of initialNodes) {
-    const name = nameOf(node);
-    if (state !== 'updating' || obstacle !== undefined) continue;
-    const begins = restarts.get(name) ?? assumed.begun;
-    if (stage === 'over' || isApplied === true) {
-      pool.start(name, begins);
-    } else {
-      pool.start(
-        name,
-        stage === 'granted'
-          ? recorder.start(name, begins)
-          : recorder.resume(name, since ?? started.get(name)),
-      );
-    }
+  for (const { name, stage, since, isApplied } of running) {
+    const startTime = startingPoint.restartTimes.get(name) ?? assumed.begun;
+    const takesNoTime = stage === 'over' || isApplied === true;
+
+    let endTime: number;
+    if (takesNoTime) endTime = startTime;
+    else if (stage === 'granted') endTime = recorder.start(name, startTime);
+    else endTime = recorder.resume(name, since ?? storedStarts.get(name));
+    pool.startUpdate(name, endTime);
   }
+}
 
-  for (
-    let round = 0, time = assumed.begun;
-    round < assumed.maximumRounds && time < assumed.horizon;
-  ) {
-    const decided = pool.advance(time);
-    recorder.note(decided);
-    for (const name of decided.start) {
-      pool.start(
-        name,
-        pool.nodes.get(name)!.isApplied === true ? time : recorder.start(name, time),
-      );
+/** Moves the clock from one event to the next, until nothing more happens or a limit is reached. */
+function runClock({ assumed, pool, recorder }: Simulation): void {
+  let time = assumed.begun;
+  let round = 0;
+  while (round < assumed.maximumRounds && time < assumed.horizon) {
+    const step = advanceTo(pool, time);
+    recorder.note(step);
+    for (const name of step.start) {
+      const takesNoTime = pool.requireNode(name).isApplied === true;
+      pool.startUpdate(name, takesNoTime ? time : recorder.start(name, time));
     }
+
     // After a change the gates are asked again at once, as they are in a cluster.
-    if (decided.hasChanged) continue;
-    time = nextTime(pool, decided);
+    if (step.hasChanged) continue;
+
+    time = findNextTime(pool, step);
     round += 1;
   }
+}
 
-  const failed = nodes.flatMap(({ node, state, obstacle }) =>
-    state === 'failed' && obstacle ? [[nameOf(node), obstacle] as const] : [],
-  );
-  const [judged] = unreleasedSlots.values();
-  const ended = [...pool.nodes.values()];
+function buildForecast({ startingPoint, progress, pool, recorder }: Simulation): RolloutForecast {
+  const { actual, context, failedSlots } = startingPoint;
+  const finalNodes = [...pool.nodes.values()];
+  const [firstFailedSlot] = failedSlots.values();
+
   const forecast = recorder.forecast({
-    nodes: [...ended, ...lost],
-    limit: input.maxUnavailable,
-    shootInfo: input.shootInfo,
-    failures: new Map([...failed, ...stillDown(actual, ended), ...unreleasedSlots]),
-    whyLeft: pool.whyLeft(judged),
+    nodes: [...finalNodes, ...pool.lostNodes],
+    limit: pool.input.maxUnavailable,
+    shootInfo: pool.input.shootInfo,
+    // If a node has several reasons, the last one counts.
+    failures: new Map([
+      ...findFailedUpdates(pool.input.nodes),
+      ...findNodesThatStayDown(actual, finalNodes),
+      ...failedSlots,
+    ]),
+    whyLeft: explainLeftNodes(pool, firstFailedSlot),
   });
+
   const warnings = windowWarnings(context, progress);
   return warnings.length === 0 ? forecast : { ...forecast, warnings };
 }
 
-/**
- * A node that is still held when all others are done is reported as left, so that one long hold
- * does not hide how long the rest takes.
- */
-function nextTime(pool: SimulatedPool, decided: Starts): number {
-  const next = (withHolds: boolean): number =>
-    Math.min(nextChance(decided, withHolds), pool.nextEvent(withHolds));
-  return next(false) === Infinity ? Infinity : next(true);
+function findFailedUpdates(nodes: readonly SimulatedNode[]): ReadonlyMap<string, Blocker> {
+  const failures = new Map<string, Blocker>();
+  for (const { name, state, obstacle } of nodes) {
+    if (state === 'failed' && obstacle !== undefined) failures.set(name, obstacle);
+  }
+  return failures;
 }
 
 /**
- * Degraded pods and nodes are assumed to recover, unless their time is up. A lost
- * node does not come back, but one that has registered again starts in its slot once its gates are
- * open. `restarts` has that time.
+ * Once no node is left to start, a rollout treats an updated node that is down as a failure. The
+ * forecast does too, because nothing shows that such a node will recover.
  */
-function startingPoint(input: ForecastInput, now: string) {
-  const blockedNodes = new Set(
-    input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node),
-  );
-  const actual = startContext({
-    ...input,
-    isBlocked: (node) => blockedNodes.has(node),
-    freeSlots: 0,
-    now,
-  });
-  const observation = observe(actual);
-  const passing = { ...input.rules.policy, checks: [], hooks: [] };
-  const again =
-    observation.unreleasedSlots.size === 0
-      ? []
-      : decideStarts(
-          startContext({
-            ...actual,
-            rules: resolveRules(passing),
-            freeSlots: observation.unreleasedSlots.size,
-          }),
-        ).start;
-  const restarts = new Map(
-    again.flatMap((name) => {
-      const opensAt = observation.unreleasedSlots.has(name)
-        ? openingFor(input.ask, name, now)
-        : undefined;
-      return opensAt === undefined ? [] : [[name, Date.parse(opensAt)] as const];
-    }),
-  );
-  const permanentSlots = [...observation.unreleasedSlots].filter(
-    ([name, { isFailed }]) =>
-      (isFailed || actual.nodeNamed(name) === undefined) && !restarts.has(name),
-  );
-  const unreleasedSlots = new Map(
-    permanentSlots.map(([name, unreleasedSlot]) => [
-      name,
-      unreleasedSlotBlocker(name, unreleasedSlot),
-    ]),
-  );
-  const nodes = observation.context.nodes.map((member): RolloutNode => {
-    const name = nameOf(member.node);
-    if (!observation.unreleasedSlots.has(name)) return member;
-    return { ...member, state: unreleasedSlots.has(name) ? 'failed' : 'updating' };
-  });
-  const { tracked, canaries } = observation.progress;
-  const followed = tracked?.flatMap((track) => {
-    if (track.state === 'waiting') return { ...track, baseline: undefined };
-    return canaries.includes(track.name) ? track : [];
-  });
-  const proof = proofInForecast(
-    observation.progress,
-    input.isNewRollout ? undefined : input.progress,
-  );
-  // A stop outlasts the pods that failed, so only a fix is assumed to end it.
-  const mayBeFixed = (name: string): boolean =>
-    (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
-  const failedWorkloads = observation.stops.filter(
-    (each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed),
-  );
-  const recovered = { workloads: [], ill: undefined, failedWorkloads };
-  const progress = {
-    ...observation.progress,
-    ...proof,
-    ...recovered,
-    hooks: undefined,
-    tracked: followed,
-  };
-  // Later steps see only a few nodes, so a percentage is resolved now.
-  const failureBudget = resolveLimit(passing.failureBudget ?? '100%', automatic(nodes).length);
-  const rules = resolveRules({ ...passing, failureBudget, compareWithBaseline: false });
-  const { shootInfo, setAside, isTargetKnown } = input;
-  const pods = input.pods?.map(healthyPod);
-  const recovers = (name: string): boolean =>
-    restarts.has(name) ||
-    nodes.some((each) => nameOf(each.node) === name && each.state === 'updating');
-  const controlPlane =
-    input.controlPlane &&
-    new Map(
-      [...input.controlPlane].map(([name, { problem, onlyEtcdPeer, goesLast }]) => [
-        name,
-        {
-          problem: problem?.isPermanent === true && !recovers(name) ? problem : undefined,
-          onlyEtcdPeer,
-          goesLast,
-        },
-      ]),
-    );
-  return {
-    context: startContext({
-      nodes,
-      pods,
-      rules,
-      progress,
-      shootInfo,
-      setAside,
-      isTargetKnown,
-      controlPlane,
-      freeSlots: 0,
-      now,
-    }),
-    unreleasedSlots,
-    restarts,
-    actual,
-  };
-}
-
-/**
- * Once no node is left to start, the rollout treats an updated node that is down as a failure.
- * Nothing shows that such a node recovers.
- */
-function stillDown(
+function findNodesThatStayDown(
   actual: StartContext,
-  ended: readonly SimulatedNode[],
-): readonly (readonly [string, Blocker])[] {
-  const down = ended
-    .filter((each) => each.state === 'done' && each.isDown === true && !isReady(each.node))
-    .map(({ node }) => nameOf(node));
-  if (down.length === 0 || automatic(ended).some(({ state }) => state === 'waiting')) return [];
+  finalNodes: readonly SimulatedNode[],
+): ReadonlyMap<string, Blocker> {
+  const failures = new Map<string, Blocker>();
+  const downNodes = new Set(finalNodes.filter(isUpdatedButDown).map(({ name }) => name));
+  if (downNodes.size === 0) return failures;
+  if (automatic(finalNodes).some(({ state }) => state === 'waiting')) return failures;
+
+  // Without its waiting nodes, the real pool looks as it will at the end of the rollout.
   const { unreleasedSlots } = observe({
     ...actual,
     nodes: actual.nodes.filter(({ state }) => state !== 'waiting'),
   });
-  return [...unreleasedSlots].flatMap(([name, unreleasedSlot]) =>
-    down.includes(name)
-      ? [
-          [
-            name,
-            unreleasedSlotBlocker(name, {
-              code: unreleasedSlot.code,
-              cause: unreleasedSlot.cause,
-              isFailed: true,
-            }),
-          ] as const,
-        ]
-      : [],
-  );
+  for (const [name, { code, cause }] of unreleasedSlots) {
+    if (!downNodes.has(name)) continue;
+    failures.set(name, unreleasedSlotBlocker(name, { code, cause, isFailed: true }));
+  }
+  return failures;
 }
 
-/** The driver's nodes, in the state that the record and the decisions of users give them. */
-const simulatedNodes = (
-  { nodes, setAside, controlPlane }: ForecastInput,
-  { nodeNamed }: StartContext,
-  wholePool: ForecastGroup,
-): readonly SimulatedNode[] =>
-  nodes.map((member) => {
-    const name = nameOf(member.node);
-    const { state } = nodeNamed(name) ?? member;
-    const obstacle =
-      state === 'waiting' && isLeftOut(setAside, name)
-        ? setAsideBlocker(setAside, name)
-        : member.obstacle;
-    const isRecovering =
-      member.state === 'done' && state === 'updating' && member.stage === undefined;
-    return {
-      ...member,
-      state,
-      obstacle: obstacle ?? agreementBlocker(controlPlane, member),
-      isDown: member.isDown === true && !isRecovering,
-      group: member.group ?? wholePool,
-      hasTarget: member.state === 'done',
-    };
-  });
+function isUpdatedButDown({ state, isDown, node }: SimulatedNode): boolean {
+  return state === 'done' && isDown === true && !isReady(node);
+}

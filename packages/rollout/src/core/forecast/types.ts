@@ -1,3 +1,4 @@
+// The result of a forecast, as the package exports it.
 import type { Blocker } from '../../objects/blocker.js';
 import type { Interval } from '../../objects/time.js';
 import type { PoolWarning } from '../status/report.js';
@@ -14,7 +15,7 @@ export interface NodeForecast {
   readonly outcome: 'done' | 'updated' | 'failed' | 'left';
   /** Why it failed or is left. */
   readonly reason?: string;
-  /** The same in parts. */
+  /** The same reason as a blocker, with its code, cause and help. */
   readonly blocker?: Blocker;
   readonly isCanary: boolean;
   /**
