@@ -162,7 +162,7 @@ function classifyAvailability(
   return isDown ? 'down' : 'available';
 }
 
-/** The nodes of one group. Each is counted twice: by its availability, and by its version. */
+/** Counts the nodes of one group in two ways: by their availability, and by their version. */
 class GroupCounts {
   available = 0;
   readonly selected = new Set<SimulatedNode>();

@@ -43,8 +43,8 @@ export interface ForecastNode extends RolloutNode {
   /** Default: one group for the whole pool. */
   readonly group?: ForecastGroup | undefined;
   /**
-   * Why the node never starts, or never finishes if it is updating. A driver need not set this for
-   * a disruption budget, and must not for a wait that ends: the forecast handles both.
+   * Why the node never starts, or never finishes if it is updating. Do not set it for a disruption
+   * budget or for a wait that ends, because the forecast handles those itself.
    */
   readonly obstacle?: Blocker | undefined;
   /** The node is out of service, and an update does not change that. */
@@ -105,6 +105,8 @@ export function forecastInput<N extends RolloutNode>(
 ): ForecastInput {
   const { driver, nodes, cluster } = rollout;
   const { isNewRollout, changing } = rollout.targets();
+
+  // While the target is changing, the pool waits. If that wait has an end, a new rollout follows.
   const isNewTargetDue = changing?.blocker?.until !== undefined;
 
   return {
@@ -128,7 +130,7 @@ export function forecastInput<N extends RolloutNode>(
   };
 }
 
-/** Describes when the node is out of service: for good, during its update, and afterwards. */
+/** Describes whether the node stays down, and how long an update keeps it unavailable. */
 function describeAvailability(rollout: UpdateContext, member: RolloutNode): ForecastFacts {
   const { driver, policy } = rollout;
   return {

@@ -88,7 +88,7 @@ function chooseBlocker(state: FinalState, member: SimulatedNode): Blocker | unde
   const ownBlocker = findOwnBlocker(state, member);
   if (ownBlocker !== undefined) return ownBlocker;
 
-  // A marked pod is about this node too, although the policy reports it as a matter of turns.
+  // A marked pod concerns only this node, so it also comes before the blockers of the pool.
   const turnBlocker = findTurnBlocker(state, member);
   if (turnBlocker?.code === 'HELD_BY_POD') return turnBlocker;
 
