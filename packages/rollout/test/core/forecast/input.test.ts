@@ -7,7 +7,7 @@ import {
 } from '../../../src/core/forecast/input.js';
 import type { Gate } from '../../../src/core/gate.js';
 import { blocked } from '../../../src/objects/blocker.js';
-import { candidate, selected, since } from '../../support/builders.js';
+import { candidate, pod, selected, since } from '../../support/builders.js';
 import {
   annotated,
   changed,
@@ -245,5 +245,46 @@ describe('the gates of a pool', () => {
     { rule: 'open at the end of that wait', rollout: changingUntil(now) },
   ])('$rule', ({ code, ...situation }) => {
     expect(inputFor({ node: waiting, ...situation }).ask.ofPool(now)?.code).toBe(code);
+  });
+});
+
+describe('the duration of a finished update', () => {
+  // The builders' condition says that the update ended at 12:00 on December 1.
+  const updatedFrom = (start: string) => ({
+    reason: 'UpdateSuccessful',
+    annotations: { [marks.lastUpdate]: `v2@${start}` },
+  });
+
+  it.each<{ rule: string; start: string; durations: number[] }>([
+    { rule: "is read from the node's marks", start: '2026-12-01T11:50:00Z', durations: [600_000] },
+    { rule: 'is ignored if the update has no end', start: later, durations: [] },
+    { rule: 'is ignored if it is a day or more', start: '2026-11-30T12:00:00Z', durations: [] },
+  ])('$rule', ({ start, durations }) => {
+    expect(inputFor({ node: updatedFrom(start), member: { isUpdated: true } }).durations).toEqual(
+      durations,
+    );
+  });
+});
+
+describe('a node whose drain was canceled', () => {
+  it.each<{ rule: string; isDrainForced: boolean; waits: boolean }>([
+    { rule: 'waits for its backoff', isDrainForced: false, waits: true },
+    { rule: 'does not wait if its next drain is forced', isDrainForced: true, waits: false },
+  ])('$rule', ({ isDrainForced, waits }) => {
+    const rollout = rolloutIn({
+      node: waiting,
+      pods: [pod('a')],
+      member: { settings: { isDrainForced } },
+    });
+    const canceledDrains = rollout.nodes.map((member) => ({
+      name: member.name,
+      member,
+      at: now,
+      count: 1,
+      reason: 'refused',
+      obstacle: { pod: 'shop/web-a' },
+    }));
+    const { ask } = forecastInput({ ...rollout, canceledDrains: () => canceledDrains });
+    expect(ask.ofNode('a', now, new Map()) !== undefined).toBe(waits);
   });
 });

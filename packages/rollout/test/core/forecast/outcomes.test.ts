@@ -45,13 +45,16 @@ function expectOutcomes({ policy = {}, ask, outcomes, ...pool }: Row): void {
     ask: { ...openGates, ...ask },
     ...pool,
   };
-  const { nodes } = simulate('test', input, { now, minutesPerNode: 10 });
+  const { nodes, left } = simulate('test', input, { now, minutesPerNode: 10 });
 
   const actual = nodes.map(({ name, outcome, blocker, phases: [drain] }) => {
     if (drain === undefined) return [name, blocker?.code ?? outcome];
     return [name, (Date.parse(drain.from) - Date.parse(now)) / 60_000];
   });
   expect(Object.fromEntries(actual)).toEqual(outcomes);
+  expect(left).toEqual(
+    nodes.filter(({ blocker }) => blocker !== undefined).map(({ name }) => name),
+  );
 }
 
 const inState =
@@ -314,6 +317,26 @@ describe('a lost node', () => {
       nodes: [waiting('a'), waiting('x')],
       progress: tracking('x', { state: 'lost', uid: 'earlier' }),
       outcomes: { a: 10, x: 0 },
+    },
+  ])('$rule', (row) => expectOutcomes(row));
+});
+
+describe('an updated node that is down', () => {
+  const down = done('a', { isDown: true, stage: 'over', hasSuccess: true }, { ready: false });
+  const pool = { progress: tracking('a', { state: 'back' }), maxUnavailable: 2 };
+
+  it.each<Row>([
+    {
+      rule: 'counts as failed once no node is left to start',
+      nodes: [down, waiting('b')],
+      ...pool,
+      outcomes: { a: 'NODE_WORSE', b: 0 },
+    },
+    {
+      rule: 'does not count as failed while a node waits',
+      nodes: [down, waiting('b', { obstacle: paused })],
+      ...pool,
+      outcomes: { a: 'done', b: 'PAUSED' },
     },
   ])('$rule', (row) => expectOutcomes(row));
 });
