@@ -1,4 +1,6 @@
-// The one model of a node.
+// The model of a node that the whole core uses, whatever the kind of pool. A driver reads the
+// `NodeFacts`, and the `UpdateState` says how far the node has come. The functions answer simple
+// questions about one node.
 import type { Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import {
@@ -11,109 +13,153 @@ import { type DrainRefusal, successTime, wasUpdatedOnRequest } from '../node/his
 import { nameOf } from '../objects/helpers.js';
 import { type PastFault, isAboutAll } from './record/past-fault.js';
 
-/**
- * Who starts a node's update. `ours`: we select and drain it. `by-person`: a user selects it, and
- * we drain it. `handed-over`: we drain it if we may, and then select it. machine-controller-manager
- * does the rest, which cannot be taken back.
- */
-export type Selector = 'ours' | 'by-person' | 'handed-over';
+/** Who starts a node's update. */
+export type Selector =
+  /** We select the node and drain it. */
+  | 'ours'
+  /** A user selects the node, and we drain it. */
+  | 'by-person'
+  /**
+   * We drain the node if we may, and then select it. machine-controller-manager does the rest,
+   * which cannot be taken back.
+   */
+  | 'handed-over';
 
-/** What a driver reads from a node and the objects beside it. */
+/** What a driver reads from a Node and from related objects, such as its Machine. */
 export interface NodeFacts {
   readonly name: string;
   readonly node: Node;
+  /** The labels, annotations and conditions that store the phase of its update. */
   readonly marks: NodeMarks;
-  /** The phase of its marks, or `Failed` if it `isOverdue`. */
+  /** The phase that its marks show, or `Failed` if it `isOverdue`. */
   readonly phase: Phase;
-  /** The driver has recorded that the deadline passed. The marks still let the agent finish. */
+  /**
+   * The driver has recorded that the update has timed out. The marks still let the agent finish.
+   */
   readonly isOverdue: boolean;
-  /** Undefined while the driver is not ready for updates to it. */
+  /**
+   * The target that the node should have. Undefined while the driver is not ready to update it, for
+   * example because its Machine has no new set to move to.
+   */
   readonly target: string | undefined;
+  /** The node has its target. */
   readonly isUpdated: boolean;
   /**
-   * It has become up to date by other means. A claimed node is not `isUpdated` before its agent's
-   * success, so this is a fact of its own.
+   * The node has become up to date by other means. That is a separate fact, because a claimed node
+   * is not `isUpdated` until its agent reports success.
    */
   readonly needsNoUpdate?: boolean;
   /**
-   * Its latest slot ended without an update. Only agents that always record their attempts can show
-   * that.
+   * The node's latest slot ended without an update. This is known only if its agent always records
+   * its attempts.
    */
   readonly wasOnlyDrained?: boolean;
+  /** Who starts the node's update. */
   readonly selection: Selector;
-  /** It does not become a candidate. */
+  /** The node's MachineDeployment is paused, so the node does not become a candidate. */
   readonly isPaused: boolean;
-  /** It is leaving the pool: an update that has begun may finish, and no other begins. */
+  /** The node is leaving the pool. An update that has begun may finish, but no other begins. */
   readonly isLeaving: boolean;
-  /** It is being deleted, so an update would be cut short. */
+  /** The node or its Machine is being deleted, so an update would be cut short. */
   readonly isGoing: boolean;
-  /** Ready, and not being deleted. */
+  /** The node is Ready, and is not being deleted. */
   readonly isReady: boolean;
-  /** It takes pods, and its marks show no slot. */
+  /** The node takes pods, and its marks show no slot. */
   readonly isAvailable: boolean;
-  /** It is available, has no slot in the record either, and will stay. */
+  /** The node is available, has no slot in the record either, and is not about to be removed. */
   readonly isWorking: boolean;
-  /** Another InPlacePool has taken it out of service, and judges it meanwhile. */
+  /** Another InPlacePool has taken the node out of service, and judges its health meanwhile. */
   readonly isInOtherPool?: boolean;
   /**
-   * Its pending or running update, or else its latest one, is only due to a request. Such an update
-   * brings no new version.
+   * The node's pending or running update, or else its latest one, is only due to a request for this
+   * node. Such an update brings no new version.
    */
   readonly isOnRequest?: boolean;
+  /** What is configured for this node, apart from the policy. */
   readonly settings: NodeSettings;
 }
 
 /** How far the rollout has come with a node. */
 export interface UpdateState {
   /**
-   * `waiting`: needs the update and has no slot. `updating`: from the moment its slot is stored
-   * until it takes pods again. `failed`: its update failed. `done`: updated and back, or never
-   * needed the update. `leaving`: no longer the rollout's concern.
+   * - `waiting`: the node needs the update, and has no slot.
+   * - `updating`: its slot is stored, and it does not take pods again yet.
+   * - `failed`: its update has failed.
+   * - `done`: it is updated and back in service, or never needed the update.
+   * - `leaving`: it is no longer the rollout's concern.
    */
   readonly state: 'waiting' | 'updating' | 'failed' | 'done' | 'leaving';
-  /** When a node that is done came back, RFC 3339. Default: when it is first seen done. */
+  /** When a node that is done came back, RFC 3339. Default: when a plan first sees it done. */
   readonly endedAt?: string | undefined;
-  /** When its update began, if its marks do not show that. */
+  /** When the update began, RFC 3339. Set only if the node's marks do not show that. */
   readonly startedAt?: string | undefined;
-  /** A waiting node whose update may have begun all the same. */
+  /**
+   * The node is waiting, but its update may have begun all the same. Only a conductor sets this.
+   */
   readonly isPending?: boolean | undefined;
-  /** An updating node that still runs the old version, so that a baseline can be taken. */
+  /** The node is updating but still runs the old version, so its baseline can still be taken. */
   readonly isUntouched?: boolean | undefined;
-  /** An updating or overdue node that has the new version, and only has to become healthy. */
+  /** The node is updating or overdue, but has the new version and only has to become healthy. */
   readonly isReturning?: boolean | undefined;
-  /** A node that is done shows that it had an update. */
+  /** The node is done, and counts as having had a successful update. */
   readonly hasSuccess?: boolean | undefined;
-  /** That update belongs to this rollout. */
+  /** The node is done, and it was this rollout that updated it. */
   readonly isOfThisRollout?: boolean | undefined;
 }
 
 /** A node as every part of the core sees it, for every kind of pool. */
 export interface RolloutNode extends NodeFacts, UpdateState {}
 
-/** What a driver may know about a single node. Timeouts override the policy's. */
+/** What is configured for a single node, for example on its Machine. */
 interface NodeSettings {
+  /** A duration that overrides the policy's `drainTimeout`. */
   readonly drainTimeout?: string | undefined;
+  /** A duration that overrides the policy's `updateTimeout`. */
   readonly updateTimeout?: string | undefined;
+  /** How often the eviction of a pod is tried, as in the Machine's field with this name. */
   readonly maxEvictRetries?: number | undefined;
+  /** How long the node still counts as unavailable after its update, with `waitMinReadySeconds`. */
   readonly minReadySeconds?: number | undefined;
-  /** A user asked to delete its pods instead of evicting them. */
+  /** A user has asked to delete the node's pods instead of evicting them. */
   readonly isDrainForced?: boolean | undefined;
-  /** The conditions that make it unhealthy when they are true, separated by commas. */
+  /** The conditions that make the node unhealthy when they are true, separated by commas. */
   readonly problemConditions?: string | undefined;
-  /** The taints that it is meant to have, unchecked. */
+  /** The taints that the node is meant to have. Their shape has not been checked. */
   readonly wantedTaints?: unknown;
   /** machine-controller-manager has given the nodes of its set the `PreferNoSchedule` taint. */
   readonly isTaintedByManager?: boolean | undefined;
   /**
-   * It needs that taint for as long as it is outdated: gardenlet fails a Shoot's reconciliation
-   * over an outdated node without it.
+   * The node needs that taint for as long as it is outdated. gardenlet fails the reconciliation of
+   * a Shoot that has an outdated node without it.
    */
   readonly staysTainted?: boolean | undefined;
 }
 
+/** A canceled drain whose node was given back. */
+export interface CanceledDrain extends DrainRefusal {
+  /** The name of the node. */
+  readonly name: string;
+  readonly member: RolloutNode;
+  /** The pod or disruption budget that blocked the drain, if that is known. */
+  readonly obstacle: Obstacle | undefined;
+}
+
+/** The roles that nodes have in the canaries' proof. All nodes are given by name. */
+export interface Roles {
+  /** The canaries, until their soak has passed. */
+  readonly soaking: readonly string[];
+  /** The canaries, while a drain tries them. */
+  readonly onTrial: readonly string[];
+  /** The node that is drained only to try a workload. */
+  readonly workloadTrialNode: string | undefined;
+}
+
 const noMarks = readMarks({});
 
-/** A node of which only the state counts: one that is lost, set aside or simulated. */
+/**
+ * Builds a node of which only the state matters, because it is lost, set aside or simulated. Its
+ * other facts are those of an idle, healthy node.
+ */
 export const nodeInState = (
   node: Node,
   state: UpdateState['state'],
@@ -147,53 +193,48 @@ export const hasManualSelection = ({ selection }: Pick<NodeFacts, 'selection'>):
 export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
   state === 'waiting' && isOnRequest !== true;
 
-/** A node that may be half updated has to go on, and so has one whose time a user has chosen. */
+/**
+ * Whether the node is waiting, and its update has certainly not begun. If such a node had started,
+ * it has been given back or needs another update.
+ */
+export const isWaitingUnstarted = ({ state, isPending }: RolloutNode): boolean =>
+  state === 'waiting' && isPending !== true;
+
+/**
+ * Whether the node's drain may be canceled. A node that may be half updated has to continue, and so
+ * does one that a user has selected.
+ */
 export const mayBeCanceled = (member: RolloutNode): boolean =>
   !hasManualSelection(member) && !hasOpenAttempt(member.marks);
 
+/** Whether a user has cordoned the node to move failing applications back to old nodes. */
 export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>
   marks.cordoned && marks.cordonOwner === wayBackOwner;
 
-/** The nodes that no user has to select. */
+/** The nodes that we select, as opposed to those that a user has to select. */
 export const automatic = <N extends Pick<NodeFacts, 'selection'>>(
   nodes: readonly N[],
 ): readonly N[] => nodes.filter((each) => !hasManualSelection(each));
 
-/** A canceled drain whose node was given back. */
-export interface CanceledDrain extends DrainRefusal {
-  readonly name: string;
-  readonly member: RolloutNode;
-  readonly obstacle: Obstacle | undefined;
-}
-
-/**
- * The past faults after which the node's update may have been undone. A later update rules that out
- * only once the fault needs no new canary any more (`isAnswered`): until then, the update may have
- * brought the same fault again.
- */
-export const faultsSinceUpdate = (
+/** The past faults after which a user may have undone the node's update. */
+export function faultsSinceUpdate(
   faults: readonly PastFault[],
   { marks }: RolloutNode,
-): readonly PastFault[] =>
-  wasUpdatedOnRequest(marks)
-    ? faults
-    : faults.filter(
-        ({ isAnswered, seenAt }) =>
-          isAnswered !== true || Date.parse(seenAt) >= (successTime(marks) ?? 0),
-      );
+): readonly PastFault[] {
+  // A requested update brings no version, so it does not restore one that was taken off.
+  if (wasUpdatedOnRequest(marks)) return faults;
 
-/** Whether the node itself has had such a fault, so that its health proves nothing. */
+  return faults.filter(({ isAnswered, seenAt }) => {
+    // While a fault needs a new canary, even a later update may have brought the same fault again.
+    if (isAnswered !== true) return true;
+
+    const updatedAt = successTime(marks) ?? 0;
+    return Date.parse(seenAt) >= updatedAt;
+  });
+}
+
+/** Whether one of those faults may have been on this node, so that its health proves nothing. */
 export const hasHadFault = (faults: readonly PastFault[], member: RolloutNode): boolean =>
   faultsSinceUpdate(faults, member).some(
     (fault) => fault.node === member.name || isAboutAll(fault),
   );
-
-/** The parts that nodes play in the canaries' proof. */
-export interface Roles {
-  /** The canaries, until their soak has passed. */
-  readonly soaking: readonly string[];
-  /** The canaries, while a drain tries them. */
-  readonly onTrial: readonly string[];
-  /** The node that is drained only to try a workload. */
-  readonly workloadTrialNode: string | undefined;
-}

@@ -1,37 +1,95 @@
-// What the gates decide.
+// What the gates decide. `Starts` is the result of `decideStarts`, and the steps, the status and
+// the forecast all read it. The other types are its parts.
 import type { Blocker } from '../objects/blocker.js';
 import type { Call } from './record/calls.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
 
+/** Which nodes start now, why the others do not, and what to store. */
+export interface Starts {
+  /** Names of the nodes to start now, in order. */
+  readonly start: readonly string[];
+  /**
+   * Why no node of the pool may start, or why it is not finished. A lack of free slots is reported
+   * only if unreleased slots cause it.
+   */
+  readonly blocker: BlockerOfPolicy | undefined;
+  /** The waiting nodes whose agents are to be asked to stage the update. */
+  readonly toStage?: readonly string[];
+  /** The waiting nodes that the policy skips, by name, each with the reason. */
+  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
+  /** The nodes that keep their slot after their update, by name. */
+  readonly unreleasedSlots: ReadonlyMap<string, UnreleasedSlot>;
+  /** The nodes whose health this decision depends on. The loop reads them from the server. */
+  readonly reliesOn: readonly string[];
+  /** The checks, hooks and notifications that are due. */
+  readonly calls: readonly Call[];
+  /** The canaries, until their soak has passed and no trial is due. */
+  readonly soaking: readonly string[];
+  /** No drain has moved pods to the canaries yet, so they stay protected after their soak. */
+  readonly isTrialDue?: boolean;
+  /** When this decision changes even if no object does, RFC 3339. */
+  readonly requeueAt: string | undefined;
+  /** Problems that are reported, but block no node. */
+  readonly warnings?: readonly WindowWarning[];
+  /** What becomes of the drains that are under way. */
+  readonly drains: DrainOrders;
+  /** A stop of the version that has been active for long enough to raise an alert. */
+  readonly alert?: Blocker | undefined;
+  /** What may still end that stop without a user. Set only with an `alert`, during a rollout. */
+  readonly recovery?: Recovery | undefined;
+  /** How a user can move failing applications back to old nodes. */
+  readonly wayBack?: WayBackSteps | undefined;
+  /**
+   * What to store while there is no `progress`. It lasts for a day after the last update, and while
+   * a node is unhealthy or a workload blocks the version. Faults that still need a canary and
+   * lapsed stops last longer.
+   */
+  readonly memory?: PoolMemory | undefined;
+  /**
+   * The progress to store. It includes the nodes of `start`, so store it in the same write as their
+   * slots. Undefined once every node is done and has passed all checks.
+   */
+  readonly progress: RolloutProgress | undefined;
+}
+
 /** One thing that a node has lost compared with its baseline. */
 export interface Regression {
-  /** The name by which `mayChange` would allow it. */
+  /** The name under which `mayChange` would allow the loss. Absent if it cannot be allowed. */
   readonly subject?: string;
+  /** Describes the loss in a message. */
   readonly text: string;
 }
 
 /**
- * Why a node keeps its slot although no update is at work on it. It exists in the rollout's record
- * only.
+ * Why a node keeps its slot although no update is at work on it. The node's marks do not show such
+ * a slot. It follows from the node's track in the record.
  */
 export interface UnreleasedSlot {
+  /**
+   * `NODE_WORSE`: the node is degraded or has not passed its checks. `NODE_LOST`: it has
+   * disappeared.
+   */
   readonly code: 'NODE_WORSE' | 'NODE_LOST';
   /** A phrase that follows the node's name. */
   readonly cause: string;
   /** What has degraded, by the names that `mayChange` takes. */
   readonly subjects?: readonly string[];
+  /** The node has not recovered in time, and counts as failed. */
   readonly isFailed: boolean;
-  /** It is back and not degraded, but has not passed its checks. */
+  /** The node is back and not degraded, but has not passed its checks. */
   readonly isCheck?: boolean;
-  /** It has come back only just now, so nothing is wrong yet. */
+  /** The node has only just come back, so nothing is wrong yet. */
   readonly isStarting?: boolean;
-  /** No node has this name. */
+  /** No Node with this name exists. */
   readonly isAbsent?: boolean;
-  /** From when it counts as failed, RFC 3339. */
+  /** When the node begins to count as failed, RFC 3339. */
   readonly until?: string;
 }
 
-/** Why the policy makes a pool or a node wait. */
+/**
+ * Why the policy makes a pool or a node wait. The gates also return a few codes that are missing
+ * here, because a wider type would break the code of callers.
+ */
 export type BlockerOfPolicy = Blocker<
   | 'TOO_MANY_FAILURES'
   | 'CANARY_FAILED'
@@ -61,33 +119,36 @@ export type BlockerOfPolicy = Blocker<
 >;
 
 /**
- * The `PoolWarning` about nodes that fit no window. Those about an idle canary and a lapsed stop
- * have the same fields.
+ * The `PoolWarning` about nodes that fit no window. The warnings about an idle canary and a lapsed
+ * stop use this type too, with codes of their own.
  */
 export interface WindowWarning {
   readonly code: 'FITS_NO_WINDOW';
+  /** What is wrong. */
   readonly detail: string;
+  /** What a user can do about it. */
   readonly help: string;
+  /** The names of the nodes that the warning is about. */
   readonly nodes: readonly string[];
 }
 
-/** What holds for the drains that are under way. */
+/** What the gates decide about the drains that are under way. */
 export interface DrainOrders {
-  /** Why they are canceled. */
+  /** Set if the drains are to be canceled, and says why. */
   readonly cancelReason?: string | undefined;
   /**
-   * A suspected failure, for which a drained node waits: a workload has begun to fail on an updated
-   * node.
+   * Set if a workload has begun to fail on an updated node. A drained node then waits for its
+   * update.
    */
   readonly suspectedFailure?: Blocker | undefined;
-  /** The nodes that go on all the same, because their update may be the fix. */
+  /** The nodes that continue despite these two, because their update may be the fix. */
   readonly fixes: readonly string[];
   /**
-   * The node whose drain goes on in spite of `cancelReason`, to try a workload that blocks the
+   * The node whose drain continues despite `cancelReason`, to try a workload that blocks the
    * version.
    */
   readonly workloadTrial?: string | undefined;
-  /** What the node that tries the updated ones waits for. */
+  /** Set while a trial is running, and says what its node waits for. */
   readonly trial?: Blocker | undefined;
 }
 
@@ -113,56 +174,16 @@ export interface WayBack {
   readonly notes: readonly string[];
 }
 
+/** The steps of a `WayBack`, without those that undo it. */
 export type WayBackSteps = Pick<WayBack, 'cordon' | 'pods' | 'notes'>;
 
 /** What may still end a stop without a user. */
 export interface Recovery {
-  /** Every workload for which an alert is raised runs on an updated node, or is starting on one. */
+  /** Every workload that has raised an alert runs on an updated node, or is starting on one. */
   readonly areWorkloadsRecovering: boolean;
   /**
-   * The waiting nodes that will take a fix or try a workload, unless a blocker of their own keeps
-   * them back.
+   * The waiting nodes that will take a fix or try a workload, unless they have a blocker of their
+   * own.
    */
   readonly dueNodes: readonly string[];
-}
-
-export interface Starts {
-  /** Names of the nodes to start now, in order. */
-  readonly start: readonly string[];
-  /**
-   * Why no node of the pool may start, or why it is not finished. A lack of free slots is reported
-   * only if unreleased slots cause it.
-   */
-  readonly blocker: BlockerOfPolicy | undefined;
-  /** Waiting nodes whose agents are to be asked to stage the update. */
-  readonly toStage?: readonly string[];
-  /** Waiting nodes that the policy skips, by name. */
-  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
-  readonly unreleasedSlots: ReadonlyMap<string, UnreleasedSlot>;
-  /** Nodes whose health this decision depends on. */
-  readonly reliesOn: readonly string[];
-  readonly calls: readonly Call[];
-  /** Canaries whose soak has not ended, or whose trial is still due. */
-  readonly soaking: readonly string[];
-  /** No drain has moved pods to the canaries yet, so they stay protected after their soak. */
-  readonly isTrialDue?: boolean;
-  /** When this decision changes even if no object does, RFC 3339. */
-  readonly requeueAt: string | undefined;
-  readonly warnings?: readonly WindowWarning[];
-  readonly drains: DrainOrders;
-  /** A stop of the version that has been active for long enough to raise an alert. */
-  readonly alert?: Blocker | undefined;
-  /** Only with an `alert`, during a rollout. */
-  readonly recovery?: Recovery | undefined;
-  readonly wayBack?: WayBackSteps | undefined;
-  /**
-   * To store while there is no `progress`. It lasts for a day after the last update, and while a
-   * node is unhealthy or a workload blocks the version.
-   */
-  readonly memory?: PoolMemory | undefined;
-  /**
-   * Includes `start`, so store it in the same write as the slots. Undefined once every node is done
-   * and has passed all checks.
-   */
-  readonly progress: RolloutProgress | undefined;
 }

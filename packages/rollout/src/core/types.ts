@@ -1,3 +1,6 @@
+// What the core is given. A driver describes its pool as a `RolloutPool` and a `Driver`, which
+// `createRollout` joins into a `RolloutContext`. The gates of the policy and of health read a
+// smaller `StartContext`, which a forecast can simulate.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Disruptions } from '../drain/disruptions.js';
 import type { PersistentVolume } from '../drain/local-volumes.js';
@@ -14,62 +17,85 @@ import type { PoolMemory, RolloutProgress } from './record/progress.js';
 import type { PoolRecord, Slot } from './record/record.js';
 import type { SetAsideNodes } from './record/set-aside.js';
 
-/** What the core reads of the cluster. `PoolSnapshot` documents the fields. */
+/** What the core reads of the cluster. `PoolSnapshot` describes the fields for callers. */
 export interface ClusterFacts {
+  /** The pool's Nodes. A driver may add Nodes outside the pool. */
   readonly nodes: readonly Node[];
+  /** The pods on `nodes`. */
   readonly pods?: readonly Pod[] | undefined;
+  /** Pods that run on other nodes, or have no node yet. */
   readonly otherPods?: readonly Pod[] | undefined;
+  /** The PodDisruptionBudgets of all namespaces. */
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
+  /** The PersistentVolumes. Without them, pods that a local volume ties to a node go unnoticed. */
   readonly volumes?: readonly PersistentVolume[] | undefined;
-  /**
-   * Nodes of other pools that are unavailable because they are being updated, without failed ones.
-   */
+  /** The nodes of other pools that are unavailable for an update that has not failed. */
   readonly awayElsewhere?: readonly string[] | undefined;
+  /** Nodes outside the pool, which may take its pods. Undefined if they were not read. */
   readonly otherNodes?: readonly Node[] | undefined;
+  /** The records of other pools, as JSON. They show which control plane nodes have a slot. */
   readonly otherRecords?: readonly string[] | undefined;
+  /** The last eviction response for each pod, by the pod's UID. */
   readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;
+  /** By volume claim (`namespace/name`): the name of its volume in `volumesAttached`. */
   readonly attachedNames?: Readonly<Record<string, string>> | undefined;
+  /** The desired replicas of workloads, by UID, for `waitForPods`. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /**
+   * The results of checks and hooks, by the id of the call. Undefined if the caller makes no calls.
+   */
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
+  /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
+  /** By node name: why writes to the node keep failing. */
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
+  /** What the kubelets' Leases show. Without it, nodes are judged by their Node objects alone. */
   readonly heartbeats?: Heartbeats | undefined;
+  /** The ResourceSlices of the nodes. Without them, DRA devices are not compared. */
   readonly resourceSlices?: readonly object[] | undefined;
 }
 
-/** Which nodes a driver rolls, and what it has stored about them. */
+/** The nodes that a driver updates, and what it has stored about them. */
 export interface RolloutPool<N extends RolloutNode = RolloutNode> {
+  /** The nodes of the pool that exist, including those that are leaving. */
   readonly nodes: readonly N[];
-  /** Tells this pool's candidates from those of other pools, for a driver that has no other way. */
+  /**
+   * Distinguishes this pool's candidates from those of other pools. Only a driver that has no other
+   * way to do that sets it.
+   */
   readonly id?: string | undefined;
   /** How many nodes the pool should have. */
   readonly size: number;
-  /** False if users select all its nodes. */
+  /** Whether we select nodes. False if users select all of them. */
   readonly isAuto: boolean;
+  /** A user has paused the pool. */
   readonly isPaused: boolean;
+  /** The stored record. Undefined if there is none, or if it cannot be read. */
   readonly record: PoolRecord | undefined;
-  /** The slots in the record or on the nodes, by node name. */
+  /** The slots that the record or the marks of the nodes show, by node name. */
   readonly slots: ReadonlyMap<string, Slot>;
+  /** The nodes and workloads that users have set aside. */
   readonly setAside: SetAsideNodes;
   readonly cluster: ClusterFacts;
+  /** Returns the pods on the node with this name. */
   readonly podsOn: (node: string) => readonly Pod[];
 }
 
-/** A part of the pool that keeps a limit of its own. */
+/** A part of the pool that has a limit of its own, such as a MachineDeployment. */
 export interface NodeGroup {
-  /** Free slots under that limit. */
+  /** How many slots are free under that limit. */
   readonly free: number;
-  /** A node that is unavailable already may start under that limit. */
+  /** Whether that limit lets a node start that is unavailable already. */
   readonly coversUnavailable: boolean;
-  /** How many more of its nodes are to be updated at all. */
+  /** How many more of its nodes are to be updated, now or later. */
   readonly remaining: number;
-  /** Set if `free` is 0. */
+  /** Why none of its nodes may start. Set if `free` is 0. */
   readonly blocker: Blocker | undefined;
 }
 
 /**
- * What the gates ask of every driver. It is only ever called with its own nodes. One that drains
- * nodes is an `UpdateDriver`.
+ * What the gates need from every driver. Its functions are called only with the driver's own nodes.
+ * A driver that also runs the steps of an update is an `UpdateDriver`.
  */
 export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   StartInput,
@@ -80,49 +106,63 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   | 'configuredVersion'
   | 'statesTarget'
 > {
+  /** The pool's limit, and how much of it is in use. */
   readonly limit: Budget;
-  /**
-   * How often the hosts of a recurring pool check whether they need the update, in milliseconds.
-   */
+  /** How often the hosts of a recurring pool check for an update, in milliseconds. */
   readonly hostCheckInterval?: number | undefined;
-  /** Why the objects of the pool cannot be trusted. */
+  /** Set if the objects of the pool cannot be read or trusted. */
   readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE' | 'POOL_INVALID'> | undefined;
-  /** What has to come before any further update. */
+  /** Returns what has to happen before another node may start, if anything. */
   readonly prerequisite?: () => Blocker<'WAITING_FOR_SURGE' | 'POOL_SEEMS_AUTOMATIC'> | undefined;
-  /** Whether the node is in line for a slot. Default: by its phase. */
+  /** Whether the node is in line for a slot. Default: its phase decides. */
   isInLine?(node: N): boolean;
-  /** The driver's reason against one node. */
+  /** Returns the driver's own reason why this node must not start, if any. */
   nodeBlocker?(node: N): Cause | undefined;
-  /** The caller's gates. */
+  /** The caller's gates, each of which can keep a node from starting. */
   readonly gates: readonly Gate[];
+  /** Returns the node's group. Default: only the limit of the pool applies. */
   groupOf?(node: N): NodeGroup;
-  /** What is down without holding a slot or being set aside, each with its cause. */
+  /**
+   * Lists the nodes that are down, have no slot and are not set aside. Each entry is for a message,
+   * and has the form `name (cause)`.
+   */
   readonly unavailable: () => readonly string[];
-  /** What updates a node, as messages name it. Default: the node agent. */
+  /** What messages call the program that updates a node. Default: the node agent. */
   readonly updater?: string | undefined;
-  /** The nodes that should exist and do not, apart from those that the record misses. */
+  /** Names the nodes that should exist and do not, apart from those that the record tracks. */
   readonly absent?: () => readonly string[];
+  /** What the disruption budgets allow. */
   readonly disruptions: Disruptions;
+  /** Compares the stored progress with the pool's current target. */
   followTargets(rules: Rules): Targets;
-  /** Its record holds the policy and the whole progress, whatever the policy needs. */
+  /**
+   * The record holds the policy and the whole progress. Default: only as much of the progress as
+   * the policy needs.
+   */
   readonly recordsAll?: boolean;
-  /** The pool states a Kubernetes version, which the control plane has to get first. */
+  /** The pool names a Kubernetes version, which the control plane has to get first. */
   readonly statesKubernetesVersion?: boolean;
   /**
-   * Whether the node runs what its agent would apply. `stale`: that may still be the configuration
-   * of the former target.
+   * Set if the node has already applied the pool's configuration, so that its agent would do
+   * nothing. `wanted`: that configuration belongs to the target. `stale`: it may still be that of
+   * the former target. `doubtful`: the driver cannot tell.
    */
   appliedConfiguration?(node: N): 'wanted' | 'stale' | 'doubtful' | undefined;
+  /** Says why the tracked node with this name and UID is leaving or has left. */
   readonly classifyRemoval: NonNullable<StartInput['classifyRemoval']>;
+  /** When a node that disappeared during its update counts as failed, in milliseconds. */
   readonly lostNodeDeadline: NonNullable<StartInput['lostNodeDeadline']>;
 }
 
-/** The stored progress, as far as it applies to the current target. */
+/** The stored progress, and how it relates to the pool's current target. */
 export interface Targets
   extends
     Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isNewRound' | 'isTargetKnown'>,
     Pick<RolloutProgress, 'targets'> {
-  /** Set while no node may start, because it could get the version that the pool is leaving. */
+  /**
+   * Set while only a part of the pool has the new target. No node starts meanwhile, because it
+   * could get the version that the pool is leaving.
+   */
   readonly changing?: { readonly since: string; readonly blocker?: BlockerOfPolicy };
 }
 
@@ -130,50 +170,60 @@ export interface Targets
 export interface UpdatesAround {
   /** The nodes of any pool that are being updated and will return without help, sorted. */
   readonly running: readonly string[];
-  /** Of the finished updates that were under way at a time (RFC 3339), the one that ended last. */
+  /**
+   * Of the finished updates that were under way at this time (RFC 3339), returns the one that ended
+   * last. `ended` is in milliseconds.
+   */
   readonly endedAfter: (
     time: string,
   ) => { readonly name: string; readonly ended: number } | undefined;
 }
 
-/** What every part of the core decides on. The functions compute their result once. */
+/**
+ * Everything that the core knows about a rollout during one plan. The costly parts are functions,
+ * which compute their result when they are first called.
+ */
 export interface RolloutContext<
   N extends RolloutNode = RolloutNode,
   D extends Driver<N> = Driver<N>,
 > extends RolloutPool<N> {
   readonly driver: D;
+  /** The caller's policy, with its defaults. */
   readonly policy: ResolvedPolicy;
-  /** The policy as it applies to the starts of this pool. */
+  /** The policy as the gates apply it to this pool. */
   readonly rules: () => Rules;
+  /** The result of the driver's `followTargets`. */
   readonly targets: () => Targets;
-  /** RFC 3339. */
+  /** The time of the plan, RFC 3339. */
   readonly now: string;
   /**
-   * More nodes are down than a rollout accounts for, so nothing is done to a node because it is
-   * down.
+   * More nodes are down than a rollout can explain. Meanwhile, we do not act on a node just because
+   * it is down.
    */
   readonly isMeltdown: boolean;
-  /** Why no pod may be asked to leave a node: its kubelet or most kubelets are silent. */
+  /** Returns why no pod may be evicted from a node: its kubelet or most kubelets are silent. */
   readonly silenceOn: (node: string) => Blocker | undefined;
+  /** What the disruption budgets allow. */
   readonly disruptions: Disruptions;
   /** The pool's unavailable nodes, as the marks and slots show them. */
   readonly away: () => UnavailableNodes;
-  /** Undefined if the pool has no control plane node. */
+  /** The control plane nodes of all pools. Undefined if this pool has none. */
   readonly controlPlane: () => ControlPlane | undefined;
+  /** The updates that may be using a disruption budget. */
   readonly updatesAround: () => UpdatesAround;
-  /** What the gates say about a waiting node, disruption budgets apart. */
+  /** Returns why a waiting node may not start, apart from disruption budgets. */
   readonly obstacleOf: (node: RolloutNode) => Blocker | undefined;
-  /** Whether a node may be tried whose pods are likely to resist. */
+  /** Whether a node may start whose drain is likely to be blocked. Such nodes go last and alone. */
   readonly mayTry: () => boolean;
   /** The waiting nodes that were given back, and whose obstacle is still there. */
   readonly canceledDrains: () => readonly CanceledDrain[];
   /** The pods that the scheduler has not placed. */
   readonly unplaced: () => readonly Pod[];
-  /** The nodes that could begin now, if the pool and the policy allow it. */
+  /** The nodes that could start now, if the pool and the policy allow it. */
   readonly candidates: () => readonly N[];
-  /** Why the state of the pool lets us select no node. */
+  /** Why the state of the pool keeps us from selecting any node. */
   readonly selectionBlocker: () => Blocker<BlockerCode> | undefined;
-  /** Which nodes start now. */
+  /** Which nodes start now, and why the others do not. */
   readonly starts: () => Starts;
 }
 
@@ -193,151 +243,166 @@ export interface Budget {
   readonly free: number;
 }
 
-/**
- * What the caller knows about a node that is leaving or has left. `intended`: it is being removed
- * on purpose, and no update is at work on it. `unexplained`: it should still exist. `unseen`:
- * anything may have happened to it. `elsewhere`: it is no longer the policy's concern.
- */
-export type Removal = 'intended' | 'unexplained' | 'unseen' | 'elsewhere';
+/** What a driver knows about a node that is leaving or has left. */
+export type Removal =
+  /** The node is being removed on purpose, and no update is at work on it. */
+  | 'intended'
+  /** The node should still exist. */
+  | 'unexplained'
+  /** The node disappeared unobserved, so anything may have happened to it. */
+  | 'unseen'
+  /** The node exists, but no longer belongs to the pool. */
+  | 'elsewhere';
 
-/** A control plane node, as the others see it. */
+/** What the other control plane nodes need to know about a control plane node. */
 export interface ControlPlaneNode {
   /**
-   * The problem that keeps the other control plane nodes from starting, as a phrase that follows
-   * this node's name. A forecast expects it to end, unless it `isPermanent`.
+   * Why the other control plane nodes may not start. `cause` is a phrase that follows this node's
+   * name. A forecast expects the problem to end, unless it `isPermanent`.
    */
   readonly problem?:
     | { readonly cause: string; readonly help?: string; readonly isPermanent?: boolean }
     | undefined;
-  /** It is labelled as selected, and has yet to start. */
+  /** The node is labelled as selected, is not held, and has yet to start. */
   readonly isSelected?: boolean;
-  /** A record has a slot for it that its marks do not show yet. */
+  /** A record has a slot for the node, but its marks do not show that yet. */
   readonly isGranted?: boolean;
-  /** It is Ready, and its update has not got beyond the drain. */
+  /** The node is Ready, and its update has not got beyond the drain. */
   readonly isDraining?: boolean;
   /**
-   * The other etcd member, if there are only two and no user has agreed that this one goes down.
+   * The name of the other etcd member, if there are only two. Undefined if a user has agreed that
+   * this one goes down.
    */
   readonly onlyEtcdPeer?: string | undefined;
-  /** It is the only control plane node, and the workers of its pool go first. */
+  /** This is the only control plane node, so the workers of its pool go first. */
   readonly goesLast?: boolean | undefined;
 }
 
-/** Those of all pools, sorted by name. */
+/** The control plane nodes of all pools by name, in the order of their names. */
 export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
 
-/** The pool's unavailable nodes, by name. Undefined for one that no longer exists. */
+/** The pool's unavailable nodes by name. The value is undefined if the Node does not exist. */
 export type UnavailableNodes = ReadonlyMap<string, Node | undefined>;
 
 /**
- * What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then moves it
- * along a simulated clock.
+ * What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then changes it
+ * as its simulated clock advances.
  */
 export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceSlices'> {
   /** Every node of the pool that is not leaving. */
   readonly nodes: readonly RolloutNode[];
   /**
-   * The same, including those that are leaving. A forecast leaves it out, and so assumes that
-   * updated nodes are healthy.
+   * Every node of the pool, including those that are leaving. A forecast omits this, and so assumes
+   * that updated nodes are healthy.
    */
   readonly members?: readonly RolloutNode[] | undefined;
-  /** What the previous call returned. It is read if there is no `progress`. */
+  /** The `memory` that the previous call returned. It is read only if there is no `progress`. */
   readonly memory?: PoolMemory | undefined;
-  /** The pool's hosts ask for updates one by one, again and again. */
+  /** The pool's hosts ask for their updates one by one, and do so again and again. */
   readonly isRecurring?: boolean | undefined;
-  /** The version that such a pool names, if any. A host that is up to date then has it. */
+  /**
+   * The version that a recurring pool names, if any. A host that is up to date has that version.
+   */
   readonly configuredVersion?: string | undefined;
-  /** The pool has a `target`, which a user can set back. */
+  /** The pool has a `target`, which a user can change back to an earlier value. */
   readonly statesTarget?: boolean | undefined;
-  /** The pods that drains evict. Default: all. */
+  /** The label selector of the pods that drains evict. Default: all pods. */
   readonly podSelector?: string | undefined;
   /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */
   readonly pods?: readonly Pod[] | undefined;
+  /** The policy as the gates apply it to this pool. */
   readonly rules: Rules;
   /**
    * How many more nodes the caller's limit allows to be unavailable. If negative, not even a node
    * that is already unavailable may start.
    */
   readonly freeSlots: number;
-  /** The same for the nodes that users select. Default: none starts. */
+  /** How many more of the nodes that users have selected may start. Default: none. */
   readonly freeForUsers?: number | undefined;
   /**
-   * Whether a waiting node needs no free slot, because it is counted as unavailable already.
-   * Default: none is.
+   * Whether a waiting node needs no free slot, because it counts as unavailable already. Default:
+   * every node needs one.
    */
   readonly isCounted?: ((node: Node) => boolean) | undefined;
-  /** Whether a gate for single nodes keeps a waiting node back. Default: none does. */
+  /** Whether a gate for single nodes keeps a waiting node from starting. Default: false. */
   readonly isBlocked?: ((node: Node) => boolean) | undefined;
-  /** Why a waiting node should not be the canary yet. A forecast leaves it out. */
+  /** Returns why a waiting node should not become the canary yet. A forecast omits this. */
   readonly notYetCanary?: ((node: RolloutNode) => Blocker | undefined) | undefined;
-  /** What the previous call returned. */
+  /** The `progress` that the previous call returned. Undefined before a rollout has begun. */
   readonly progress?: RolloutProgress | undefined;
   /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /**
-   * Picks, from nodes in the policy's order, those that can be drained together. It asks `mayGo`
-   * for each only when its turn has come.
+   * Takes nodes in the policy's order, and yields those that can be drained together. It calls
+   * `mayGo` for a node only when that node's turn has come.
    */
   readonly admit?:
     | ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>)
     | undefined;
   /** The unavailable nodes, apart from those with an unreleased slot. Default: none. */
   readonly away?: UnavailableNodes | undefined;
-  /** The caller's gates. */
+  /** The caller's gates, each of which can keep a node from starting. */
   readonly gates?: readonly Gate[] | undefined;
   /**
-   * Whether a waiting node is only left to be removed, because its group has all the updated nodes
-   * that it needs. Default: none is.
+   * Whether a waiting node is going to be removed instead of updated, because its group has all the
+   * updated nodes that it needs. Default: false.
    */
   readonly isSurplus?: ((node: Node) => boolean) | undefined;
-  /** The caller starts no node until a user acts, so no node stays closed to new pods. */
+  /** No node starts until a user acts. Nodes that are closed to new pods are then opened again. */
   readonly isStopped?: boolean | undefined;
   /**
-   * The timeout of a node that has its turn but is not closed to new pods starts again. Default: it
-   * runs, because the taint may be refused for good.
+   * Whether the wait for a node's marked pods starts again if the node has its turn, but is not
+   * closed to new pods. Default: false, because the taint that closes it may never be accepted.
    */
   readonly restartsOpenNodes?: boolean | undefined;
   /** The desired replicas of workloads, by UID, for `waitForPods`. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
-  /** The results of earlier `calls`, by id. Undefined if the caller makes none. */
+  /** The results of earlier `calls`, by id. Undefined if the caller makes no calls. */
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
+  /** The nodes and workloads that users have set aside. */
   readonly setAside?: SetAsideNodes | undefined;
-  /** Undefined if the pool has no control plane node. */
+  /** The control plane nodes of all pools. Undefined if this pool has none. */
   readonly controlPlane?: ControlPlane | undefined;
-  /** The pool has a new target since `progress` was stored. */
+  /** The pool's target has changed since `progress` was stored. */
   readonly isNewRollout?: boolean | undefined;
-  /** That target is only the next round of a recurring pool, with the same commands. */
+  /** The new target is only the next round of a recurring pool, with the same commands. */
   readonly isNewRound?: boolean | undefined;
-  /** A drain can be canceled. Default: false. */
+  /** Whether a drain can be canceled and its node given back. Default: false. */
   readonly canGiveBack?: boolean | undefined;
   /**
-   * The caller reports every new target, so a soak that has passed stays valid after its healthy
-   * canaries are gone.
+   * The driver reports every new target, which a conductor cannot do. A soak that has passed then
+   * stays valid after its healthy canaries are gone.
    */
   readonly isTargetKnown?: boolean | undefined;
-  /** Default: a node that was healthy when it was last seen was removed on purpose. */
+  /**
+   * Says why the tracked node with this name and UID is leaving or has left. Default: a node that
+   * was healthy when it was last seen was removed on purpose.
+   */
   readonly classifyRemoval?: ((name: string, uid: string) => Removal | undefined) | undefined;
   /** How many missing nodes the caller counts against the limit already. Default: 0. */
   readonly missingCount?: number | undefined;
   /**
-   * When a node that disappeared during its update counts as failed, in milliseconds. Default: as
-   * for a degraded node.
+   * When a node that disappeared during its update counts as failed, in milliseconds. Default:
+   * after the same time as a degraded node.
    */
   readonly lostNodeDeadline?: ((startedAt: string, missingSince: string) => number) | undefined;
   /**
-   * Makes nodes stage before they start, with the checksum of the pool's config if it is known. A
-   * forecast leaves it out.
+   * If set, a node has to stage the update before it starts. `checksum` identifies the pool's
+   * configuration, if that is known. A forecast omits this.
    */
   readonly staging?: { readonly checksum?: string | undefined } | undefined;
-  /** RFC 3339. */
+  /** The time of the decision, RFC 3339. */
   readonly now: string;
 }
 
-/** The input with its indexes. */
+/** A `StartInput` with the shortcuts and indexes that `startContext` adds. */
 export interface StartContext extends StartInput {
+  /** The same as `rules.policy`. */
   readonly policy: PoolPolicy;
   /** `now` in milliseconds. */
   readonly time: number;
+  /** Returns the entry of `nodes` with this name. */
   readonly nodeNamed: (name: string) => RolloutNode | undefined;
+  /** Returns the pods on the node with this name. */
   readonly podsOn: (node: string) => readonly Pod[];
 }
