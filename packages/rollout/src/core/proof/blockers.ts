@@ -1,133 +1,201 @@
-// The blockers that users see while the canaries' proof is not complete. gates/table.ts says where
-// each of them applies.
-import { advice, blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
+// The blockers that users see while the canaries' proof is not complete. Each exported function but
+// the last is a gate, and gates/table.ts says where it applies.
+import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { checkBlocker, firstUnpassed } from '../calls/checks.js';
 import { failureTime, showsFailure } from '../observe/failed-workloads.js';
-import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { startupAllowance } from '../observe/pods.js';
-import { belongsToNode, type Finding } from '../observe/workload-health.js';
+import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
+import type { Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import { faultsAwaitingCanary } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
+import type { Trial } from '../record/trial.js';
 import { needsNextCanary } from './canaries.js';
-import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from './soak.js';
-import { hasSoaked, type ProofFacts, runningTrial } from './state.js';
-import { mostTrials, findTrialProblems, trialBlocker } from './trial.js';
+import { trialEndTime } from './follow-trial.js';
+import { hasSeenPodProblem } from './missed-problems.js';
+import { canaryProbes, findAwaitedPod, needsMoreCanaries, unhealthyCanaryBlocker } from './soak.js';
+import {
+  hasSoaked,
+  isWorkloadTrial,
+  maximumTrials,
+  type ProofFacts,
+  runningTrial,
+  wasSoakRestarted,
+} from './state.js';
+import { findTrialProblems } from './trial.js';
 
+/** A message names at most this many nodes. */
+const maximumNames = 3;
+
+/** Blocks while a canary is being updated, is soaking, or is unhealthy, even after its soak. */
 export function canariesUnproven(facts: ProofFacts): BlockerOfPolicy | undefined {
   const { context, progress } = facts;
-  const { rules } = context;
-  const { canaries, soakingSince, restartedBy, traces = [] } = progress;
-  if (rules.canary === 0) return undefined;
-  const isOver = hasSoaked(progress, rules);
-  const problem = unhealthyCanary(context, progress, facts);
-  if (problem !== undefined) return problem;
-  const end = soakingSince === undefined ? Infinity : Date.parse(soakingSince) + rules.soak;
-  const starting = startingPods(facts, end).find(
-    ({ node, pod }) =>
-      canaries.includes(node.name) && (belongsToNode(pod!) || (!isOver && context.time >= end)),
-  );
-  if (starting !== undefined) return unhealthyNodeBlocker(starting, true);
-  if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
+  const { canaries, soakingSince } = progress;
+  if (context.rules.canary === 0) return undefined;
+
+  const unhealthy = unhealthyCanaryBlocker(context, progress, canaries, facts);
+  if (unhealthy !== undefined) return unhealthy;
+
+  const awaitedPod = findAwaitedPod(facts, canaries, findOverdueSoakEnd(facts));
+  if (awaitedPod !== undefined) return unhealthyNodeBlocker(awaitedPod, true);
+
+  if (hasSoaked(progress, context.rules)) return undefined;
+
+  // While canaries are missing, the nodes that will become canaries must be able to start.
+  if (canaries.length === 0 || needsMoreCanaries(context, canaries)) return undefined;
+
   if (soakingSince === undefined) {
-    return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
+    const names = listed(canaries, maximumNames);
+    return blocked('CANARY_UPDATING', `waiting for the canary update of ${names}`);
   }
-  const until = timestamp(end);
-  const unpassed =
-    context.time < Date.parse(until)
-      ? undefined
-      : firstUnpassed(canaryProbes(context, progress, facts));
-  if (unpassed !== undefined) return checkBlocker(unpassed);
-  const nodesWithFaults = new Set(
-    facts.harms?.flatMap(({ node, isAnswered }) => (isAnswered === true ? (node ?? []) : [])),
-  );
-  const afterFault =
-    nodesWithFaults.size === 0 ? '' : ` (after trouble on ${listed([...nodesWithFaults], 3)})`;
-  const restart = restartedBy === undefined ? afterFault : ` (it started again: ${restartedBy})`;
-  const isAboutPods =
-    restartedBy !== undefined && traces.some(([, lastOfPods = 0]) => lastOfPods > 0);
-  return blocked(
-    'SOAKING',
-    `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`,
-    {
-      help: isAboutPods
-        ? 'if the failure of a pod is unrelated to the version, name its workload under mayChange'
-        : undefined,
-      until,
-    },
-  );
+  return soakBlocker(facts, soakingSince);
 }
 
-export function trialsSpent({
-  progress: { failedTrials = 0, canaries },
-}: ProofFacts): BlockerOfPolicy | undefined {
-  const [node] = canaries;
-  if (failedTrials < mostTrials || node === undefined) return undefined;
-  const wayOut = advice({
-    type: 'accept',
-    node,
-    intro: 'give the pool a fixed version; to try another canary,',
-  });
+/** If the time of the soak is up and it has not passed, returns when it was to end. */
+function findOverdueSoakEnd({ context, progress }: ProofFacts): number | undefined {
+  const { rules, time } = context;
+  if (progress.soakingSince === undefined || hasSoaked(progress, rules)) return undefined;
+
+  const endTime = Date.parse(progress.soakingSince) + rules.soak;
+  return time >= endTime ? endTime : undefined;
+}
+
+function soakBlocker(facts: ProofFacts, soakingSince: string): BlockerOfPolicy {
+  const { context, progress } = facts;
+  const { rules, time } = context;
+  const until = timestamp(Date.parse(soakingSince) + rules.soak);
+
+  // Once its time is up, the soak waits only for the checks.
+  if (time >= Date.parse(until)) {
+    const unpassedProbe = firstUnpassed(canaryProbes(context, progress, facts));
+    if (unpassedProbe !== undefined) return checkBlocker(unpassedProbe);
+  }
+
+  const names = listed(progress.canaries, maximumNames);
+  const end = timeText(until, rules.policy.timeZone);
+  const cause = `the soak of ${names} lasts until ${end}${explainRepeatedSoak(facts)}`;
+
+  const mayBeDueToPod = wasSoakRestarted(progress) && hasSeenPodProblem(progress);
+  const help = mayBeDueToPod
+    ? 'if the failure of a pod is unrelated to the version, name its workload under mayChange'
+    : undefined;
+  return blocked('SOAKING', cause, { help, until });
+}
+
+/** A remark to append to the cause. Empty unless the soak was restarted, or follows a fault. */
+function explainRepeatedSoak({ progress, harms: faults = [] }: ProofFacts): string {
+  if (progress.restartedBy !== undefined) return ` (it started again: ${progress.restartedBy})`;
+
+  const names = faults
+    .filter(({ isAnswered }) => isAnswered === true)
+    .map(({ node }) => node)
+    .filter((name) => name !== undefined);
+  if (names.length === 0) return '';
+
+  return ` (after trouble on ${listed([...new Set(names)], maximumNames)})`;
+}
+
+/** Blocks once too many trials in a row have failed. */
+export function trialsSpent({ progress }: ProofFacts): BlockerOfPolicy | undefined {
+  const { failedTrials = 0, canaries } = progress;
+  const [canary] = canaries;
+  if (failedTrials < maximumTrials || canary === undefined) return undefined;
+
   return blocked(
     'CANARY_UNHEALTHY',
-    `canary ${node} has failed each of ${failedTrials} times that pods were moved to it`,
-    wayOut,
+    `canary ${canary} has failed each of ${failedTrials} times that pods were moved to it`,
+    advice({
+      type: 'accept',
+      node: canary,
+      intro: 'give the pool a fixed version; to try another canary,',
+    }),
   );
 }
 
+/** Blocks while a drain tries the canaries or a workload. */
 export function trialRunning(facts: ProofFacts): BlockerOfPolicy | undefined {
   const trial = runningTrial(facts.progress);
   if (trial === undefined) return undefined;
-  const findings = findTrialProblems(facts.progress, facts);
-  const blocker: Blocker = createBlocker({
-    ...trialBlocker(trial, findings),
-    help: describeOutlook(facts, findings),
+
+  const problems = findTrialProblems(facts.progress, facts);
+  const endTime = trialEndTime(trial);
+  const blocker: Blocker = blocked('CANARY_TRIAL', describeTrial(trial, problems), {
+    until: endTime === undefined ? undefined : timestamp(endTime),
+    help: describeOutlook(facts, problems),
   });
+
+  // `BlockerOfPolicy` lacks this code, because a wider type would break the code of callers.
   return blocker as BlockerOfPolicy;
 }
 
-/** What follows from a failure during a trial. Undefined while pods are only slow to start. */
-function describeOutlook(
-  { context, failedWorkloads, allowsOnlyFixes }: ProofFacts,
-  findings: readonly Finding[],
-): string | undefined {
-  const { time, rules } = context;
-  const failures = findings.filter(showsFailure);
-  if (failures.length === 0) return undefined;
-  if (allowsOnlyFixes) return 'the rollout stays stopped while this lasts';
-  // A pod's own time begins again with each restart, but that of its workload adds up.
-  const failing = failedWorkloads.filter(({ failingSince }) => failingSince !== undefined);
-  const ofWorkloads = failing.map((each) => time + startupAllowance - failureTime(each, time));
-  const end = Math.min(...failures.map(({ until = Infinity }) => until), ...ofWorkloads);
-  const when =
-    end > time && end < Infinity ? ` at ${timeText(timestamp(end), rules.policy.timeZone)}` : '';
-  return `if this lasts, the rollout stops${when}`;
+function describeTrial(trial: Trial, [firstProblem]: readonly Finding[]): string {
+  const purpose = isWorkloadTrial(trial)
+    ? 'is drained to try its pods on the updated nodes, and is then uncordoned'
+    : 'is drained before the other nodes, and is updated once its pods run on the updated nodes';
+  if (firstProblem === undefined) return `${trial.node} ${purpose}`;
+
+  return `${trial.node} ${purpose}: on ${firstProblem.node.name}, ${firstProblem.cause}`;
 }
 
-/** After a fault, one node is updated alone. */
+/** What follows from a failure during a trial. Undefined while pods are only slow to start. */
+function describeOutlook(facts: ProofFacts, problems: readonly Finding[]): string | undefined {
+  const failures = problems.filter(showsFailure);
+  if (failures.length === 0) return undefined;
+  if (facts.allowsOnlyFixes) return 'the rollout stays stopped while this lasts';
+
+  const stopTime = predictStopTime(facts, failures);
+  if (stopTime === undefined) return 'if this lasts, the rollout stops';
+
+  const { timeZone } = facts.context.rules.policy;
+  return `if this lasts, the rollout stops at ${timeText(timestamp(stopTime), timeZone)}`;
+}
+
+/** When the failures will stop the rollout, in milliseconds. Undefined if unknown or overdue. */
+function predictStopTime(
+  { context: { time }, failedWorkloads }: ProofFacts,
+  failures: readonly Finding[],
+): number | undefined {
+  const podDeadlines = failures.map(({ until }) => until).filter((until) => until !== undefined);
+
+  // A pod's deadline moves with each restart, but the failure time of its workload adds up.
+  const workloadDeadlines = failedWorkloads
+    .filter(({ failingSince }) => failingSince !== undefined)
+    .map((workload) => time + startupAllowance - failureTime(workload, time));
+
+  const [first] = [...podDeadlines, ...workloadDeadlines].sort((a, b) => a - b);
+  return first !== undefined && first > time ? first : undefined;
+}
+
+/** Blocks while a node is being updated after a fault, because that node has to go alone. */
 export function nextCanaryAlone(facts: ProofFacts): BlockerOfPolicy | undefined {
-  const running = needsNextCanary(facts)
-    ? facts.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name)
-    : [];
-  if (running.length === 0) return undefined;
-  const [{ node = 'an updated node' } = {}] = faultsAwaitingCanary(facts.harms);
+  if (!needsNextCanary(facts)) return undefined;
+
+  const updating = facts.context.nodes.filter(({ state }) => state === 'updating');
+  if (updating.length === 0) return undefined;
+
+  const [fault] = faultsAwaitingCanary(facts.harms);
+  const faultyNode = fault?.node ?? 'an updated node';
+  const names = listed(updating.map(({ name }) => name).sort(), maximumNames);
   return blocked(
     'WAVE_UPDATING',
-    `${node} was unhealthy after its update, so only one node is updated at first: waiting for ${listed(running.sort(), 3)}`,
+    `${faultyNode} was unhealthy after its update, so only one node is updated at first: waiting for ${names}`,
   );
 }
 
+/** Warns if the trial of the canaries has ended although no evicted pod ran on an updated node. */
 export function idleCanary({ trial, canaries }: RolloutProgress): readonly WindowWarning[] {
-  if (trial?.outcome !== 'idle' || trial.givesBack === true) return [];
+  if (trial?.outcome !== 'idle' || isWorkloadTrial(trial)) return [];
+
   const warning = {
     code: 'CANARY_IDLE',
     detail: `the canary ran no workload: no pod that left ${trial.node} has run on an updated node`,
     help: 'the rollout goes on; to try a version on your applications, add a check',
     nodes: canaries,
   };
-  // The exported types list only the codes that they began with.
+
+  // `WindowWarning` lacks this code, because a wider type would break the code of callers.
   return [warning as WindowWarning];
 }

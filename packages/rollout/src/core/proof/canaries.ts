@@ -1,100 +1,89 @@
-// Which nodes are the canaries. They change when one leaves, after a control plane canary, and
-// after a fault.
+// Decides which nodes are the canaries. The first nodes of a rollout are. Other nodes take their
+// place when a canary leaves, when only control plane nodes have soaked, and after a fault.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { own } from '../../objects/helpers.js';
-import { automatic, awaitsVersion, hasManualSelection } from '../node.js';
-import type { Health } from '../observe/unhealthy-nodes.js';
+import { automatic, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import type { Tracking } from '../observe/tracks.js';
+import type { Health } from '../observe/unhealthy-nodes.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { markFaultsAnswered, faultsAwaitingCanary } from '../record/past-fault.js';
+import { faultsAwaitingCanary, markFaultsAnswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
+import { followTrial } from './follow-trial.js';
 import { followSoak } from './soak.js';
 import {
   beginAgain,
   hasSoaked,
   type ProofFacts,
-  workloadTrialNode,
   runningTrial,
   untriedCanaries,
+  workloadTrialNode,
 } from './state.js';
-import { dueTrial, observeTrials } from './trial.js';
+import { dueTrial, isWorker } from './trial.js';
 
-/** Brings the canaries, their soak and their trial up to date. */
+/**
+ * Brings the canaries, their soak and their trial up to date.
+ *
+ * @param reported the pool as its driver reports it
+ * @param context the same pool, in which a node with an unreleased slot is `updating` or `failed`
+ */
 export function followProof(
-  given: StartContext,
+  reported: StartContext,
   context: StartContext,
   before: RolloutProgress,
   facts: Tracking & Health,
 ): RolloutProgress {
-  const { rules, nodeNamed, setAside, isTargetKnown } = context;
-  const tried = followNextCanary(
-    context,
-    { ...before, ...observeTrials(given, before, facts) },
-    facts,
-  );
-  // A canary that was removed or given back has proved nothing. A node that someone else started is
-  // as good a canary as one of ours.
-  const serves = (name: string): boolean =>
-    facts.tracks.has(name) &&
-    !setAside?.has(name) &&
-    workloadTrialNode(tried) !== name &&
-    nodeNamed(name)?.state !== 'waiting' &&
-    nodeNamed(name)?.isOnRequest !== true &&
-    nodeNamed(name)?.selection !== 'by-person';
-  const kept = tried.canaries.filter(serves);
-  const gone = tried.canaries.filter((name) => !kept.includes(name));
-  const isVoid = gone.some(
-    (name) => wasUnhealthy(context, name) || wasNeededForTrial(context, facts, name),
-  );
-  const progress = isVoid ? beginAgain(tried, kept, tried.restartedBy) : tried;
-  if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0)) {
-    return { ...progress, canaries: kept };
+  let progress: RolloutProgress = { ...before, ...followTrial(reported, before, facts) };
+  progress = followNextCanary(context, progress, facts);
+
+  const remaining = progress.canaries.filter((name) => mayBeCanary(context, progress, facts, name));
+  const former = progress.canaries.filter((name) => !remaining.includes(name));
+  if (former.some((name) => isProofLostWith(context, facts, name))) {
+    progress = beginAgain(progress, remaining, progress.restartedBy);
   }
-  // A failure that the policy has tolerated must not come back as a failed canary.
-  const isOldFailure = (name: string): boolean =>
-    progress.harms !== undefined && nodeNamed(name)?.state === 'failed';
-  // Nothing shows whether a node that has disappeared was getting the version, or only a requested
-  // update.
-  const isPresent = (name: string): boolean => given.nodeNamed(name) !== undefined;
-  const running = progress.running
-    .map(({ name }) => name)
-    .filter((name) => serves(name) && isPresent(name) && !isOldFailure(name));
-  return followSoak(
-    context,
-    progress,
-    [...new Set([...kept, ...running])].slice(0, rules.canary),
-    facts,
-  );
+
+  // If the driver does not report new targets, only a canary that needs another update shows one.
+  // In such a pool, a soak that has passed counts only while one of its canaries remains.
+  const wouldNoticeNewTarget = context.isTargetKnown === true || remaining.length > 0;
+  if (hasSoaked(progress, context.rules) && wouldNoticeNewTarget) {
+    return { ...progress, canaries: remaining };
+  }
+
+  const started = findStartedCandidates(reported, context, progress, facts);
+  const canaries = [...new Set([...remaining, ...started])].slice(0, context.rules.canary);
+  return followSoak(context, progress, canaries, facts);
 }
 
 /**
- * Whether the record last saw a canary with a problem. What such a canary had passed before does
- * not prove the version.
+ * Follows the node that has started alone after a fault. It replaces the canaries only once its own
+ * drain has tried them. Otherwise a version that kills nodes under load would get a new canary
+ * after each death.
  */
-function wasUnhealthy({ progress }: StartContext, name: string): boolean {
-  const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = progress ?? {};
-  const hasProblemState = tracked.some(
-    (each) => each.name === name && each.state !== 'back' && each.state !== 'updating',
-  );
-  return (
-    hasProblemState ||
-    failedTrials > 0 ||
-    own(ill, name) !== undefined ||
-    failedWorkloads.some(({ nodes }) => nodes.includes(name))
-  );
-}
+function followNextCanary(
+  { rules, nodes, nodeNamed }: StartContext,
+  progress: RolloutProgress,
+  health: Health,
+): RolloutProgress {
+  if (progress.successor === undefined) return progress;
 
-/**
- * Whether no drain could try the version without this canary: after a fault, or if it was the only
- * updated node and has gone down.
- */
-function wasNeededForTrial(context: StartContext, { updated }: Health, name: string): boolean {
-  const { progress, nodeNamed } = context;
-  if (progress?.harms !== undefined && untriedCanaries(progress).includes(name)) return true;
-  const member = nodeNamed(name);
-  return updated.length === 0 && member !== undefined && isNodeDown(context, member);
+  const nextCanary = nodeNamed(progress.successor);
+  if (nextCanary === undefined || isWaitingUnstarted(nextCanary) || !needsNextCanary(health)) {
+    return { ...progress, successor: undefined };
+  }
+
+  // If no soak can follow, it is enough that the node is back and healthy.
+  const isManual = hasManualSelection(nextCanary);
+  const areOnlyManualNodesLeft = isManual && !automatic(nodes).some(awaitsVersion);
+  if (rules.canary === 0 || areOnlyManualNodesLeft) {
+    return nextCanary.state === 'done' ? withFaultsAnswered(progress) : progress;
+  }
+
+  // A node that a user has selected never becomes a canary.
+  if (isManual) return progress;
+
+  const isPastItsTrial = nextCanary.state !== 'waiting' && runningTrial(progress) === undefined;
+  return isPastItsTrial ? beginAgain(withFaultsAnswered(progress), [nextCanary.name]) : progress;
 }
 
 /**
@@ -104,76 +93,120 @@ function wasNeededForTrial(context: StartContext, { updated }: Health, name: str
 export const needsNextCanary = ({ harms, allowsOnlyFixes }: Health): boolean =>
   !allowsOnlyFixes && faultsAwaitingCanary(harms).length > 0;
 
-/**
- * The next canary takes the place of the canaries only once its own drain has tried them. Otherwise
- * a version that kills nodes under load would get a new canary after each death. Under a policy
- * without canaries, it is enough that this node is back and healthy.
- */
-function followNextCanary(
-  { rules, nodes, nodeNamed }: StartContext,
+const withFaultsAnswered = (progress: RolloutProgress): RolloutProgress => ({
+  ...progress,
+  successor: undefined,
+  harms: markFaultsAnswered(progress.harms),
+});
+
+/** Whether a node has or gets the new version, and the rollout judges what becomes of it. */
+function mayBeCanary(
+  { nodeNamed, setAside }: StartContext,
   progress: RolloutProgress,
-  health: Health,
-): RolloutProgress {
-  if (progress.successor === undefined) return progress;
-  const member = nodeNamed(progress.successor);
-  const isGivenBack = member?.state === 'waiting' && member.isPending !== true;
-  if (member === undefined || isGivenBack || !needsNextCanary(health)) {
-    return { ...progress, successor: undefined };
-  }
-  const after = { ...progress, successor: undefined, harms: markFaultsAnswered(progress.harms) };
-  const areOnlyManualNodesLeft =
-    hasManualSelection(member) && !automatic(nodes).some(awaitsVersion);
-  if (rules.canary === 0 || areOnlyManualNodesLeft) {
-    return member.state === 'done' ? after : progress;
-  }
-  const isDue =
-    member.state !== 'waiting' &&
-    !hasManualSelection(member) &&
-    runningTrial(progress) === undefined;
-  return isDue ? beginAgain(after, [member.name]) : progress;
+  { tracks }: Tracking,
+  name: string,
+): boolean {
+  if (!tracks.has(name) || setAside?.has(name)) return false;
+  if (workloadTrialNode(progress) === name) return false;
+
+  const member = nodeNamed(name);
+  if (member === undefined) return true;
+
+  // A node that was given back has proved nothing, and a requested update brings no new version.
+  if (member.state === 'waiting' || member.isOnRequest === true) return false;
+  return !hasManualSelection(member);
 }
 
-const isWorker = ({ nodeNamed }: StartContext, name: string): boolean =>
-  !isControlPlaneNode(nodeNamed(name)?.node ?? {});
+/** Whether the proof has to begin again because this node is no longer a canary. */
+const isProofLostWith = (context: StartContext, health: Health, name: string): boolean =>
+  wasLastSeenUnhealthy(context, name) || wasNeededForTrial(context, health, name);
 
-/** Undefined if the rollout is past its canaries or has none. */
+/**
+ * Whether the stored record shows a problem of a canary. What that canary had passed before does
+ * not prove the version.
+ */
+function wasLastSeenUnhealthy({ progress: stored }: StartContext, name: string): boolean {
+  if (stored === undefined) return false;
+
+  const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = stored;
+  if (failedTrials > 0 || own(ill, name) !== undefined) return true;
+  if (failedWorkloads.some(({ nodes }) => nodes.includes(name))) return true;
+
+  return tracked.some(
+    (track) => track.name === name && track.state !== 'back' && track.state !== 'updating',
+  );
+}
+
+/** Whether no drain could try the version without this canary. */
+function wasNeededForTrial(context: StartContext, { updated }: Health, name: string): boolean {
+  const { progress: stored, nodeNamed } = context;
+
+  // After a fault, only the canaries are known to have the version.
+  if (stored?.harms !== undefined && untriedCanaries(stored).includes(name)) return true;
+
+  // The canary was the only updated node, and has gone down.
+  const member = nodeNamed(name);
+  return updated.length === 0 && member !== undefined && isNodeDown(context, member);
+}
+
+/**
+ * The nodes whose update has begun, and that could become canaries. A node that someone else has
+ * started is as good a canary as one of ours.
+ */
+function findStartedCandidates(
+  reported: StartContext,
+  context: StartContext,
+  progress: RolloutProgress,
+  tracking: Tracking,
+): readonly string[] {
+  const names = progress.running.map(({ name }) => name);
+
+  return names.filter((name) => {
+    if (!mayBeCanary(context, progress, tracking, name)) return false;
+
+    // Nothing shows whether a node that has disappeared was getting the version, or only a
+    // requested update.
+    if (reported.nodeNamed(name) === undefined) return false;
+
+    // After a fault, a failure that the policy has tolerated must not come back as a failed canary.
+    return progress.harms === undefined || context.nodeNamed(name)?.state !== 'failed';
+  });
+}
+
+/** Whether the next node that starts becomes a canary. */
+export function isCanaryNext(facts: ProofFacts): boolean {
+  if (facts.context.rules.canary === 0) return false;
+  if (needsNextCanary(facts)) return true;
+
+  const missing = missingCanaries(facts.context, facts.progress);
+  return missing !== undefined && missing > 0;
+}
+
+/** How many more canaries may start. Undefined if the rollout is past its canaries or has none. */
 export function missingCanaries(
   context: StartContext,
   progress: RolloutProgress,
 ): number | undefined {
-  const { rules, nodes } = context;
-  const { canaries } = progress;
+  const { rules } = context;
   if (rules.canary === 0) return undefined;
-  if (!hasSoaked(progress, rules)) return rules.canary - canaries.length;
-  // A control plane node runs none of the workers' pods and often has other hardware, so the
-  // workers get canaries of their own.
-  const areControlPlane = canaries.length > 0 && !canaries.some((name) => isWorker(context, name));
-  return areControlPlane &&
-    nodes.some((each) => awaitsVersion(each) && !isControlPlaneNode(each.node))
-    ? rules.canary
-    : undefined;
-}
+  if (!hasSoaked(progress, rules)) return rules.canary - progress.canaries.length;
 
-export const isCanaryNext = (facts: ProofFacts): boolean =>
-  facts.context.rules.canary > 0 &&
-  (needsNextCanary(facts) || (missingCanaries(facts.context, facts.progress) ?? 0) > 0);
-
-function withCanaries(
-  context: StartContext,
-  progress: RolloutProgress,
-  started: readonly string[],
-): RolloutProgress {
-  if (missingCanaries(context, progress) === undefined) return progress;
-  if (!hasSoaked(progress, context.rules)) {
-    return { ...progress, canaries: [...progress.canaries, ...started] };
-  }
-  const workers = started.filter((name) => isWorker(context, name));
-  return workers.length > 0 ? beginAgain(progress, workers) : progress;
+  return needsWorkerCanaries(context, progress) ? rules.canary : undefined;
 }
 
 /**
- * Gives the nodes that start now their roles. A node that a user has selected is not a canary, and
- * its drain does not try one. A requested update proves nothing.
+ * Whether only control plane nodes have been canaries, and a worker is waiting. A control plane
+ * node runs none of the workers' pods and often has other hardware, so it proves little for them.
+ */
+function needsWorkerCanaries(context: StartContext, { canaries }: RolloutProgress): boolean {
+  if (canaries.length === 0 || canaries.some((name) => isWorker(context, name))) return false;
+  return context.nodes.some((member) => awaitsVersion(member) && !isControlPlaneNode(member.node));
+}
+
+/**
+ * Gives the nodes that start now their roles: canary, node of a trial, or next canary.
+ *
+ * @param started names of nodes of the pool
  */
 export function withRoles(
   facts: ProofFacts,
@@ -182,16 +215,22 @@ export function withRoles(
   isWorkloadTrial: boolean,
 ): RolloutProgress {
   const { context } = facts;
-  const ours = started.filter((name) => !hasManualSelection(context.nodeNamed(name)!));
-  if (isWorkloadTrial && ours[0] !== undefined) return withWorkloadTrial(facts, progress, ours[0]);
-  const isTrial = dueTrial(context, progress, facts);
-  const tried = isTrial && ours.find(isTrial);
+
+  // A node that a user has selected is not a canary, and its drain does not make a trial.
+  const selectedByUs = started.filter((name) => !hasManualSelection(context.nodeNamed(name)!));
+  const [first] = selectedByUs;
+  if (isWorkloadTrial && first !== undefined) return withWorkloadTrial(facts, progress, first);
+
+  // A requested update brings no new version, so it proves nothing.
   const getsVersion = (name: string): boolean => context.nodeNamed(name)!.isOnRequest !== true;
-  return {
-    ...withCanaries(context, progress, ours.filter(getsVersion)),
-    ...(tried !== undefined && { trial: { node: tried } }),
-    ...(needsNextCanary(facts) && { successor: started.find(getsVersion) }),
-  };
+  let next = withCanaries(context, progress, selectedByUs.filter(getsVersion));
+
+  const triesCanaries = dueTrial(context, progress, facts);
+  const trialNode = triesCanaries === undefined ? undefined : selectedByUs.find(triesCanaries);
+  if (trialNode !== undefined) next = { ...next, trial: { node: trialNode } };
+
+  if (needsNextCanary(facts)) next = { ...next, successor: started.find(getsVersion) };
+  return next;
 }
 
 function withWorkloadTrial(
@@ -200,8 +239,31 @@ function withWorkloadTrial(
   node: string,
 ): RolloutProgress {
   const trial = { node, givesBack: true };
+
+  // Without a stop, the trial is for a release that crashes on a soaking canary.
   if (stops.length === 0) return { ...progress, trial, hasTriedRelease: true };
-  const counted = (workload: FailedWorkload): FailedWorkload =>
-    workload.unattendedSince ? { ...workload, trials: (workload.trials ?? 0) + 1 } : workload;
-  return { ...progress, trial, failedWorkloads: progress.failedWorkloads?.map(counted) };
+
+  return { ...progress, trial, failedWorkloads: progress.failedWorkloads?.map(countTrial) };
+}
+
+/** A trial counts only for the workloads that block the version while no fix is under way. */
+function countTrial(workload: FailedWorkload): FailedWorkload {
+  if (!workload.unattendedSince) return workload;
+  return { ...workload, trials: (workload.trials ?? 0) + 1 };
+}
+
+function withCanaries(
+  context: StartContext,
+  progress: RolloutProgress,
+  started: readonly string[],
+): RolloutProgress {
+  if (missingCanaries(context, progress) === undefined) return progress;
+
+  if (!hasSoaked(progress, context.rules)) {
+    return { ...progress, canaries: [...progress.canaries, ...started] };
+  }
+
+  // Only control plane nodes have soaked, so the first workers begin a proof of their own.
+  const workers = started.filter((name) => isWorker(context, name));
+  return workers.length > 0 ? beginAgain(progress, workers) : progress;
 }

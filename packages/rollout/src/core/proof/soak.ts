@@ -1,203 +1,231 @@
+// Follows the soak: the time for which the updated canaries have to stay healthy before other nodes
+// start. It begins when all canaries are back, and begins again after any problem.
 import type { Pod } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
-import { minute, parseTime, timestamp } from '../../objects/time.js';
+import { minute, parseTime } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { automatic, awaitsVersion, type RolloutNode } from '../node.js';
-import { type RolloutProgress } from '../record/progress.js';
-import type { BlockerOfPolicy } from '../outcome.js';
-import type { StartContext } from '../types.js';
-import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
-import { type CanaryProblem, findCanaryProblems } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
+import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { probesAfter } from '../observe/unreleased-slots.js';
 import { belongsToNode, type Finding } from '../observe/workload-health.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { RolloutProgress, Track } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { findMissedProblem } from './missed-problems.js';
 import { hasSoaked, withoutSoak } from './state.js';
 
-const longestCause = 500;
+/** The cause of a restart is stored, so it is cut to this many characters. */
+const maximumCauseLength = 500;
+
 /**
- * A check leaves no trace of a failure that was not seen. So after this long without check results,
- * the soak starts again.
+ * The soak starts again after this long without a pass of the checks. Unlike a pod or a node, a
+ * check leaves no trace of a failure that happened while no controller was running.
  */
-const longestGap = 5 * minute;
+const maximumCheckGap = 5 * minute;
 
-const isBack = (member: RolloutNode | undefined): boolean =>
-  member?.state === 'done' && member.isInOtherPool !== true;
+/** The progress while a soak is running. */
+type SoakingProgress = RolloutProgress & { readonly soakingSince: string };
 
-/** Brings the soak of these canaries up to date. */
+/**
+ * Brings the soak up to date.
+ *
+ * @param canaries the canaries as they are now. Each of them must be tracked.
+ */
 export function followSoak(
+  context: StartContext,
+  before: RolloutProgress,
+  canaries: readonly string[],
+  facts: Tracking & Health,
+): RolloutProgress {
+  const cause = whySoakCannotRun(context, before, canaries, facts);
+  if (cause !== undefined) {
+    const hadBegun = before.soakingSince !== undefined;
+    return withoutSoak(before, canaries, hadBegun ? shortenCause(cause) : before.restartedBy);
+  }
+
+  const running = continueSoak(context, before, canaries, facts);
+  const probes = canaryProbes(context, running, facts);
+  const checked = followChecks(context, running, probes);
+
+  const hasPassed = isSoakComplete(context, checked, facts) && firstUnpassed(probes) === undefined;
+  return hasPassed ? { ...checked, soakedAt: context.now } : checked;
+}
+
+/** Undefined if the pool has all its canaries, and they are back and healthy. */
+function whySoakCannotRun(
+  context: StartContext,
+  before: RolloutProgress,
+  canaries: readonly string[],
+  facts: Tracking & Health,
+): string | undefined {
+  const unhealthy = unhealthyCanaryBlocker(context, before, canaries, facts);
+  if (unhealthy !== undefined) return unhealthy.cause;
+
+  const hasAllCanaries = canaries.length > 0 && !needsMoreCanaries(context, canaries);
+  if (hasAllCanaries && canaries.every((name) => isBack(context.nodeNamed(name)))) return undefined;
+
+  const formerCanary = before.canaries.find((name) => !canaries.includes(name));
+  return formerCanary === undefined
+    ? 'another canary was added'
+    : `${formerCanary} is no longer a canary`;
+}
+
+/** Names the first of these canaries that is updated and not healthy, and says why. */
+export function unhealthyCanaryBlocker(
   context: StartContext,
   progress: RolloutProgress,
   canaries: readonly string[],
-  tracking: Tracking & Health,
-): RolloutProgress {
-  const { rules, nodeNamed, time, now } = context;
-  const areBack =
-    canaries.length > 0 &&
-    !areMoreDue(context, canaries) &&
-    canaries.every((name) => isBack(nodeNamed(name)));
-  const problem =
-    canaries.length === 0
-      ? undefined
-      : unhealthyCanary(context, { ...progress, canaries }, tracking)?.cause;
-  if (!areBack || problem !== undefined) {
-    const left = progress.canaries.find((name) => !canaries.includes(name));
-    const cause =
-      problem ??
-      (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
-    const restartedBy =
-      progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
-    return withoutSoak(progress, canaries, restartedBy);
+  { tracks, unreleasedSlots, findings }: Tracking & Health,
+): BlockerOfPolicy | undefined {
+  const help = hasSoaked(progress, context.rules)
+    ? 'the rollout goes on once that is fixed'
+    : 'the soak starts again once that is fixed';
+
+  for (const name of canaries) {
+    const slot = unreleasedSlots.get(name);
+    if (slot !== undefined) {
+      const cause = `canary ${name} ${slot.cause}`;
+      if (slot.isStarting) return blocked('CANARY_UNHEALTHY', cause, { shownAs: 'STARTING' });
+      return blocked('CANARY_UNHEALTHY', cause, { help });
+    }
+
+    const member = context.nodeNamed(name);
+    const track = tracks.get(name);
+    if (member === undefined || track === undefined || !isBack(member)) continue;
+
+    const failure = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
+    if (failure !== undefined) return unhealthyNodeBlocker(failure, true);
+
+    const problem = describeCordonOrFailedCheck(context, member, track);
+    if (problem !== undefined) {
+      return blocked('CANARY_UNHEALTHY', `canary ${name} is unhealthy: ${problem}`, { help });
+    }
   }
-  const traces =
-    progress.soakingSince !== undefined && canaries.join() === progress.canaries.join()
-      ? progress.traces
-      : undefined;
-  const followed = {
-    ...progress,
-    canaries,
-    ...followMissedProblems(context, { ...progress, canaries, traces }, tracking),
-  };
-  const probes = canaryProbes(context, followed, tracking);
-  const soaking = { ...followed, ...followChecks(context, followed, probes) };
-  const end = Date.parse(soaking.soakingSince) + rules.soak;
-  const isOver =
-    time >= end && !startingPods(tracking, end).some(({ node }) => canaries.includes(node.name));
-  return isOver && firstUnpassed(probes) === undefined ? { ...soaking, soakedAt: now } : soaking;
+  return undefined;
 }
 
-/** The checks of the canaries that are back. They go on for as long as the rollout does. */
-export const canaryProbes = (
+/** Whether the node has finished its update, and no other pool has taken it out of service. */
+const isBack = (member: RolloutNode | undefined): boolean =>
+  member?.state === 'done' && member.isInOtherPool !== true;
+
+function describeCordonOrFailedCheck(
+  context: StartContext,
+  { node }: RolloutNode,
+  track: Track,
+): string | undefined {
+  if (node.spec?.unschedulable === true) return 'the node is cordoned';
+
+  const failedProbe = probesAfter(context, track).find(({ state }) => state === 'failed');
+  return failedProbe === undefined ? undefined : `it fails ${failureText(failedProbe)}`;
+}
+
+/** Whether the policy asks for more canaries, and a node is left that could become one. */
+export function needsMoreCanaries(
+  { rules, nodes, setAside }: StartContext,
+  canaries: readonly string[],
+): boolean {
+  if (canaries.length >= rules.canary) return false;
+  return automatic(nodes).some((member) => awaitsVersion(member) && !setAside?.has(member.name));
+}
+
+const shortenCause = (cause: string): string => cause.slice(0, maximumCauseLength);
+
+/** Begins or continues the soak. Its start moves past any problem that no plan has seen. */
+function continueSoak(
+  context: StartContext,
+  before: RolloutProgress,
+  canaries: readonly string[],
+  tracking: Tracking,
+): SoakingProgress {
+  const { soakingSince = context.now } = before;
+
+  // The traces are stored in the order of the canaries, so they fit only the same list.
+  const isSameSoak =
+    before.soakingSince !== undefined && canaries.join() === before.canaries.join();
+  const soak = { canaries, soakingSince, traces: isSameSoak ? before.traces : undefined };
+
+  const { missed, traces } = findMissedProblem(context, soak, tracking);
+  if (missed === undefined) return { ...before, canaries, soakingSince, traces };
+
+  return {
+    ...before,
+    canaries,
+    soakingSince: missed.at,
+    traces,
+    soakedAt: undefined,
+    restartedBy: shortenCause(missed.cause),
+  };
+}
+
+/** The checks of the canaries that are back. They are repeated for as long as the rollout lasts. */
+export function canaryProbes(
   context: StartContext,
   { canaries }: RolloutProgress,
   { tracks }: Tracking,
-): readonly Probe[] =>
-  canaries.flatMap((name) =>
-    isBack(context.nodeNamed(name)) && tracks.has(name)
-      ? probesAfter(context, tracks.get(name)!)
-      : [],
-  );
+): readonly Probe[] {
+  return canaries.flatMap((name) => {
+    const track = tracks.get(name);
+    if (track === undefined || !isBack(context.nodeNamed(name))) return [];
+    return probesAfter(context, track);
+  });
+}
 
+/** Notes when the checks last passed, and restarts the soak if that was too long ago. */
 function followChecks(
   { time, now }: StartContext,
-  { soakingSince = now, checkedAt = soakingSince }: RolloutProgress,
+  progress: SoakingProgress,
   probes: readonly Probe[],
-) {
-  if (probes.length === 0) return { checkedAt: undefined };
+): SoakingProgress {
+  if (probes.length === 0) return { ...progress, checkedAt: undefined };
+
+  const { soakingSince, checkedAt = soakingSince } = progress;
   const gap = time - Math.max(Date.parse(checkedAt), Date.parse(soakingSince));
-  if (gap > longestGap) {
+  if (gap > maximumCheckGap) {
     return {
+      ...progress,
       soakingSince: now,
       soakedAt: undefined,
       checkedAt: now,
       restartedBy: 'its checks were not made for 5 minutes',
     };
   }
-  return gap >= minute && firstUnpassed(probes) === undefined ? { checkedAt: now } : {};
+
+  // Each new time costs a write of the record, so a pass is noted only once a minute.
+  const isPassToNote = gap >= minute && firstUnpassed(probes) === undefined;
+  return isPassToNote ? { ...progress, checkedAt: now } : progress;
 }
 
-/** Whether the policy asks for more canaries, and a node is left that could be one. */
-export const areMoreDue = (
-  { rules, nodes, setAside }: StartContext,
+/** Whether the time of the soak is up, and it waits for no pod. */
+function isSoakComplete(
+  { rules, time }: StartContext,
+  { canaries, soakingSince }: SoakingProgress,
+  health: Health,
+): boolean {
+  const endTime = Date.parse(soakingSince) + rules.soak;
+  return time >= endTime && findAwaitedPod(health, canaries, endTime) === undefined;
+}
+
+/**
+ * Finds a pod with a problem on a canary that the rollout waits for. It always waits for DaemonSet
+ * pods and static pods. At the end of the soak, it also waits for the pods that were created until
+ * then. Later pods do not count, or the soak of a busy node would never end.
+ *
+ * @param soakEndTime in milliseconds. Undefined unless the soak is due to end.
+ */
+export function findAwaitedPod(
+  { findings }: Health,
   canaries: readonly string[],
-): boolean =>
-  canaries.length < rules.canary &&
-  automatic(nodes).some((each) => awaitsVersion(each) && !setAside?.has(each.name));
-
-/**
- * Pods whose outcome a soak that ends at this time waits for. Later ones are left out, or it would
- * never come on a busy node.
- */
-export const startingPods = ({ findings }: Health, time: number): readonly Finding[] =>
-  findings.filter(
-    ({ pod }) =>
-      pod !== undefined &&
-      (belongsToNode(pod) || (parseTime(pod.metadata?.creationTimestamp) ?? 0) <= time),
-  );
-
-/**
- * Moves the start of the soak past any problem that was missed. A problem's time comes from the
- * node's clock, so one that is new but lies outside the soak counts from now.
- */
-function followMissedProblems(
-  context: StartContext,
-  progress: RolloutProgress,
-  { tracks, workloadHealth }: Tracking,
-) {
-  const { time, now, nodeNamed } = context;
-  const { canaries, soakingSince = now, traces: before } = progress;
-  const isWithin = ({ time: at }: CanaryProblem): boolean =>
-    at > Date.parse(soakingSince) && at <= time;
-  const problemsByCanary = canaries.map((name) => {
-    const track = tracks.get(name)!;
-    const counts = (pod: Pod): boolean =>
-      !workloadHealth.isIgnored(pod, 'fails') &&
-      workloadHealth.comparison(pod, 'restarts', track) !== undefined;
-    return {
-      name,
-      ...findCanaryProblems(
-        nodeNamed(name)!.node,
-        workloadHealth.judged(name, track),
-        Date.parse(track.startedAt),
-        counts,
-      ),
-    };
+  soakEndTime: number | undefined,
+): Finding | undefined {
+  return findings.find(({ node, pod }) => {
+    if (pod === undefined || !canaries.includes(node.name)) return false;
+    return belongsToNode(pod) || (soakEndTime !== undefined && wasCreatedBy(pod, soakEndTime));
   });
-  const [missed] = problemsByCanary
-    .flatMap(({ name, outage, others }, index) => {
-      const [readyAt = outage.time, latest = Infinity] = before?.[index] ?? [];
-      const unknown = [
-        ...(outage.time === readyAt ? [] : [outage]),
-        ...others.filter((each) => each.time > latest),
-      ];
-      const dated = [
-        ...[outage, ...others].filter(isWithin),
-        ...unknown.filter((each) => !isWithin(each)).map((each) => ({ ...each, time })),
-      ];
-      return dated.map((each) => ({ time: each.time, cause: `on ${name}, ${each.cause}` }));
-    })
-    .sort((a, b) => b.time - a.time);
-  const traces = problemsByCanary.map(({ outage, others }, index) => [
-    outage.time,
-    Math.max(before?.[index]?.[1] ?? 0, ...others.map((each) => each.time)),
-  ]);
-  if (missed === undefined) return { soakingSince, traces };
-  return {
-    soakingSince: timestamp(missed.time),
-    traces,
-    soakedAt: undefined,
-    restartedBy: missed.cause.slice(0, longestCause),
-  };
 }
 
-/** Names the first updated canary that is not healthy, and why. */
-export function unhealthyCanary(
-  context: StartContext,
-  progress: RolloutProgress,
-  { tracks, unreleasedSlots, findings }: Tracking & Health,
-): BlockerOfPolicy | undefined {
-  const help = `${hasSoaked(progress, context.rules) ? 'the rollout goes on' : 'the soak starts again'} once that is fixed`;
-  for (const name of progress.canaries) {
-    const member = context.nodeNamed(name);
-    const track = tracks.get(name);
-    const unreleasedSlot = unreleasedSlots.get(name);
-    if (unreleasedSlot !== undefined) {
-      return blocked(
-        'CANARY_UNHEALTHY',
-        `canary ${name} ${unreleasedSlot.cause}`,
-        unreleasedSlot.isStarting === true ? { shownAs: 'STARTING' } : { help },
-      );
-    }
-    if (member === undefined || !isBack(member) || track === undefined) continue;
-    const failure = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
-    if (failure !== undefined) return unhealthyNodeBlocker(failure, true);
-    const failed = probesAfter(context, track).find(({ state }) => state === 'failed');
-    const problem =
-      member.node.spec?.unschedulable === true
-        ? 'the node is cordoned'
-        : failed && `it fails ${failureText(failed)}`;
-    if (problem !== undefined) {
-      return blocked('CANARY_UNHEALTHY', `canary ${name} is unhealthy: ${problem}`, { help });
-    }
-  }
-  return undefined;
+/** A pod without a creation time counts as old. */
+function wasCreatedBy({ metadata }: Pod, time: number): boolean {
+  const createdAt = parseTime(metadata?.creationTimestamp);
+  return createdAt === undefined || createdAt <= time;
 }
