@@ -1,6 +1,9 @@
+// Reads the decisions of users that a rollout ignores a node or a workload, and says which of them
+// still apply. They are stored in an annotation beside the record, and no plan changes them.
 import { isRecord, type Node, type ObjectMeta } from '@gardener-inplace/api';
 import { readPoolNode } from '../../node/pool-node.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { parseJson } from '../../objects/helpers.js';
 import { shownTime } from '../../objects/time.js';
 import type { RolloutProgress } from './progress.js';
 
@@ -10,6 +13,7 @@ import type { RolloutProgress } from './progress.js';
  */
 export const setAsideAnnotation = 'inplace.gardener.cloud/set-aside';
 
+/** The kinds of decision, each with its words in messages. */
 export const setAsideKinds = {
   gone: 'gone for good',
   repair: 'waiting for repair',
@@ -30,74 +34,53 @@ export interface SetAside {
   readonly reason?: string | undefined;
 }
 
+/**
+ * One entry of the annotation, which is a JSON object with the names of nodes and workloads as its
+ * keys. `setAsideWrite` in `public/rollouts.ts` writes all fields of an entry together, and removes
+ * the entry when a user undoes the decision. An entry that no longer applies is ignored, and is
+ * removed with the next write of the annotation.
+ */
 export interface StoredSetAside extends SetAside {
-  /** RFC 3339. */
+  /** When the user decided, RFC 3339. For a damaged entry, a phrase that says it is unknown. */
   readonly at: string;
-  /**
-   * The node, and for `accepted` the end of the update, that the decision is about. For a workload,
-   * when it was first seen to fail.
-   */
+  /** The UID of the node that the decision is about. Absent for a workload, or if it is unknown. */
   readonly uid?: string | undefined;
+  /**
+   * Only for `accepted`, RFC 3339. For a node, it is the end of the update that was accepted. For a
+   * workload, it is when the accepted failure was first seen.
+   */
   readonly updatedAt?: string | undefined;
 }
 
-export type SetAsideNodes = ReadonlyMap<string, SetAside & { readonly at?: string }>;
+/** A decision that the caller of `planNodes` passes directly has no time. */
+type AppliedSetAside = SetAside & { readonly at?: string };
 
-const isStored = (value: unknown): value is StoredSetAside =>
-  isRecord(value) &&
-  Object.keys(setAsideKinds).some((kind) => kind === value['as']) &&
-  typeof value['at'] === 'string' &&
-  ['reason', 'uid', 'updatedAt'].every((key) => typeof (value[key] ?? '') === 'string');
+/** The decisions that apply, by the name of the node or workload. */
+export type SetAsideNodes = ReadonlyMap<string, AppliedSetAside>;
 
-const damaged: StoredSetAside = {
+type NamedEntry = readonly [name: string, entry: StoredSetAside];
+
+/** What a decision is checked against. */
+interface PoolFacts {
+  readonly nodes: readonly Node[];
+  readonly progress: Partial<RolloutProgress> | undefined;
+  readonly isOfPool: (node: Node) => boolean;
+}
+
+const damagedEntry: StoredSetAside = {
   as: 'repair',
   at: 'an unknown time',
   reason: 'its entry is damaged',
 };
 
-/** A node whose entry cannot be read stays set aside: someone wanted it left alone. */
-export function readSetAside(
-  metadata: ObjectMeta | undefined,
-): readonly (readonly [name: string, entry: StoredSetAside])[] {
-  const text = metadata?.annotations?.[setAsideAnnotation];
-  if (text === undefined) return [];
-  try {
-    const parsed: unknown = JSON.parse(text);
-    return Object.entries(isRecord(parsed) ? parsed : {}).map(
-      ([name, entry]) => [name, isStored(entry) ? entry : damaged] as const,
-    );
-  } catch {
-    return [...text.matchAll(/"([\w.-]{1,253})": ?\{/g)].map(
-      ([, name = '']) => [name, damaged] as const,
-    );
-  }
-}
-
-/** The UID of the node with this name, or of the one that the rollout misses. */
-export const knownUid = (
-  name: string,
-  node: Node | undefined,
-  progress: Partial<RolloutProgress> | undefined,
-): string | undefined =>
-  node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
-
-/** Whether the rollout tracks an earlier Node with this one's name. */
-export const isReregistered = (
-  progress: Partial<RolloutProgress> | undefined,
-  { metadata }: Node,
-): boolean =>
-  progress?.tracked?.some(
-    ({ name, uid }) => name === metadata?.name && uid !== (metadata.uid ?? ''),
-  ) === true;
-
-/** A workload is named as `namespace/name`, and no node's name has a slash. */
-export const isWorkloadName = (name: string): boolean => name.includes('/');
+/** Finds the names of nodes in an annotation that is not valid JSON, as in `"node-1": {`. */
+const nodeKeyPattern = /"([\w.-]{1,253})": ?\{/g;
 
 /**
- * The decisions on these objects that still apply.
+ * Returns the decisions that still apply.
  *
- * @param isOfPool for `nodes` that are those of the whole cluster. A new Node of the same name
- *   outside the pool does not replace a node that the rollout still misses.
+ * @param holders the metadata of the objects that may have the annotation
+ * @param isOfPool needed if `nodes` includes nodes outside the pool
  */
 export function setAsideNodes(
   holders: readonly (ObjectMeta | undefined)[],
@@ -105,43 +88,126 @@ export function setAsideNodes(
   progress: Partial<RolloutProgress> | undefined,
   isOfPool: (node: Node) => boolean = () => true,
 ): ReadonlyMap<string, StoredSetAside> {
-  const applies = ([name, { as, uid, updatedAt }]: readonly [string, StoredSetAside]): boolean => {
-    if (isWorkloadName(name)) {
-      return (
-        as === 'accepted' &&
-        progress?.failedWorkloads?.some(
-          (each) => each.name === name && each.seenAt === updatedAt,
-        ) === true
-      );
-    }
-    if (as === 'repair') return true;
-    const node = nodes.find(({ metadata }) => metadata?.name === name);
-    const isStranger = node !== undefined && isReregistered(progress, node) && !isOfPool(node);
-    if (as === 'gone') {
-      return (knownUid(name, isStranger ? undefined : node, progress) ?? uid) === uid;
-    }
-    if (node === undefined || node.metadata?.uid !== uid) return false;
-    const poolNode = readPoolNode(node);
-    return poolNode.phase === 'Idle' && poolNode.updatedAt === updatedAt;
-  };
-  return new Map(holders.flatMap(readSetAside).filter(applies));
+  const pool = { nodes, progress, isOfPool };
+  const entries = holders.flatMap(readSetAside);
+  return new Map(entries.filter(([name, entry]) => stillApplies(pool, name, entry)));
 }
 
 /**
- * Whether the node takes no slot, whatever its state. An accepted node is in service, so it counts
- * if it goes down.
+ * Returns all entries of an object's annotation. A node whose entry cannot be read stays set aside,
+ * because a user wanted it left alone.
  */
-export const isLeftOut = (setAside: SetAsideNodes | undefined, name: string): boolean =>
-  (setAside?.get(name)?.as ?? 'accepted') !== 'accepted';
+export function readSetAside(metadata: ObjectMeta | undefined): readonly NamedEntry[] {
+  const text = metadata?.annotations?.[setAsideAnnotation];
+  if (text === undefined) return [];
 
-export const setAsideText = ({ as, reason, at }: SetAside & { readonly at?: string }): string =>
-  `${setAsideKinds[as]}${at === undefined ? '' : ` since ${shownTime(at)}`}${reason ? ` (${reason})` : ''}`;
+  const parsed = parseJson(text);
+  if (parsed === undefined) return salvageEntries(text);
+  if (!isRecord(parsed)) return [];
 
+  return Object.entries(parsed).map(([name, entry]) => [
+    name,
+    isValidEntry(entry) ? entry : damagedEntry,
+  ]);
+}
+
+const salvageEntries = (text: string): readonly NamedEntry[] =>
+  [...text.matchAll(nodeKeyPattern)].map(([, name = '']) => [name, damagedEntry]);
+
+function isValidEntry(value: unknown): value is StoredSetAside {
+  if (!isRecord(value)) return false;
+
+  const { as, at, reason, uid, updatedAt } = value;
+  const isKnownKind = typeof as === 'string' && Object.hasOwn(setAsideKinds, as);
+  return isKnownKind && typeof at === 'string' && [reason, uid, updatedAt].every(isOptionalString);
+}
+
+const isOptionalString = (value: unknown): boolean =>
+  value === undefined || value === null || typeof value === 'string';
+
+function stillApplies(pool: PoolFacts, name: string, entry: StoredSetAside): boolean {
+  if (isWorkloadName(name)) return entry.as === 'accepted' && isSameFailure(pool, name, entry);
+  if (entry.as === 'repair') return true;
+
+  const node = pool.nodes.find(({ metadata }) => metadata?.name === name);
+  if (entry.as === 'accepted') return node !== undefined && isAsAccepted(node, entry);
+
+  // A node that is gone stays set aside until another Node has taken its place.
+  const uid = knownUid(name, ignoreOutsider(pool, node), pool.progress);
+  return uid === undefined || uid === entry.uid;
+}
+
+/** A workload is named as `namespace/name`, and no node's name has a slash. */
+export const isWorkloadName = (name: string): boolean => name.includes('/');
+
+/** Whether the record still has the failure that was accepted, and not a later one. */
+function isSameFailure({ progress }: PoolFacts, name: string, entry: StoredSetAside): boolean {
+  const failedWorkloads = progress?.failedWorkloads ?? [];
+  return failedWorkloads.some(
+    (workload) => workload.name === name && workload.seenAt === entry.updatedAt,
+  );
+}
+
+/** Whether this is the Node that was accepted, and no other update has begun on it since. */
+function isAsAccepted(node: Node, entry: StoredSetAside): boolean {
+  if (node.metadata?.uid !== entry.uid) return false;
+
+  const { phase, updatedAt } = readPoolNode(node);
+  return phase === 'Idle' && updatedAt === entry.updatedAt;
+}
+
+/** A new Node outside the pool does not replace a node of that name which the rollout misses. */
+function ignoreOutsider(
+  { progress, isOfPool }: PoolFacts,
+  node: Node | undefined,
+): Node | undefined {
+  const isOutsider = node !== undefined && isReregistered(progress, node) && !isOfPool(node);
+  return isOutsider ? undefined : node;
+}
+
+/** Whether the rollout tracks an earlier Node with this one's name. */
+export function isReregistered(
+  progress: Partial<RolloutProgress> | undefined,
+  { metadata }: Node,
+): boolean {
+  // A track stores a missing UID as an empty string.
+  const uid = metadata?.uid ?? '';
+  const tracked = progress?.tracked ?? [];
+  return tracked.some((track) => track.name === metadata?.name && track.uid !== uid);
+}
+
+/** The UID of the node with this name, or else of the one that the rollout misses. */
+export const knownUid = (
+  name: string,
+  node: Node | undefined,
+  progress: Partial<RolloutProgress> | undefined,
+): string | undefined =>
+  node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
+
+/**
+ * Whether the node takes no slot, whatever its state. An accepted node is in service, so it still
+ * counts against the limit if it goes down.
+ */
+export function isLeftOut(setAside: SetAsideNodes | undefined, name: string): boolean {
+  const entry = setAside?.get(name);
+  return entry !== undefined && entry.as !== 'accepted';
+}
+
+/** The blocker of a node that is set aside. Undefined for any other node. */
 export function setAsideBlocker(
   setAside: SetAsideNodes | undefined,
   name: string,
 ): Blocker<'SET_ASIDE'> | undefined {
   const entry = setAside?.get(name);
+  if (entry === undefined) return undefined;
+
   const undo = advice({ type: 'undo-set-aside', node: name, intro: 'to end that,' });
-  return entry && blocked('SET_ASIDE', `set aside, ${setAsideText(entry)}`, undo);
+  return blocked('SET_ASIDE', `set aside, ${setAsideText(entry)}`, undo);
+}
+
+/** For example `waiting for repair since 2026-12-01T12:00:00Z (new mainboard)`. */
+export function setAsideText({ as, reason, at }: AppliedSetAside): string {
+  const since = at === undefined ? '' : ` since ${shownTime(at)}`;
+  const remark = reason ? ` (${reason})` : '';
+  return `${setAsideKinds[as]}${since}${remark}`;
 }
