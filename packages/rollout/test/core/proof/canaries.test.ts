@@ -127,6 +127,7 @@ describe('the canaries', () => {
 
 describe('a soak that has passed', () => {
   const canaryLeft = { nodes: [waiting], isTargetKnown: true };
+  const track = { name: 'a', uid: 'a', startedAt: minutesAgo(60) };
   const lost = { soakedAt: undefined };
 
   it.each<Row>([
@@ -143,6 +144,18 @@ describe('a soak that has passed', () => {
       ...canaryLeft,
       progress: { ...soaked, ill: { a: '' } },
       expected: lost,
+    },
+    {
+      rule: 'ends with a canary that was last seen degraded',
+      ...canaryLeft,
+      progress: { ...soaked, tracked: [{ ...track, state: 'worse' }] },
+      expected: lost,
+    },
+    {
+      rule: 'outlasts a canary that was last seen back in service',
+      ...canaryLeft,
+      progress: { ...soaked, tracked: [{ ...track, state: 'back' }] },
+      expected: soaked,
     },
     {
       rule: 'ends with a canary that has failed a trial',
@@ -272,6 +285,12 @@ it.each<Situation & { rule: string; missing: number | undefined }>([
     nodes: [controlPlaneCanary, waiting],
     progress: soaked,
     missing: 1,
+  },
+  {
+    rule: 'workers need none if one canary was a worker',
+    nodes: [controlPlaneCanary, member('b', 'done'), waiting],
+    progress: { ...soaked, canaries: ['a', 'b'] },
+    missing: undefined,
   },
   {
     rule: 'other control plane nodes need none',

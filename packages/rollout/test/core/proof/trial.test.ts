@@ -90,6 +90,11 @@ describe('the drain of a waiting node', () => {
       nodes: [cordonedCanary, waiting],
       tries: false,
     },
+    {
+      rule: 'tries no workload if any updated node is cordoned',
+      nodes: [cordonedCanary, member('b', 'done'), waiting],
+      tries: false,
+    },
     { rule: 'tries no workload without an updated node', nodes: [waiting], tries: false },
     { rule: 'tries no workload with its last ready pod', pods: [readyPod('z')], tries: false },
     {

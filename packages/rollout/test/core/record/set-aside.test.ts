@@ -4,6 +4,7 @@ import type { RolloutProgress } from '../../../src/core/record/progress.js';
 import {
   readSetAside,
   setAsideAnnotation,
+  setAsideBlocker,
   setAsideNodes,
   type StoredSetAside,
 } from '../../../src/core/record/set-aside.js';
@@ -135,4 +136,16 @@ it.each([
 ])('$rule', ({ text, kinds }) => {
   const entries = readSetAside(holder(text)).map(([name, { as }]) => [name, as]);
   expect(Object.fromEntries(entries)).toEqual(kinds);
+});
+
+it.each([
+  {
+    rule: 'a node that is set aside has a blocker',
+    name: 'a',
+    cause: 'set aside, waiting for repair (new disk)',
+  },
+  { rule: 'any other node has none', name: 'b', cause: undefined },
+])('$rule', ({ name, cause }) => {
+  const setAside = new Map([['a', { as: 'repair', reason: 'new disk' } as const]]);
+  expect(setAsideBlocker(setAside, name)?.cause).toBe(cause);
 });

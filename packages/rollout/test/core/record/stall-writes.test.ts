@@ -31,6 +31,8 @@ const follow = ({ rule: _, stored, ...activity }: Row) =>
 describe('the clock of a wait', () => {
   it.each<Row & { isDue: boolean }>([
     { rule: 'is first written for an unplanned wait', isDue: true },
+    { rule: 'is due when it stops', stored: running, wait: 'planned', isDue: true },
+    { rule: 'is not due half a minute after it was stopped', stored: stopped, isDue: false },
     { rule: 'is not written for a planned wait', wait: 'planned', isDue: false },
     { rule: 'is not written just before the first record', isBeginning: true, isDue: false },
     { rule: 'is first written for an unwritable node', wait: 'planned', unwritable, isDue: true },
@@ -103,6 +105,13 @@ describe('the clock of a wait', () => {
       waited: 1000,
     },
     { rule: 'starts again with a new rollout', stored: running, isNewRollout: true, waited: 0 },
+    {
+      rule: 'is kept after a short wait if it names a node',
+      stored: { ...stopped, waited: minute },
+      wait: 'planned',
+      unwritable,
+      waited: minute,
+    },
     {
       rule: 'is dropped if it stops after a short wait',
       stored: { ...running, waited: minute },
