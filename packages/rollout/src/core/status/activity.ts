@@ -76,7 +76,7 @@ function findLatestDecisionTime({ setAside }: RolloutContext, time: number): num
   return latest;
 }
 
-/** The count never rises, so a drain that starts again makes no progress by repeating itself. */
+/** The count never rises, so a repeated drain is progress only if it gets further than before. */
 function countFewestPods(rollout: RolloutContext, { name, marks }: RolloutNode): number {
   const count = podsToDrain(rollout.podsOn(name), marks.claim?.since).length;
   return Math.min(count, storedPodCount(rollout, name) ?? count);

@@ -32,7 +32,7 @@ export function allAwaitTheirTurn(
 ): boolean {
   if (idleMilliseconds > startupAllowance) return false;
 
-  // An informative refusal is one that does not come from a disruption budget.
+  // Only a disruption budget makes pods take turns, and an informative refusal has another cause.
   if (refusal !== undefined && isInformative(refusal)) return false;
 
   const refusedPods = stuck.map(({ pod }) => podName(pod));
@@ -54,7 +54,7 @@ export function awaitsItsTurn(
   { pod, budgets }: Pick<Eviction, 'pod' | 'budgets'>,
   drainStart: string | undefined,
 ): boolean {
-  // The API server never evicts a pod that has several budgets.
+  // The API server refuses to evict a running pod that has several budgets.
   const [budget] = budgets;
   if (budget === undefined || budgets.length > 1) return false;
   if (hasUnreadyCondition(pod)) return false;

@@ -103,7 +103,7 @@ function describeBadConditions(
   const problemTypes = parseProblemConditions(problemConditions);
   const bad = node.status?.conditions?.filter((each) => isWorthShowing(each, problemTypes)) ?? [];
 
-  // When a kubelet stops reporting, all its conditions turn Unknown. `Ready` then speaks for all.
+  // When a kubelet stops reporting, all its conditions turn Unknown. Of those, `Ready` is enough.
   const isSilent = bad.some(({ type, status }) => type === 'Ready' && status === 'Unknown');
   const shown = isSilent
     ? bad.filter(({ type, status }) => type === 'Ready' || status !== 'Unknown')

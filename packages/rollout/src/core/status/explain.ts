@@ -39,7 +39,7 @@ interface SelectionStop {
   readonly blocker: Blocker;
 }
 
-/** Says why the pool selects no node right now. The result is undefined if nothing keeps it. */
+/** Says why the pool selects no node right now. The result is undefined if it may select one. */
 export function selectionStop(rollout: RolloutContext): SelectionStop | undefined {
   const poolBlocker = rollout.selectionBlocker();
   if (poolBlocker === undefined) return findStopByPolicy(rollout.starts());
@@ -94,7 +94,10 @@ export function recordedReason(
   );
 }
 
-/** Says that the node is degraded or lost, unless another update of it says more. */
+/**
+ * Says that the node is degraded or lost. A new update of the node is reported instead if it starts
+ * with this plan, or if it is running and the node does not count as failed yet.
+ */
 function unreleasedSlotReason(
   starts: Starts | undefined,
   name: string,

@@ -1,12 +1,13 @@
-// Decides what a pool needs a user for, which the status reports as `needsPerson`. A failure or an
-// invalid pool is reported at once, and any other unplanned wait once the pool is stuck.
+// Decides what a pool needs a user for, which the status reports as `needsPerson`. A failure, an
+// invalid pool or an alert is reported at once. An unplanned wait is reported once the pool is
+// stuck.
 import { type Blocker, createBlocker, hasTrait } from '../../objects/blocker.js';
 import { awaitedAgreement } from '../gates/control-plane.js';
 import type { RolloutContext } from '../types.js';
 import { advisesWaiting } from './evidence.js';
 import { isLine, type Line, type StatusInput } from './wait.js';
 
-/** It has a `node` if it is about one. */
+/** A blocker that needs manual action. It has a `node` if it is about one. */
 type Problem = Blocker & { readonly node?: string };
 
 interface ManualActionFacts {
@@ -28,7 +29,7 @@ export function findManualAction(
   const problem = urgentProblem ?? stuckProblem;
   if (problem === undefined) return undefined;
 
-  // `shownAs` marks an ordinary wait, and this is none.
+  // `shownAs` would present the problem as an ordinary wait.
   const { shownAs: _, ...withoutShownAs } = problem;
   return withNodeField(withoutShownAs, problem.action?.node);
 }
@@ -75,8 +76,10 @@ function describeStuckPool({ stuckOn, describeLine }: ManualActionFacts): Proble
 
 /** Returns the help for a stuck pool, or undefined for the default help of the blocker's code. */
 function chooseStuckHelp(blocker: Blocker): string | undefined {
+  // Waiting has not helped for an hour, so that advice is replaced.
   if (advisesWaiting(blocker)) return "check that the pool's program is running, and its log";
 
+  // `createBlocker` appends the help to `detail` only if it is given one.
   const hasOwnHelp = blocker.detail !== blocker.cause;
   return hasOwnHelp ? blocker.help : undefined;
 }

@@ -112,8 +112,8 @@ function returnedPodReason(
 
 /**
  * Finds a pod that has to leave although it was created after the cordon. The scheduler does not
- * place such a pod, so its workload did. Users are told at once, but the drain counts the pod as
- * stuck only after its timeout: see `hasComeBack` in `steps/drain-stuck-pods.ts`.
+ * place such a pod, so its workload did. The status names it at once, but the drain counts the pod
+ * as stuck only after its timeout: see `hasComeBack` in `steps/drain-stuck-pods.ts`.
  */
 function findPodCreatedAfterCordon(
   { podsOn, disruptions }: RolloutContext,

@@ -332,7 +332,8 @@ export function budgetWith(
   unreleasedSlots: Starts['unreleasedSlots'],
   { nodes, driver: { limit, missingCount = 0 } }: RolloutContext,
 ): Budget {
-  // The driver has already counted the nodes that are not working, and `missingCount` lost ones.
+  // The driver's `down` already includes the nodes that are not working, and as many lost nodes as
+  // `missingCount` says.
   const degraded = nodes.filter(({ name, isGoing }) => !isGoing && unreleasedSlots.has(name));
   const uncountedDegraded = countWhere(degraded, ({ isWorking }) => isWorking);
   const uncountedLost = Math.max(0, unreleasedSlots.size - degraded.length - missingCount);

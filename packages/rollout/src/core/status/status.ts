@@ -223,7 +223,7 @@ function choosePoolBlocker(
   return isAboutNodes(input.stop) ? explainLine(nextLine) : input.stop;
 }
 
-/** Chooses the node whose reason stands for the pool if each node has a reason of its own. */
+/** Chooses the node whose reason is shown as the pool's if each node has a reason of its own. */
 function findNextInLine(openLines: readonly Line[]): Line | undefined {
   for (const phase of ['Selected', 'Candidate', 'Failed']) {
     const line = openLines.find((each) => each.phase === phase);

@@ -91,7 +91,7 @@ export function classifyWait(
   return { is: areAllDelayed ? 'planned' : 'updating' };
 }
 
-/** Whether an unavailable node has no planned reason to stay as it is. */
+/** Whether an unavailable node is expected to advance, because its wait is not a planned one. */
 function shouldMakeProgress(rollout: RolloutContext, input: StatusInput, line: Line): boolean {
   if (line.isStarting === true) return true;
 
@@ -118,7 +118,8 @@ function isPlannedBlocker(blocker: Blocker | undefined, input: StatusInput): boo
       // The update is within its timeout.
       return blocker.until !== undefined;
     case 'BUDGET_IN_USE':
-      // The node gives the other hosts time to ask for the update, so that it is not the canary.
+      // A node whose drain is likely to be blocked makes a bad canary. So it waits for a limited
+      // time, in which the other hosts may request the update too.
       return blocker.shownAs === 'ASKING';
     case 'OTHER_POOL_FIRST':
       return input.isPlanned === true;
@@ -187,8 +188,8 @@ function decideLineState(
   { phase, state, isUpdated }: RolloutNode,
   doubt: Blocker | undefined,
 ): Line['state'] {
-  // A node that is being deleted needs no update, but a status has no state for that. Such a node
-  // is shown as done if it has the update, and as waiting otherwise.
+  // A node that is being deleted or is leaving the pool needs no update, but a status has no state
+  // for that. It is shown as done if it is updated and idle, and as waiting otherwise.
   const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
   const coreState = state === 'leaving' ? stateIfLeaving : state;
 

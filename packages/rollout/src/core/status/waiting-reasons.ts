@@ -51,7 +51,8 @@ function findOwnBlocker(rollout: RolloutContext, member: RolloutNode): Blocker |
 function manualSelectionReason(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
   const blocker = poolBlocker(rollout, undefined);
 
-  // No user has selected the node yet. Only a problem that needs a user too is named instead.
+  // The node waits for a user to select it. The pool's blocker comes first only if it also needs
+  // manual action.
   if (member.phase === 'Candidate') {
     return blocker !== undefined && needsManualAction(blocker) ? blocker : reasons.manual;
   }
