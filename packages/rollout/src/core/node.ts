@@ -39,10 +39,10 @@ export interface NodeFacts {
   readonly isOverdue: boolean;
   /**
    * The target that the node should have. Undefined while the driver is not ready to update it, for
-   * example because its Machine has no new set to move to.
+   * example because its Machine has no new set to move to. A conductor never knows the target.
    */
   readonly target: string | undefined;
-  /** The node has its target. */
+  /** The node has its target. For a conductor, that means that its phase is `Idle`. */
   readonly isUpdated: boolean;
   /**
    * The node has become up to date by other means. That is a separate fact, because a claimed node
@@ -58,15 +58,24 @@ export interface NodeFacts {
   readonly selection: Selector;
   /** The node's MachineDeployment is paused, so the node does not become a candidate. */
   readonly isPaused: boolean;
-  /** The node is leaving the pool. An update that has begun may finish, but no other begins. */
+  /**
+   * The node is leaving the pool, or its InPlacePool does not know whether it needs the update. An
+   * update that has begun may finish, but no other begins.
+   */
   readonly isLeaving: boolean;
-  /** The node or its Machine is being deleted, so an update would be cut short. */
+  /**
+   * The node or its Machine is being deleted, so an update would be cut short. Always false for a
+   * conductor, which has `isBeingRemoved` instead.
+   */
   readonly isGoing: boolean;
   /** The node is Ready, and is not being deleted. */
   readonly isReady: boolean;
   /** The node takes pods, and its marks show no slot. */
   readonly isAvailable: boolean;
-  /** The node is available, has no slot in the record either, and is not about to be removed. */
+  /**
+   * The node is available, has no slot in the record either, and is not about to be removed. A
+   * conductor sets this for every node that does not count against its limit.
+   */
   readonly isWorking: boolean;
   /** Another InPlacePool has taken the node out of service, and judges its health meanwhile. */
   readonly isInOtherPool?: boolean;
@@ -148,7 +157,7 @@ export interface CanceledDrain extends DrainRefusal {
 export interface Roles {
   /** The canaries, until their soak has passed. */
   readonly soaking: readonly string[];
-  /** The canaries, while a drain tries them. */
+  /** The canaries, while any trial is running, including that of a workload. */
   readonly onTrial: readonly string[];
   /** The node that is drained only to try a workload. */
   readonly workloadTrialNode: string | undefined;
@@ -194,8 +203,8 @@ export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
   state === 'waiting' && isOnRequest !== true;
 
 /**
- * Whether the node is waiting, and its update has certainly not begun. If such a node had started,
- * it has been given back or needs another update.
+ * Whether the node is waiting, and no update can be under way on it. A node that had a slot gets
+ * here when it is given back, or needs another update.
  */
 export const isWaitingUnstarted = ({ state, isPending }: RolloutNode): boolean =>
   state === 'waiting' && isPending !== true;

@@ -19,7 +19,10 @@ export interface Starts {
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
   /** The nodes that keep their slot after their update, by name. */
   readonly unreleasedSlots: ReadonlyMap<string, UnreleasedSlot>;
-  /** The nodes whose health this decision depends on. The loop reads them from the server. */
+  /**
+   * The nodes whose health this decision depends on. A watch can lag, so the caller reads them from
+   * the API server and plans again.
+   */
   readonly reliesOn: readonly string[];
   /** The checks, hooks and notifications that are due. */
   readonly calls: readonly Call[];
@@ -47,7 +50,8 @@ export interface Starts {
   readonly memory?: PoolMemory | undefined;
   /**
    * The progress to store. It includes the nodes of `start`, so store it in the same write as their
-   * slots. Undefined once every node is done and has passed all checks.
+   * slots. Undefined once every node is done and has passed all checks. Under a policy that needs
+   * no history, `planStarts` also drops it while there is nothing to follow.
    */
   readonly progress: RolloutProgress | undefined;
 }
@@ -82,7 +86,7 @@ export interface UnreleasedSlot {
   readonly isStarting?: boolean;
   /** No Node with this name exists. */
   readonly isAbsent?: boolean;
-  /** When the node begins to count as failed, RFC 3339. */
+  /** When the node begins to count as failed, RFC 3339. Absent once it `isFailed`. */
   readonly until?: string;
 }
 
@@ -141,7 +145,10 @@ export interface DrainOrders {
    * update.
    */
   readonly suspectedFailure?: Blocker | undefined;
-  /** The nodes that continue despite these two, because their update may be the fix. */
+  /**
+   * The nodes that continue despite `cancelReason` and `suspectedFailure`, because their update may
+   * be the fix.
+   */
   readonly fixes: readonly string[];
   /**
    * The node whose drain continues despite `cancelReason`, to try a workload that blocks the

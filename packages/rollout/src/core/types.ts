@@ -21,7 +21,7 @@ import type { SetAsideNodes } from './record/set-aside.js';
 export interface ClusterFacts {
   /** The pool's Nodes. A driver may add Nodes outside the pool. */
   readonly nodes: readonly Node[];
-  /** The pods on `nodes`. */
+  /** The pods on the pool's nodes. A driver that has no `otherPods` puts those here too. */
   readonly pods?: readonly Pod[] | undefined;
   /** Pods that run on other nodes, or have no node yet. */
   readonly otherPods?: readonly Pod[] | undefined;
@@ -31,7 +31,10 @@ export interface ClusterFacts {
   readonly volumes?: readonly PersistentVolume[] | undefined;
   /** The nodes of other pools that are unavailable for an update that has not failed. */
   readonly awayElsewhere?: readonly string[] | undefined;
-  /** Nodes outside the pool, which may take its pods. Undefined if they were not read. */
+  /**
+   * The Nodes outside the pool that `nodes` lacks. They may take the pool's pods. If undefined,
+   * `nodes` need not be the whole cluster.
+   */
   readonly otherNodes?: readonly Node[] | undefined;
   /** The records of other pools, as JSON. They show which control plane nodes have a slot. */
   readonly otherRecords?: readonly string[] | undefined;
@@ -89,7 +92,7 @@ export interface NodeGroup {
   readonly coversUnavailable: boolean;
   /** How many more of its nodes are to be updated, now or later. */
   readonly remaining: number;
-  /** Why none of its nodes may start. Set if `free` is 0. */
+  /** Why none of its nodes may start. Set if `free` is 0 and `remaining` is not. */
   readonly blocker: Blocker | undefined;
 }
 
@@ -123,13 +126,16 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   /** Returns the node's group. Default: only the limit of the pool applies. */
   groupOf?(node: N): NodeGroup;
   /**
-   * Lists the nodes that are down, have no slot and are not set aside. Each entry is for a message,
-   * and has the form `name (cause)`.
+   * Lists the nodes that count against the limit without a slot. Each entry is for a message, and
+   * has the form `name (cause)`.
    */
   readonly unavailable: () => readonly string[];
   /** What messages call the program that updates a node. Default: the node agent. */
   readonly updater?: string | undefined;
-  /** Names the nodes that should exist and do not, apart from those that the record tracks. */
+  /**
+   * Names the Nodes that should exist and do not, such as that of a Machine which has lost its
+   * Node. Default: only the record shows missing nodes.
+   */
   readonly absent?: () => readonly string[];
   /** What the disruption budgets allow. */
   readonly disruptions: Disruptions;
@@ -160,8 +166,9 @@ export interface Targets
     Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isNewRound' | 'isTargetKnown'>,
     Pick<RolloutProgress, 'targets'> {
   /**
-   * Set while only a part of the pool has the new target. No node starts meanwhile, because it
-   * could get the version that the pool is leaving.
+   * Set while the pool has a new target, but keeps the progress of the old one: a MachineDeployment
+   * still has its old template, or the canaries of an InPlacePool have yet to finish their soak. No
+   * node starts meanwhile, because it could get the version that the pool is leaving.
    */
   readonly changing?: { readonly since: string; readonly blocker?: BlockerOfPolicy };
 }
@@ -274,7 +281,10 @@ export interface ControlPlaneNode {
    * this one goes down.
    */
   readonly onlyEtcdPeer?: string | undefined;
-  /** This is the only control plane node, so the workers of its pool go first. */
+  /**
+   * This is the only control plane node, and the workers of its pool go first. False if the pool's
+   * Kubernetes version or a comparator decides the order.
+   */
   readonly goesLast?: boolean | undefined;
 }
 
@@ -328,7 +338,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly isBlocked?: ((node: Node) => boolean) | undefined;
   /** Returns why a waiting node should not become the canary yet. A forecast omits this. */
   readonly notYetCanary?: ((node: RolloutNode) => Blocker | undefined) | undefined;
-  /** The `progress` that the previous call returned. Undefined before a rollout has begun. */
+  /** The `progress` that the previous call returned, if any. */
   readonly progress?: RolloutProgress | undefined;
   /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
@@ -351,8 +361,9 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** No node starts until a user acts. Nodes that are closed to new pods are then opened again. */
   readonly isStopped?: boolean | undefined;
   /**
-   * Whether the wait for a node's marked pods starts again if the node has its turn, but is not
-   * closed to new pods. Default: false, because the taint that closes it may never be accepted.
+   * Whether the wait for a node's marked pods starts again if the node has its turn, but lacks the
+   * taint that closes it to new pods. Default: true in a `Driver`. Here it is false, because the
+   * taint may never be accepted.
    */
   readonly restartsOpenNodes?: boolean | undefined;
   /** The desired replicas of workloads, by UID, for `waitForPods`. */
@@ -371,7 +382,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly canGiveBack?: boolean | undefined;
   /**
    * The driver reports every new target, which a conductor cannot do. A soak that has passed then
-   * stays valid after its healthy canaries are gone.
+   * stays valid after its healthy canaries are gone. Default in `Targets`: true.
    */
   readonly isTargetKnown?: boolean | undefined;
   /**

@@ -68,7 +68,7 @@ function soakBlocker(facts: ProofFacts, soakingSince: string): BlockerOfPolicy {
   const { rules, time } = context;
   const until = timestamp(Date.parse(soakingSince) + rules.soak);
 
-  // Once its time is up, the soak waits only for the checks.
+  // Once its time is up, the soak still waits for checks that have not passed.
   if (time >= Date.parse(until)) {
     const unpassedProbe = firstUnpassed(canaryProbes(context, progress, facts));
     if (unpassedProbe !== undefined) return checkBlocker(unpassedProbe);

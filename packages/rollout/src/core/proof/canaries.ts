@@ -1,5 +1,5 @@
-// Decides which nodes are the canaries. The first nodes of a rollout are. Other nodes take their
-// place when a canary leaves, when only control plane nodes have soaked, and after a fault.
+// Decides which nodes are the canaries. At first, they are the nodes that start first. Others take
+// their place when a canary leaves, when only control plane nodes have soaked, and after a fault.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { own } from '../../objects/helpers.js';
 import { automatic, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
@@ -216,7 +216,7 @@ export function withRoles(
 ): RolloutProgress {
   const { context } = facts;
 
-  // A node that a user has selected is not a canary, and its drain does not make a trial.
+  // A node that a user has selected is not a canary, and its drain is not a trial.
   const selectedByUs = started.filter((name) => !hasManualSelection(context.nodeNamed(name)!));
   const [first] = selectedByUs;
   if (isWorkloadTrial && first !== undefined) return withWorkloadTrial(facts, progress, first);

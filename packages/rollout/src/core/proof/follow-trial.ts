@@ -93,7 +93,7 @@ function hasMovedPodInPhase(
   );
 }
 
-/** Returns the trial to store. Undefined drops the trial, so that another drain can make one. */
+/** Returns the trial to store. Undefined drops the trial, so that another can begin. */
 function advanceTrial(facts: TrialFacts): Trial | undefined {
   const { rules, nodeNamed } = facts.context;
   const { trial } = facts.progress;

@@ -1,4 +1,4 @@
-// Decides which node's drain would make a trial, and what counts against a trial. A canary is
+// Decides which node's drain can serve as a trial, and what counts against a trial. A canary is
 // nearly empty during its soak. So the next node with pods is drained alone, and is updated only
 // once the pods that have moved to updated nodes run there. `follow-trial.ts` follows that drain.
 import type { Pod } from '@gardener-inplace/api';

@@ -22,14 +22,14 @@ export interface Stall {
    */
   readonly isPlanned?: boolean | undefined;
   /**
-   * By node name: the fewest pods that its drains have left on it so far. `status/wait.ts` adds a
-   * node when it starts, and keeps it if it is given back. The entry is removed once the node is
+   * By node name: the fewest pods that its drains have left on it so far. `status/activity.ts` adds
+   * a node when it starts, and keeps it if it is given back. The entry is removed once the node is
    * neither being drained nor waiting.
    */
   readonly pods?: Readonly<Record<string, number>> | undefined;
   /**
-   * By node name: why writes to the node fail. `status/wait.ts` copies this from the snapshot, so
-   * that programs which only read can report it. An entry is removed once the snapshot lacks it.
+   * By node name: why writes to the node fail. `status/activity.ts` copies this from the snapshot,
+   * so that programs which only read can report it. An entry is removed once the snapshot lacks it.
    */
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
@@ -47,7 +47,9 @@ export interface Activity extends Pick<Stall, 'pods' | 'unwritable'> {
   readonly isNewRollout: boolean;
   /** A user has changed the pool since its record was stored. */
   readonly isEdited: boolean;
-  /** The rollout is just beginning, so the next plan stores a record anyway. */
+  /**
+   * The pool only waits for a node to become a candidate, so the next plan stores a record anyway.
+   */
   readonly isBeginning: boolean;
 }
 
