@@ -41,7 +41,7 @@ function describeStop(observation: Observation, workload: FailedWorkload): Block
   const cause = failure?.cause ?? describePastFailure(workload);
 
   const node = failure?.node.name ?? workload.nodes[0];
-  const isCanary = node !== undefined && observation.progress.canaries.includes(node);
+  const isCanary = observation.progress.canaries.includes(node ?? '');
   const role = isCanary ? 'canary' : 'updated node';
   const place = node === undefined ? 'an updated node' : `${role} ${node}`;
 
@@ -66,7 +66,8 @@ function describePastFailure(workload: FailedWorkload): string {
 
 /**
  * The gate that holds for a workload which has only just stopped failing, before its failure became
- * a stop. A container without a readiness probe is ready between two crashes.
+ * a stop. It has to keep running for a while, because a container without a readiness probe is
+ * ready between two crashes.
  */
 export function stabilizingWorkload(observation: Observation): BlockerOfPolicy | undefined {
   for (const workload of observation.failedWorkloads) {
@@ -189,7 +190,10 @@ function listNotifications(
     }));
 }
 
-/** Each plan adds up how long a workload has failed or run, so plans must follow this closely. */
+/**
+ * How often to plan while a workload is failing or has just recovered. The time for which it has
+ * failed is added up at each plan.
+ */
 const pollMilliseconds = 15_000;
 
 /**

@@ -150,6 +150,16 @@ describe('the blocker of a stop', () => {
   ])('$rule', ({ says, ...traits }) => {
     expect(versionStop(stoppedPool(traits))?.detail).toContain(says);
   });
+
+  it.each([
+    { nodes: ['a'], canaries: ['a'], code: 'CANARY_UNHEALTHY' },
+    { nodes: ['a'], canaries: ['z'], code: 'PODS_NOT_STARTING' },
+    { nodes: [], canaries: ['a'], code: 'PODS_NOT_STARTING' },
+    { nodes: [], canaries: [''], code: 'CANARY_UNHEALTHY' },
+  ])('is $code for the nodes $nodes and the canaries $canaries', ({ nodes, canaries, code }) => {
+    const observation = stoppedPool({ stop: { nodes }, progress: { canaries } });
+    expect(versionStop(observation)?.code).toBe(code);
+  });
 });
 
 const noStop = { stands: undefined };
