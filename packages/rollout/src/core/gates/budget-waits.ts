@@ -58,8 +58,8 @@ function mayEndInDeletionByManager(
 
 /** Returns a permanent blocker that makes it pointless to try the drain. */
 function findFatalBlocker(disruptions: Disruptions, eviction: Eviction): DrainBlocker | undefined {
-  // A drain that can be canceled is tried despite a permanent refusal, because an operator may
-  // react to the cordon. That does not help if the replacement pods can run nowhere else.
+  // A drain that can be canceled is tried despite a permanent refusal, because the pod's operator
+  // may react to the cordon. That does not help if the replacement pods can run nowhere else.
   const isWorthTrying = disruptions.facts.canGiveBack && eviction.deadlock === undefined;
   return isWorthTrying ? undefined : disruptions.blockerAfterOverride(eviction);
 }

@@ -196,8 +196,8 @@ function sortByTurn(rollout: RolloutContext, candidates: readonly RolloutNode[])
 const ranks = { obstacleGone: -1, ordinary: 0, goesLast: 1 } as const;
 
 /**
- * Lower ranks start first. The rank of a node that was given back is the time of that, so such
- * nodes follow all others, in the order in which their drains were canceled.
+ * Lower ranks start first. A node that was given back has the time of its canceled drain as its
+ * rank, so such nodes follow all others, the earliest first.
  */
 function rankCandidate({ node }: RolloutNode, goesLast: boolean): number {
   const usualRank = goesLast ? ranks.goesLast : ranks.ordinary;

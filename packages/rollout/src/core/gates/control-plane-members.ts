@@ -31,7 +31,7 @@ export interface ControlPlaneMember {
 
 /**
  * Observes the control plane nodes of a cluster. What one of them shows is expected of all. That
- * tells a missing pod from a cluster that has no such pods, such as one that runs k3s.
+ * distinguishes a missing pod from a cluster that has no such pods, such as one that runs k3s.
  */
 export function observeMembers(
   nodes: readonly Node[],

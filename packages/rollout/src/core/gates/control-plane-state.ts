@@ -21,7 +21,7 @@ import {
   removalAdvice,
 } from './control-plane-members.js';
 
-/** The problems whose words are the same for every node. */
+/** The problems whose messages are the same for every node. */
 export const peerProblems = {
   updating: { cause: 'is being updated' },
   notYetHealthy: { cause: 'has not proved healthy since its update' },
@@ -53,10 +53,12 @@ interface SharedFacts {
   readonly heartbeats: Heartbeats | undefined;
   /** The nodes that have a slot in any pool. */
   readonly slotHolders: ReadonlySet<string>;
-  /** What the records of other pools say against their nodes. */
+  /** The problems of the nodes that the records of other pools track. */
   readonly trackProblems: ReadonlyMap<string, ControlPlaneProblem>;
+  /** The names of the etcd members if there are exactly two. Otherwise empty. */
   readonly etcdPair: readonly string[];
   readonly manualNodes: ReadonlySet<string>;
+  /** There is only one control plane node, and the workers of its pool go first. */
   readonly goesLast: boolean;
 }
 
@@ -110,7 +112,7 @@ function readOtherRecords({ otherRecords = [] }: ClusterFacts): readonly PoolRec
 export type Tracks = Iterable<Omit<Track, 'baseline'>>;
 
 /**
- * Returns what their tracks say against control plane nodes, by node name.
+ * Returns the problems that the tracks of control plane nodes show, by node name.
  *
  * @param isKnown whether a control plane node of this name is known
  */

@@ -166,7 +166,8 @@ export function isInBackoff(canceledDrain: CanceledDrain, now: string): boolean 
 
 /**
  * Summarizes the room that other nodes have for the pods of the drained node. The summary is stored
- * on that node, so a change to what is counted or hashed looks like a change in the cluster.
+ * on that node. If a release counts or hashes anything else, that looks like a change in the
+ * cluster.
  */
 function summarizeCapacity(
   rollout: RolloutContext,

@@ -43,8 +43,8 @@ function isStarting(pod: Pod, problem: PodProblem, time: number): boolean {
   if (problem.hasError) return false;
   if (problem.stage !== 'failed') return true;
 
-  // The pod has been unready for long, but its last crash was recent and it shows no error now. Its
-  // node may have been repaired in place, and the pod needs some minutes to become ready.
+  // The pod has been unready for long, but its last crash was recent and it shows no error now. It
+  // may have been repaired without being replaced, and then needs some minutes to become ready.
   return crashedWithin(pod, longestBackoff, time);
 }
 

@@ -1,6 +1,6 @@
 // A disruption budget that a canceled drain has used up may allow disruptions again just because
-// the node is back in service. The next drain would then use it up again. This file tells that case
-// from a real recovery of the budget.
+// the node is back in service. The next drain would then use it up again. This file distinguishes
+// that case from a real recovery of the budget.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { covers } from '../../drain/budget-coverage.js';
 import { allowedDisruptions, allowsEvictionsSince } from '../../drain/budget-status.js';
