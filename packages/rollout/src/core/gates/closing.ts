@@ -144,7 +144,8 @@ function allotTurns(
 
 /**
  * Drops the turns that have been stuck for too long, and notes since when the others are. A turn is
- * not stuck while its node waits for an update, for a known time, or only for its jobs.
+ * not stuck while another node is being updated, or while its node waits for a known time or only
+ * for its jobs.
  *
  * @param mayGoNow the nodes that only their jobs could keep back
  */

@@ -87,7 +87,8 @@ interface SortKeys {
 /**
  * Sorts candidates as the policy asks. Nodes that a user has selected go first, and then those that
  * have waited longest. The policy's `order` decides among the rest. The name decides last, so the
- * order is total.
+ * order is total. `zone-balanced` then alternates between the zones, so that this order holds only
+ * within each zone.
  */
 export function orderCandidates(
   candidates: readonly Node[],

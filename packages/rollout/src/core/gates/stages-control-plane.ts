@@ -97,8 +97,7 @@ function awaitWorkerAgents(
   { time, members = [] }: StartContext,
   node: Node,
 ): BlockerOfPolicy | undefined {
-  // Without a time, the node counts as having asked long ago. One in the future is from a wrong
-  // clock.
+  // The node does not wait if the time of its request is missing or in the future.
   const askedAt = waitingSince(node) ?? 0;
   const until = askedAt + askedTogetherMilliseconds;
   const hasJustAsked = askedAt <= time && time < until;

@@ -49,7 +49,10 @@ export function canaryPlaces(
   return { left: Math.min(left, maximumAtRisk - atRisk.length), gate };
 }
 
-/** Whether the node may have begun to stage the operating system, and has not succeeded yet. */
+/**
+ * Whether the node may have begun to stage the operating system, and has not succeeded yet. A node
+ * whose agent has left the request unanswered does not count.
+ */
 function isAtRisk(node: Node, now: string): boolean {
   return (
     mayHaveStagedOs(node) && stagingOf(node).report?.state !== 'staged' && !isUnanswered(node, now)

@@ -1,6 +1,6 @@
 // A node is drained only once its agent has fetched what the update needs, which is called staging.
 // This file decides which picked nodes wait for that, and which agents are asked to begin. A node
-// whose agent reports nothing about staging never waits for it.
+// whose agent reports nothing has nothing to stage, but may still wait for a canary that has.
 import { marks, type Node } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
 import { agentResponseMilliseconds, askedAt } from '../../node/staging-requests.js';
