@@ -1,11 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Node } from '@gardener-inplace/api';
+import { nextNodes } from '../../../src/core/gates/next-nodes.js';
 import { decideStarts } from '../../../src/core/gates/starts.js';
 import type { RolloutNode } from '../../../src/core/node.js';
+import { observe } from '../../../src/core/observation.js';
 import type { Track } from '../../../src/core/record/progress.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { nameOf } from '../../../src/objects/helpers.js';
 import { controlPlane, ownedBy, pod } from '../../support/builders.js';
+import { stop } from '../proof/proof-builders.js';
 import {
   member,
   type MemberTraits,
@@ -179,6 +182,47 @@ describe('after the soak, the next node', () => {
       progress: soaked,
       freeSlots: 2,
       ...row,
+    });
+  });
+});
+
+describe('a workload trial', () => {
+  const stopped = blocked('CANARY_UNHEALTHY', 'shop/web fails on the new version');
+  const updated = member('updated', 'done');
+  const unstaged = {
+    annotations: { [marks.staging]: JSON.stringify({ state: 'waiting', checksum: 'new' }) },
+  };
+
+  it.each<Row>([
+    { rule: 'drains one node that runs the workload, in spite of the stop', start: ['b'] },
+    { rule: 'needs a free slot', freeSlots: 0, start: [] },
+    { rule: 'needs a driver that can give the node back', canGiveBack: false, start: [] },
+    { rule: 'passes over a blocked node', isBlocked: isNode('b'), start: ['c'] },
+    {
+      rule: 'waits for the window',
+      policy: { window: { start: '02:00', end: '04:00' } },
+      start: [],
+    },
+    {
+      rule: 'does not wait for staging',
+      nodes: [updated, waiting('b', unstaged), waiting('c')],
+      staging: {},
+      start: ['b'],
+    },
+  ])('$rule', ({ start, ...pool }) => {
+    const context = poolContext({
+      nodes: [updated, waiting('a'), waiting('b'), waiting('c')],
+      pods: [readyPod('b'), readyPod('c')],
+      freeSlots: 2,
+      canGiveBack: true,
+      ...pool,
+    });
+    const observation = Object.assign(observe(context), { updated: [updated], stops: [stop] });
+    const { picked, isWorkloadTrial } = nextNodes(context, observation, stopped, context.freeSlots);
+
+    expect({ start: picked.map(({ name }) => name), isTrial: isWorkloadTrial === true }).toEqual({
+      start,
+      isTrial: start.length > 0,
     });
   });
 });
