@@ -12,8 +12,8 @@ import type { StartContext } from '../types.js';
 const maximumAffectedNodes = 1000;
 
 /**
- * Returns the hashes of the affected nodes' names, for the record's `exposed`. The list only grows
- * until no workload is left, and is then removed.
+ * Returns the hashes of the affected nodes' names, for the record's `exposed`. No node leaves the
+ * list while there are `failedWorkloads`. After that, the whole list is removed.
  *
  * @param failedWorkloads the workloads that block the version, or are about to
  */

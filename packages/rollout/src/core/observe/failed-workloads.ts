@@ -142,7 +142,10 @@ function findPodsOnVersion(
   });
 }
 
-/** Whether a new target has reached some node, and all that are left of those where it failed. */
+/**
+ * Whether a new target has reached at least one node, and every node on which the workload failed
+ * and that is still in the pool.
+ */
 function isVersionReplaced(
   { nodeNamed }: StartContext,
   { hasNewTarget, nodes }: FailedWorkload,

@@ -89,7 +89,10 @@ function addHashes(hashes: readonly string[], versions: readonly Version[]): rea
   return [...new Set([...hashes, ...added])].slice(-maximumVersions);
 }
 
-/** Clears `isLeft` if a failed version has come back. Each host has its own version waiting. */
+/**
+ * Clears `isLeft` if a failed version has come back. Each host has its own version waiting to be
+ * installed, so a later update can bring a failed one again.
+ */
 function followReturnOfVersion(context: StartContext, versions: FailedVersions): FailedVersions {
   const returnedAt = findLatestUpdateToFailedKernel(context, versions);
   if (returnedAt <= versions.until) return versions;
@@ -105,7 +108,8 @@ function followLeavingOfVersion(
   versions: FailedVersions,
   wasAffected: (node: string) => boolean,
 ): FailedVersions {
-  // A node that gets the version only now has not been updated again.
+  // A node that was not affected before may have got the failed version only now. So its update
+  // does not show that a host has left that version.
   const unaffectedNodes = context.nodes.filter(({ name }) => !wasAffected(name));
   const until = Math.max(versions.until, findLatestUpdateStart(unaffectedNodes));
 
@@ -150,7 +154,7 @@ function findLatestUpdateStart(nodes: readonly RolloutNode[]): number {
 
 /**
  * Returns when the node's last update began, which does not depend on the host's clock. An update
- * counts only if it has succeeded, and was not just due to a request.
+ * counts only if it has succeeded, and was not just due to the annotation `update-request`.
  */
 function lastUpdateStart({ marks }: RolloutNode): number {
   if (successTime(marks) === undefined || isRequestTarget(marks.lastUpdate)) return noUpdate;
@@ -172,7 +176,7 @@ export function hasLaterVersion(
   return hasNewTarget === true && !context.nodes.some(hasFailedTarget);
 }
 
-/** Whether the node reports a kernel on which the workload failed, or no such kernel is known. */
+/** Whether the node reports one of the stop's failed kernels, or that list is empty. */
 export function mayHaveFailedKernel({ accused }: FailedWorkload, member: RolloutNode): boolean {
   if (accused === undefined) return false;
   return accused.kernels.length === 0 || includesVersion(accused.kernels, kernelOf(member));

@@ -21,7 +21,10 @@ import {
 import { minute, parseTime } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 
-/** A pod has failed after this long. One that is merely starting must not restart a soak. */
+/**
+ * A pod has failed once it has been down for this long. One that is merely starting must not
+ * restart a soak.
+ */
 export const startupAllowance = 5 * minute;
 /** The same for a new pod without an error. It may be pulling a large image or loading a model. */
 export const loadingAllowance = 30 * minute;
@@ -36,7 +39,7 @@ export const provingTime = ({ soak }: Rules): number => Math.max(120 * minute, s
 /** Stands in for a time that is absent or malformed. It is earlier than every real time. */
 const unknownTime = 0;
 
-/** The reasons for which a container waits that are no error of their own. */
+/** Waiting reasons that are not reported as errors. `isCrashLooping` handles the last one. */
 const usualWaits = ['ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
 const maximumReasonLength = 60;
 
@@ -111,7 +114,10 @@ function describeContainerError({ state = {} }: ContainerStatus): string | undef
   return `exit code ${terminated.exitCode}`;
 }
 
-/** Returns a pod's creation time while it may still be loading. A node's own pod never is. */
+/**
+ * Returns a pod's creation time while the loading allowance applies to it. DaemonSet pods and
+ * static pods do not get that allowance.
+ */
 function findLoadingStart(pod: Pod, time: number): number | undefined {
   const createdAt = parseTime(pod.metadata?.creationTimestamp);
   if (createdAt === undefined || belongsToNode(pod)) return undefined;
@@ -161,7 +167,7 @@ export function hasProblem(pod: Pod, kind: PodProblem['kind'], time: number): bo
 
 /**
  * Whether a problem is past the stage `starting`, and counts as this kind. A pod that fails is also
- * unready. But a standby is never Ready, and that is no sign of a version that crashes pods.
+ * unready. The reverse does not hold: a standby replica is never Ready, although it does not crash.
  */
 export function isProblemOfKind(
   problem: PodProblem | undefined,

@@ -25,7 +25,7 @@ const maximumProven = 1000;
 /** By template key: the workload is proven on the nodes that were updated up to this time. */
 type ProvenTimes = Map<string, number>;
 
-/** The update of a node by us. Times are milliseconds. */
+/** A node that we have updated. Times are milliseconds. */
 interface Update {
   readonly member: RolloutNode;
   readonly endedAt: number;
@@ -50,7 +50,7 @@ export function provenWorkloads(
 
   const updates = findRecentUpdates(context, members);
   const proven = carryOverProven(progress, updates);
-  removeDoubtedWorkloads(context, progress, proven);
+  removeSuspectedWorkloads(context, progress, proven);
 
   const provingUpdates = withoutRequestedUpdates(updates).filter((update) =>
     canProveWorkloads(context, progress, update, soaking),
@@ -109,7 +109,7 @@ function carryOverProven(
 }
 
 /** Removes the workloads that have a stop, or have a pod on a node whose fault awaits a canary. */
-function removeDoubtedWorkloads(
+function removeSuspectedWorkloads(
   context: StartContext,
   { failedWorkloads, harms }: RolloutProgress,
   proven: ProvenTimes,

@@ -148,7 +148,7 @@ function podEntry(pod: Pod): string {
   return belongsToNode(pod) ? `${stableNameOf(pod)} on ${pod.spec?.nodeName}` : stableNameOf(pod);
 }
 
-/** The entry for one kind of problem of the pod with this name. */
+/** The entry for a standby, by the pod's own name. Only the kind `unready` is ever stored. */
 function standbyEntry(pod: Pod, kind: ProblemKind): string {
   return `${podName(pod)} ${kind}`;
 }
@@ -223,7 +223,7 @@ export function isMissed(health: HealthContext, pod: Pod): boolean {
   return countBefore !== undefined && health.findPeers(pod).readyCount < countBefore;
 }
 
-/** How many ready pods the pod's workload had before a drain moved it. Undefined if none has. */
+/** How many ready pods the pod's workload had before a drain moved it, if the record says so. */
 export function readyCountBefore({ memory }: HealthContext, pod: Pod): number | undefined {
   return own(memory.wasReady, templateKey(pod));
 }

@@ -1,5 +1,5 @@
 // Names a pod's workload in two ways: as users know it, which is the same for all its releases, and
-// by its pod template, which changes with each release.
+// by its pod template, which tells the releases of a Deployment or StatefulSet apart.
 import type { Pod } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { controllerOf, nameOf, podName } from '../../objects/helpers.js';
@@ -75,7 +75,7 @@ export const templateKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).t
 
 /**
  * Names the pod's template. A StatefulSet keeps its name when its template changes, so its revision
- * is added.
+ * is added. All revisions of a DaemonSet have the same name.
  */
 export function templateName(pod: Pod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};

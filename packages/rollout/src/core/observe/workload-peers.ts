@@ -1,5 +1,5 @@
 // Finds the peers of a pod, and sums up how they are doing on old nodes and on updated ones. Peers
-// are the active pods with the same controller and the same pod template.
+// are the active pods with the same controller, and in a StatefulSet with the same revision too.
 import type { Pod } from '@gardener-inplace/api';
 import { countWhere, groupBy, isReady, lazy, memoized } from '../../objects/helpers.js';
 import { day } from '../../objects/time.js';
@@ -24,7 +24,8 @@ import { revisionHashOf, templateKey, templateName } from './workload-names.js';
 
 /**
  * What is known about the version on a node. A node that is up to date without an update of ours
- * may have either version, so its pods speak neither for the update nor against it.
+ * may have either version. It is then not old, and in a recurring pool not new either. If it
+ * `mayBeNew`, its failing pods can still count against the update.
  */
 export interface KnownVersions {
   /** Whether a node is known to be without the update. */

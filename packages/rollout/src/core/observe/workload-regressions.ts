@@ -98,7 +98,7 @@ function observeStartup(
   return { isStuck: true, stuckPods: nothingStarts(pods, 2) ? pods : [] };
 }
 
-/** Whether it says something about the node that this pod does not start there. */
+/** Whether the pod should be able to start, so that its failure points to a fault of the node. */
 function isExpectedToStart(health: HealthContext, pod: Pod): boolean {
   const node = nodeNameOf(pod);
   const peers = health.findPeers(pod);
@@ -187,7 +187,10 @@ export function compareWithPeers(
   return undefined;
 }
 
-/** Whether the workload misses this unready pod. No peer can stand in for a node's own pod. */
+/**
+ * Whether this unready pod leaves its workload short of ready pods. That is always so for a
+ * DaemonSet pod or a static pod, because no peer can take its place.
+ */
 function lacksReadyPod(health: HealthContext, pod: Pod): boolean {
   return belongsToNode(pod) || isMissed(health, pod);
 }
