@@ -87,7 +87,7 @@ function findNewFaults(
   currentFaults: readonly Fault[],
 ): readonly PastFault[] {
   const known = faultsAwaitingCanary(stored).filter(
-    (fault) => findUpdatesAfter(context, fault.seenAt, [nodeNameOf(fault)]).length === 0,
+    (fault) => updateTimeOf(context, nodeNameOf(fault)) <= Date.parse(fault.seenAt),
   );
   const knownKeys = new Set(known.map(faultKey));
 
@@ -106,22 +106,15 @@ const faultKey = (fault: Fault): string => `${nodeNameOf(fault)} ${fault.subject
 
 /** A host's clock may be ahead, and a fault must not look older than the updates of its nodes. */
 function notBeforeUpdates(context: StartContext, seenAt: string, nodes: readonly string[]): string {
-  const laterUpdates = findUpdatesAfter(context, seenAt, nodes);
-  return laterUpdates.length === 0 ? seenAt : timestamp(Math.max(...laterUpdates));
+  const latestUpdate = Math.max(...nodes.map((name) => updateTimeOf(context, name)));
+  return latestUpdate > Date.parse(seenAt) ? timestamp(latestUpdate) : seenAt;
 }
 
-/** Returns when these nodes were last updated, for those that were updated after `time`. */
-function findUpdatesAfter(
-  { nodeNamed }: StartContext,
-  time: string,
-  nodes: readonly string[],
-): readonly number[] {
-  return nodes
-    .map((name) => nodeNamed(name))
-    .filter((member) => member !== undefined)
-    .map(({ marks }) => successTime(marks))
-    .filter((updatedAt) => updatedAt !== undefined)
-    .filter((updatedAt) => updatedAt > Date.parse(time));
+/** When the node's last update ended, in milliseconds. 0 if it is gone, or shows no update. */
+function updateTimeOf({ nodeNamed }: StartContext, name: string): number {
+  const member = nodeNamed(name);
+  if (member === undefined) return 0;
+  return successTime(member.marks) ?? 0;
 }
 
 /** A fault is explained if a user allows it, or if its workload fails on old nodes too. */

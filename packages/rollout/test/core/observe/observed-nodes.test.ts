@@ -335,6 +335,12 @@ describe('a past fault', () => {
       progress,
       expected: [answered],
     },
+    {
+      rule: 'is dated again if its time is before 1970, even if its node shows no update',
+      nodes: down,
+      progress: { harms: [{ node: 'a', seenAt: '0001-01-01T00:00:00Z' }] },
+      expected: [{ node: 'a', seenAt: now }],
+    },
     { rule: 'is removed by a new target', isNewRollout: true, progress, expected: undefined },
     {
       rule: 'outlasts the new target of a recurring pool, but needs no new canary',
