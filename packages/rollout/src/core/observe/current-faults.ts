@@ -115,7 +115,10 @@ function faultsOfLapsedStops(
     .map(({ name }) => ({ subject: name }));
 }
 
-/** Returns a fault for each node on which a workload has failed for five minutes. */
+/**
+ * Returns a fault for each node of a workload that blocks the version, or has failed for five
+ * minutes. Failures under an earlier target do not count.
+ */
 function faultsOfWorkloads(
   { time }: StartContext,
   { failedWorkloads: storedWorkloads = [] }: RolloutProgress,

@@ -72,7 +72,8 @@ function findLoss(
   const [taint] = now.taints.toSorted();
   if (taintedCount === 0 || taint === undefined) return { subject: driver, text };
 
-  // Allowing the taint under `mayChange` is enough only if no device has disappeared as well.
+  // The subject is the name that a user would list under `mayChange`. The taint's key is enough
+  // only if no device has disappeared as well.
   const taintKey = taint.slice(0, taint.lastIndexOf(':'));
   return {
     subject: now.all < before.all ? driver : taintKey,

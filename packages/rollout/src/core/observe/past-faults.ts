@@ -117,7 +117,10 @@ function updateTimeOf({ nodeNamed }: StartContext, name: string): number {
   return successTime(member.marks) ?? 0;
 }
 
-/** A fault is explained if a user allows it, or if its workload fails on old nodes too. */
+/**
+ * A fault is explained if a user allows it, or if its workload fails on old nodes too. Old nodes
+ * explain nothing once the workload has caused a stop, even one that has lapsed.
+ */
 function dropExplainedFaults(
   context: StartContext,
   faults: readonly PastFault[],

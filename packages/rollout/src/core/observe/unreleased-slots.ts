@@ -78,7 +78,7 @@ export function isJustBack({ marks }: Pick<RolloutNode, 'marks'>, time: number):
   return isAboutNow(successTime(marks));
 }
 
-/** Keeps the slot of a node that is back. Undefined once the node has passed its checks. */
+/** Keeps the slot of a node that is back until it has passed its checks. Undefined after that. */
 export function keepSlotForChecks(
   context: StartContext,
   stored: Track,
