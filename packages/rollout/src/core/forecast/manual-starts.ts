@@ -18,8 +18,7 @@ export function decideManualStarts(pool: SimulatedPool): readonly string[] {
   const reservations = pool.budgets.reservedBy(pool.updateEnds.keys());
   const names = [...reservations.admit(compatible)].map(nameOf);
 
-  const limit = pool.context.policy.manualMaximumParallel;
-  if (limit === undefined) return names;
+  const limit = pool.context.policy.manualMaximumParallel ?? Infinity;
   return names.slice(0, Math.max(0, limit - countTakenSlots(pool)));
 }
 

@@ -5,6 +5,7 @@ import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '../../../src/ind
 import { resolveRules } from '../../../src/policy/rules.js';
 import { nodeInState } from '../../../src/core/node.js';
 import { simulate as simulateNodes } from '../../../src/core/forecast/simulate.js';
+import { selected } from '../../support/builders.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
 
@@ -179,6 +180,19 @@ describe('planRollout', () => {
     expect(
       schedule(planRollout(running.world.snapshot(), { waitMinReadySeconds: true }, { now })),
     ).toBe('0:1 70:2 140:3');
+  });
+
+  // An empty key in YAML gives null, and `planRollout` does not validate this key.
+  it.each([
+    { limit: '1', expected: '0:1 10:2' },
+    { limit: 'null', expected: '0:12' },
+  ])('starts selected nodes as $expected if manualMaximumParallel is $limit', (row) => {
+    const running = drive(poolBeforeUpdate({ nodes: 2, orchestrationType: 'Manual' }));
+    for (const name of ['node-01', 'node-02']) {
+      running.patchNode(name, { metadata: { labels: selected } });
+    }
+    const policy: PoolPolicy = JSON.parse(`{ "manualMaximumParallel": ${row.limit} }`);
+    expect(schedule(planRollout(running.world.snapshot(), policy, { now }))).toBe(row.expected);
   });
 
   it('lets surge machines join', () => {
