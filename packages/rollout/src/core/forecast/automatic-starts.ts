@@ -15,6 +15,7 @@ import { isAutomatic, type SimulatedNode } from './simulated-nodes.js';
 interface Selection {
   readonly pool: SimulatedPool;
   readonly freeSlots: number;
+  /** How many nodes of each group may start. */
   readonly rooms: ReadonlyMap<ForecastGroup, GroupRoom>;
   /** The names of the nodes that are being updated. */
   readonly updating: readonly string[];
@@ -94,8 +95,8 @@ function chooseOfferedNodes(selection: Selection, surplus: readonly SimulatedNod
     (member) => passesOwnGates(selection, member),
   );
   const unavailable = pool.capacity.listUnavailable();
-  const closedTurns = pool.context.progress?.closed ?? [];
-  const closedToNewPods = pool.findNodes(closedTurns.map(({ name }) => name));
+  const closedNodes = pool.context.progress?.closed ?? [];
+  const closedToNewPods = pool.findNodes(closedNodes.map(({ name }) => name));
 
   // A node may be in several lists. The map keeps its first position and its last entry.
   const members = [...surplus, ...leftBehind, ...queueHeads, ...unavailable, ...closedToNewPods];

@@ -60,7 +60,7 @@ export class Capacity {
     return sum(this.groups, ({ selected }) => selected.size);
   }
 
-  /** Counts the free slots of the pool. The result is negative if lost nodes exceed the limit. */
+  /** Counts the free slots of the pool. Lost nodes can make the result negative. */
   countFreeSlots(): number {
     // The limit already counts the nodes that the groups are short of. A lost node may be one of
     // those, and must not count twice.
@@ -90,8 +90,8 @@ export class Capacity {
   }
 
   /**
-   * Lists the outdated nodes of the groups that have enough updated ones. A node whose update has
-   * begun is not listed.
+   * Lists the outdated nodes of the groups that have enough updated ones. A failed node is listed,
+   * but not one that is being updated.
    */
   listSurplus(): readonly SimulatedNode[] {
     return this.groups

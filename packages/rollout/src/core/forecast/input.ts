@@ -30,7 +30,10 @@ export interface ForecastInput extends Omit<
   readonly groups?: readonly ForecastGroup[] | undefined;
   /** The gates that the forecast asks as its clock advances. */
   readonly ask: ForecastGates;
-  /** A budget that is used up here stays used up. Apply `recovered` to one that will not. */
+  /**
+   * A budget that is used up here stays used up for the whole forecast. If it is expected to
+   * recover, pass it through `recovered` first.
+   */
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
   /** What drains depend on besides pods and budgets. */
   readonly drains?: DisruptionFacts;
@@ -67,7 +70,7 @@ export interface ForecastNode extends RolloutNode {
   readonly nextUpdate?: Pick<ForecastNode, 'obstacle'> | undefined;
   /** How long the node still counts as unavailable after an update. */
   readonly minReadySeconds?: number | undefined;
-  /** When that time ends for the update that the node has already had, RFC 3339. */
+  /** Until when `minReadySeconds` applies after the node's last update, RFC 3339. */
   readonly unavailableUntil?: string | undefined;
 }
 
@@ -79,7 +82,10 @@ export interface ForecastGroup {
   readonly size: number;
   /** Extra nodes beyond `size` during the rollout. No update starts until they are up. */
   readonly surge: number;
-  /** How many new nodes are on their way. They need no update, and take one node's time to join. */
+  /**
+   * How many new nodes are on their way. They already have the target, and joining is assumed to
+   * take as long as one update.
+   */
   readonly joining: number;
   /** Set if the group has a `maxUnavailable` of its own, besides the pool's. */
   readonly limit?:
@@ -193,7 +199,7 @@ function describeRunningUpdate(rollout: UpdateContext, member: RolloutNode): For
     const verdict = driver.judgeSuccess(member);
     if (verdict.is === 'unconfirmed') return { obstacle: driver.whyUnconfirmed(member) };
 
-    // The success is not for the wanted target, so the update begins again in the same slot.
+    // The success is for another or an outdated target, so the update restarts in the same slot.
     if (verdict.is !== 'confirmed') return { stage: 'granted' };
   }
 

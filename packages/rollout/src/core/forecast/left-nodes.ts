@@ -60,7 +60,7 @@ export function explainLeftNodes(
   };
 }
 
-/** The steps show the policy only a few nodes. Here it sees all, to get a reason for each. */
+/** In each step, `decideStarts` sees only a few nodes. It needs all to give each one a reason. */
 function decideWithAllNodes(pool: SimulatedPool): Starts {
   return decideStarts({
     ...pool.context,

@@ -123,8 +123,8 @@ function assumeProgress(actual: StartContext, { progress, stops }: Observation):
 
 /**
  * A stop outlasts the pods that failed, so it does not end just because pods are assumed to be
- * healthy. Either the workload has really recovered, or there is a fix: a new target, or a coming
- * update of a node on which the workload has failed.
+ * healthy. Either the workload has really recovered, or a fix may come: the pool has a new target,
+ * or a node on which the workload has failed is not done yet.
  */
 function isExpectedToEnd(stop: FailedWorkload, actual: StartContext): boolean {
   const isAlreadyHealthy = Boolean(stop.wellSince);
