@@ -17,14 +17,8 @@ import { createWorkloadHealth, type WorkloadHealth } from './observe/workload-he
 import { type RecoveryProblem, recoveryProblem } from './observe/workloads.js';
 import { followProof } from './proof/canaries.js';
 import { deriveProofRoles, type ProofFacts } from './proof/state.js';
-import {
-  noProgress,
-  packTracks,
-  type PoolMemory,
-  type RolloutProgress,
-  type Track,
-  unpackTracks,
-} from './record/progress.js';
+import { noProgress, type PoolMemory, type RolloutProgress } from './record/progress.js';
+import { packTracks, type Track, unpackTracks } from './record/track.js';
 import type { StartContext } from './types.js';
 
 /**

@@ -8,7 +8,8 @@ import { byName, listed, nameOf } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import type { ClosedNode, RolloutProgress, Track } from '../record/progress.js';
+import type { ClosedNode, RolloutProgress } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import {
   hasTimeLeft,

@@ -9,7 +9,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { isReady, nameOf, parseJson } from '../../objects/helpers.js';
-import type { Track } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import { type PoolRecord, readPoolRecord } from '../record/record.js';
 import type { ClusterFacts, ControlPlane, ControlPlaneNode } from '../types.js';
 import {

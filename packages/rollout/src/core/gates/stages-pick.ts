@@ -6,7 +6,7 @@ import { nameOf } from '../../objects/helpers.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
-import type { Track } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { waitsForJobs } from './closing-turns.js';
 import { oneControlPlaneNode } from './control-plane.js';

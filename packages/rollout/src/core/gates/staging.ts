@@ -10,7 +10,7 @@ import { isoTime } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import type { Track } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 
 export interface StagingFacts {

@@ -6,7 +6,7 @@ import { isReady, own, podName } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
 import type { RolloutNode } from '../node.js';
 import type { Regression } from '../outcome.js';
-import type { Baseline } from '../record/progress.js';
+import type { Baseline } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import {
   comparableConditions,

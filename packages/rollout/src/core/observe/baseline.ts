@@ -5,7 +5,7 @@ import { staysBecause } from '../../drain/pods.js';
 import { removalTaints } from '../../node/taints.js';
 import { isReady } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
-import type { Baseline } from '../record/progress.js';
+import type { Baseline } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { countDraDevices } from './dra-devices.js';
 import { isOfDaemonSet, stableNameOf } from './pods.js';

@@ -5,7 +5,7 @@ import { readAs } from '@gardener-inplace/node-state/internal';
 import { own } from '../../objects/helpers.js';
 import { factShapes } from '../../objects/shapes.js';
 import type { Regression } from '../outcome.js';
-import type { Baseline } from '../record/progress.js';
+import type { Baseline } from '../record/track.js';
 
 interface ResourceSlice {
   readonly spec?: SliceSpec;

@@ -5,7 +5,7 @@ import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';
 import { isRejected } from '../../objects/pod-status.js';
 import type { RolloutNode } from '../node.js';
-import type { Track } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { belongsToNode, nodeNameOf, provingTime } from './pods.js';
 import { isAccepted } from './stop-ends.js';

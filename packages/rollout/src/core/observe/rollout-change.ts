@@ -2,7 +2,8 @@
 // the tracked nodes.
 import { parseRequestTarget } from '@gardener-inplace/node-state/internal';
 import { awaitsVersion, type RolloutNode } from '../node.js';
-import { type RolloutProgress, type Track, unpackTracks } from '../record/progress.js';
+import type { RolloutProgress } from '../record/progress.js';
+import { type Track, unpackTracks } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { uidOf } from './nodes.js';
 

@@ -7,7 +7,7 @@ import { buildProbes, failureText, firstUnpassed, type Probe } from '../calls/ch
 import { awaitedHook } from '../calls/hooks.js';
 import type { RolloutNode } from '../node.js';
 import type { UnreleasedSlot } from '../outcome.js';
-import type { Track } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { startupAllowance } from './pods.js';
 import { hasBeenBack } from './regressions.js';

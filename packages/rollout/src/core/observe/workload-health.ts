@@ -4,7 +4,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { lazy, memoized } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
-import type { PoolMemory, Track } from '../record/progress.js';
+import type { PoolMemory } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { findLastUpdateTime, isIgnored, podsToJudge } from './ignored-pod-problems.js';
 import type { PodProblem } from './pods.js';

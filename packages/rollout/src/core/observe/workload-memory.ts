@@ -3,7 +3,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { isReady, own, podName } from '../../objects/helpers.js';
-import type { RolloutProgress, Track } from '../record/progress.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import { itemsThatFit } from './baseline.js';
 import {
   belongsToNode,

@@ -4,7 +4,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { successTime } from '../../node/history.js';
 import { podName } from '../../objects/helpers.js';
 import { hasHadFault, type RolloutNode } from '../node.js';
-import type { Track } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import {
   canShowRegression,
   isIgnored,

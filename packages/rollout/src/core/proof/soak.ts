@@ -10,7 +10,8 @@ import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js
 import { probesAfter } from '../observe/unreleased-slots.js';
 import { belongsToNode, type Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import type { RolloutProgress, Track } from '../record/progress.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { findMissedProblem } from './missed-problems.js';
 import { hasSoaked, withoutSoak } from './state.js';

@@ -1,4 +1,8 @@
+// The policy's checks and hooks: the call that a plan asks for, the answer that a later plan gets,
+// and what the record keeps of both.
+import { flag, list, object, text } from '@gardener-inplace/node-state/internal';
 import type { Check } from '../../policy/values.js';
+import { enumShape, recent } from './shapes.js';
 
 /**
  * How the update of a node ended. `cancelled`: it never began, was canceled, or the node was set
@@ -19,9 +23,9 @@ export interface Call {
   readonly name: string;
   readonly when: 'before' | 'after';
   readonly node: string;
-  /** What the node is to run. A conductor does not know it. */
+  /** The version that the node is to run. A conductor does not know it. */
   readonly target?: string | undefined;
-  /** That of an InPlacePool. */
+  /** The `kubernetesVersion` of an InPlacePool. */
   readonly kubernetesVersion?: string | undefined;
   /**
    * How many other nodes of the pool are unavailable because of their update, failed ones included.
@@ -53,31 +57,62 @@ export interface CallAnswer {
   readonly at: string;
 }
 
-/** The last result of a check, before or after nodes. */
+/**
+ * The last result of a check, as the record stores it. `calls/checks.ts` replaces the entry when
+ * the result changes.
+ */
 export interface CheckResult {
   readonly name: string;
+  /** Whether the check runs before or after the update of a node. */
   readonly when: 'before' | 'after';
   /** Absent until the check has had a result. */
   readonly isOk?: boolean | undefined;
-  /** Why it failed, and for which node. */
+  /** Why it failed. Removed when it passes. */
   readonly detail?: string | undefined;
+  /** The node for which it failed. Removed when it passes. */
   readonly node?: string | undefined;
   /** Since when it has passed or failed, RFC 3339. */
   readonly since?: string | undefined;
 }
 
 /**
- * What the hooks have to learn about a node. It is kept from the first hook before the node until
- * the last one after it.
+ * What the hooks have to learn about a node, as the record stores it. `calls/hooks.ts` keeps the
+ * entry from the first hook before the node's update until the last one after it.
  */
 export interface HookedNode {
   readonly node: string;
+  /** The version that the node is to run. A conductor does not know it. */
   readonly target?: string | undefined;
+  /** The latest thing that has happened to the node. */
   readonly event: 'before' | CallOutcome;
   /** When that event became due, RFC 3339. */
   readonly since: string;
-  /** The hooks that have yet to succeed for it, in order. */
+  /** The hooks that have yet to succeed for that event, in order. Each is removed when it has. */
   readonly due: readonly string[];
-  /** Why the first of them failed last. */
+  /** Why the first of them failed last. Removed when it succeeds, and with the next event. */
   readonly failure?: string | undefined;
 }
+
+export const checkResultShape = object(
+  {
+    name: text,
+    when: enumShape('before', 'after'),
+    isOk: flag,
+    detail: text,
+    node: text,
+    since: recent,
+  },
+  ['name', 'when'],
+);
+
+export const hookedNodeShape = object(
+  {
+    node: text,
+    target: text,
+    event: enumShape('before', 'updated', 'failed', 'cancelled'),
+    since: recent,
+    due: list(text),
+    failure: text,
+  },
+  ['node', 'event', 'since', 'due'],
+);

@@ -1,24 +1,21 @@
+// A workload that has failed on updated nodes, as the record stores it. The entry begins as a clock
+// that adds up the failures, becomes a stop after five minutes, and may lapse into a warning.
 import { amount, flag, list, moment, object, text } from '@gardener-inplace/node-state/internal';
 import { enumShape, recent } from './shapes.js';
 
-/** What distinguishes the versions on which a workload has failed from later ones. */
-export interface FailedVersions {
-  /** Hashes of what the pool asked for, and of the kernels that its nodes reported. */
-  readonly targets: readonly string[];
-  readonly kernels: readonly string[];
-  /** The updates that began up to this time may have brought such a version, in milliseconds. */
-  readonly until: number;
-  /** A host that had such a version has been updated to another one. */
-  readonly isLeft?: boolean | undefined;
-}
-
 /**
  * A workload that was healthy before, has failed on updated nodes, and has not run on one since.
- * After five minutes of that it blocks the version: see docs/control/health.md. Times are RFC 3339.
+ * docs/control/health.md describes the rules. Times are RFC 3339 unless a field says otherwise.
+ *
+ * `observe/failed-workloads.ts` creates the entry, and `observe/workload-failure.ts` brings it up
+ * to date in every plan. A field names any other file that writes it.
  */
 export interface FailedWorkload {
-  /** As users name it, such as `Deployment` and `apps/shop`. */
+  // What has failed. These fields stay for as long as the entry.
+
+  /** The kind as users know it, such as `Deployment`. */
   readonly kind: string;
+  /** The name as users know it, such as `apps/shop`. */
   readonly name: string;
   /**
    * The stable name, which a pod's replacement has too: that of its ReplicaSet, or of the pod of a
@@ -32,45 +29,80 @@ export interface FailedWorkload {
    * ready.
    */
   readonly trouble: 'fails' | 'unready';
-  /** Where it failed. These nodes need not exist any more. */
-  readonly nodes: readonly string[];
-  /** What was seen first, and when. */
+  /** The first problem that was seen, as a phrase for messages. */
   readonly seen: string;
+  /** When that problem was seen. */
   readonly seenAt: string;
+
+  // How it is doing.
+
   /**
-   * Until it blocks the version: since when it fails now, and for how many milliseconds it failed
-   * before that.
+   * Up to ten nodes on which it has failed. They need not exist any more. A node is removed when a
+   * user accepts it.
    */
+  readonly nodes: readonly string[];
+  /** Since when it fails now. Removed while no pod fails, and when the entry becomes a stop. */
   readonly failingSince?: string | undefined;
+  /** For how many milliseconds it has failed before that. Removed when it becomes a stop. */
   readonly failedFor?: number | undefined;
-  /** Since when it has been healthy: it runs on an updated node, and fails on none. */
+  /** Since when it runs on an updated node, and fails on none. Removed when that is not so. */
   readonly wellSince?: string | undefined;
-  /** The stop is active: the workload blocks the version. */
-  readonly stands?: boolean | undefined;
-  /** The pool has a target on which it has not failed. */
+  /** The pool has a new target. Removed when the workload fails on that target too. */
   readonly hasNewTarget?: boolean | undefined;
-  /** Since when it has blocked the version without a fix being under way. */
-  readonly unattendedSince?: string | undefined;
-  /** How many nodes have been drained to try it since the last fix. */
-  readonly trials?: number | undefined;
-  /** The notifications that have been sent since the last fix. */
-  readonly notified?: readonly string[] | undefined;
-  /** The versions on which it has failed. Only once it blocks the version. */
+
+  // The stop. An entry has none of these fields before it becomes one.
+
+  /** The stop is active: the workload blocks the version. Removed when the stop lapses. */
+  readonly stands?: boolean | undefined;
+  /** The versions on which it has failed. `observe/later-versions.ts` writes them. */
   readonly accused?: FailedVersions | undefined;
-  /** Once it blocks the version: since when it has had no pod, or has failed on old nodes too. */
-  readonly goneSince?: string | undefined;
-  /** Hashes of the pods that have failed. */
+  /**
+   * Since when the stop has waited for a fix. Removed while a fix is under way, by a new target,
+   * and when the stop lapses.
+   */
+  readonly unattendedSince?: string | undefined;
+  /**
+   * How many nodes have been drained to try the workload. `proof/canaries.ts` counts them. Removed
+   * with `unattendedSince`, and when a host has been updated that may have the fix.
+   */
+  readonly trials?: number | undefined;
+  /**
+   * The notifications that have been sent about the stop. `gates/stop-alerts.ts` adds them. Removed
+   * with `unattendedSince`.
+   */
+  readonly notified?: readonly string[] | undefined;
+  /**
+   * Hashes of the pods that have failed. `observe/unaffected-pods.ts` writes them. Removed by a new
+   * target.
+   */
   readonly failedPods?: readonly string[] | undefined;
   /**
-   * When the newest unaffected pod, one that ran beside the failed pods, was created, in
-   * milliseconds.
+   * When the newest unaffected pod was created, in milliseconds. That is a pod which stayed Ready
+   * beside the failed ones. Written and removed together with `failedPods`.
    */
   readonly bystandersUntil?: number | undefined;
+  /** Since when it has had no pod, or has failed on old nodes too. Removed when neither holds. */
+  readonly goneSince?: string | undefined;
   /**
-   * Since when its stop is only a warning. The stop becomes active again if a version on which it
-   * failed comes back.
+   * Since when the stop is only a warning. `observe/lapse.ts` sets this, and removes it if a
+   * version on which the workload failed comes back.
    */
   readonly lapsedAt?: string | undefined;
+}
+
+/** What distinguishes the versions on which a workload has failed from later ones. */
+export interface FailedVersions {
+  /** Hashes of the versions that the pool asked for. The oldest are removed beyond 20. */
+  readonly targets: readonly string[];
+  /** Hashes of the kernels that the nodes reported. The oldest are removed beyond 20. */
+  readonly kernels: readonly string[];
+  /** The updates that began up to this time may have brought such a version, in milliseconds. */
+  readonly until: number;
+  /**
+   * A host that had such a version has been updated to another one. Removed if a later update
+   * brings the failure or a failed kernel back.
+   */
+  readonly isLeft?: boolean | undefined;
 }
 
 export const failedWorkloadShape = object(
@@ -106,14 +138,16 @@ export const failedWorkloadShape = object(
 
 export const hasLapsed = ({ lapsedAt }: FailedWorkload): boolean => lapsedAt !== undefined;
 
-export const workloadNamespace = ({ name }: FailedWorkload): string => name.split('/')[0]!;
+export function workloadNamespace({ name }: FailedWorkload): string {
+  const [namespace = name] = name.split('/');
+  return namespace;
+}
 
 /**
- * Whether a workload is gone shows only in all pods of its namespace: a new release may run
- * anywhere, or have no node.
+ * Returns the namespaces whose pods a plan has to read in full. Only that shows whether a workload
+ * with a stop is gone, because a new release of it may run on any node, or have no node.
  */
-export const namespacesWithStops = (
-  workloads: readonly FailedWorkload[] = [],
-): readonly string[] => [
-  ...new Set(workloads.filter(({ stands }) => stands === true).map(workloadNamespace)),
-];
+export function namespacesWithStops(workloads: readonly FailedWorkload[] = []): readonly string[] {
+  const stops = workloads.filter(({ stands }) => stands === true);
+  return [...new Set(stops.map(workloadNamespace))];
+}

@@ -1,13 +1,16 @@
+// A fault of an updated node, as the record remembers it after the node has recovered.
 import { flag, moment, object, text } from '@gardener-inplace/node-state/internal';
 
 /**
  * A fault that an updated node has had. It is kept after its end, because nothing shows what ended
  * it: a user may have repaired that one host, or taken the version off it.
+ *
+ * `observe/past-faults.ts` writes the entry. Its fields stay for as long as it does.
  */
 export interface PastFault {
   /**
-   * Absent if a workload has failed too briefly to make a node unhealthy, or if its stop has
-   * lapsed.
+   * The node that had the fault. Absent if a workload has failed too briefly to make a node
+   * unhealthy, or if its stop has lapsed.
    */
   readonly node?: string | undefined;
   /**
@@ -19,6 +22,7 @@ export interface PastFault {
   readonly seenAt: string;
   /**
    * The fault needs no new canary any more: no further node has to be updated alone because of it.
+   * `proof/canaries.ts` also sets this, once the next canary has passed.
    */
   readonly isAnswered?: boolean | undefined;
 }
@@ -35,6 +39,6 @@ export const markFaultsAnswered = (
   faults: readonly PastFault[] | undefined,
 ): readonly PastFault[] | undefined => faults?.map((fault) => ({ ...fault, isAnswered: true }));
 
-/** One such entry replaces all faults when the record cannot hold them. */
+/** Whether the entry stands for all nodes. It replaces the faults when the record is full. */
 export const isAboutAll = ({ node, subject }: PastFault): boolean =>
   node === undefined && subject === undefined;

@@ -1,193 +1,326 @@
-import {
-  amount,
-  flag,
-  list,
-  map,
-  object,
-  scalar,
-  type Shape,
-  text,
-} from '@gardener-inplace/node-state/internal';
-import { parseJson } from '../../objects/helpers.js';
+// The progress of a rollout: everything that one plan has to tell the next, apart from the slots.
+// It is the largest part of the record, which record.ts describes as a whole.
+//
+// Each field says what it means, which file writes it, and when it is removed. Paths are relative
+// to `core/`. Three rules remove fields beyond that:
+//
+// - When a rollout ends, the whole progress is removed (`gates/starts.ts`). A recurring pool keeps
+//   its `PoolMemory` until the next round (`gates/pool-memory.ts`).
+// - When a new rollout begins before the old one has ended, a field is removed unless it says that
+//   it outlasts a new target (`observe/rollout-change.ts`).
+// - If the policy needs no history, as the default policy does not, only a few fields are stored at
+//   all (`withoutHistory` in `gates/plan-starts.ts`). A conductor stores every field.
+//
+// The keys are stored in clusters, so they never change. A new field must be optional. Add it to
+// progress-format.ts, and to `laterFields` in `drivers/conductor/record-additions.ts`.
 import type { CheckResult, HookedNode } from './calls.js';
-import { type FailedWorkload, failedWorkloadShape } from './failed-workload.js';
-import { type PastFault, pastFaultShape } from './past-fault.js';
-import { enumShape, recent } from './shapes.js';
-import { type Trial, trialShape } from './trial.js';
-
-/** What a node was like before its update. */
-export interface Baseline {
-  /** Absent if the policy turned the comparison off. */
-  readonly node?: {
-    /** Allocatable devices and huge pages. */
-    readonly devices: Readonly<Record<string, string>>;
-    /** Taints that keep pods off, as `key:effect`. */
-    readonly taints: readonly string[];
-    /** Whether each condition was true. */
-    readonly conditions: Readonly<Record<string, boolean>>;
-    /** The number of DRA devices, by driver. */
-    readonly drivers?: Readonly<Record<string, number>> | undefined;
-    /** How many of those no taint kept from being allocated. Earlier releases did not store it. */
-    readonly untainted?: Readonly<Record<string, number>> | undefined;
-  };
-  /** Static pods that were not ready, and DaemonSets whose pod was not, as `namespace/name`. */
-  readonly unready: readonly string[];
-}
-
-const trackStates = [
-  'updating',
-  'worse',
-  'back',
-  'unhealthy',
-  'lost',
-  'lost-later',
-  'waiting',
-] as const;
-
-/** A node whose update the rollout has to account for, even if the node disappears. */
-interface TrackedNode<BaselineType = number> {
-  readonly name: string;
-  readonly uid: string;
-  readonly startedAt: string;
-  /**
-   * How it was last seen. `worse`: updated, but degraded compared with its baseline. `unhealthy`:
-   * back, but not ready or a failing canary, which is not the same as being in `ill`. `lost`:
-   * disappeared during its update. `lost-later`: disappeared afterwards. `waiting`: had a version
-   * that the pool has left, and needs another update.
-   */
-  readonly state: (typeof trackStates)[number];
-  /** Since when it has been degraded or lost. */
-  readonly since?: string | undefined;
-  readonly hasFailed?: boolean | undefined;
-  /** It has failed by a check, and is otherwise not degraded. */
-  readonly hasFailedCheck?: boolean | undefined;
-  /** Kept here, because it still matters when the node is lost. */
-  readonly isControlPlane?: boolean | undefined;
-  /** An index into `baselines`. Absent if the update was first seen after its drain. */
-  readonly baseline?: BaselineType | undefined;
-}
-
-/** More about a workload that lost a pod. */
-export interface WorkloadFacts {
-  /** As `kind/namespace/name`. */
-  readonly owner?: string | undefined;
-  /** Its pods that were crash-looping before. Default: 0. */
-  readonly crashing?: number | undefined;
-  /** Its pods run to completion, so they may never be replaced. */
-  readonly isFinite?: boolean | undefined;
-}
-
-/** A waiting node whose turn has come, and whose marked pods may finish first. */
-export interface ClosedNode {
-  readonly name: string;
-  /** When it was closed to new pods. Up to a time in the future, it is open. */
-  readonly since: string;
-  /** Since when something other than its pods has kept it from starting. */
-  readonly stuckSince?: string | undefined;
-}
-
-export type PoolMemory = Pick<
-  RolloutProgress,
-  'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'exposed' | 'proven' | 'harms' | 'lastEndedAt'
->;
+import type { FailedWorkload } from './failed-workload.js';
+import type { PastFault } from './past-fault.js';
+import type { Baseline, StoredTrack } from './track.js';
+import type { Trial } from './trial.js';
 
 /**
- * What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back
- * unchanged. Times are RFC 3339.
+ * What the planner remembers between two plans of a rollout. It is plain JSON: store it, and hand
+ * it back unchanged. Times are RFC 3339 unless a field says otherwise.
  */
 export interface RolloutProgress {
+  // Running and finished updates.
+
   /**
-   * Nodes that are being updated. `since` is absent where the time would say nothing about other
-   * nodes, as after a failure.
+   * The nodes that are being updated or have failed, sorted by name.
+   *
+   * Written by `observe/running-nodes.ts`. An entry is removed when its node is in neither state.
    */
-  readonly running: readonly {
-    readonly name: string;
-    readonly since?: string;
-    /** The milliseconds that its window allowed for long grace periods. */
-    readonly grace?: number | undefined;
-  }[];
-  /** The nodes that finished last, at most 100, and when the last one did. */
+  readonly running: readonly RunningNode[];
+  /**
+   * The nodes that have finished their updates last, at most 100.
+   *
+   * Written by `observe/running-nodes.ts`. The names are removed when the next nodes start. In a
+   * pool without waves one name stays, so that a new rollout can be recognized by that node.
+   */
   readonly lastWave: readonly string[];
+  /**
+   * When the last update ended. `pauseBetweenWaves` counts from then.
+   *
+   * Written by `observe/running-nodes.ts`. Removed with the rollout. In a recurring pool, it
+   * outlasts a new target.
+   */
   readonly lastEndedAt?: string | undefined;
-  /** Milliseconds that the last five nodes took. */
+  /**
+   * How many milliseconds each of the last five updates took. It outlasts a new target.
+   *
+   * Written by `observe/running-nodes.ts`. The numbers are removed when `expected` changes.
+   */
   readonly durations: readonly number[];
   /**
-   * The same without long grace periods, which windows add for each node. Absent while that makes
-   * no difference.
+   * `durations` without the time for long grace periods, which a window adds for each node anew. It
+   * outlasts a new target.
+   *
+   * Written by `observe/running-nodes.ts`. Removed while it equals `durations`.
    */
   readonly netDurations?: readonly number[] | undefined;
   /**
-   * Since when a node that fits no window has been waiting for one to open, although it could have
-   * had a slot.
+   * The policy's `expectedNodeDuration` while the durations were measured, in milliseconds.
+   *
+   * Written by `observe/running-nodes.ts` in every plan. Removed with the rollout.
+   */
+  readonly expected?: number | undefined;
+  /**
+   * The nodes whose updates the rollout has to account for, sorted by name. They outlast a new
+   * target, unless the node is gone and was not a control plane node.
+   *
+   * Written by `observe/tracks.ts`, which adds a track, and `observe/follow-node.ts`, which changes
+   * it. A track is removed when its node has left the rollout, or is back and no longer watched:
+   * see also `observe/kept-tracks.ts`.
+   */
+  readonly tracked?: readonly StoredTrack[] | undefined;
+  /**
+   * What the tracked nodes were like before their updates. Nodes of one pool are mostly alike, so
+   * equal baselines are stored once.
+   *
+   * Written by `record/track.ts`, from the tracks. A baseline is removed with its last track.
+   */
+  readonly baselines?: readonly Baseline[] | undefined;
+
+  // Whose turn it is.
+
+  /**
+   * The zone that is being updated, under the order `zone-by-zone`.
+   *
+   * Written by `gates/stages.ts`. Removed under another order, or when no node is left.
+   */
+  readonly zone?: string | undefined;
+  /**
+   * Since when a node that fits into no window has been waiting for one to open, although there is
+   * a slot for it.
+   *
+   * Written by `gates/window-turns.ts`. Removed when a node starts, or when no such node is left.
    */
   readonly lateSince?: string | undefined;
-  /** The policy's `expectedNodeDuration` while they were measured, in milliseconds. */
-  readonly expected?: number | undefined;
-  readonly canaries: readonly string[];
-  /** Since when all canaries have been updated and healthy. */
-  readonly soakingSince?: string | undefined;
   /**
-   * Until when they are known to have stayed so. Set when a soak ends; a policy with a longer soak
-   * goes on from there.
+   * Since when only nodes with do-not-disturb pods have been left to start. It begins anew in each
+   * zone.
+   *
+   * Written by `gates/stages.ts`. Removed when no node that could start has such a pod.
    */
-  readonly soakedAt?: string | undefined;
-  /**
-   * For each soaking canary: when it became ready, and its latest other problem, in milliseconds by
-   * its own clock.
-   */
-  readonly traces?: readonly (readonly number[])[] | undefined;
-  /** What last made the soak start again. */
-  readonly restartedBy?: string | undefined;
-  /** The zone whose turn it is. */
-  readonly zone?: string | undefined;
-  /** Since when only nodes with do-not-disturb pods have been left to start. */
   readonly podHoldSince?: string | undefined;
-  /** Sorted by name. Each uses a slot. */
-  readonly closed?: readonly ClosedNode[] | undefined;
   /**
-   * The controllers of the pods that the last wave evicted, by UID, each with its number of ready
-   * pods before.
+   * The nodes that have their turn, but may finish their marked jobs first. They are sorted by
+   * name, and each uses a slot.
+   *
+   * Written by `gates/closing.ts`. An entry is removed when its node has started or loses its turn.
+   * A conductor that exits removes all of them (`drivers/conductor/closing.ts`).
+   */
+  readonly closed?: readonly ClosedNode[] | undefined;
+
+  // The pods that drains have moved.
+
+  /**
+   * With `waitForPods`, the controllers of the pods that the last wave has evicted. Each has its
+   * UID, and its number of ready pods before that wave. It outlasts a new target.
+   *
+   * Written by `observe/evicted-workloads.ts`. The entries are removed when the next nodes start,
+   * unless their pods are still missing then.
    */
   readonly workloads: readonly (readonly [uid: string, ready: number])[];
-  /** One entry for each of the first `workloads`. */
+  /**
+   * More about `workloads`, in the same order. The list is shorter if the record is full. It
+   * outlasts a new target.
+   *
+   * Written by `observe/evicted-workloads.ts`. Removed together with `workloads`.
+   */
   readonly workloadFacts?: readonly WorkloadFacts[] | undefined;
-  /** Since when the wave has waited only for missing pods of workloads that cannot be read. */
+  /**
+   * Since when the wave has waited only for missing pods of workloads that cannot be read. It
+   * outlasts a new target.
+   *
+   * Written by `observe/evicted-workloads.ts`. Removed when the wave no longer waits for missing
+   * pods, and when the next nodes start.
+   */
   readonly unseenSince?: string | undefined;
   /**
-   * Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps
-   * followed by a node, or by a kind of problem and the number of pods that were healthy.
+   * Since when every node is done, while a pod that a drain has moved has no node yet.
+   *
+   * Written by `observation.ts`. Removed when there is no such pod.
+   */
+  readonly unplacedSince?: string | undefined;
+
+  // The health of workloads and nodes. These fields outlast a new target.
+
+  /**
+   * By template key: how many ready pods a workload had when a drain disturbed it.
+   *
+   * Written by `observe/workload-memory.ts` when nodes start. The oldest entries are removed beyond
+   * 1,000.
+   */
+  readonly wasReady?: Readonly<Record<string, number>> | undefined;
+  /**
+   * The workloads and pods that already had a problem on old nodes. An entry is `namespace/name`.
+   * That may be followed by a node, or by a kind of problem and the number of pods that were
+   * healthy then.
+   *
+   * Written by `observe/workload-memory.ts` when nodes start. An entry is removed if its problem
+   * has ended when a node with one of its pods starts. The oldest go when the record is full.
    */
   readonly broken?: readonly string[] | undefined;
-  /** How many ready pods each workload had when an update disturbed it, by a hash of its name. */
-  readonly wasReady?: Readonly<Record<string, number>> | undefined;
-  /** Its keys are the updated nodes that have been found unhealthy. */
+  /**
+   * By template key: the workload has proved itself on the nodes that were updated up to this time,
+   * in milliseconds.
+   *
+   * Written by `observe/proven.ts`. An entry is removed when it covers no recent update, while the
+   * workload has a stop, or when it has a pod on a node whose fault needs a new canary.
+   */
+  readonly proven?: Readonly<Record<string, number>> | undefined;
+  /**
+   * The unhealthy nodes among the updated ones, as keys. The values have no meaning.
+   *
+   * Written by `observe/unhealthy-nodes.ts`. A node is removed when it is healthy again, or is no
+   * longer judged.
+   */
   readonly ill?: Readonly<Record<string, string>> | undefined;
+  /**
+   * The workloads that have failed on updated nodes, including the stops.
+   *
+   * Written by `observe/failed-workloads.ts`. An entry is removed for a reason that
+   * `observe/stop-ends.ts` lists, or if the workload fails on old nodes too before it becomes a
+   * stop. A lapsed stop is removed a week later at the earliest, and an accepted one with the next
+   * target.
+   */
   readonly failedWorkloads?: readonly FailedWorkload[] | undefined;
   /**
-   * The affected nodes, as hashes of their names: those that have the version on which the
+   * The affected nodes, as hashes of their names. They have the version on which the
    * `failedWorkloads` failed, or a later one.
+   *
+   * Written by `observe/affected-nodes.ts`. Removed when no workload is failing or has a stop.
    */
   readonly exposed?: readonly string[] | undefined;
   /**
-   * By a key of `wasReady`: the workload has proved itself on the nodes that were updated up to
-   * this time, in milliseconds.
+   * The past faults of updated nodes. They are remembered after the nodes have recovered.
+   *
+   * Written by `observe/past-faults.ts`. A fault is removed when a user allows it, or when its
+   * workload fails on old nodes too. A new target removes all of them, except in a recurring pool:
+   * there it removes those that are older than a day and need no canary.
    */
-  readonly proven?: Readonly<Record<string, number>> | undefined;
-  /** The past faults of updated nodes. They are remembered after the nodes have recovered. */
   readonly harms?: readonly PastFault[] | undefined;
+
+  // What the canaries have proved. `beginAgain` in `proof/state.ts` discards the soak and the
+  // trial, for example after a fault.
+
   /**
-   * The next canary: the node that has started alone after a fault, for as long as that fault needs
-   * a new canary.
+   * The nodes that go first, and on which the soak and the trial take place.
+   *
+   * Written by `proof/canaries.ts`. A node is removed when it can no longer serve as a canary, or
+   * when the proof begins again with another one. A conductor also removes one that has lost its
+   * slot before its update finished (`drivers/conductor/driver.ts`).
+   */
+  readonly canaries: readonly string[];
+  /**
+   * The next canary: the node that has started alone after a fault.
+   *
+   * Written by `proof/canaries.ts`. Removed when no fault needs a new canary any more, or when the
+   * node is gone or was given back.
    */
   readonly successor?: string | undefined;
+  /**
+   * Since when all canaries have been updated and healthy.
+   *
+   * Written by `proof/soak.ts`. Removed when a canary has a problem before the soak has passed, or
+   * when the canaries change.
+   */
+  readonly soakingSince?: string | undefined;
+  /**
+   * When the soak passed. If a user makes the soak longer, it continues from `soakingSince`.
+   *
+   * Written by `proof/soak.ts`. Removed together with `soakingSince`, and when the soak restarts.
+   */
+  readonly soakedAt?: string | undefined;
+  /**
+   * For each soaking canary: when it became ready, and when one of its pods last had a problem. The
+   * times are milliseconds by the node's own clock. A change shows a problem that no plan has seen.
+   *
+   * Written by `proof/soak.ts`. Removed together with `soakingSince`.
+   */
+  readonly traces?: readonly (readonly number[])[] | undefined;
+  /**
+   * When the checks of the soaking canaries last passed, exact to a minute.
+   *
+   * Written by `proof/soak.ts`. Removed together with `soakingSince`, and if there are no checks.
+   */
+  readonly checkedAt?: string | undefined;
+  /**
+   * What last made the soak start again, as a phrase for messages.
+   *
+   * Written by `proof/soak.ts`. Removed when the proof begins again without such a reason.
+   */
+  readonly restartedBy?: string | undefined;
+  /**
+   * The drain that tries the canaries or a workload, and afterwards its outcome.
+   *
+   * Written by `proof/canaries.ts`, which begins it, and `proof/follow-trial.ts`, which follows it.
+   * Removed when its node is given back or needs another update, or if the node fails or disappears
+   * before there is an outcome.
+   */
   readonly trial?: Trial | undefined;
-  /** Pods have landed on updated nodes during a trial, and none has started there. */
+  /**
+   * Pods have landed on updated nodes during a trial, and none of them has started there.
+   *
+   * Written by `proof/follow-trial.ts`. Removed when a moved pod runs on such a node.
+   */
   readonly awaitsFirstPod?: boolean | undefined;
-  /** How many trials in a row a canary has not survived. */
+  /**
+   * How many trials in a row were dropped while an updated node had failed.
+   *
+   * Written by `proof/follow-trial.ts`. Removed when a trial has an outcome.
+   */
   readonly failedTrials?: number | undefined;
-  /** A node was drained during the soak, because a new release crashed on a canary. */
+  /**
+   * A node was drained during the soak, because a new release of a workload crashed on a canary.
+   *
+   * Written by `proof/canaries.ts`. Removed when the proof begins again.
+   */
   readonly hasTriedRelease?: boolean | undefined;
-  /** @deprecated Earlier releases wrote it, and it is read as one of `failedWorkloads`. */
+
+  // The policy's checks and hooks.
+
+  /**
+   * The last result of each check.
+   *
+   * Written by `calls/checks.ts`. An entry is removed when its check has left the policy.
+   */
+  readonly checks?: readonly CheckResult[] | undefined;
+  /**
+   * The nodes that the hooks have been told about, or have yet to be.
+   *
+   * Written by `calls/hooks.ts`. An entry is removed when its node is updated or its update is
+   * canceled, and no hook is due for it any more.
+   */
+  readonly hooks?: readonly HookedNode[] | undefined;
+
+  // The target. Only pools with Machines store these fields.
+
+  /**
+   * By MachineDeployment: the template hash that the progress is about. It lists the deployments
+   * that take part in the rollout.
+   *
+   * Written by `drivers/machines/targets.ts` in every plan. Removed with the rollout.
+   */
+  readonly targets?: Readonly<Record<string, string>> | undefined;
+  /**
+   * Since when some of these deployments have had a new template, while others have not.
+   *
+   * Written by `drivers/machines/targets.ts`. Removed when the pool no longer waits for the others.
+   */
+  readonly changingSince?: string | undefined;
+
+  // Earlier releases.
+
+  /**
+   * A workload that had failed on an updated node, and had moved away from it.
+   *
+   * Written by earlier releases only. Removed by the next plan.
+   *
+   * @deprecated It is read as one of `failedWorkloads`.
+   */
   readonly unproven?:
     | {
         /** The template key: a hash of the template that failed. */
@@ -196,21 +329,9 @@ export interface RolloutProgress {
         readonly tries?: number | undefined;
       }
     | undefined;
-  /** Since when only a pod that has no node yet keeps the rollout from ending. */
-  readonly unplacedSince?: string | undefined;
-  readonly tracked?: readonly TrackedNode[] | undefined;
-  /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
-  readonly baselines?: readonly Baseline[] | undefined;
-  /** The template hash of each MachineDeployment that takes part. A conductor knows none. */
-  readonly targets?: Readonly<Record<string, string>> | undefined;
-  /** Since when some of these have had another template, and others not. */
-  readonly changingSince?: string | undefined;
-  readonly checks?: readonly CheckResult[] | undefined;
-  /** When the checks of the soaking canaries last passed, to a minute. */
-  readonly checkedAt?: string | undefined;
-  readonly hooks?: readonly HookedNode[] | undefined;
 }
 
+/** The progress of a rollout that has just begun. */
 export const noProgress: RolloutProgress = {
   running: [],
   lastWave: [],
@@ -219,185 +340,45 @@ export const noProgress: RolloutProgress = {
   workloads: [],
 };
 
-export type Track = TrackedNode<Baseline>;
+/** What a pool knows about its health. A recurring pool keeps it between two rounds. */
+export type PoolMemory = Pick<
+  RolloutProgress,
+  'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'exposed' | 'proven' | 'harms' | 'lastEndedAt'
+>;
 
-export const unpackTracks = ({ tracked = [], baselines = [] }: RolloutProgress): readonly Track[] =>
-  tracked.map((each) => ({ ...each, baseline: baselines[each.baseline ?? -1] }));
-
-/** The inverse of `unpackTracks`. Equal tracks give equal JSON. */
-export function packTracks(
-  tracks: readonly Track[],
-): Pick<RolloutProgress, 'tracked' | 'baselines'> {
-  const indexes = new Map<string, number>();
-  const baselines: Baseline[] = [];
-  const internBaseline = (baseline: Baseline): number => {
-    if (baselines.includes(baseline)) return baselines.indexOf(baseline);
-    const text = JSON.stringify(baseline);
-    if (!indexes.has(text)) indexes.set(text, baselines.push(baseline) - 1);
-    return indexes.get(text)!;
-  };
-  const tracked = tracks
-    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-    .map(
-      ({
-        name,
-        uid,
-        startedAt,
-        state,
-        since,
-        hasFailed,
-        hasFailedCheck,
-        isControlPlane,
-        baseline,
-      }) => {
-        const failures = {
-          hasFailed: hasFailed || undefined,
-          hasFailedCheck: (hasFailed && hasFailedCheck) || undefined,
-        };
-        return {
-          name,
-          uid,
-          startedAt,
-          state,
-          since,
-          ...failures,
-          ...(isControlPlane && { isControlPlane }),
-          baseline: baseline && internBaseline(baseline),
-        };
-      },
-    );
-  return {
-    tracked: tracked.length > 0 ? tracked : undefined,
-    baselines: baselines.length > 0 ? baselines : undefined,
-  };
+/** An entry of `running`. Its fields are written when the node starts. */
+interface RunningNode {
+  readonly name: string;
+  /**
+   * When the update began. Absent if we have not started it. Removed when it fails, because its
+   * duration then says nothing about other nodes.
+   */
+  readonly since?: string;
+  /** The milliseconds that its window allowed for long grace periods. Removed with `since`. */
+  readonly grace?: number | undefined;
 }
 
-const trackedNode = object(
-  {
-    name: text,
-    uid: text,
-    startedAt: recent,
-    state: enumShape(...trackStates),
-    since: recent,
-    hasFailed: flag,
-    hasFailedCheck: flag,
-    isControlPlane: flag,
-    baseline: amount,
-  },
-  ['name', 'uid', 'startedAt', 'state'],
-);
-
-const baselineShape = object(
-  {
-    node: object(
-      {
-        devices: map(text),
-        taints: list(text),
-        conditions: map(flag),
-        drivers: map(amount),
-        untainted: map(amount),
-      },
-      ['devices', 'taints', 'conditions'],
-    ),
-    unready: list(text),
-  },
-  ['unready'],
-);
-
-const hookedNode = object(
-  {
-    node: text,
-    target: text,
-    event: enumShape('before', 'updated', 'failed', 'cancelled'),
-    since: recent,
-    due: list(text),
-    failure: text,
-  },
-  ['node', 'event', 'since', 'due'],
-);
-
-const durations = scalar(
-  'at most 100 durations',
-  (value) => Array.isArray(value) && value.length <= 100 && value.every(amount.fits),
-);
-
-const progressFields: Readonly<Record<keyof RolloutProgress, Shape>> = {
-  running: list(object({ name: text, since: recent, grace: amount }, ['name'])),
-  lastWave: list(text),
-  lastEndedAt: recent,
-  durations,
-  netDurations: durations,
-  lateSince: recent,
-  expected: amount,
-  canaries: list(text),
-  soakingSince: recent,
-  soakedAt: recent,
-  traces: list(list(scalar('a number', (value) => typeof value === 'number'))),
-  restartedBy: text,
-  zone: text,
-  podHoldSince: recent,
-  closed: list(object({ name: text, since: recent, stuckSince: recent }, ['name', 'since'])),
-  workloads: list(
-    scalar(
-      'a UID and a count',
-      (value) => Array.isArray(value) && text.fits(value[0]) && amount.fits(value[1]),
-    ),
-  ),
-  workloadFacts: list(object({ owner: text, crashing: amount, isFinite: flag })),
-  unseenSince: recent,
-  broken: list(text),
-  wasReady: map(amount),
-  ill: map(scalar('a time or nothing', (value) => value === '' || recent.fits(value))),
-  failedWorkloads: list(failedWorkloadShape),
-  exposed: list(text),
-  proven: map(amount),
-  harms: list(pastFaultShape),
-  successor: text,
-  trial: trialShape,
-  awaitsFirstPod: flag,
-  failedTrials: amount,
-  hasTriedRelease: flag,
-  unproven: object({ witness: text }, ['witness']),
-  unplacedSince: recent,
-  tracked: list(trackedNode),
-  baselines: list(baselineShape),
-  targets: map(text),
-  changingSince: recent,
-  checks: list(
-    object(
-      {
-        name: text,
-        when: enumShape('before', 'after'),
-        isOk: flag,
-        detail: text,
-        node: text,
-        since: recent,
-      },
-      ['name', 'when'],
-    ),
-  ),
-  checkedAt: recent,
-  hooks: list(hookedNode),
-};
-
-const progressShape = object(progressFields, Object.keys(noProgress));
-
-const fieldNames = Object.keys(progressFields) as readonly (keyof RolloutProgress)[];
-
-/** The known fields in a fixed order, so that the same progress always gives the same JSON. */
-export function knownProgress(progress: RolloutProgress): object {
-  const known: Record<string, unknown> = {};
-  for (const key of fieldNames) if (progress[key] !== undefined) known[key] = progress[key];
-  known['running'] = progress.running.map(({ name, since, grace }) => ({ name, since, grace }));
-  return known;
+/** An entry of `closed`: a waiting node whose turn has come, and that takes no new pods. */
+export interface ClosedNode {
+  readonly name: string;
+  /**
+   * When it is closed to new pods. Before a long planned wait this is a time in the future, and the
+   * node is open until then.
+   */
+  readonly since: string;
+  /**
+   * Since when something other than its jobs has kept it from starting. Removed when it waits only
+   * for its jobs, for another update or for a known time.
+   */
+  readonly stuckSince?: string | undefined;
 }
 
-export const formatProgress = (progress: RolloutProgress): string =>
-  JSON.stringify(knownProgress(progress));
-
-/** Undefined if the text is damaged. */
-export const parseProgress = (stored: string | undefined): RolloutProgress | undefined =>
-  stored === undefined ? undefined : readProgress(parseJson(stored));
-
-export const readProgress = (value: unknown): RolloutProgress | undefined =>
-  progressShape.fits(value) ? (value as RolloutProgress) : undefined;
+/** An entry of `workloadFacts`. Its fields are written once, before the drain. */
+export interface WorkloadFacts {
+  /** The controller of the pods, as `kind/namespace/name`. */
+  readonly owner?: string | undefined;
+  /** How many of its pods were crash-looping before. Default: 0. */
+  readonly crashing?: number | undefined;
+  /** Its pods run to completion, so they may never be replaced. */
+  readonly isFinite?: boolean | undefined;
+}

@@ -1,74 +1,100 @@
+// The record: the state of a pool's rollout that has to survive a restart. Begin here to learn what
+// is stored. "The pool record" in packages/rollout/src/README.md says why there is one.
+//
+//   PoolRecord           this file            the target and the slots
+//     progress           progress.ts          everything else that one plan tells the next
+//       tracked          track.ts             the nodes that are being updated, and their baselines
+//       failedWorkloads  failed-workload.ts   the workloads that block a version, or may come to
+//       harms            past-fault.ts        the faults from which nodes have recovered
+//       trial            trial.ts             the drain that tries the canaries
+//       checks, hooks    calls.ts             the results of the policy's checks and hooks
+//     stall              stall.ts             how long the pool has waited without progress
+//
+// Each driver stores it in its own place. `machines` writes it as it is, into an annotation of a
+// MachineDeployment. `nodes` adds the fields of `NodesRecord`. A conductor has slots of its own in
+// `ConductorRecord`, and stores the same progress and stall clock beside them.
 import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { nameOf } from '../../objects/helpers.js';
-import { knownProgress, readProgress, type RolloutProgress } from './progress.js';
+import { knownProgress, readProgress } from './progress-format.js';
+import type { RolloutProgress } from './progress.js';
 import { readStall, type Stall } from './stall.js';
+
+/** The stored state of a pool's rollout. */
+export interface PoolRecord {
+  /**
+   * The pool's target when the record was written. Another target shows that a new rollout begins.
+   *
+   * Written by the driver in every plan, and never removed.
+   */
+  readonly templateHash: string;
+  /**
+   * The slots of the selected nodes, by node name.
+   *
+   * Written by `steps/select.ts`. A slot is removed when its update has ended, or once it has been
+   * closed unused: see `steps/slot-review.ts`.
+   */
+  readonly selected: Readonly<Record<string, Slot>>;
+  /**
+   * The canaries, the soak, the health of updated nodes and the measured times.
+   *
+   * Written by `gates/plan-starts.ts`. Removed when the rollout ends, and while there is nothing to
+   * remember.
+   */
+  readonly progress?: RolloutProgress;
+  /**
+   * How long the pool has waited without progress. Treat it as opaque.
+   *
+   * Written by `record/stall.ts`. Removed when the pool has no work left, and while the clock is
+   * stopped with nothing to remember.
+   */
+  readonly stall?: Stall | undefined;
+}
 
 /** A slot held by a node. */
 export interface Slot {
+  /** The UID of the Node. */
   readonly uid: string;
   /** The template hash or other target that the node is to reach. */
   readonly target: string;
-  /** RFC 3339. */
+  /** When the slot was granted, RFC 3339. */
   readonly since: string;
 }
 
 /** The value of the node's `last-update` annotation once this slot has ended. */
 export const slotId = ({ target, since }: Slot): string => `${target}@${since}`;
 
-/** The selected nodes of a pool. See "The pool record" in packages/rollout/src/README.md. */
-export interface PoolRecord {
-  readonly templateHash: string;
-  /** By node name. */
-  readonly selected: Readonly<Record<string, Slot>>;
-  /**
-   * Canaries, soak and measured times. Present only while a rollout runs under a policy that needs
-   * them.
-   */
-  readonly progress?: RolloutProgress;
-  /** How long the pool has waited without progress. Opaque. */
-  readonly stall?: Stall | undefined;
-}
-
-const isSlot = (value: unknown): value is Slot => {
-  if (typeof value !== 'object' || value === null) return false;
-  const { uid, target, since } = value as Record<string, unknown>;
-  return typeof uid === 'string' && typeof target === 'string' && typeof since === 'string';
-};
-
 /** Serializes a record. Equal records give equal strings. */
-export const formatRecord = ({ templateHash, selected, progress, stall }: PoolRecord): string =>
-  JSON.stringify({
+export function formatRecord({ templateHash, selected, progress, stall }: PoolRecord): string {
+  const slots = Object.entries(selected)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([node, { uid, target, since }]) => [node, { uid, target, since }]);
+
+  return JSON.stringify({
     templateHash,
-    selected: Object.fromEntries(
-      Object.entries(selected)
-        .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([node, { uid, target, since }]) => [node, { uid, target, since }]),
-    ),
+    selected: Object.fromEntries(slots),
     progress: progress && knownProgress(progress),
     stall,
   });
+}
 
 /**
- * A manual InPlacePool stores it under a key of its own. Earlier releases would take the nodes that
- * it follows for lost.
+ * The key under which a manual InPlacePool stores its progress. Earlier releases must not read that
+ * progress, because they would take the nodes that it tracks for lost.
  */
 export const progressByHand = 'progressByHand';
 
-const rawProgress = (value: unknown): unknown =>
-  isRecord(value) ? (value[progressByHand] ?? value['progress']) : undefined;
-
-/** Undefined if the value is not a record. A damaged slot or progress is left out. */
+/** Returns undefined if the value is not a record. Damaged parts of a record are left out. */
 export function readPoolRecord(value: unknown): PoolRecord | undefined {
-  const { templateHash, selected, stall: clock } = isRecord(value) ? value : {};
-  if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null) {
-    return undefined;
-  }
-  const slots = Object.entries(selected).filter((entry): entry is [string, Slot] =>
-    isSlot(entry[1]),
-  );
-  const progress = readProgress(rawProgress(value));
-  const stall = readStall(clock);
+  if (!isRecord(value)) return undefined;
+
+  const { templateHash, selected } = value;
+  if (typeof templateHash !== 'string') return undefined;
+  if (typeof selected !== 'object' || selected === null) return undefined;
+
+  const slots = Object.entries(selected).filter(hasReadableSlot);
+  const progress = readProgress(storedProgress(value));
+  const stall = readStall(value['stall']);
   return {
     templateHash,
     selected: Object.fromEntries(slots),
@@ -77,59 +103,73 @@ export function readPoolRecord(value: unknown): PoolRecord | undefined {
   };
 }
 
-/** Undefined if any part is damaged: going on without it would forget a soak or a lost node. */
-export function readUndamagedRecord(value: unknown): PoolRecord | undefined {
-  const record = readPoolRecord(value);
-  if (record === undefined || !isRecord(value)) return undefined;
-  const progress = rawProgress(value);
-  const selected = value['selected'];
-  const hasSlots =
-    isRecord(selected) && Object.keys(selected).length === Object.keys(record.selected).length;
-  return hasSlots && (progress === undefined || record.progress !== undefined) ? record : undefined;
+function hasReadableSlot(entry: [string, unknown]): entry is [string, Slot] {
+  const [, slot] = entry;
+  if (typeof slot !== 'object' || slot === null) return false;
+
+  const { uid, target, since } = slot as Record<string, unknown>;
+  return typeof uid === 'string' && typeof target === 'string' && typeof since === 'string';
+}
+
+function storedProgress(record: Readonly<Record<string, unknown>>): unknown {
+  return record[progressByHand] ?? record['progress'];
 }
 
 /**
- * The slots in the record that their nodes do not show as finished, and the slots on the nodes. One
- * without a claim was granted by someone else, and counts all the same.
- *
- * @param holders the nodes whose phase holds a slot
+ * Returns undefined if a slot or the progress is damaged. A rollout that went on without them would
+ * forget a soak or a lost node.
+ */
+export function readUndamagedRecord(value: unknown): PoolRecord | undefined {
+  const record = readPoolRecord(value);
+  if (record === undefined || !isRecord(value)) return undefined;
+
+  const { selected } = value;
+  const hasAllSlots =
+    isRecord(selected) && Object.keys(selected).length === Object.keys(record.selected).length;
+  const hasDamagedProgress = storedProgress(value) !== undefined && record.progress === undefined;
+  return hasAllSlots && !hasDamagedProgress ? record : undefined;
+}
+
+/** A node whose phase holds a slot. */
+interface SlotHolder {
+  readonly node: Node;
+  readonly marks: NodeMarks;
+  /** The target of its slot, if it has no claim. */
+  readonly target: string;
+}
+
+/**
+ * Returns the slots that are in use, by node name. They are those in the record, unless their nodes
+ * show that they have ended, and those that the nodes' marks show.
  */
 export function collectSlots(
   record: PoolRecord | undefined,
   nodeNamed: (name: string) => Node | undefined,
-  holders: readonly { readonly node: Node; readonly marks: NodeMarks; readonly target: string }[],
+  holders: readonly SlotHolder[],
 ): ReadonlyMap<string, Slot> {
-  const isFinished = (name: string, slot: Slot): boolean =>
+  const hasEnded = (name: string, slot: Slot): boolean =>
     nodeNamed(name)?.metadata?.annotations?.[marks.lastUpdate] === slotId(slot);
-  const slots = new Map(
-    Object.entries(record?.selected ?? {}).filter(([name, slot]) => !isFinished(name, slot)),
-  );
-  for (const {
-    node,
-    marks: { claim },
-    target,
-  } of holders) {
-    const since = claim?.since ?? slots.get(nameOf(node))?.since ?? '';
-    slots.set(nameOf(node), {
-      uid: node.metadata?.uid ?? '',
-      target: claim?.target ?? target,
-      since,
+
+  const recorded = Object.entries(record?.selected ?? {});
+  const slots = new Map(recorded.filter(([name, slot]) => !hasEnded(name, slot)));
+
+  // A node without a claim was selected by someone else. Its slot counts all the same, and has an
+  // empty start time unless the record knows one.
+  for (const holder of holders) {
+    const name = nameOf(holder.node);
+    const { claim } = holder.marks;
+    slots.set(name, {
+      uid: holder.node.metadata?.uid ?? '',
+      target: claim?.target ?? holder.target,
+      since: claim?.since ?? slots.get(name)?.since ?? '',
     });
   }
   return slots;
 }
 
-/** The nodes whose state a plan looks at because of the progress. */
-export const followedNodes = ({
-  tracked = [],
-  closed = [],
-  running,
-  canaries,
-  lastWave,
-  ill = {},
-}: RolloutProgress): readonly string[] => [
-  ...[...tracked, ...closed, ...running].map(({ name }) => name),
-  ...canaries,
-  ...lastWave,
-  ...Object.keys(ill),
-];
+/** Returns the nodes that a plan looks at because the progress names them. Names may repeat. */
+export function followedNodes(progress: RolloutProgress): readonly string[] {
+  const { tracked = [], closed = [], running, canaries, lastWave, ill = {} } = progress;
+  const entries = [...tracked, ...closed, ...running];
+  return [...entries.map(({ name }) => name), ...canaries, ...lastWave, ...Object.keys(ill)];
+}

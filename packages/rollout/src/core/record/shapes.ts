@@ -1,7 +1,7 @@
-// Shapes that several parts of the stored progress have.
+// The checks for values that several parts of the stored progress have.
 import { moment, scalar, type Shape } from '@gardener-inplace/node-state/internal';
 
-/** Sums with a time beyond the year 9999 could overflow a Date. */
+/** A time up to the year 9999. Adding a duration to a later one could overflow a Date. */
 export const recent = scalar(
   'a time',
   (value) => moment.fits(value) && /^\d{4}-/.test(String(value)),

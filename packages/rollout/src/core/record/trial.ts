@@ -1,21 +1,36 @@
+// A trial as the record stores it: a drain that moves real pods onto the updated nodes.
 import { flag, object, text } from '@gardener-inplace/node-state/internal';
 import { enumShape, recent } from './shapes.js';
 
-/** A drain that tries the updated nodes under load. */
+/**
+ * `proof/canaries.ts` begins a trial with `node` and `givesBack`, and `proof/follow-trial.ts`
+ * writes the other fields. Times are RFC 3339.
+ */
 export interface Trial {
+  /** The node that is drained. */
   readonly node: string;
-  readonly drainedAt?: string | undefined;
-  /** Since when the pods have been stable: none has been starting on an updated node. */
-  readonly calmSince?: string | undefined;
-  /** It has ended while `awaitsFirstPod` held, so the node is being given back. */
-  readonly hasFailed?: boolean | undefined;
-  /** `idle`: no evicted pod has run on an updated node. */
-  readonly outcome?: 'ran' | 'idle' | undefined;
   /**
-   * It tries a workload that blocks the version, or may come to, so the node is given back whatever
-   * happens.
+   * The drain only tries a workload that blocks the version, or may come to. So the node is given
+   * back whatever happens.
    */
   readonly givesBack?: boolean | undefined;
+  /** Since when the node has been empty. Removed when it is not, and when the trial ends. */
+  readonly drainedAt?: string | undefined;
+  /**
+   * Since when the pods have been stable: none has been starting or failing on an updated node.
+   * Removed when one does, and together with `drainedAt`.
+   */
+  readonly calmSince?: string | undefined;
+  /**
+   * The time ran out while `awaitsFirstPod` held, so the node is being given back. The whole trial
+   * is removed once it has been.
+   */
+  readonly hasFailed?: boolean | undefined;
+  /**
+   * The trial has ended. `ran`: a workload that a drain has disturbed is ready on an updated node.
+   * `idle`: none is.
+   */
+  readonly outcome?: 'ran' | 'idle' | undefined;
 }
 
 export const trialShape = object(

@@ -4,7 +4,7 @@ import { readNodeObjects } from '../../drain/cluster.js';
 import { closingPatch, openingPatch } from '../../node/closed.js';
 import { nameOf } from '../../objects/helpers.js';
 import { closedNames } from '../../core/gates/closing.js';
-import { formatProgress, parseProgress } from '../../core/record/progress.js';
+import { formatProgress, parseProgress } from '../../core/record/progress-format.js';
 import type { Starts } from '../../core/outcome.js';
 import { rejoinWrites, releaseWrites } from './drain.js';
 import { type ObservedNode, observeNode } from './observe.js';

@@ -6,7 +6,7 @@ import type { PoolNode } from '../../node/pool-node.js';
 import { policyWarnings, type PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { isAsked } from '../../core/gates/staging.js';
-import { parseProgress } from '../../core/record/progress.js';
+import { parseProgress } from '../../core/record/progress-format.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
 import {

@@ -9,7 +9,7 @@ import { timestamp } from '../../objects/time.js';
 import { withRecorded } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { requeueDelay } from '../../core/create.js';
-import { formatProgress } from '../../core/record/progress.js';
+import { formatProgress } from '../../core/record/progress-format.js';
 import type { Clock } from '../../core/record/stall.js';
 import type { Starts } from '../../core/outcome.js';
 import { closingWrites } from './closing.js';

@@ -3,7 +3,7 @@
 import { isRecord } from '@gardener-inplace/api';
 import { checkPolicyInUse } from '../../policy/check.js';
 import { type CanonicalPolicy, type PoolPolicy, configuredEntries } from '../../policy/policy.js';
-import { formatProgress, parseProgress, readProgress } from '../../core/record/progress.js';
+import { formatProgress, parseProgress, readProgress } from '../../core/record/progress-format.js';
 
 /**
  * The keys that the first conductors know. They discard a stored policy with any other, and roll on

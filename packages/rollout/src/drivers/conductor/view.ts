@@ -11,7 +11,7 @@ import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { refuseStayingPods, requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { resolvePolicyLimit } from '../../core/gates/limit.js';
-import { parseProgress } from '../../core/record/progress.js';
+import { parseProgress } from '../../core/record/progress-format.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
 import { isUnavailable, type ObservedNode, observeNode } from './observe.js';
 import {

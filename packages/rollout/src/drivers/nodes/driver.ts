@@ -33,7 +33,8 @@ import { createRollout, createPoolDisruptions } from '../../core/create.js';
 import { resolvePolicyLimit, computeLimitUse } from '../../core/gates/limit.js';
 import type { NodeFacts } from '../../core/node.js';
 import { hasSlotInPool, classifyDeparture, withUpdateState } from '../../core/observe/nodes.js';
-import { noProgress, type PoolMemory, readProgress } from '../../core/record/progress.js';
+import { readProgress } from '../../core/record/progress-format.js';
+import { noProgress, type PoolMemory } from '../../core/record/progress.js';
 import {
   formatRecord,
   type PoolRecord,

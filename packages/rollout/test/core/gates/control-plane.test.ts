@@ -9,7 +9,7 @@ import {
   winsTie,
 } from '../../../src/core/gates/control-plane.js';
 import { nodeInState, type RolloutNode } from '../../../src/core/node.js';
-import type { Track } from '../../../src/core/record/progress.js';
+import type { Track } from '../../../src/core/record/track.js';
 import type { ClusterFacts, ControlPlaneNode, RolloutContext } from '../../../src/core/types.js';
 import {
   controlPlane,

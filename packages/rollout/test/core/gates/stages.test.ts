@@ -4,7 +4,7 @@ import { nextNodes } from '../../../src/core/gates/next-nodes.js';
 import { decideStarts } from '../../../src/core/gates/starts.js';
 import type { RolloutNode } from '../../../src/core/node.js';
 import { observe } from '../../../src/core/observation.js';
-import type { Track } from '../../../src/core/record/progress.js';
+import type { Track } from '../../../src/core/record/track.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { nameOf } from '../../../src/objects/helpers.js';
 import { controlPlane, ownedBy, pod } from '../../support/builders.js';

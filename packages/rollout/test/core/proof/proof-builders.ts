@@ -4,7 +4,7 @@ import type { Finding } from '../../../src/core/observe/workload-health.js';
 import { observe } from '../../../src/core/observation.js';
 import type { ProofFacts } from '../../../src/core/proof/state.js';
 import type { FailedWorkload } from '../../../src/core/record/failed-workload.js';
-import type { Track } from '../../../src/core/record/progress.js';
+import type { Track } from '../../../src/core/record/track.js';
 import {
   member,
   minutesAgo,
