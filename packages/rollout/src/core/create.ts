@@ -1,5 +1,5 @@
-// What every driver calls around the core. Before a plan, it builds the context that gates and
-// steps read. After a plan, it drops the decisions that conflict, and says when to plan again.
+// What the drivers call before and after a plan. These functions build the context that gates and
+// steps read, drop the decisions that conflict, and say when to plan again.
 import { type Pod, resources } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { type DisruptionFacts, type Disruptions, indexDisruptions } from '../drain/disruptions.js';
@@ -197,7 +197,8 @@ export function compatible(
     const changes = writes.filter(isChange);
     if (changes.some(writtenObjects.has)) return false;
 
-    // Closing an unused slot is tried even on a node that refuses writes. Nothing else frees it.
+    // A `record` decision is tried even on a node that refuses writes. It may close an unused slot,
+    // which nothing else frees.
     const isRefused = changes.some((write) => isWriteToNode(write, unwritableNodes));
     if (isRefused && kind !== 'record') return false;
 

@@ -272,7 +272,8 @@ export function zoneGate(node: Node, zone: string | undefined): BlockerOfPolicy 
  * Blocks a node that has a do-not-disturb pod. Such a node goes last, and then waits for a limited
  * time.
  *
- * @param podHoldSince since when only such nodes are left, or undefined while there are others
+ * @param podHoldSince when that wait began. Undefined until such nodes are all that delays the
+ *   rollout: see `podHoldStart`.
  */
 export function podMarkGate(
   context: StartContext,

@@ -37,8 +37,8 @@ export function unhealthyNodes({
 }
 
 /**
- * Blocks while a canary that is back has such a problem. It means that the pool's target may not be
- * a fix.
+ * Blocks while a canary that is back is unhealthy, or will be if its problem lasts. The pool's
+ * target may then not be a fix.
  */
 export function unhealthyCanaries({
   findings,

@@ -155,7 +155,8 @@ export function limitUsedUp(
   const isUnused = holders.length === 0 && down.length === 0;
   if (isUnused && limit.maxUnavailable + limit.surge === 0) return reasons.noLimit;
 
-  const cause = `${limitText(limit)} is used up by ${listed([...holders.map(holderText), ...down])}`;
+  const nodes = listed([...holders.map(holderText), ...down]);
+  const cause = `${limitText(limit)} is used up by ${nodes}`;
 
   const failed = holders.filter(({ needsRetry }) => needsRetry).map(({ name }) => name);
   if (failed.length === 1) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed[0]));

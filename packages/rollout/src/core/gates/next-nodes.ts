@@ -9,7 +9,8 @@ import { emptyMap, type Queue } from './queue.js';
 import { stages, stagesForUserSelection } from './stages.js';
 
 /**
- * @param pool the pool as the driver sees it, without unreleased slots
+ * @param pool the pool as the driver sees it. Unlike in `observation.context`, a degraded or lost
+ *   node does not count as updating or failed because of its slot.
  * @param selectionBlocker why the next node that we select may not start
  * @param freeSlots the free slots for the nodes that we select
  */

@@ -40,7 +40,7 @@ function mostKubeletsSilent({ nodes, setAside, cluster }: RolloutPool): Blocker 
     if (isUnreachable(node)) isSilentByNode.set(name, true);
   }
 
-  // The silence of these nodes has another explanation, so they do not count at all.
+  // These nodes count neither as silent nor towards the total.
   for (const member of nodes) {
     if (mayBeRestarting(member) || setAside.has(member.name)) isSilentByNode.delete(member.name);
   }

@@ -39,7 +39,7 @@ interface Capacity {
 
 /** Applies all gates to a rollout. Everything else reads the result from `rollout.starts()`. */
 export function planStarts(rollout: RolloutContext): Starts {
-  // While the pool's target is changing, no node starts, and that is the reason that users see.
+  // While the pool's target is changing, we select no node. Its blocker, if any, is shown first.
   const { changing } = rollout.targets();
 
   const capacity = measureCapacity(rollout);
@@ -160,10 +160,10 @@ function countFreeSlotsForUsers(rollout: RolloutContext, capacity: Capacity): nu
 /** Returns the wait for `minReadySeconds` that ends first, if such waits may hold up the pool. */
 function findMinReadyBlocker(capacity: Capacity): BlockerOfPolicy | undefined {
   const { freeSlots, minReadyWaits: waits } = capacity;
-  const useAllFreeSlots = freeSlots > 0 && freeSlots <= waits.length;
+  const areAllSlotsTaken = freeSlots > 0 && freeSlots <= waits.length;
   const areAllGroupsFull = capacity.automatic.length > 0 && capacity.withRoom.length === 0;
 
-  return useAllFreeSlots || areAllGroupsFull ? waits[0] : undefined;
+  return areAllSlotsTaken || areAllGroupsFull ? waits[0] : undefined;
 }
 
 function decideStoredProgress(

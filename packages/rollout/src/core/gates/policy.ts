@@ -50,7 +50,7 @@ export function failureBudgetSpent(
   return blocked('FAILURE_BUDGET_SPENT', 'too many nodes failed', retryAdvice());
 }
 
-/** Returns how many failed nodes stop a pool of this size, or `Infinity` if none do. */
+/** Returns how many failed nodes stop a pool of this size, or `Infinity` if there is no limit. */
 function resolveFailureLimit(
   { stopAfterFailures = Infinity, failureBudget }: PoolPolicy,
   size: number,
