@@ -11,6 +11,7 @@ import {
 } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
+import { type AwaitedWorkload, workloadsToRead } from '../core/observe/evicted-workloads.js';
 import { followedNodes } from '../core/record/record.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
 import { memberNodeName, viewPool } from '../drivers/machines/view.js';
@@ -27,7 +28,6 @@ import { isReady, nameOf } from '../objects/helpers.js';
 import { readablePod } from '../objects/read.js';
 import { timestamp } from '../objects/time.js';
 import type { Write } from '../objects/write.js';
-import { type AwaitedWorkload, workloadsToRead } from '../core/observe/workloads.js';
 import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { parseProgress } from '../core/record/progress-format.js';
 import { noProgress, type RolloutProgress } from '../core/record/progress.js';

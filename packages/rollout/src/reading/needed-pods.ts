@@ -7,6 +7,7 @@ import {
 } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableNode } from '@gardener-inplace/node-state/internal';
+import { formatOwner } from '../core/observe/evicted-workloads.js';
 import { untriedCanaries } from '../core/proof/state.js';
 import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { followedNodes } from '../core/record/record.js';
@@ -20,7 +21,6 @@ import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { plainList, readableBudget } from '../objects/read.js';
 import { day } from '../objects/time.js';
 import { crashedWithin, diagnosePod } from '../core/observe/pods.js';
-import { formatOwner } from '../core/observe/workloads.js';
 import { PodLists, type PodSourceInput, selected } from './pod-lists.js';
 import { type Objects, type PoolOutline, listPools } from './pools.js';
 import {

@@ -1,8 +1,9 @@
 // Decides what a pool remembers while it has no rollout: everything about its health for as long as
 // that matters, and afterwards only what the next rollout has to know.
 import { successTime } from '../../node/history.js';
-import { extractMemory, type Observation } from '../observation.js';
+import type { Observation } from '../observation.js';
 import { isOfLastDay } from '../observe/known-versions.js';
+import { extractMemory } from '../observe/rollout-change.js';
 import { hasLapsed } from '../record/failed-workload.js';
 import { faultsAwaitingCanary } from '../record/past-fault.js';
 import type { PoolMemory } from '../record/progress.js';

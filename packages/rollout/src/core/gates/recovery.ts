@@ -9,8 +9,8 @@ import type { Recovery } from '../outcome.js';
 import { dueWorkloadTrial } from '../proof/trial.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { takesFix } from './fixes.js';
+import { overdueStops } from './stop-alerts.js';
 import { blockerFor } from './table.js';
-import { overdueStops } from './version-stop.js';
 
 /** Says whether the failed workloads are recovering, and which nodes may still end the stop. */
 export function findRecovery(observation: Observation): Recovery {

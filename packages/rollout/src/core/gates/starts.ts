@@ -22,8 +22,9 @@ import type { Queue } from './queue.js';
 import { recordStarts } from './record-starts.js';
 import { findRecovery } from './recovery.js';
 import { addControlPlane, listJudgedNodes } from './relied-on.js';
+import { planAlert } from './stop-alerts.js';
 import { blockerFor } from './table.js';
-import { lapsedStops, planAlert, stopChangeTimes } from './version-stop.js';
+import { lapsedStops, stopChangeTimes } from './version-stop.js';
 import { wayBackSteps } from './way-back.js';
 import { windowWarnings } from './window.js';
 

@@ -1,10 +1,8 @@
 // Reports the stop of a version, which lasts while a workload that has failed on updated nodes
 // blocks it. Only a fix may start then (see `fixes.ts`). If no fix is under way for ten minutes,
-// the stop needs manual action, and an alert is raised.
+// the stop needs manual action, and `stop-alerts.ts` raises an alert.
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { own } from '../../objects/helpers.js';
 import { minute, parseTime, shownTime, timestamp } from '../../objects/time.js';
-import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { Observation } from '../observation.js';
 import { showsFailure } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
@@ -12,7 +10,6 @@ import { hasLaterVersion } from '../observe/later-versions.js';
 import { shortestRun } from '../observe/stop-ends.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
-import type { Call } from '../record/calls.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import { otherHostAllowedAt } from './fixes.js';
 import { hasFindings, listRemedies } from './stop-remedies.js';
@@ -25,7 +22,7 @@ export function versionStop(observation: Observation): BlockerOfPolicy | undefin
 }
 
 /** Of several stops, one whose pods have a problem right now tells the user the most. */
-function findStopWithFindings(
+export function findStopWithFindings(
   observation: Observation,
   stops: readonly FailedWorkload[],
 ): FailedWorkload | undefined {
@@ -33,7 +30,7 @@ function findStopWithFindings(
 }
 
 /** Says what was seen. It does not say whether the version or the application is at fault. */
-function describeStop(observation: Observation, workload: FailedWorkload): BlockerOfPolicy {
+export function describeStop(observation: Observation, workload: FailedWorkload): BlockerOfPolicy {
   const failures = observation.findings.filter(
     (finding) => isPodOf(workload, finding.pod) && showsFailure(finding),
   );
@@ -108,86 +105,12 @@ function describeLapse(workload: FailedWorkload): WindowWarning {
   return warning as WindowWarning;
 }
 
-/** What follows from the stops that need manual action. */
-interface AlertPlan {
-  readonly alert: BlockerOfPolicy | undefined;
-  /** The notifications that have yet to be sent. */
-  readonly calls: readonly Call[];
-  /** The failed workloads to store, with the notifications that have been sent for them. */
-  readonly failedWorkloads: readonly FailedWorkload[] | undefined;
-}
-
-/** Raises one alert for all overdue stops, and sends each notification of the policy once. */
-export function planAlert(observation: Observation): AlertPlan {
-  const { context, progress } = observation;
-  const overdue = overdueStops(observation);
-  const [firstStop] = overdue;
-  if (firstStop === undefined) {
-    return { alert: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
-  }
-
-  const alert = describeStop(observation, findStopWithFindings(observation, overdue) ?? firstStop);
-
-  const sentEarlier = new Set(overdue.flatMap(({ notified = [] }) => notified));
-  const dueCalls = listNotifications(observation, firstStop, alert).filter(
-    ({ name }) => !sentEarlier.has(name),
-  );
-  const isAnswered = ({ id }: Call): boolean => own(context.answers, id) !== undefined;
-  const notified = [...sentEarlier, ...dueCalls.filter(isAnswered).map(({ name }) => name)];
-
-  return {
-    alert,
-    calls: dueCalls.filter((call) => !isAnswered(call)),
-    failedWorkloads: progress.failedWorkloads?.map((workload) =>
-      overdue.includes(workload) && notified.length > 0 ? { ...workload, notified } : workload,
-    ),
-  };
-}
-
-/** Lists the stops that need manual action. */
-export function overdueStops({ context, stops }: Observation): readonly FailedWorkload[] {
-  return stops.filter((workload) => {
-    const alertAt = alertDueAt(workload);
-    if (alertAt === undefined || context.time < alertAt) return false;
-
-    // A workload that began to run in time only has to keep running, which needs no user.
-    const healthySince = parseTime(workload.wellSince);
-    return healthySince === undefined || healthySince > alertAt;
-  });
-}
-
 const alertDelayMilliseconds = 10 * minute;
 
 /** Returns when a stop raises an alert, in milliseconds, or undefined while a fix is under way. */
-function alertDueAt(workload: FailedWorkload): number | undefined {
+export function alertDueAt(workload: FailedWorkload): number | undefined {
   const unattendedSince = parseTime(workload.unattendedSince);
   return unattendedSince === undefined ? undefined : unattendedSince + alertDelayMilliseconds;
-}
-
-/** Returns a call for each `after` hook that is a notification. The stop determines their ids. */
-function listNotifications(
-  { context, progress }: Observation,
-  stop: FailedWorkload,
-  alert: Blocker,
-): readonly Call[] {
-  // Every call has a node, so the name is empty if the alert names none.
-  const node = alert.action?.node ?? '';
-
-  return actionsAt(context.policy.hooks, 'after')
-    .filter(({ notification }) => notification === true)
-    .map((action) => ({
-      id: `hook/${action.name}/verdict/${stop.name}/${stop.unattendedSince}`,
-      kind: 'hook',
-      name: action.name,
-      when: 'after',
-      outcome: 'failed',
-      cause: alert.detail,
-      node,
-      target: context.nodeNamed(node)?.target,
-      othersAway: progress.running.length,
-      action,
-      timeoutMilliseconds: timeoutOfAction(action),
-    }));
 }
 
 /**

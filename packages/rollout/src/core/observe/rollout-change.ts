@@ -1,11 +1,62 @@
-// Notices that a new rollout has begun since the progress was stored, and says what then becomes of
-// the tracked nodes.
+// Notices that a new rollout has begun since the progress was stored, and says which parts of that
+// progress still apply.
 import { parseRequestTarget } from '@gardener-inplace/node-state/internal';
 import { awaitsVersion, type RolloutNode } from '../node.js';
-import type { RolloutProgress } from '../record/progress.js';
+import { noProgress, type PoolMemory, type RolloutProgress } from '../record/progress.js';
 import { type Track, unpackTracks } from '../record/track.js';
 import type { StartContext } from '../types.js';
-import { uidOf } from './nodes.js';
+import { inNewRollout, storedWorkloads } from './failed-workloads.js';
+import { tracksInNewRollout } from './kept-tracks.js';
+import { faultsInNewRollout } from './past-faults.js';
+import { carryDurations } from './running-nodes.js';
+
+interface CarriedOver {
+  readonly progress: RolloutProgress;
+  readonly tracks: readonly Track[];
+}
+
+/** Returns what is still valid of the stored progress. A new rollout discards most of it. */
+export function carryOver(context: StartContext): CarriedOver {
+  const { progress: stored = { ...noProgress, ...context.memory } } = context;
+  const isNew = beginsNewRollout(context, stored);
+  const failedWorkloads = storedWorkloads(context, stored);
+
+  const progress = {
+    ...(isNew ? resetProgress(context, stored) : stored),
+    ...carryDurations(context, stored),
+    failedWorkloads: isNew ? inNewRollout(context, failedWorkloads) : failedWorkloads,
+    harms: isNew ? faultsInNewRollout(context, stored) : stored.harms,
+    // Earlier releases wrote this field. `storedWorkloads` has read it as a failed workload.
+    unproven: undefined,
+  };
+  return { progress, tracks: isNew ? tracksInNewRollout(context, stored) : unpackTracks(stored) };
+}
+
+function resetProgress(context: StartContext, stored: RolloutProgress): RolloutProgress {
+  // The pods that the last version took down are still missing, and their absence is no reason to
+  // ignore a failure.
+  const { workloads, workloadFacts, unseenSince } = stored;
+  const memory = extractMemory(context, stored);
+  return { ...noProgress, ...memory, workloads, workloadFacts, unseenSince };
+}
+
+/** Returns the fields that outlast a new target, and the end of a rollout. */
+export function extractMemory(
+  { isRecurring }: Pick<StartContext, 'isRecurring'>,
+  progress: RolloutProgress,
+): PoolMemory {
+  const { wasReady, broken, ill, failedWorkloads, exposed, proven, harms, lastEndedAt } = progress;
+  return {
+    wasReady,
+    broken,
+    ill,
+    failedWorkloads,
+    exposed,
+    proven,
+    harms,
+    lastEndedAt: isRecurring === true ? lastEndedAt : undefined,
+  };
+}
 
 /**
  * Whether the stored progress belongs to an earlier rollout. Not every driver can report a new
@@ -27,26 +78,4 @@ function needsVersionAgain(member: RolloutNode | undefined): boolean {
   // version for the first time.
   const request = parseRequestTarget(member.marks.lastUpdate);
   return request === undefined || request.base === member.target;
-}
-
-/**
- * A new target releases the slots that nodes kept because of the old one. Their baselines stay,
- * because the next version has to be compared with the state before the damage.
- */
-export function tracksInNewRollout(
-  { nodeNamed }: StartContext,
-  stored: RolloutProgress,
-): readonly Track[] {
-  const tracks: Track[] = [];
-  for (const track of unpackTracks(stored)) {
-    const member = nodeNamed(track.name);
-    if (member !== undefined) {
-      const uid = uidOf(member);
-      tracks.push({ ...track, uid, state: 'waiting', since: undefined, hasFailed: false });
-    } else if (track.isControlPlane === true) {
-      // No version brings back the etcd vote of a lost control plane node, so its track stays.
-      tracks.push(track);
-    }
-  }
-  return tracks;
 }

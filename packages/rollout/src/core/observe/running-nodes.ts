@@ -1,10 +1,14 @@
-// Keeps the record's list of running updates. A node whose update has ended moves from that list to
-// the last wave, and its duration is measured for windows and forecasts.
+// Keeps the record's list of running updates. A node joins that list when it starts. When its
+// update has ended, it moves to the last wave, and its duration is measured for windows and
+// forecasts.
 import { skippedDelay } from '../../node/load-balancers.js';
-import { nameOf } from '../../objects/helpers.js';
+import { byName, nameOf } from '../../objects/helpers.js';
 import { parseTime, timestamp } from '../../objects/time.js';
-import type { RolloutProgress } from '../record/progress.js';
+import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
+
+/** The maximum length of `lastWave`, and therefore the largest wave with `waitForPods`. */
+export const rememberedNodes = 100;
 
 /** The record keeps the durations of this many nodes. */
 const measuredNodes = 5;
@@ -19,11 +23,39 @@ interface FinishedNode {
   readonly grace: number;
 }
 
+/**
+ * Returns the running updates, with those that start now.
+ *
+ * @param graceTimeOf the milliseconds that a node's window allows for long grace periods
+ */
+export function addRunningNodes(
+  { now }: StartContext,
+  { running }: RolloutProgress,
+  started: readonly string[],
+  graceTimeOf: (name: string) => number | undefined,
+): RolloutProgress['running'] {
+  const added = started.map((name) => ({ name, since: now, grace: graceTimeOf(name) }));
+
+  // The list is sorted, so that the order in which the server lists nodes causes no write.
+  return [...running, ...added].sort(byName);
+}
+
+/** Returns what is left of the last wave once further nodes start. */
+export function resetLastWave(
+  { rules }: StartContext,
+  { lastWave }: RolloutProgress,
+  started: readonly string[],
+): readonly string[] {
+  if (rules.hasWaves) return [];
+
+  // One finished node is kept. If it needs an update again, a new rollout has begun.
+  return lastWave.filter((name) => !started.includes(name)).slice(-1);
+}
+
 /** Returns the progress with the updates that are running now, and those that have just ended. */
 export function followRunningNodes(
   context: StartContext,
   progress: RolloutProgress,
-  maximumWave: number,
 ): RolloutProgress {
   const running = listRunningNodes(context, progress);
   const finished = findFinishedNodes(context, progress);
@@ -34,7 +66,7 @@ export function followRunningNodes(
   return {
     ...progress,
     running,
-    lastWave: [...wave].slice(-maximumWave),
+    lastWave: [...wave].slice(-rememberedNodes),
     lastEndedAt: timestamp(Math.max(parseTime(progress.lastEndedAt) ?? 0, ...ends)),
     ...addDurations(context, progress, finished),
   };
@@ -100,4 +132,13 @@ function addDurations(
 
 function hasDuration(node: FinishedNode): node is FinishedNode & { readonly duration: number } {
   return node.duration !== undefined && node.duration > 0;
+}
+
+/** The measured durations are discarded when a user changes the expected duration of a node. */
+export function carryDurations(
+  { rules }: StartContext,
+  stored: RolloutProgress,
+): Pick<RolloutProgress, 'durations' | 'netDurations' | 'expected'> {
+  const { durations, netDurations } = stored.expected === rules.expected ? stored : noProgress;
+  return { durations, netDurations, expected: rules.expected };
 }

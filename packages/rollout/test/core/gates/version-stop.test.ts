@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { roomForFix, takesFix } from '../../../src/core/gates/fixes.js';
 import { findRecovery } from '../../../src/core/gates/recovery.js';
+import { planAlert } from '../../../src/core/gates/stop-alerts.js';
 import {
   lapsedStops,
-  planAlert,
   stabilizingWorkload,
   stopChangeTimes,
   versionStop,

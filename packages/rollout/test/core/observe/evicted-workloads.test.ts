@@ -5,7 +5,7 @@ import {
   recoveryProblem,
   type RecoveryProblem,
   workloadsToRead,
-} from '../../../src/core/observe/workloads.js';
+} from '../../../src/core/observe/evicted-workloads.js';
 import type { WorkloadFacts } from '../../../src/core/record/progress.js';
 import {
   crashingPod,

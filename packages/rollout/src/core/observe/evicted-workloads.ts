@@ -1,9 +1,11 @@
 // With `waitForPods`, the next wave waits until the workloads that the last one evicted have
-// recovered. This file notes those workloads before the drain, and checks them afterwards.
+// recovered. This file notes those workloads before the drain, checks them afterwards, and times
+// the wait for those that cannot be read.
 import { type Pod, resources, type ResourceType } from '@gardener-inplace/api';
+import type { Blocker } from '../../objects/blocker.js';
 import { controllerOf, countWhere, groupBy, isReady, own, podName } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
-import type { RolloutProgress, WorkloadFacts } from '../record/progress.js';
+import { noProgress, type RolloutProgress, type WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { itemsThatFit } from './baseline.js';
 import {
@@ -15,6 +17,8 @@ import {
   shouldBeReady,
   workloadOf,
 } from './pods.js';
+import type { Tracking } from './tracks.js';
+import type { WorkloadHealth } from './workload-health.js';
 import { templateHashSuffix } from './workload-names.js';
 
 /** These keep the stored progress well below the 256 KiB that annotations may take. */
@@ -47,6 +51,37 @@ export interface RecoveryProblem {
   readonly cause: string;
   /** Pods do not exist. `wanted`: their workload asks for them. `unseen`: it cannot be read. */
   readonly missing?: 'wanted' | 'unseen';
+}
+
+/** With `waitForPods`, returns why the pods of a finished wave do not count as ready again. */
+export function findWaveProblem(
+  context: StartContext,
+  progress: RolloutProgress,
+  tracks: Tracking['tracks'],
+  workloadHealth: WorkloadHealth,
+): RecoveryProblem | undefined {
+  if (context.policy.waitForPods !== true) return undefined;
+  if (context.nodes.some(({ state }) => state === 'updating')) return undefined;
+
+  const podsWithRegressions = progress.lastWave
+    .filter((name) => !context.setAside?.has(name))
+    .flatMap((name) => workloadHealth.regressionsOn(name, tracks.get(name)))
+    .map(({ pod }) => pod);
+  return recoveryProblem(context, progress, podsWithRegressions);
+}
+
+/** Returns since when the wave has waited for missing pods of a workload that cannot be read. */
+export function followUnseenSince(
+  { now }: StartContext,
+  before: RolloutProgress,
+  recovery: RecoveryProblem | undefined,
+): string | undefined {
+  if (recovery?.missing === undefined) return undefined;
+  if (recovery.missing === 'unseen') return before.unseenSince ?? now;
+
+  // A conductor that can read the workload keeps the stored time. Otherwise it and a conductor that
+  // cannot read the workload would overwrite each other's record.
+  return before.unseenSince;
 }
 
 /**
@@ -154,6 +189,26 @@ function findOtherUnreadyPod(progress: RolloutProgress, pods: readonly Pod[]): P
 function withoutStoredWorkloads(pods: readonly Pod[], stored: StoredWorkloads): readonly Pod[] {
   const uids = new Set<string | undefined>(stored.workloads.map(([uid]) => uid));
   return pods.filter((pod) => !uids.has(workloadOf(pod)));
+}
+
+/**
+ * With `waitForPods`, the next wave waits for the workloads whose pods this one evicts. The wait for
+ * workloads that cannot be read begins anew.
+ */
+export function listAwaitedWorkloads(
+  { policy, podsOn, pods = [] }: StartContext,
+  progress: RolloutProgress,
+  selectionBlocker: Blocker | undefined,
+  started: readonly string[],
+): Pick<RolloutProgress, 'workloads' | 'workloadFacts' | 'unseenSince'> {
+  // A fix may start while pods of the last wave are still missing. Those stay on the list.
+  const earlier = selectionBlocker?.code === 'PODS_NOT_READY' ? progress : noProgress;
+
+  const awaited =
+    policy.waitForPods === true
+      ? addEvictedWorkloads(started.flatMap(podsOn), pods, earlier)
+      : addEvictedWorkloads([], [], earlier);
+  return { ...awaited, unseenSince: undefined };
 }
 
 /**
