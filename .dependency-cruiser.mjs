@@ -92,6 +92,7 @@ const layers = {
     'status',
     'forecast',
     'create.ts',
+    'finish-plan.ts',
   ],
 };
 

@@ -46,7 +46,7 @@
   intro: |
     The plugin prints these warnings with the status or the forecast of a pool. In the libraries, they are the `code` of a
     `PoolWarning` or the `caveats` of a forecast.
-  union: rollout/src/core/status/report.ts
+  union: rollout/src/core/status/warnings.ts
   codes:
     POLICY_IGNORED:
       meaning: >-

@@ -1,5 +1,5 @@
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
-import { groupBy as groupByKey, nameOf } from '@gardener-inplace/api/helpers';
+import { fnv32a, groupBy as groupByKey, nameOf } from '@gardener-inplace/api/helpers';
 
 export {
   controllerOf,
@@ -36,17 +36,40 @@ export function compareStrings(a: string, b: string): number {
 export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
+const maxQuoteLength = 200;
+
+/** Shortens text that a node or a controller wrote, and puts it on one line. */
+export function quoted(text: string): string {
+  const shortened = text.length > maxQuoteLength ? `${text.slice(0, maxQuoteLength)}...` : text;
+  return shortened.replace(/\s+/g, ' ').trim();
+}
+
 export function countWhere<T>(items: readonly T[], isCounted: (item: T) => boolean): number {
   let count = 0;
   for (const item of items) if (isCounted(item)) count += 1;
   return count;
 }
 
+/** Returns the first items whose JSON fits into `room` characters. */
+export function itemsThatFit<T>(items: readonly T[], room: number): readonly T[] {
+  let used = 0;
+  return items.filter((item) => {
+    used += JSON.stringify(item).length;
+    return used <= room;
+  });
+}
+
+/** A short stand-in for a name or a version, which keeps the record small. */
+export function shortHash(name: string): string {
+  return fnv32a(name).toString(36);
+}
+
 /** Items whose key is missing or empty are left out. */
 export const groupBy = <T>(
   items: readonly T[],
   keyOf: (item: T) => string | undefined,
-): ReadonlyMap<string, readonly T[]> => groupByKey(items, (item) => keyOf(item) || undefined);
+): ReadonlyMap<string, readonly [T, ...T[]]> =>
+  groupByKey(items, (item) => keyOf(item) || undefined);
 
 /** Returns a function that computes its value when it is first called. */
 export function lazy<T>(compute: () => T): () => T {

@@ -13,6 +13,7 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { controllerUidOf, mayAdopt } from '../drivers/machines/ownership.js';
 import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
+import { indexTwins } from '../node/twins.js';
 import {
   plainList,
   readableDeployment,
@@ -20,7 +21,6 @@ import {
   readablePod,
   readableSet,
 } from '../objects/read.js';
-import { indexTwins } from '../core/status/evidence.js';
 import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { workloadOf } from '../core/observe/pods.js';
 import { isAwayForUpdate, poolNameOf, poolRecordOf, recordedNodes } from './machines.js';

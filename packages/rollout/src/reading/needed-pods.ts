@@ -8,6 +8,7 @@ import {
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { formatOwner } from '../core/observe/evicted-workloads.js';
+import { diagnosePod } from '../core/observe/pod-problems.js';
 import { untriedCanaries } from '../core/proof/state.js';
 import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { followedNodes } from '../core/record/record.js';
@@ -20,7 +21,7 @@ import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { plainList, readableBudget } from '../objects/read.js';
 import { day } from '../objects/time.js';
-import { crashedWithin, diagnosePod } from '../core/observe/pods.js';
+import { crashedWithin } from '../core/observe/pods.js';
 import { PodLists, type PodSourceInput, selected } from './pod-lists.js';
 import { type Objects, type PoolOutline, listPools } from './pools.js';
 import {

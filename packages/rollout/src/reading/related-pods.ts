@@ -1,5 +1,6 @@
 import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { formatOwner, workloadNamed } from '../core/observe/evicted-workloads.js';
+import { nothingStarts } from '../core/observe/pod-problems.js';
 import { indexBudgets } from '../drain/budget-coverage.js';
 import { allowedDisruptions, isHealthyForBudget } from '../drain/budget-status.js';
 import { workloadKeyOf } from '../drain/facts.js';
@@ -7,7 +8,6 @@ import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { indexPods, staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';
 import { groupBy, own } from '../objects/helpers.js';
-import { nothingStarts } from '../core/observe/pods.js';
 import type { RolloutProgress } from '../core/record/progress.js';
 import { longList, type PodLists, type PodQuery, selected } from './pod-lists.js';
 

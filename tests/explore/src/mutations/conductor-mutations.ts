@@ -57,7 +57,7 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor gives the slot of a lost node to another',
     breaks: 'lost',
     file: 'rollout/core/gates/starts.ts',
-    find: ' - uncountedSlots(given, observation)',
+    find: ' - countOverlookedSlots(pool, observation)',
     replace: '',
     shownBy: alone({}, 'deletion'),
   },
@@ -105,7 +105,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor overlooks a crash that was over before it looked',
     breaks: 'canary',
-    file: 'rollout/core/observe/pods.ts',
+    file: 'rollout/core/observe/pod-traces.ts',
     find: 'others: [...crashes, ...',
     replace: 'others: [...',
     shownBy: alone({ soak: true }, 'pod crash'),
@@ -122,9 +122,9 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor is done while an updated node is not ready',
     breaks: 'done',
     file: 'rollout/core/gates/starts.ts',
-    find: 'blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)',
+    find: 'isRolloutComplete(observation, queue, callGate)',
     replace:
-      'given.nodes.every(isDone) && [...observation.unreleasedSlots.values()].every(({ code }) => code !== "NODE_LOST")',
+      'pool.nodes.every(isDone) && [...observation.unreleasedSlots.values()].every(({ code }) => code !== "NODE_LOST")',
     shownBy: alone({ faults: 1 }, 'outage', 'deletion'),
   },
   {

@@ -296,7 +296,7 @@ export const mutations: readonly Mutation[] = [
     'give the slot of a lost node to another',
     '10 lost',
     gate,
-    [' - uncountedSlots(given, observation)', ''],
+    [' - countOverlookedSlots(pool, observation)', ''],
     { nodes: 2, faults: 1 },
   ),
   mutation(
@@ -309,7 +309,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'never count a lost node as failed',
     '10 lost: the time',
-    'rollout/core/gates/candidates.ts',
+    'rollout/core/gates/plan-starts.ts',
     ['driver.lostNodeDeadline', '() => Date.UTC(2030, 0)'],
     { faults: 1, deadlines: true },
   ),

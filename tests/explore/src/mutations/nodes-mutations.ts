@@ -59,7 +59,7 @@ export const nodesMutations: readonly Mutation[] = [
   mutation(
     'planNodes is complete before the last node is back',
     '9 complete',
-    'rollout/core/status/wait.ts',
+    'rollout/core/status/lines.ts',
     ['if (!isUnfinished)', "if (isUpdated) return 'done'; if (!isUnfinished)"],
     pool({ faults: 0 }),
   ),

@@ -82,7 +82,7 @@ function codesOfDrains(): readonly string[] {
   const read = (file: string): string => readFileSync(join(source, file), 'utf8');
   const [section = ''] = /\/\/ The drain\.\n.*?\n\n/s.exec(read('objects/blocker-codes.ts')) ?? [];
   const drainFiles =
-    /^(drain\/.*|core\/steps\/drain(-.*)?|core\/gates\/(budgets|canceled-drains|closing))\.ts$/;
+    /^(drain\/.*|core\/steps\/drain(-.*)?|core\/gates\/(budgets|budget-waits|canceled-drains|closing))\.ts$/;
   const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) =>
     drainFiles.test(file),
   );

@@ -7,9 +7,8 @@ import type { Starts } from '../outcome.js';
 import { decideAutomaticStarts } from './automatic-starts.js';
 import { decideManualStarts } from './manual-starts.js';
 import type { SimulatedPool } from './pool.js';
-import { nextChance } from './recorder.js';
 import { isAutomatic, isBeingDeleted, type SimulatedNode } from './simulated-nodes.js';
-import { findEndOfWait, never } from './wait-ends.js';
+import { findEndOfWait, never, nextChance } from './wait-ends.js';
 
 interface ClockStep extends Starts {
   /** The step has changed the pool, so another step is needed at the same time. */

@@ -12,7 +12,6 @@ import { failureReason } from '../status/reasons.js';
 import type { StartInput } from '../types.js';
 import { type Assumed, simulatedUpdateEnd } from './assumptions.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
-import { isWaitedFor, never } from './wait-ends.js';
 
 /** The pool at the end of a simulation. */
 interface SimulationOutcome extends Pick<StartInput, 'nodes' | 'shootInfo'> {
@@ -204,21 +203,4 @@ function joinIntoBands(
 
 function toInterval([from, to]: Span): Interval {
   return { from: timestamp(from), to: timestamp(to) };
-}
-
-/**
- * Returns the next time at which the policy may let a node start, or `never`.
- *
- * @param withHolds whether the end of a user's hold counts too
- */
-export function nextChance(
-  { blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>,
-  withHolds: boolean,
-): number {
-  let nextEnd = never;
-  for (const wait of [blocker, ...skipped.values()]) {
-    if (wait?.until === undefined || !isWaitedFor(wait, withHolds)) continue;
-    nextEnd = Math.min(nextEnd, Date.parse(wait.until));
-  }
-  return nextEnd;
 }

@@ -6,7 +6,7 @@ import { isReady } from '../../objects/helpers.js';
 import { windowWarnings } from '../gates/window.js';
 import { automatic } from '../node.js';
 import { observe } from '../observation.js';
-import { unreleasedSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { assume, type Assumed, type RolloutAssumptions } from './assumptions.js';

@@ -8,7 +8,7 @@ import { resolveLimit } from '../gates/limit.js';
 import { decideStarts, startContext } from '../gates/starts.js';
 import { automatic, type RolloutNode } from '../node.js';
 import { type Observation, observe } from '../observation.js';
-import { unreleasedSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import { proofInForecast } from '../proof/state.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';

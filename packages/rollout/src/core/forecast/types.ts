@@ -1,7 +1,7 @@
 // The result of a forecast, as the package exports it.
 import type { Blocker } from '../../objects/blocker.js';
 import type { Interval } from '../../objects/time.js';
-import type { PoolWarning } from '../status/report.js';
+import type { PoolWarning } from '../status/warnings.js';
 
 /** What a simulation expects for one node. */
 export interface NodeForecast {

@@ -1,6 +1,7 @@
 // Says when the wait that a blocker describes is over, and for which waits the simulated clock
 // keeps running. Times are in milliseconds unless they are strings.
 import type { Blocker } from '../../objects/blocker.js';
+import type { Starts } from '../outcome.js';
 
 /** The time of an event that does not happen. Every real time is earlier. */
 export const never = Infinity;
@@ -31,4 +32,21 @@ export function isExpired({ until }: Blocker, now: string): boolean {
  */
 export function isWaitedFor({ code }: Blocker, withHolds: boolean): boolean {
   return code !== 'HELD' || withHolds;
+}
+
+/**
+ * Returns the next time at which the policy may let a node start, or `never`.
+ *
+ * @param withHolds whether the end of a user's hold counts too
+ */
+export function nextChance(
+  { blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>,
+  withHolds: boolean,
+): number {
+  let nextEnd = never;
+  for (const wait of [blocker, ...skipped.values()]) {
+    if (wait?.until === undefined || !isWaitedFor(wait, withHolds)) continue;
+    nextEnd = Math.min(nextEnd, Date.parse(wait.until));
+  }
+  return nextEnd;
 }

@@ -12,6 +12,9 @@ import type { StartContext } from '../types.js';
 import { hasOnlyJobs, markEnd } from './pod-marks.js';
 import { readWindows, windowWait } from './window.js';
 
+/** The nodes whose turn has come, by name. */
+export type Turns = ReadonlyMap<string, ClosedNode>;
+
 /**
  * Returns the stored turns that still hold, each with the time at which its node is closed.
  *
@@ -23,7 +26,7 @@ export function followTurns(
   progress: RolloutProgress,
   wanted: readonly RolloutNode[],
   poolBlocker: BlockerOfPolicy | undefined,
-): ReadonlyMap<string, ClosedNode> {
+): Turns {
   const { closed = [] } = progress;
   const turns = new Map<string, ClosedNode>();
   if (closed.length === 0 || waitsForUser(context, poolBlocker)) return turns;
@@ -127,9 +130,9 @@ interface Demand {
 /** Drops the turns that only wait for a later window, if other nodes need their slots. */
 export function yieldTurns(
   context: StartContext,
-  turns: ReadonlyMap<string, ClosedNode>,
+  turns: Turns,
   { fitting, late, room }: Demand,
-): ReadonlyMap<string, ClosedNode> {
+): Turns {
   if (turns.size === 0) return turns;
 
   const otherNodes = countWhere(
@@ -149,10 +152,6 @@ export function yieldTurns(
  * Whether the node waits for its marked pods in a turn of its own, and not under the timeout that
  * the other marked nodes share.
  */
-export function waitsForJobs(
-  context: StartContext,
-  turns: ReadonlyMap<string, ClosedNode>,
-  node: Node,
-): boolean {
+export function waitsForJobs(context: StartContext, turns: Turns, node: Node): boolean {
   return turns.has(nameOf(node)) || hasOnlyJobs(context, node);
 }

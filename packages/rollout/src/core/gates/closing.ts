@@ -16,6 +16,7 @@ import {
   isDueToClose,
   isScheduled,
   jobDeadline,
+  type Turns,
   waitsForJobs,
 } from './closing-turns.js';
 import { hasRunningUpdate } from './neighbours.js';
@@ -26,9 +27,6 @@ import { hasOnlyJobs, markCause } from './pod-marks.js';
  * fits nowhere but on this node.
  */
 const stuckTurnTimeout = 60 * minute;
-
-/** The nodes whose turn has come, by name. */
-export type Turns = ReadonlyMap<string, ClosedNode>;
 
 /** What the earlier stages have decided. */
 interface Choice {

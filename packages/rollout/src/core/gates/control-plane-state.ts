@@ -9,6 +9,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { isReady, nameOf, parseJson } from '../../objects/helpers.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import type { Track } from '../record/track.js';
 import { type PoolRecord, readPoolRecord } from '../record/record.js';
 import type { ClusterFacts, ControlPlane, ControlPlaneNode } from '../types.js';
@@ -37,16 +38,6 @@ function permanentProblem(cause: string, help: string): ControlPlaneProblem {
   return { cause, help, isPermanent: true };
 }
 
-/** What the pool that is being planned adds to the facts of the cluster. */
-interface OwnPool {
-  /** The nodes that have a slot in its record. */
-  readonly slots: Iterable<string>;
-  /** The nodes that start only when a user selects them. */
-  readonly manualNodes: ReadonlySet<string>;
-  /** Neither a Kubernetes version nor the caller's comparator says whether workers go first. */
-  readonly isOrderOpen: boolean;
-}
-
 /** What is known beyond the objects of one control plane node. */
 interface SharedFacts {
   readonly now: string;
@@ -62,12 +53,23 @@ interface SharedFacts {
   readonly goesLast: boolean;
 }
 
-/** Describes all control plane nodes, including those that other pools have lost in an update. */
-export function describeControlPlane(
+/**
+ * Describes all control plane nodes, including those that other pools have lost in an update.
+ * Returns undefined if the pool itself has none.
+ *
+ * @param slots the pool's nodes that have a slot in its record
+ * @param isOrderOpen neither a Kubernetes version nor the caller's comparator says whether workers
+ *   go first
+ */
+export function observeControlPlane(
+  poolNodes: readonly Pick<RolloutNode, 'node' | 'selection'>[],
   cluster: ClusterFacts,
-  pool: OwnPool,
+  slots: Iterable<string>,
   now: string,
-): ControlPlane {
+  isOrderOpen: boolean,
+): ControlPlane | undefined {
+  if (!poolNodes.some(({ node }) => isControlPlaneNode(node))) return undefined;
+
   const nodesByName = indexControlPlaneNodes(cluster);
   const pods = [...(cluster.pods ?? []), ...(cluster.otherPods ?? [])];
   const members = observeMembers([...nodesByName.values()], pods);
@@ -78,14 +80,14 @@ export function describeControlPlane(
     now,
     heartbeats: cluster.heartbeats,
     slotHolders: new Set([
-      ...pool.slots,
+      ...slots,
       ...(cluster.awayElsewhere ?? []),
       ...otherRecords.flatMap(({ selected }) => Object.keys(selected)),
     ]),
     trackProblems: findTrackProblems(otherTracks, (name) => nodesByName.has(name)),
     etcdPair: findEtcdPair(members),
-    manualNodes: pool.manualNodes,
-    goesLast: pool.isOrderOpen && members.length === 1,
+    manualNodes: new Set(poolNodes.filter(hasManualSelection).map(({ node }) => nameOf(node))),
+    goesLast: isOrderOpen && members.length === 1,
   };
 
   // A node that no longer exists has only the problem from its track.

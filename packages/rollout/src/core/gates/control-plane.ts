@@ -8,16 +8,11 @@ import { conductedSince } from '../../node/other-programs.js';
 import { because, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
-import { hasManualSelection, type RolloutNode } from '../node.js';
+import type { RolloutNode } from '../node.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
-import type { ClusterFacts, ControlPlane, RolloutContext, StartContext } from '../types.js';
+import type { ControlPlane, RolloutContext, StartContext } from '../types.js';
 import type { ControlPlaneProblem } from './control-plane-members.js';
-import {
-  describeControlPlane,
-  findTrackProblems,
-  peerProblems,
-  type Tracks,
-} from './control-plane-state.js';
+import { findTrackProblems, peerProblems, type Tracks } from './control-plane-state.js';
 
 /**
  * Returns a function that says why a node must not start because of another control plane node. The
@@ -37,6 +32,22 @@ export function controlPlaneGate(
   const trackProblems = findTrackProblems(tracks, (name) => controlPlane.has(name));
   const peers: Peers = { controlPlane, nodeNamed, trackProblems, closedNodes };
   return (node) => (isControlPlaneNode(node) ? startBlocker(peers, nameOf(node)) : undefined);
+}
+
+/**
+ * Says why the control plane cannot spare a node that has its slot already. The nodes that start
+ * with this plan count as unavailable.
+ */
+export function controlPlaneBlocker(
+  rollout: RolloutContext,
+  { node }: RolloutNode,
+): Blocker | undefined {
+  if (!isControlPlaneNode(node)) return undefined;
+
+  const controlPlane = rollout.controlPlane();
+  const tracks = rollout.starts().progress?.tracked ?? [];
+  const gate = controlPlaneGate({ controlPlane }, tracks);
+  return gate(node);
 }
 
 /** The observed control plane, and what the pool knows about its own nodes beyond that. */
@@ -244,26 +255,6 @@ function isBeingDrained({ selection, node, phase }: RolloutNode): boolean {
 /** Whether the blocker asks a user to accept an etcd outage. */
 export function needsAgreement(blocker: Blocker | undefined): boolean {
   return blocker?.code === 'TWO_ETCD_MEMBERS';
-}
-
-/**
- * Describes the control plane nodes that a driver sees. Returns undefined if the pool has none.
- *
- * @param slots the pool's nodes that have a slot in its record
- * @param isOrderOpen neither a Kubernetes version nor the caller's comparator says whether workers
- *   go first
- */
-export function observeControlPlane(
-  members: readonly Pick<RolloutNode, 'node' | 'selection'>[],
-  cluster: ClusterFacts,
-  slots: Iterable<string>,
-  now: string,
-  isOrderOpen: boolean,
-): ControlPlane | undefined {
-  if (!members.some(({ node }) => isControlPlaneNode(node))) return undefined;
-
-  const manualNodes = new Set(members.filter(hasManualSelection).map(({ node }) => nameOf(node)));
-  return describeControlPlane(cluster, { slots, manualNodes, isOrderOpen }, now);
 }
 
 /**

@@ -3,10 +3,10 @@
 import { blocked } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
-import { showsFailure } from '../observe/failed-workloads.js';
+import { showsFailure } from '../observe/pod-problems.js';
 import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import type { Observation } from '../observation.js';
-import { unreleasedSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import { runningTrial } from '../proof/state.js';
 import { findTrialProblems } from '../proof/trial.js';
 import type { Finding } from '../observe/workload-health.js';

@@ -1,16 +1,13 @@
 // The pool's limit, `maxUnavailable`: how large it is, which nodes use it up, and what users are
 // told when no slot is free.
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
-import { lastUpdateTimes } from '../../node/history.js';
 import { blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
-import { findCondition, listed } from '../../objects/helpers.js';
+import { listed } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
-import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import { hasSlotInPool } from '../observe/nodes.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { Budget, NodeGroup, RolloutContext } from '../types.js';
 
@@ -180,61 +177,4 @@ export function limitText({ maxUnavailable, surge }: Limit): string {
 function holderText({ name, needsRetry, detail }: SlotHolder): string {
   const state = needsRetry ? 'failed' : 'being updated';
   return `${name} (${detail ?? state})`;
-}
-
-type PoolAtTime = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
-
-/**
- * Returns the updated nodes that take pods but still count as unavailable: the record does not show
- * them as healthy yet, or they wait for `minReadySeconds`.
- */
-export function notBack(pool: PoolAtTime): ReadonlySet<string> {
-  const tracks = pool.record?.progress?.tracked ?? [];
-  const openTracks = tracks.filter(({ state }) => state === 'updating' || state === 'worse');
-  const notYetHealthy = new Set(openTracks.map(({ name }) => name));
-
-  const isStillUnavailable = (member: RolloutNode): boolean => {
-    if (!member.isUpdated) return false;
-    return notYetHealthy.has(member.name) || minReadyWait(pool, member) !== undefined;
-  };
-  return new Set(pool.nodes.filter(isStillUnavailable).map(({ name }) => name));
-}
-
-/** Lists the waits for `minReadySeconds` of the whole pool, in the order in which they end. */
-export function minReadyWaits(pool: PoolAtTime): readonly BlockerOfPolicy[] {
-  if (!pool.policy.waitMinReadySeconds) return [];
-
-  const waits = pool.nodes
-    .map((member) => minReadyWait(pool, member))
-    .filter((wait) => wait !== undefined);
-  // `minReadyWait` gives each wait an end.
-  return waits.sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!));
-}
-
-/** An RFC 3339 time has a year of four digits, so a wait has to end before the year 10000. */
-const latestEnd = Date.UTC(9999, 0);
-
-/**
- * With `waitMinReadySeconds`, an updated node takes pods at once, but counts as unavailable until
- * it has been ready for long enough.
- */
-export function minReadyWait(
-  { policy, now }: PoolAtTime,
-  member: RolloutNode,
-): BlockerOfPolicy | undefined {
-  if (!policy.waitMinReadySeconds || !member.isUpdated || !member.isAvailable) return undefined;
-
-  const seconds = member.settings.minReadySeconds ?? 0;
-  const update = seconds > 0 ? lastUpdateTimes(member.marks) : undefined;
-  if (update === undefined) return undefined;
-
-  // After an update without a restart, the Ready condition is older than the update. A condition
-  // without a readable time counts as older too.
-  const readySince = Date.parse(findCondition(member.node, 'Ready')?.lastTransitionTime ?? '') || 0;
-  const end = Math.min(Math.max(update.ended, readySince) + seconds * 1000, latestEnd);
-  if (end <= Date.parse(now)) return undefined;
-
-  const until = timestamp(end);
-  const cause = `${member.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`;
-  return blocked('MIN_READY', cause, { until });
 }

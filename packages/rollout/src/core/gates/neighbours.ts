@@ -8,7 +8,7 @@ import { callerBlocker, type GateFacts } from '../gate.js';
 import type { RolloutNode } from '../node.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { RolloutContext, StartContext, UnavailableNodes } from '../types.js';
-import { minReadyWait } from './limit.js';
+import { minReadyWait } from './min-ready.js';
 
 /** Says why a node must not start while the given nodes are unavailable. */
 export function neighbourBlocker(

@@ -14,10 +14,10 @@ import { proofWithoutCanaries } from '../proof/state.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { RolloutContext, StartInput } from '../types.js';
 import { awaitsOtherHosts } from './budgets.js';
-import { startInput } from './candidates.js';
 import { poolBlocker } from './gates.js';
 import { admitNodes, findSurplusNodes, hasRoomInGroup } from './group-limits.js';
-import { isCounted, minReadyWaits, slotHolders } from './limit.js';
+import { isCounted, slotHolders } from './limit.js';
+import { minReadyWaits } from './min-ready.js';
 import { isEmptyMemory } from './pool-memory.js';
 import { decideStarts, startContext } from './starts.js';
 
@@ -111,6 +111,30 @@ function findUserSelections(rollout: RolloutContext): readonly RolloutNode[] {
 
   // Passing `undefined` asks only the pool gates that hold for a user's selection.
   return poolBlocker(rollout, undefined) === undefined ? selected : [];
+}
+
+/** Builds the part of the input of `decideStarts` that a rollout and its forecast share. */
+export function startInput(rollout: RolloutContext) {
+  const { driver, cluster, setAside } = rollout;
+  const { progress, memory, isNewRollout, isNewRound, isTargetKnown = true } = rollout.targets();
+
+  return {
+    nodes: rollout.nodes.filter(({ state }) => state !== 'leaving'),
+    rules: rollout.rules(),
+    progress,
+    memory,
+    isRecurring: driver.isRecurring,
+    configuredVersion: driver.configuredVersion,
+    statesTarget: driver.statesTarget,
+    podSelector: rollout.disruptions.facts.podSelector,
+    isNewRollout,
+    isNewRound,
+    isTargetKnown,
+    shootInfo: cluster.shootInfo,
+    setAside,
+    controlPlane: rollout.controlPlane(),
+    classifyRemoval: driver.classifyRemoval,
+  } satisfies Partial<StartInput>;
 }
 
 function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInput {

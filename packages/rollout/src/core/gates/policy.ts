@@ -9,7 +9,7 @@ import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
 import type { Observation } from '../observation.js';
 import { rememberedNodes } from '../observe/running-nodes.js';
-import { unreleasedSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import { missingCanaries, needsNextCanary } from '../proof/canaries.js';
 import type { RolloutProgress } from '../record/progress.js';

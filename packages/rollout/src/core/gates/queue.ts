@@ -9,7 +9,7 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { isAnnounced } from '../calls/hooks.js';
-import type { Turns } from './closing.js';
+import type { Turns } from './closing-turns.js';
 import { controlPlaneGate } from './control-plane.js';
 import { sortByTurn } from './order.js';
 

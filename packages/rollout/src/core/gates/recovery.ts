@@ -3,10 +3,11 @@
 import type { Pod } from '@gardener-inplace/api';
 import { type Blocker, needsManualAction } from '../../objects/blocker.js';
 import type { Observation } from '../observation.js';
-import { crashedWithin, diagnosePod, longestBackoff, type PodProblem } from '../observe/pods.js';
+import { diagnosePod, type PodProblem } from '../observe/pod-problems.js';
+import { crashedWithin, longestBackoff } from '../observe/pods.js';
 import { isPodOf } from '../observe/workload-names.js';
 import type { Recovery } from '../outcome.js';
-import { dueWorkloadTrial } from '../proof/trial.js';
+import { dueWorkloadTrial } from '../proof/workload-trial.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { takesFix } from './fixes.js';
 import { overdueStops } from './stop-alerts.js';

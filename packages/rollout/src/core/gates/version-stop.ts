@@ -4,9 +4,9 @@
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { minute, parseTime, shownTime, timestamp } from '../../objects/time.js';
 import type { Observation } from '../observation.js';
-import { showsFailure } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
+import { showsFailure } from '../observe/pod-problems.js';
 import { shortestRun } from '../observe/stop-ends.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';

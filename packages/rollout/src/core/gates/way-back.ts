@@ -10,15 +10,8 @@ import { inOrder } from '../../objects/read.js';
 import { hasWayBackCordon, mayBeCanceled, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
-import { showsFailure } from '../observe/failed-workloads.js';
-import {
-  crashedWithin,
-  diagnosePod,
-  hasProblem,
-  isActive,
-  longestBackoff,
-} from '../observe/pods.js';
-import { belongsToNode } from '../observe/workload-health.js';
+import { diagnosePod, hasProblem, showsFailure } from '../observe/pod-problems.js';
+import { belongsToNode, crashedWithin, isActive, longestBackoff } from '../observe/pods.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
 import type { WayBack, WayBackSteps } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';

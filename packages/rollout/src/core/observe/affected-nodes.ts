@@ -1,8 +1,8 @@
 // Remembers the affected nodes: those that have a version on which a workload has failed. After a
 // new target their marks no longer show that, and in a recurring pool they have to be told apart
 // from the hosts of earlier rounds.
-import { fnv32a } from '@gardener-inplace/api/helpers';
 import { successTime } from '../../node/history.js';
+import { shortHash } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -63,9 +63,4 @@ export function createAffectedNodeTest({
 
   // The list is usually empty, and then no name has to be hashed.
   return (name) => hashes.size > 0 && hashes.has(shortHash(name));
-}
-
-/** A short stand-in for a name or a version, which keeps the record small. */
-export function shortHash(name: string): string {
-  return fnv32a(name).toString(36);
 }

@@ -1,6 +1,7 @@
 // Compares an updated node with its baseline. The manual has the same rules as a table: see
 // "Degraded nodes" in docs/control/health.md.
 import type { Node, Pod, Taint } from '@gardener-inplace/api';
+import { namesProblem, reportsHealth } from '../../node/conditions.js';
 import { parseProblemConditions } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
@@ -13,9 +14,7 @@ import {
   comparableTaints,
   isAtLeast,
   isStaticPod,
-  namesProblem,
   type NodeBaseline,
-  reportsHealth,
   taintName,
   unreadyDaemons,
 } from './baseline.js';

@@ -3,7 +3,7 @@
 import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
 import { removalTaints } from '../../node/taints.js';
-import { isReady } from '../../objects/helpers.js';
+import { isReady, itemsThatFit } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { Baseline } from '../record/track.js';
 import type { StartContext } from '../types.js';
@@ -36,7 +36,7 @@ const lifeCycleConditions = [
 /** Returns what the record keeps about a node that is about to be updated. */
 export function captureBaseline(context: StartContext, member: RolloutNode): Baseline {
   const unreadyNames = new Set(unreadyDaemons(context.podsOn(member.name)).map(stableNameOf));
-  const unready = itemsThatFit([...unreadyNames].sort());
+  const unready = fitIntoBaseline([...unreadyNames].sort());
 
   if (!context.rules.isCompared) return { unready };
   return { node: captureNode(context, member), unready };
@@ -47,14 +47,14 @@ function captureNode(
   { name, node }: RolloutNode,
 ): NodeBaseline {
   const baseline = {
-    devices: Object.fromEntries(itemsThatFit(allocatableDevices(node))),
-    taints: itemsThatFit(comparableTaints(node).map(taintName).sort()),
-    conditions: Object.fromEntries(itemsThatFit(comparableConditions(node))),
+    devices: Object.fromEntries(fitIntoBaseline(allocatableDevices(node))),
+    taints: fitIntoBaseline(comparableTaints(node).map(taintName).sort()),
+    conditions: Object.fromEntries(fitIntoBaseline(comparableConditions(node))),
   };
   if (!resourceSlices?.length) return baseline;
 
   const draDevices = [...(countDraDevices(resourceSlices, name, rules.mayChange) ?? [])];
-  const counts = itemsThatFit(
+  const counts = fitIntoBaseline(
     draDevices.map(([driver, { all, untainted }]) => [driver, all, untainted] as const),
   );
   return {
@@ -64,14 +64,8 @@ function captureNode(
   };
 }
 
-/** Returns the first items whose JSON fits into `room` characters. */
-export function itemsThatFit<T>(items: readonly T[], room = maximumListCharacters): readonly T[] {
-  let used = 0;
-  return items.filter((item) => {
-    used += JSON.stringify(item).length;
-    return used <= room;
-  });
-}
+const fitIntoBaseline = <T>(items: readonly T[]): readonly T[] =>
+  itemsThatFit(items, maximumListCharacters);
 
 /**
  * Returns the DaemonSet pods and static pods that are not ready. A failed one counts, because the
@@ -134,32 +128,4 @@ export function comparableConditions(
     .filter(({ status }) => status === 'True' || status === 'False')
     .map(({ type, status }) => [type, status === 'True'] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1));
-}
-
-/**
- * Whether a condition reports a problem, judged without a baseline.
- *
- * @param problems the condition types that are configured to make the node unhealthy
- */
-export function isProblemCondition(
-  type: string,
-  status: string | undefined,
-  problems: readonly string[],
-): boolean {
-  if (problems.includes(type)) return status !== 'False';
-  if (reportsHealth(type)) return status === 'False';
-  return status === 'True' && namesProblem(type);
-}
-
-/** By convention, a true condition reports a problem. These report that something works. */
-export function reportsHealth(type: string): boolean {
-  return /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
-}
-
-/** Whether the name of a condition says that it reports a problem. */
-export function namesProblem(type: string): boolean {
-  return (
-    /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady/.test(type) ||
-    /Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type)
-  );
 }

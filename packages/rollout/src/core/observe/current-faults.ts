@@ -6,12 +6,12 @@ import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import type { PastFault } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { failureTime } from './failed-workloads.js';
 import { isNodeDown } from './known-versions.js';
 import { wasUnhealthy } from './nodes.js';
-import { startupAllowance } from './pods.js';
+import { startupAllowance } from './pod-problems.js';
 import { countsNodeProblems } from './regressions.js';
 import { isJustBack } from './unreleased-slots.js';
+import { failureTime } from './workload-failure.js';
 import type { Finding } from './workload-health.js';
 import { identifyWorkload } from './workload-names.js';
 

@@ -3,11 +3,18 @@
 // the wait for those that cannot be read.
 import { type Pod, resources, type ResourceType } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
-import { controllerOf, countWhere, groupBy, isReady, own, podName } from '../../objects/helpers.js';
+import {
+  controllerOf,
+  countWhere,
+  groupBy,
+  isReady,
+  itemsThatFit,
+  own,
+  podName,
+} from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
 import { noProgress, type RolloutProgress, type WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { itemsThatFit } from './baseline.js';
 import {
   belongsToNode,
   isActive,
@@ -238,7 +245,7 @@ export function addEvictedWorkloads(
   for (const [uid, [evictedPod]] of added) {
     const pods = podsByWorkload.get(uid) ?? [];
     workloads.push([uid, countWhere(pods, isActiveAndReady)]);
-    facts.push(collectFacts(evictedPod!, pods));
+    facts.push(collectFacts(evictedPod, pods));
   }
 
   const factsThatFit = itemsThatFit(facts, maximumFactCharacters);

@@ -6,10 +6,12 @@ import { faultsSinceUpdate, hasWayBackCordon, type RolloutNode } from '../node.j
 import { type FailedWorkload, hasLapsed, workloadNamespace } from '../record/failed-workload.js';
 import type { PastFault } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
+import { isAccepted } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
 import { followWarning, isWarningOver, lapseStop } from './lapse.js';
-import { isActive, nodeNameOf, showsFailure, stableNameOf } from './pods.js';
-import { isAccepted, whyStopEnds } from './stop-ends.js';
+import { showsFailure } from './pod-problems.js';
+import { isActive, nodeNameOf, stableNameOf } from './pods.js';
+import { whyStopEnds } from './stop-ends.js';
 import { isUnaffectedPod } from './unaffected-pods.js';
 import {
   followFailure,
@@ -19,9 +21,6 @@ import {
 } from './workload-failure.js';
 import type { Finding, WorkloadHealth } from './workload-health.js';
 import { identifyWorkload, isPodOf, templateKey, workloadTitle } from './workload-names.js';
-
-export { showsFailure } from './pods.js';
-export { failureTime } from './workload-failure.js';
 
 /** An outage must not fill the record. */
 const maximumFailedWorkloads = 20;

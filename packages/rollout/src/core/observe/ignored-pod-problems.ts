@@ -5,10 +5,11 @@ import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';
 import { isRejected } from '../../objects/pod-status.js';
 import type { RolloutNode } from '../node.js';
+import { isAccepted } from '../record/set-aside.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
-import { belongsToNode, nodeNameOf, provingTime } from './pods.js';
-import { isAccepted } from './stop-ends.js';
+import { provingTime } from './pod-problems.js';
+import { belongsToNode, nodeNameOf } from './pods.js';
 import { failedBefore } from './workload-memory.js';
 import { identifyWorkload, mayChange, templateKey } from './workload-names.js';
 import {

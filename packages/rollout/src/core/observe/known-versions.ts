@@ -12,7 +12,7 @@ import type { StartContext } from '../types.js';
 import { createAffectedNodeTest } from './affected-nodes.js';
 import { activeStops } from './failed-workloads.js';
 import { wasUnhealthy } from './nodes.js';
-import type { KnownVersions } from './workload-health.js';
+import type { KnownVersions } from './workload-peers.js';
 
 /** The clues to the versions in a pool. Functions without arguments compute their result once. */
 interface VersionClues {

@@ -6,7 +6,7 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import { faultsAwaitingCanary, type PastFault } from '../record/past-fault.js';
 import type { StartContext } from '../types.js';
 import { followFailedVersions, hasLaterVersion } from './later-versions.js';
-import { hasProblem, holdsForHalf } from './pods.js';
+import { hasProblem, holdsForHalf } from './pod-problems.js';
 import { templateKey } from './workload-names.js';
 
 /**

@@ -3,11 +3,11 @@
 // the start times of the updates have to show that a host has got another one.
 import { isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes, successTime } from '../../node/history.js';
+import { shortHash } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import { kernelOf, type RolloutNode } from '../node.js';
 import type { FailedVersions, FailedWorkload } from '../record/failed-workload.js';
 import type { StartContext } from '../types.js';
-import { shortHash } from './affected-nodes.js';
 
 /** This keeps the record small. The latest versions stay. */
 const maximumVersions = 20;

@@ -9,10 +9,11 @@ import type { StartContext } from '../types.js';
 import { notReady } from './baseline-comparison.js';
 import { isNodeDown } from './known-versions.js';
 import { wasUnhealthy } from './nodes.js';
-import { startupAllowance } from './pods.js';
+import { startupAllowance } from './pod-problems.js';
+import { belongsToNode } from './pods.js';
 import { countsNodeProblems, findRegressions, findRejection } from './regressions.js';
 import type { Tracking } from './tracks.js';
-import { belongsToNode, type Finding } from './workload-health.js';
+import type { Finding } from './workload-health.js';
 
 /** What a plan knows about the pool once it has followed the tracks. */
 export interface JudgedPool extends Tracking {

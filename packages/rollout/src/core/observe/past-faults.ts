@@ -11,10 +11,11 @@ import {
   type PastFault,
 } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
+import { isAccepted } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
 import type { Fault } from './current-faults.js';
 import { isExplainedByOldNodes } from './failed-workloads.js';
-import { isAccepted, isAllowed } from './stop-ends.js';
+import { isAllowed } from './stop-ends.js';
 import type { WorkloadHealth } from './workload-health.js';
 
 /** An outage must not fill the record. */

@@ -11,7 +11,8 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { activeStops } from './failed-workloads.js';
 import { isRecent } from './known-versions.js';
-import { containersOf, isSteadilyReady, provingTime, shouldBeReady } from './pods.js';
+import { provingTime } from './pod-problems.js';
+import { containersOf, isSteadilyReady, shouldBeReady } from './pods.js';
 import { identifyWorkload, templateKey } from './workload-names.js';
 
 /**

@@ -2,6 +2,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { minute, parseTime } from '../../objects/time.js';
 import { type FailedWorkload, workloadNamespace } from '../record/failed-workload.js';
+import { isAccepted } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
 import { lapsesAt } from './lapse.js';
 import { hasLaterVersion } from './later-versions.js';
@@ -51,9 +52,4 @@ export function isAllowed(context: StartContext, workload: FailedWorkload): bool
 
 function areAllNodesAccepted(context: StartContext, { nodes }: FailedWorkload): boolean {
   return nodes.length > 0 && nodes.every((name) => isAccepted(context, name));
-}
-
-/** Whether a user has set the node or workload with this name aside as `accepted`. */
-export function isAccepted({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean {
-  return setAside?.get(name)?.as === 'accepted';
 }

@@ -2,11 +2,11 @@
 // they do not show that the workload has recovered once the failing ones have left. A stop stores
 // which pods have failed, and when the newest of the others was created.
 import type { Pod } from '@gardener-inplace/api';
-import { podName } from '../../objects/helpers.js';
+import { podName, shortHash } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { shortHash } from './affected-nodes.js';
-import { belongsToNode, hasProblem } from './pods.js';
+import { hasProblem } from './pod-problems.js';
+import { belongsToNode } from './pods.js';
 import { templateKey } from './workload-names.js';
 
 /** This keeps the record small. One pod that recovers is enough to end the stop. */

@@ -1,7 +1,9 @@
 // A node that is back from its update keeps its slot while it is degraded, or has not passed its
-// checks. This file says why it keeps the slot, and from when it counts as failed.
+// checks. This file says why it keeps the slot, from when it counts as failed, and what users are
+// told about an unreleased slot.
 import { successTime } from '../../node/history.js';
-import { minute, parseTime, timestamp } from '../../objects/time.js';
+import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { minute, parseTime, shownTime, timestamp } from '../../objects/time.js';
 import { actionsAt } from '../../policy/actions.js';
 import { buildProbes, failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { awaitedHook } from '../calls/hooks.js';
@@ -9,7 +11,7 @@ import type { RolloutNode } from '../node.js';
 import type { UnreleasedSlot } from '../outcome.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
-import { startupAllowance } from './pods.js';
+import { startupAllowance } from './pod-problems.js';
 import { hasBeenBack } from './regressions.js';
 
 /** What a plan decides about a tracked node. Without a `track`, the node is no longer tracked. */
@@ -141,4 +143,34 @@ function findHookBeforeChecks(context: StartContext, track: Track): string | und
   const hasFailedCheck = track.state === 'worse' && track.hasFailedCheck === true;
   const haveChecksBegun = hasBeenBack(track) || hasFailedCheck;
   return haveChecksBegun ? undefined : awaitedHook(context, track.name);
+}
+
+/** Reports why a node keeps its slot, and what a user can do once it has failed. */
+export function unreleasedSlotBlocker(
+  name: string,
+  slot: UnreleasedSlot,
+): Blocker<UnreleasedSlot['code']> {
+  const { code, until } = slot;
+  const cause = `${name} ${slot.cause}`;
+
+  // Only a node that has failed has no deadline. A node that is starting has not failed.
+  if (until === undefined) return blocked(code, cause, adviseOnFailedNode(name, slot));
+
+  if (slot.isStarting === true) {
+    const help = `it has until ${shownTime(until)} for that`;
+    return blocked(code, cause, { shownAs: 'STARTING', help, until });
+  }
+  const help = `it counts as unavailable, and as failed from ${shownTime(until)}`;
+  return blocked(code, cause, { help, until });
+}
+
+function adviseOnFailedNode(name: string, { code, isAbsent, isCheck }: UnreleasedSlot) {
+  const changePolicy = isCheck
+    ? 'if the check is wrong, change it in the policy'
+    : 'if the change is intended, name it under mayChange in the policy';
+  const remedies =
+    code === 'NODE_WORSE' ? ['repair it, or give the pool another version', changePolicy] : [];
+
+  const intro = [...remedies, 'to continue anyway,'].join('; ');
+  return advice({ type: isAbsent === true ? 'give-up' : 'accept', node: name, intro });
 }

@@ -8,7 +8,7 @@ import type { PoolMemory } from '../record/progress.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { findLastUpdateTime, isIgnored, podsToJudge } from './ignored-pod-problems.js';
-import type { PodProblem } from './pods.js';
+import type { PodProblem } from './pod-problems.js';
 import {
   isMissed,
   parseEarlierProblems,
@@ -29,10 +29,6 @@ import {
   type PodRegression,
   versionRunsApplications,
 } from './workload-regressions.js';
-
-export { belongsToNode } from './pods.js';
-export { templateKey } from './workload-names.js';
-export type { KnownVersions } from './workload-peers.js';
 
 /** The questions that a plan can ask about pods. A `track` is that of the pod's node. */
 export interface WorkloadHealth extends KnownVersions {

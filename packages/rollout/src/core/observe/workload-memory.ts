@@ -2,10 +2,9 @@
 // that. The record has the number of ready pods in `wasReady`, and the problems in `broken`.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { isReady, own, podName } from '../../objects/helpers.js';
+import { isReady, itemsThatFit, own, podName } from '../../objects/helpers.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';
-import { itemsThatFit } from './baseline.js';
 import {
   belongsToNode,
   isActive,

@@ -6,18 +6,15 @@ import { day } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { PoolMemory } from '../record/progress.js';
 import type { StartContext } from '../types.js';
+import { diagnosePod, holdsForHalf, isProblemOfKind, type PodProblem } from './pod-problems.js';
 import {
   crashedWithin,
-  diagnosePod,
-  holdsForHalf,
   isActive,
   isActiveAndReady,
-  isProblemOfKind,
   isSteadilyReady,
   lacksImage,
   longestBackoff,
   nodeNameOf,
-  type PodProblem,
   workloadOf,
 } from './pods.js';
 import { revisionHashOf, templateKey, templateName } from './workload-names.js';

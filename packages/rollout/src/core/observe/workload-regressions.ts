@@ -12,14 +12,8 @@ import {
   isProven,
   isUnrelatedToUpdate,
 } from './ignored-pod-problems.js';
-import {
-  belongsToNode,
-  isActiveAndReady,
-  isOfJob,
-  nodeNameOf,
-  nothingStarts,
-  type PodProblem,
-} from './pods.js';
+import { nothingStarts, type PodProblem } from './pod-problems.js';
+import { belongsToNode, isActiveAndReady, isOfJob, nodeNameOf } from './pods.js';
 import { isMissed, readyCountBefore } from './workload-memory.js';
 import { identifyWorkload, workloadTitle } from './workload-names.js';
 import {

@@ -3,7 +3,7 @@
 // have the times at which they crashed or were rejected.
 import type { Pod } from '@gardener-inplace/api';
 import { timestamp } from '../../objects/time.js';
-import { type CanaryProblem, findCanaryProblems } from '../observe/pods.js';
+import { type CanaryProblem, findCanaryProblems } from '../observe/pod-traces.js';
 import type { Tracking } from '../observe/tracks.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';

@@ -1,4 +1,4 @@
-// Decides which node's drain can serve as a trial, and what counts against a trial. A canary is
+// Decides which node's drain can try the canaries, and what counts against a trial. A canary is
 // nearly empty during its soak. So the next node with pods is drained alone, and is updated only
 // once the pods that have moved to updated nodes run there. `follow-trial.ts` follows that drain.
 import type { Pod } from '@gardener-inplace/api';
@@ -8,18 +8,16 @@ import { describeNodeOutage } from '../../node/taints.js';
 import { controllerOf, isReady, lazy } from '../../objects/helpers.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import type { RolloutNode } from '../node.js';
-import { shouldBeReady } from '../observe/pods.js';
-import type { Tracking } from '../observe/tracks.js';
+import { belongsToNode, shouldBeReady } from '../observe/pods.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
-import { belongsToNode, type Finding, templateKey } from '../observe/workload-health.js';
-import { identifyWorkload, isPodOf } from '../observe/workload-names.js';
+import type { Finding } from '../observe/workload-health.js';
+import { identifyWorkload, templateKey } from '../observe/workload-names.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { hasSoaked, runningTrial, wereCanariesTried } from './state.js';
-import { findNodesWithLastReadyPods, findWorkloadsToTry } from './workload-trial.js';
 
 /** Answers a question about the drain of a node. The name must be that of a node of the pool. */
-type DrainTest = (name: string) => boolean;
+export type DrainTest = (name: string) => boolean;
 
 /**
  * Returns a function that says whether a node's drain would try the canaries. Undefined if no such
@@ -119,28 +117,13 @@ export function findNodesWithVersion(
 }
 
 /** The ready pods that a drain evicts, and that their controllers then create on other nodes. */
-const podsMovedByDrain = ({ podsOn, podSelector }: StartContext, name: string): readonly Pod[] =>
+export const podsMovedByDrain = (
+  { podsOn, podSelector }: StartContext,
+  name: string,
+): readonly Pod[] =>
   podsToDrain(selectedPods(podsOn(name), podSelector)).filter(
     (pod) => shouldBeReady(pod) && isReady(pod) && controllerOf(pod) !== undefined,
   );
-
-/**
- * Returns a function that says whether a node's drain would try a workload that blocks the version,
- * or may soon block it. Undefined if no such trial is due.
- */
-export function dueWorkloadTrial(
-  context: StartContext,
-  progress: RolloutProgress,
-  facts: Tracking & Health,
-): DrainTest | undefined {
-  const workloads = findWorkloadsToTry(context, progress, facts);
-  if (workloads.length === 0) return undefined;
-
-  const nodesToSpare = findNodesWithLastReadyPods(context, facts.stops);
-  const isToBeTried = (pod: Pod): boolean => workloads.some((workload) => isPodOf(workload, pod));
-
-  return (name) => !nodesToSpare.has(name) && podsMovedByDrain(context, name).some(isToBeTried);
-}
 
 /** Whether a node's drain would move a workload that has had a fault. */
 export function movesPodsThatFailed(

@@ -1,6 +1,7 @@
-// Decides which workloads need a trial of their own. Such a workload blocks the version or may soon
-// block it, and only a pod on an updated node can show whether it runs there. So a node with one of
-// its pods is drained, and is then given back without an update.
+// Decides which workloads need a trial of their own, and which node's drain can serve as one. Such
+// a workload blocks the version or may soon block it, and only a pod on an updated node can show
+// whether it runs there. So a node with one of its pods is drained, and is then given back without
+// an update.
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
 import { hasWayBackCordon, type RolloutNode } from '../node.js';
@@ -15,9 +16,28 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { hasSoaked, maximumTrials } from './state.js';
+import { type DrainTest, podsMovedByDrain } from './trial.js';
+
+/**
+ * Returns a function that says whether a node's drain would try a workload that blocks the version,
+ * or may soon block it. Undefined if no such trial is due.
+ */
+export function dueWorkloadTrial(
+  context: StartContext,
+  progress: RolloutProgress,
+  facts: Tracking & Health,
+): DrainTest | undefined {
+  const workloads = findWorkloadsToTry(context, progress, facts);
+  if (workloads.length === 0) return undefined;
+
+  const nodesToSpare = findNodesWithLastReadyPods(context, facts.stops);
+  const isToBeTried = (pod: Pod): boolean => workloads.some((workload) => isPodOf(workload, pod));
+
+  return (name) => !nodesToSpare.has(name) && podsMovedByDrain(context, name).some(isToBeTried);
+}
 
 /** The workloads for which a node may be drained now. Empty if no workload trial is due. */
-export function findWorkloadsToTry(
+function findWorkloadsToTry(
   context: StartContext,
   progress: RolloutProgress,
   facts: Tracking & Health,
@@ -100,7 +120,7 @@ function findCrashingReleases(
  * The nodes whose drain would send the last ready pods of a workload to a version that is known to
  * break it. A later version is not known to do that.
  */
-export function findNodesWithLastReadyPods(
+function findNodesWithLastReadyPods(
   context: StartContext,
   stops: readonly FailedWorkload[],
 ): ReadonlySet<string> {

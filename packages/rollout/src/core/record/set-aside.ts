@@ -184,6 +184,14 @@ export const knownUid = (
 ): string | undefined =>
   node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
 
+/** Whether a user has set the node or workload with this name aside as `accepted`. */
+export function isAccepted(
+  { setAside }: { readonly setAside?: SetAsideNodes | undefined },
+  name: string,
+): boolean {
+  return setAside?.get(name)?.as === 'accepted';
+}
+
 /**
  * Whether the node takes no slot, whatever its state. An accepted node is in service, so it still
  * counts against the limit if it goes down.

@@ -1,5 +1,5 @@
-// Observes what counts as progress in a pool. `record/stall.ts` turns that into the clock of the
-// pool's wait.
+// Observes what counts as progress in a pool, and which nodes refuse writes. `record/stall.ts`
+// turns that into the clock of the pool's wait.
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { podsToDrain } from '../../drain/pods.js';
 import { readyMarkSince } from '../../node/other-programs.js';
@@ -9,7 +9,8 @@ import { maxSlots } from '../gates/limit.js';
 import type { RolloutNode } from '../node.js';
 import type { Activity } from '../record/stall.js';
 import type { RolloutContext } from '../types.js';
-import { isLine, type PoolWait, type StatusInput } from './wait.js';
+import { isLine } from './lines.js';
+import type { PoolWait, StatusInput } from './wait.js';
 
 /** An agent's clock may be this far ahead of ours. */
 const agentClockSkewMilliseconds = 5 * minute;
@@ -120,4 +121,15 @@ function toStoredMap<T>(
 function awaitsNextCandidate(wait: PoolWait): boolean {
   if (wait.is !== 'unplanned' || !isLine(wait.cause)) return false;
   return wait.cause.phase === 'Idle' && wait.cause.reason().code === 'START';
+}
+
+/**
+ * Returns why writes fail, by node name. A program that writes knows that itself, and one that only
+ * reads takes it from the record.
+ */
+export function unwritableNodes({
+  cluster,
+  record,
+}: RolloutContext): Readonly<Record<string, string>> | undefined {
+  return cluster.unwritable ?? record?.stall?.unwritable;
 }

@@ -11,7 +11,7 @@ import { findCondition, podName } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
-import { startupAllowance } from '../observe/pods.js';
+import { startupAllowance } from '../observe/pod-problems.js';
 import { isInformative } from '../steps/drain-progress.js';
 import type { Drain } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';

@@ -4,35 +4,19 @@
 import { type Condition, isRecord, type Node, type Pod } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/internal';
-import { budgetName } from '../../drain/budget-coverage.js';
-import { schedulingFailure } from '../../drain/placement.js';
+import { isProblemCondition } from '../../node/conditions.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { parseProblemConditions } from '../../node/taints.js';
+import { indexTwins, type Twin } from '../../node/twins.js';
 import { blockerCodes } from '../../objects/blocker-codes.js';
 import { type Blocker, type BlockerCode, createBlocker, withFacts } from '../../objects/blocker.js';
-import {
-  findCondition,
-  groupBy,
-  isReady,
-  isTerminating,
-  lazy,
-  listed,
-  memoized,
-  nameOf,
-  podName,
-} from '../../objects/helpers.js';
-import type { ContainerStatus } from '../../objects/pod-status.js';
-import { inOrder } from '../../objects/read.js';
+import { findCondition, memoized, nameOf, quoted } from '../../objects/helpers.js';
 import { parseTime, shownTime } from '../../objects/time.js';
-import { isProblemCondition } from '../observe/baseline.js';
-import { diagnosePod } from '../observe/pods.js';
+import { diagnosePod } from '../observe/pod-problems.js';
 import type { ClusterFacts } from '../types.js';
-import { indexUsedUpBudgets, type UsedUpBudget } from './used-up-budgets.js';
+import { describeBudget, indexUsedUpBudgets, type UsedUpBudget } from './used-up-budgets.js';
 
 const maxConditionsShown = 3;
-const maxPodsShown = 3;
-const maxQuoteLength = 200;
-const maxSchedulerQuoteLength = 500;
 
 /** The blockers that a used-up disruption budget may be behind. */
 const budgetRelatedCodes: ReadonlySet<string> = new Set<BlockerCode>([
@@ -144,48 +128,6 @@ function describeCondition(node: Node, condition: Condition): string {
   return why === '' ? summary : `${summary} (${why})`;
 }
 
-/** Another Node object of the same machine. */
-interface Twin {
-  readonly node: Node;
-  readonly by: 'provider ID' | 'system UUID';
-}
-
-/**
- * Returns a function that finds the twin of a node that is not ready. A machine registers a second
- * Node when an update changes its host name.
- */
-export function indexTwins(nodes: readonly Node[]): (node: Node) => Twin | undefined {
-  const byProviderID = lazy(() => groupBy(inOrder(nodes), providerIDOf));
-  const bySystemUUID = lazy(() => groupBy(nodes, systemUUIDOf));
-
-  return (node) => {
-    if (isReady(node)) return undefined;
-
-    const [sameProviderID] = findOthersWithKey(node, providerIDOf(node), byProviderID);
-    if (sameProviderID !== undefined) return { node: sameProviderID, by: 'provider ID' };
-
-    // Cloned machines can share a system UUID. So it counts only if just these two nodes have it,
-    // and their provider IDs do not differ.
-    const [sameUUID, ...clones] = findOthersWithKey(node, systemUUIDOf(node), bySystemUUID);
-    if (sameUUID === undefined || clones.length > 0) return undefined;
-    if (providerIDOf(node) && providerIDOf(sameUUID)) return undefined;
-    return { node: sameUUID, by: 'system UUID' };
-  };
-}
-
-const providerIDOf = ({ spec }: Node) => spec?.providerID;
-const systemUUIDOf = ({ status }: Node) => status?.nodeInfo?.systemUUID?.toLowerCase();
-
-function findOthersWithKey(
-  node: Node,
-  key: string | undefined,
-  index: () => ReadonlyMap<string, readonly Node[]>,
-): readonly Node[] {
-  if (!key) return [];
-  const nodesWithKey = index().get(key) ?? [];
-  return nodesWithKey.filter((other) => nameOf(other) !== nameOf(node));
-}
-
 function describeTwin(twin: Twin | undefined): string | undefined {
   if (twin === undefined) return undefined;
   const finding = `node ${nameOf(twin.node)} has the same ${twin.by}`;
@@ -224,44 +166,6 @@ function fieldAt(value: unknown, path: readonly string[]): unknown {
   return path.reduce((parent, key) => (isRecord(parent) ? parent[key] : undefined), value);
 }
 
-/** Says which pods a budget lacks, and why one of them cannot be scheduled. */
-function describeBudget({ budget, unhealthyPods }: UsedUpBudget): readonly string[] {
-  const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
-  if (currentHealthy >= expectedPods) return [];
-
-  const pods = inOrder(unhealthyPods);
-  const notFound = expectedPods - currentHealthy - pods.length;
-  const lacking: string[] = [];
-  if (pods.length > 0) lacking.push(listed(pods.map(describeUnhealthyPod), maxPodsShown));
-  if (notFound === 1) lacking.push('1 pod that was not found');
-  else if (notFound > 0) lacking.push(`${notFound} pods that were not found`);
-
-  const state = `${budgetName(budget)} has ${currentHealthy} of ${expectedPods} pods healthy`;
-  const summary = `disruption budget ${state}, and lacks ${lacking.join(' and ')}`;
-  const schedulerQuote = pods.map(quoteScheduler).find(Boolean);
-  if (schedulerQuote === undefined) return [summary];
-  return [summary, `the scheduler says: ${schedulerQuote}`];
-}
-
-function describeUnhealthyPod(pod: Pod): string {
-  const { spec, status } = pod;
-  if (!spec?.nodeName) return `${podName(pod)} (not scheduled)`;
-  if (isTerminating(pod)) return `${podName(pod)} (terminating on ${spec.nodeName})`;
-
-  const containers: readonly ContainerStatus[] = [
-    ...(status?.initContainerStatuses ?? []),
-    ...(status?.containerStatuses ?? []),
-  ];
-  const waitingReason = containers.map(({ state }) => state?.waiting?.reason).find(Boolean);
-  return `${podName(pod)} (${quoted(waitingReason ?? 'not ready')} on ${spec.nodeName})`;
-}
-
-/** Returns the scheduler's message without the part about preemption, which seldom helps. */
-function quoteScheduler(pod: Pod): string | undefined {
-  const message = schedulingFailure(pod)?.message;
-  return message?.split('. preemption: ')[0]?.slice(0, maxSchedulerQuoteLength);
-}
-
 /** Returns the error of a pod that crashes or cannot start, as a phrase that follows its name. */
 export function findPodError(pod: Pod): string | undefined {
   // An error does not depend on the time or on the node.
@@ -278,10 +182,4 @@ function withFailingPodHelp(blocker: Blocker): Blocker {
 /** Whether the blocker has the help of an ordinary wait, which is "no action needed". */
 export function advisesWaiting({ help }: Blocker): boolean {
   return help === blockerCodes.QUEUED.help;
-}
-
-/** Shortens text that a node or a controller wrote, and puts it on one line. */
-export function quoted(text: string): string {
-  const shortened = text.length > maxQuoteLength ? `${text.slice(0, maxQuoteLength)}...` : text;
-  return shortened.replace(/\s+/g, ' ').trim();
 }

@@ -2,27 +2,22 @@
 // `recordedReason` about a node first, and `phaseReason` if that has no answer.
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { findPodRisks, summarizeRisks } from '../../drain/check.js';
-import { longestGraceMilliseconds } from '../../drain/force.js';
-import { podsToDrain, staysBecause } from '../../drain/pods.js';
 import { hasShownLife } from '../../node/heartbeats.js';
 import { taintWaitEnd } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isoTime } from '../../objects/time.js';
-import { selectedPods } from '../../policy/pod-selector.js';
-import { minReadyWait } from '../gates/limit.js';
+import { minReadyWait } from '../gates/min-ready.js';
 import { isAboutHealth } from '../gates/policy.js';
 import type { RolloutNode } from '../node.js';
 import { isFitForRelease } from '../observe/nodes.js';
-import { unreleasedSlotBlocker } from '../observe/tracks.js';
-import { isJustBack } from '../observe/unreleased-slots.js';
+import { isJustBack, unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import type { Starts } from '../outcome.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import { isDrainLeftToMachineController, type UpdateContext } from '../steps/driver.js';
 import { findAwaitedTaint } from '../steps/release.js';
 import type { RolloutContext } from '../types.js';
+import { unwritableNodes } from './activity.js';
 import {
   doneReason,
   drainReason,
@@ -30,7 +25,6 @@ import {
   untilDrained,
   updateReasonIn,
 } from './reasons.js';
-import { unwritableNodes } from './wait.js';
 import { whyNodeHasNotStarted } from './waiting-reasons.js';
 
 interface SelectionStop {
@@ -213,7 +207,7 @@ function releaseReason(rollout: UpdateContext, member: RolloutNode): Blocker {
  * Turns off the risks that a node's notes leave out. The node's blocker covers disruption budgets,
  * and replicas and features cannot be judged from one pool.
  */
-const withoutClusterRisks = {
+export const withoutClusterRisks = {
   budgetsOf: () => [],
   deadlockOf: () => undefined,
   isOverridden: () => false,
@@ -221,33 +215,3 @@ const withoutClusterRisks = {
   localClaims: () => [],
   missingFeatures: () => [],
 };
-
-/**
- * Lists what users should know about a node's pods before or during its drain.
- *
- * @param isDrainedByManager whether machine-controller-manager drains the node. It deletes the
- *   remaining pods at the timeout, whatever the policy says.
- */
-export function notesOn(
-  { podsOn, policy, now }: RolloutContext,
-  { name, marks: { claim }, isUpdated, settings }: RolloutNode,
-  isDrainedByManager = false,
-): readonly string[] {
-  if (isUpdated && claim === undefined) return [];
-
-  const pods = selectedPods(podsOn(name), policy.drainPodSelector);
-  const drainPolicy = isDrainedByManager ? { ...policy, onDrainTimeout: 'force' as const } : policy;
-  const risks = findPodRisks(podsToDrain(pods, claim?.since), {
-    drainTimeoutMilliseconds: longestGraceMilliseconds(drainPolicy, settings),
-    now,
-    ...withoutClusterRisks,
-  });
-
-  const returnedPods = pods.filter((pod) => staysBecause(pod, claim?.since) === 'returned');
-  const whyItStays =
-    'tolerates the cordon (node.kubernetes.io/unschedulable) and came back, so it stays';
-  return [
-    ...summarizeRisks(risks),
-    ...returnedPods.map((pod) => `pod ${podName(pod)} ${whyItStays}`),
-  ];
-}

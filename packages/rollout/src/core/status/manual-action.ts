@@ -5,7 +5,8 @@ import { type Blocker, createBlocker, hasTrait } from '../../objects/blocker.js'
 import { awaitedAgreement } from '../gates/control-plane.js';
 import type { RolloutContext } from '../types.js';
 import { advisesWaiting } from './evidence.js';
-import { isLine, type Line, type StatusInput } from './wait.js';
+import { isLine, type Line } from './lines.js';
+import type { StatusInput } from './wait.js';
 
 /** A blocker that needs manual action. It has a `node` if it is about one. */
 type Problem = Blocker & { readonly node?: string };

@@ -7,7 +7,7 @@ import { hasWayBackCordon } from '../node.js';
 import type { Starts } from '../outcome.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { RolloutContext } from '../types.js';
-import type { Line } from './wait.js';
+import type { Line } from './lines.js';
 
 interface NodeReason {
   readonly reason: Blocker['code'];

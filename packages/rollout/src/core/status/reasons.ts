@@ -12,7 +12,7 @@ import { parseTime, parseTimeout, shownTime, timestamp } from '../../objects/tim
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
-import { startupAllowance } from '../observe/pods.js';
+import { startupAllowance } from '../observe/pod-problems.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
 import { whyUpdateIsUnwanted } from '../steps/cancel-drain.js';
 import { planDrainStep } from '../steps/drain.js';

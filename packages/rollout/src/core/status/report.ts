@@ -1,22 +1,22 @@
 // Builds the parts of a report that are the same for every kind of pool: the entry of each node,
-// the pool's warnings, and the counts of its unavailable nodes.
-import { marks, type Node, type Pod } from '@gardener-inplace/api';
+// the notes on its drain, and the counts of the pool's unavailable nodes.
+import type { Node, Pod } from '@gardener-inplace/api';
 import { type Finding, holdsSlot, type Leader, type Phase } from '@gardener-inplace/node-state';
 import type { Staging } from '@gardener-inplace/node-state/agent';
 import { lint, stagingOf, taintedBy } from '@gardener-inplace/node-state/internal';
-import { isMoving } from '../../drain/pods.js';
+import { findPodRisks, summarizeRisks } from '../../drain/check.js';
+import { longestGraceMilliseconds } from '../../drain/force.js';
+import { isMoving, podsToDrain, staysBecause } from '../../drain/pods.js';
 import { type AgentProblem, readAgentProblems } from '../../node/agent-problems.js';
 import { closedBy } from '../../node/closed.js';
-import { successTime } from '../../node/history.js';
 import { type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
-import { countWhere, groupBy, listed, nameOf, podName, zoneOf } from '../../objects/helpers.js';
+import { countWhere, nameOf, podName, zoneOf } from '../../objects/helpers.js';
+import { selectedPods } from '../../policy/pod-selector.js';
 import type { RolloutNode } from '../node.js';
-import { diagnosePod, isActiveAndReady, nothingStarts } from '../observe/pods.js';
 import type { Starts } from '../outcome.js';
-import { isWorkloadName, type SetAsideNodes, setAsideText } from '../record/set-aside.js';
 import type { Budget, RolloutContext } from '../types.js';
 import { type BlockerEvidence, type BlockerSubject, findPodError } from './evidence.js';
-import type { PoolStatus } from './status.js';
+import { withoutClusterRisks } from './explain.js';
 import { type NodeVersions, readNodeVersions } from './versions.js';
 
 /** The state of one node and what it is waiting for. */
@@ -133,195 +133,34 @@ export function absentNodeReport(name: string, blocker: Blocker): NodeReport {
   );
 }
 
-/** A setting or state of a pool that needs attention. */
-export interface PoolWarning {
-  readonly code:
-    /**
-     * `maxUnavailable` and `maxSurge` both resolve to 0, so one node is updated at a time. Fix: Set
-     * `maxUnavailable` to 1 or more, or to a larger percentage. To stop the updates, pause the
-     * pool.
-     */
-    | 'BUDGET_RAISED'
-    /**
-     * No evicted pod has run on an updated node, so the canary has not tested your workloads. The
-     * rollout continues. Fix: Add a check that tests your applications.
-     */
-    | 'CANARY_IDLE'
-    /**
-     * The policy has `drainTimeout` or `drainDespiteImpossibleBudgets` without `onDrainTimeout`, so
-     * a drain deletes pods whose eviction is refused. Fix: Set `onDrainTimeout` to `give-back` or
-     * `wait` to keep the pods, or to `force` to delete them.
-     */
-    | 'DELETES_PROTECTED_PODS'
-    /**
-     * No maintenance window is long enough for the grace period of a pod on some nodes. Fix: Widen
-     * the window, or lower the grace period.
-     */
-    | 'FITS_NO_WINDOW'
-    /** A field of the policy has no effect in this kind of pool. Fix: Remove the field. */
-    | 'KEY_IGNORED'
-    /**
-     * `maxUnavailable` or `maxSurge` cannot be read, and counts as 0. Fix: Use an integer without
-     * quotes, or a percentage.
-     */
-    | 'LIMIT_UNREADABLE'
-    /**
-     * An entry of `workloadNamespaces` matches no pod in the cluster. If it is mistyped, the
-     * workloads that it was meant for cannot stop the rollout. Fix: Correct or remove the entry.
-     * `prod-*` does not match `prod`.
-     */
-    | 'NAMESPACE_UNMATCHED'
-    /**
-     * No controller seems to be running for the pool. Fix: Check the controller's pods and their
-     * logs.
-     */
-    | 'NOBODY_LEADS'
-    /**
-     * A rollout has tainted nodes `NoSchedule`, so that their jobs can finish. Fix: Wait for the
-     * jobs. If the rollout has stopped, start it again or remove the taint
-     * `inplace.gardener.cloud/closed`.
-     */
-    | 'NODE_CLOSED'
-    /**
-     * None of the pods that were scheduled on a node since its update has started. Fix: Check the
-     * Events of the pods. If the update is the cause and the rollout is still running, stop it.
-     */
-    | 'NOTHING_STARTS'
-    /**
-     * The plugin does not know the controller's policy, or cannot read the policy that `roll` has
-     * stored. Nodes may wait for reasons that are not shown. Fix: Pass the policy with `--policy`.
-     * If the stored policy cannot be read, upgrade the plugin.
-     */
-    | 'POLICY_UNKNOWN'
-    /**
-     * A node has a request for an update that cannot run: it does not name a pool of the node, the
-     * agent is too old, or the kubelet is newer than the pool's version. Fix: Follow the message,
-     * or withdraw the request.
-     */
-    | 'REQUEST_IGNORED'
-    /**
-     * `roll` may not evict pods, so it only selects nodes. Gardener drains them, and deletes the
-     * pods that it cannot evict in time. Fix: Grant `roll` the RBAC permissions that
-     * `kubectl inplace manifests conductor` prints.
-     */
-    | 'SELECTS_ONLY'
-    /** The rollout ignores a node or workload because of `kubectl inplace set-aside`. */
-    | 'SET_ASIDE'
-    /**
-     * A user or a repair tool has requested the update of a node. The message says what it waits
-     * for.
-     */
-    | 'UPDATE_REQUESTED'
-    /**
-     * A workload failed on an earlier version, and then had no pod, or failed on old nodes too, for
-     * seven days. Later versions are rolled out without waiting for it.
-     * Fix: If you deploy the workload again, check that it runs.
-     */
-    | 'WORKLOAD_GONE';
-  readonly detail: string;
-  readonly help: string;
-  /** For `FITS_NO_WINDOW` and requests: all nodes that it is about. */
-  readonly nodes?: readonly string[];
-}
-
-/** Warns about each node that is back from an update, and on which no new pod has started. */
-export function nothingStartsWarnings(
-  { nodes, podsOn, now }: RolloutContext,
-  status: PoolStatus,
-): readonly PoolWarning[] {
-  const canBeStopped = isRolloutUnderWay(status);
-  return nodes
-    .filter(isBackFromUpdate)
-    .flatMap((member) => startWarnings(member, podsOn(member.name), now, canBeStopped));
-}
-
-function isBackFromUpdate(member: RolloutNode): boolean {
-  return member.isUpdated && member.phase === 'Idle' && Boolean(successTime(member.marks));
-}
-
-/** Whether the pool has a rollout that a user could still stop. */
-export function isRolloutUnderWay({ state, blocker, nodes }: PoolStatus): boolean {
-  if (state === 'done' || state === 'stopped' || blocker?.code === 'PAUSED') return false;
-
-  // An unhealthy node stops the rollout some minutes before the pool raises an alert.
-  return !nodes.some(({ isIll }) => isIll);
-}
-
 /**
- * Warns if no pod has started on an updated node. This needs only the objects, so the warning also
- * shows outside a rollout, and where none of our programs is running.
- */
-export function startWarnings(
-  { name, node }: Pick<RolloutNode, 'name' | 'node'>,
-  pods: readonly Pod[],
-  now: string,
-  canBeStopped: boolean,
-): readonly PoolWarning[] {
-  // If some pod is ready on the node, a single failing workload is not blamed on the node.
-  const minimumWorkloads = pods.some(isActiveAndReady) ? 2 : 1;
-  if (!nothingStarts(pods, minimumWorkloads)) return [];
-  if (!pods.some((pod) => hasPersistentProblem(pod, node, now))) return [];
-
-  const newPods = `the pods that were scheduled to node ${name}`;
-  const detail = `none of ${newPods} has started since its update`;
-  const help = canBeStopped
-    ? 'check their events, and stop the rollout if the update is the cause'
-    : 'check their events';
-  return [{ code: 'NOTHING_STARTS', detail, help }];
-}
-
-function hasPersistentProblem(pod: Pod, node: Node, now: string): boolean {
-  const problem = diagnosePod(pod, Date.parse(now), node);
-  return problem !== undefined && problem.stage !== 'starting';
-}
-
-/**
- * Warns about what is set aside and has no entry of its own in the report: accepted workloads, and
- * nodes that no longer exist.
+ * Lists what users should know about a node's pods before or during its drain.
  *
- * @param reportedNodes the names of the nodes that have an entry
+ * @param isDrainedByManager whether machine-controller-manager drains the node. It deletes the
+ *   remaining pods at the timeout, whatever the policy says.
  */
-export function setAsideWarnings(
-  setAside: SetAsideNodes,
-  reportedNodes: readonly string[],
-): readonly PoolWarning[] {
-  const workloadWarnings = [...setAside.keys()].filter(isWorkloadName).map((name): PoolWarning => ({
-    code: 'SET_ASIDE',
-    detail: `the version is accepted although ${name} has failed on it`,
-    help: `to stop the rollout again, undo the decision about ${name}`,
-  }));
+export function notesOn(
+  { podsOn, policy, now }: RolloutContext,
+  { name, marks: { claim }, isUpdated, settings }: RolloutNode,
+  isDrainedByManager = false,
+): readonly string[] {
+  if (isUpdated && claim === undefined) return [];
 
-  const absentNodes = [...setAside]
-    .filter(([name]) => !reportedNodes.includes(name) && !isWorkloadName(name))
-    .map(([name, decision]) => ({ name, text: `${name}, ${setAsideText(decision)}` }));
-  const [example] = absentNodes;
-  if (example === undefined) return workloadWarnings;
-
-  const nodeWarning: PoolWarning = {
-    code: 'SET_ASIDE',
-    detail: `set aside: ${absentNodes.map(({ text }) => text).join('; ')}`,
-    help: `to stop showing ${example.name}, undo the decision about ${example.name}`,
-  };
-  return [...workloadWarnings, nodeWarning];
-}
-
-/**
- * Warns about the nodes that are closed to new pods, once for each owner of the taint. The objects
- * do not show whether that owner is still running, so a running one gets a warning too.
- */
-export function closedWarnings(
-  members: readonly { readonly node: Node }[],
-): readonly PoolWarning[] {
-  const byOwner = groupBy(members, ({ node }) => closedBy(node));
-  return [...byOwner].map(([owner, closed]) => {
-    const names = closed.map(({ node }) => nameOf(node)).sort();
-    const remedy = `start it again or remove the taint ${marks.closed}`;
-    return {
-      code: 'NODE_CLOSED',
-      detail: `tainted NoSchedule by ${owner || 'an unknown owner'}: ${listed(names)}`,
-      help: `if that rollout is no longer running, ${remedy}`,
-    };
+  const pods = selectedPods(podsOn(name), policy.drainPodSelector);
+  const drainPolicy = isDrainedByManager ? { ...policy, onDrainTimeout: 'force' as const } : policy;
+  const risks = findPodRisks(podsToDrain(pods, claim?.since), {
+    drainTimeoutMilliseconds: longestGraceMilliseconds(drainPolicy, settings),
+    now,
+    ...withoutClusterRisks,
   });
+
+  const returnedPods = pods.filter((pod) => staysBecause(pod, claim?.since) === 'returned');
+  const whyItStays =
+    'tolerates the cordon (node.kubernetes.io/unschedulable) and came back, so it stays';
+  return [
+    ...summarizeRisks(risks),
+    ...returnedPods.map((pod) => `pod ${podName(pod)} ${whyItStays}`),
+  ];
 }
 
 /**

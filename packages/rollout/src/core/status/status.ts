@@ -12,9 +12,10 @@ import { type Clock, followStall, stuckMilliseconds } from '../record/stall.js';
 import type { RolloutContext } from '../types.js';
 import { observeActivity } from './activity.js';
 import { createBlockerEvidence } from './evidence.js';
+import type { Line } from './lines.js';
 import { findManualAction } from './manual-action.js';
 import { nodeReasons } from './node-reasons.js';
-import { classifyWait, isAboutNodes, type Line, type PoolWait, type StatusInput } from './wait.js';
+import { classifyWait, isAboutNodes, type PoolWait, type StatusInput } from './wait.js';
 
 /** The state of a pool. It has the same meaning for every kind of pool. */
 export interface PoolStatus {

@@ -1,12 +1,22 @@
-// Finds the used-up disruption budget that holds up a node's pods, and the pods that this budget
-// lacks. Only messages use the result.
+// Finds the used-up disruption budget that holds up a node's pods, and describes the pods that this
+// budget lacks. Only messages use the result.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { budgetName, indexBudgets } from '../../drain/budget-coverage.js';
 import { isHealthyForBudget } from '../../drain/budget-status.js';
 import { evictionBlocker } from '../../drain/budgets.js';
 import { schedulingFailure } from '../../drain/placement.js';
 import { hasFinished } from '../../drain/pods.js';
-import { groupBy, lazy, memoized } from '../../objects/helpers.js';
+import {
+  groupBy,
+  isTerminating,
+  lazy,
+  listed,
+  memoized,
+  podName,
+  quoted,
+} from '../../objects/helpers.js';
+import type { ContainerStatus } from '../../objects/pod-status.js';
+import { inOrder } from '../../objects/read.js';
 import type { ClusterFacts } from '../types.js';
 
 export interface UsedUpBudget {
@@ -51,4 +61,46 @@ function groupUnhealthyPods(
     .filter((pod) => !isHealthyForBudget(pod) && !hasFinished(pod))
     .flatMap((pod) => budgetsOf(pod).map((budget) => ({ budget, pod })));
   return groupBy(entries, ({ budget }) => budgetName(budget));
+}
+
+const maxPodsShown = 3;
+
+const maxSchedulerQuoteLength = 500;
+
+/** Says which pods a budget lacks, and why one of them cannot be scheduled. */
+export function describeBudget({ budget, unhealthyPods }: UsedUpBudget): readonly string[] {
+  const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
+  if (currentHealthy >= expectedPods) return [];
+
+  const pods = inOrder(unhealthyPods);
+  const notFound = expectedPods - currentHealthy - pods.length;
+  const lacking: string[] = [];
+  if (pods.length > 0) lacking.push(listed(pods.map(describeUnhealthyPod), maxPodsShown));
+  if (notFound === 1) lacking.push('1 pod that was not found');
+  else if (notFound > 0) lacking.push(`${notFound} pods that were not found`);
+
+  const state = `${budgetName(budget)} has ${currentHealthy} of ${expectedPods} pods healthy`;
+  const summary = `disruption budget ${state}, and lacks ${lacking.join(' and ')}`;
+  const schedulerQuote = pods.map(quoteScheduler).find(Boolean);
+  if (schedulerQuote === undefined) return [summary];
+  return [summary, `the scheduler says: ${schedulerQuote}`];
+}
+
+function describeUnhealthyPod(pod: Pod): string {
+  const { spec, status } = pod;
+  if (!spec?.nodeName) return `${podName(pod)} (not scheduled)`;
+  if (isTerminating(pod)) return `${podName(pod)} (terminating on ${spec.nodeName})`;
+
+  const containers: readonly ContainerStatus[] = [
+    ...(status?.initContainerStatuses ?? []),
+    ...(status?.containerStatuses ?? []),
+  ];
+  const waitingReason = containers.map(({ state }) => state?.waiting?.reason).find(Boolean);
+  return `${podName(pod)} (${quoted(waitingReason ?? 'not ready')} on ${spec.nodeName})`;
+}
+
+/** Returns the scheduler's message without the part about preemption, which seldom helps. */
+function quoteScheduler(pod: Pod): string | undefined {
+  const message = schedulingFailure(pod)?.message;
+  return message?.split('. preemption: ')[0]?.slice(0, maxSchedulerQuoteLength);
 }

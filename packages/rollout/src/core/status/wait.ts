@@ -1,33 +1,14 @@
 // Decides what a pool waits for, and whether that wait is planned. Only an unplanned wait can make
-// a pool count as stuck. The drivers describe each node to this file as a `Line`.
-import { holdsSlot, type Phase } from '@gardener-inplace/node-state';
+// a pool count as stuck.
 import { holdBlocker } from '../../node/hold.js';
 import { endOfDelay } from '../../node/load-balancers.js';
 import { type Blocker, hasTrait } from '../../objects/blocker.js';
-import { hasManualSelection, type RolloutNode } from '../node.js';
-import { unreleasedSlotBlocker } from '../observe/tracks.js';
+import { hasManualSelection } from '../node.js';
 import type { Starts } from '../outcome.js';
 import { wasSoakRestarted } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
+import type { Line } from './lines.js';
 import { awaitsTarget } from './reasons.js';
-
-/** One node of a status. */
-export interface Line {
-  readonly name: string;
-  readonly phase: Phase;
-  readonly state: 'waiting' | 'updating' | 'failed' | 'done';
-  /** What the node waits for. That is costly to find out, and most plans ask only a few nodes. */
-  readonly reason: () => Blocker;
-  /**
-   * The driver's reason why the node is neither updated nor about to be, even if the core sees it
-   * differently.
-   */
-  readonly doubt?: Blocker | undefined;
-  /** Absent if the node does not exist, or is not the pool's to update. */
-  readonly member?: RolloutNode | undefined;
-  /** It gets its slot with this plan. */
-  readonly isStarting?: boolean;
-}
 
 /** What a driver knows beyond the core. */
 export interface StatusInput {
@@ -169,59 +150,4 @@ function awaitsSelection({ member, phase }: Line): boolean {
 /** Whether a pool's blocker only says that each of its nodes has a reason of its own. */
 export function isAboutNodes(stop: Blocker | undefined): boolean {
   return stop !== undefined && ['NOTHING_TO_SELECT', 'NODES_SKIPPED', 'MANUAL'].includes(stop.code);
-}
-
-export function isLine(cause: Line | Blocker): cause is Line {
-  return 'reason' in cause;
-}
-
-export function createStatusLine(
-  member: RolloutNode,
-  reason: () => Blocker,
-  doubt?: Blocker,
-): Line {
-  const { name, phase } = member;
-  return { name, phase, state: decideLineState(member, doubt), reason, doubt, member };
-}
-
-function decideLineState(
-  { phase, state, isUpdated }: RolloutNode,
-  doubt: Blocker | undefined,
-): Line['state'] {
-  // A node that is being deleted or is leaving the pool needs no update, but a status has no state
-  // for that. It is shown as done if it is updated and idle, and as waiting otherwise.
-  const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
-  const coreState = state === 'leaving' ? stateIfLeaving : state;
-
-  // A node is not done while it has the marks of an update, or while the driver doubts it.
-  const isUnfinished = coreState === 'done' && (doubt !== undefined || phase !== 'Idle');
-  if (!isUnfinished) return coreState;
-  return holdsSlot(phase) ? 'updating' : 'waiting';
-}
-
-/** Creates a line for each node that keeps a slot although it is not among `lines`. */
-export function lostLines(
-  starts: Starts | undefined,
-  lines: readonly Pick<Line, 'name'>[],
-): readonly Line[] {
-  if (starts === undefined) return [];
-  return [...starts.unreleasedSlots]
-    .filter(([name]) => !lines.some((line) => line.name === name))
-    .map(([name, slot]) => ({
-      name,
-      phase: 'Idle',
-      state: 'updating',
-      reason: () => unreleasedSlotBlocker(name, slot),
-    }));
-}
-
-/**
- * Returns why writes fail, by node name. A program that writes knows that itself, and one that only
- * reads takes it from the record.
- */
-export function unwritableNodes({
-  cluster,
-  record,
-}: RolloutContext): Readonly<Record<string, string>> | undefined {
-  return cluster.unwritable ?? record?.stall?.unwritable;
 }

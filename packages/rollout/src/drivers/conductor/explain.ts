@@ -1,4 +1,11 @@
 import { marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import {
+  closedWarnings,
+  isRolloutUnderWay,
+  type PoolWarning,
+  setAsideWarnings,
+  startWarnings,
+} from '../../core/status/warnings.js';
 import { summarizeRisks, findPodRisks } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import { closedBy } from '../../node/closed.js';
@@ -9,16 +16,7 @@ import { isAsked } from '../../core/gates/staging.js';
 import { parseProgress } from '../../core/record/progress-format.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
-import {
-  absentNodeReport,
-  closedWarnings,
-  isRolloutUnderWay,
-  type NodeReport,
-  nodeReport,
-  startWarnings,
-  type PoolWarning,
-  setAsideWarnings,
-} from '../../core/status/report.js';
+import { absentNodeReport, type NodeReport, nodeReport } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import {
   areAhead,

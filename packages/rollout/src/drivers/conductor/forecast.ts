@@ -1,4 +1,5 @@
 import { type Input, requireTimestamp } from '@gardener-inplace/api';
+import { startInput } from '../../core/gates/plan-starts.js';
 import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { recovered, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
@@ -6,7 +7,6 @@ import { forecastGates } from '../../core/forecast/gates.js';
 import { hasRolloutBegun, permanentObstacle } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
-import { startInput } from '../../core/gates/candidates.js';
 import { asConducted, createConductorRollout } from './driver.js';
 import type { ConductorSnapshot } from './types.js';
 import { viewConductor } from './view.js';

@@ -1,5 +1,6 @@
 import { marks, requireTimestamp } from '@gardener-inplace/api';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
+import { requeueDelay } from '../../core/finish-plan.js';
 import { hasSoaked } from '../../core/proof/state.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { blocked } from '../../objects/blocker.js';
@@ -8,7 +9,6 @@ import { factShapes } from '../../objects/shapes.js';
 import { timestamp } from '../../objects/time.js';
 import { withRecorded } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { requeueDelay } from '../../core/create.js';
 import { formatProgress } from '../../core/record/progress-format.js';
 import type { Clock } from '../../core/record/stall.js';
 import type { Starts } from '../../core/outcome.js';

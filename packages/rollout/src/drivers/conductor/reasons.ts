@@ -1,6 +1,8 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
+import { unwritableNodes } from '../../core/status/activity.js';
+import { createStatusLine, type Line, lostLines } from '../../core/status/lines.js';
 import { findPodRisks } from '../../drain/check.js';
 import { gatherDrainFacts } from '../../drain/facts.js';
 import { podsToDrain } from '../../drain/pods.js';
@@ -24,7 +26,6 @@ import {
   waitReason,
 } from '../../core/status/reasons.js';
 import { judgePool } from '../../core/status/status.js';
-import { type Line, createStatusLine, lostLines, unwritableNodes } from '../../core/status/wait.js';
 import type { ConductorRollout } from './driver.js';
 import type { NodePool } from './node-pools.js';
 import type { ConductorNode, ConductorPlan, ConductorSnapshot } from './types.js';

@@ -1,3 +1,4 @@
+import { unreleasedSlotBlocker } from '../../core/observe/unreleased-slots.js';
 import { readAgentProblems } from '../../node/agent-problems.js';
 import {
   blocked,
@@ -6,13 +7,12 @@ import {
   retryAdvice,
   withFacts,
 } from '../../objects/blocker.js';
-import { byName, listed } from '../../objects/helpers.js';
+import { byName, listed, quoted } from '../../objects/helpers.js';
 import { nodeBlocker } from '../../core/gates/candidates.js';
 import { closedNames } from '../../core/gates/closing.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
-import { unreleasedSlotBlocker } from '../../core/observe/tracks.js';
-import { createBlockerEvidence, quoted } from '../../core/status/evidence.js';
+import { createBlockerEvidence } from '../../core/status/evidence.js';
 import { planDrainStep } from '../../core/steps/drain.js';
 import { asConducted, type ConductedNode, type ConductorRollout } from './driver.js';
 import { isWaiting, type ObservedNode } from './observe.js';

@@ -1,10 +1,10 @@
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { PoolWarning } from '../../core/status/warnings.js';
 import type { EvictionAnswer } from '../../drain/plan-types.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
 import type { Call, CallAnswer } from '../../core/record/calls.js';
-import type { PoolWarning } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import type { BlockerOfPolicy } from '../../core/outcome.js';
 import type { ConductorLease, ConductorRecord } from './record.js';

@@ -1,5 +1,6 @@
 import { type MachineSet, marks } from '@gardener-inplace/api';
 import { data, decodeNode } from '@gardener-inplace/node-state/internal';
+import { notBack } from '../../core/gates/min-ready.js';
 import { describeNodeOutage, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countWhere, lazy, listed, nameOf, own } from '../../objects/helpers.js';
@@ -8,7 +9,6 @@ import { parseTimeout } from '../../objects/time.js';
 import { refuseStayingPods } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createRollout, createPoolDisruptions } from '../../core/create.js';
-import { notBack } from '../../core/gates/limit.js';
 import { classifyDeparture } from '../../core/observe/nodes.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';

@@ -1,21 +1,21 @@
 import { requireTimestamp } from '@gardener-inplace/api';
 import type { Leader } from '@gardener-inplace/node-state';
+import { unreleasedSlotBlocker } from '../../core/observe/unreleased-slots.js';
+import { type PoolWarning, setAsideWarnings } from '../../core/status/warnings.js';
 import { type Blocker, withFacts } from '../../objects/blocker.js';
-import { compareStrings, countWhere, nameOf } from '../../objects/helpers.js';
+import { compareStrings, countWhere, nameOf, quoted } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
-import { unreleasedSlotBlocker } from '../../core/observe/tracks.js';
-import { type BlockerEvidence, createBlockerEvidence, quoted } from '../../core/status/evidence.js';
-import { notesOn, selectionStop } from '../../core/status/explain.js';
+import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
+import { selectionStop } from '../../core/status/explain.js';
 import {
   absentNodeReport,
   budgetWith,
   type NodeReport,
   nodeReport,
-  type PoolWarning,
-  setAsideWarnings,
+  notesOn,
 } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import { agreed, poolVersions, type PoolVersions } from '../../core/status/versions.js';

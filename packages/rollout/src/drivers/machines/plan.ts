@@ -1,9 +1,9 @@
 import { requireTimestamp } from '@gardener-inplace/api';
+import { compatible, requeueDelay } from '../../core/finish-plan.js';
 import { planCanceledDrains } from '../../core/steps/give-back.js';
 import type { DrainPlan } from '../../drain/plan-types.js';
 import type { Decision } from '../../objects/write.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { compatible, requeueDelay } from '../../core/create.js';
 import type { Call } from '../../core/record/calls.js';
 import { planCandidates } from '../../core/steps/candidates.js';
 import { planOpenings } from '../../core/steps/closing.js';

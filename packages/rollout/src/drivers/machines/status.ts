@@ -1,10 +1,10 @@
 // The status of a pool with Machines.
+import { createStatusLine, type Line, lostLines } from '../../core/status/lines.js';
 import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
 import { judgePool } from '../../core/status/status.js';
-import { type Line, createStatusLine, lostLines } from '../../core/status/wait.js';
 import { isFailedAndKept, type StepContext } from './context.js';
 import { managerReason, whyNoNode } from './explain-manager.js';
 import { whyPreserved } from './preservation.js';

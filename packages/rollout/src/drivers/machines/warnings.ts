@@ -1,12 +1,12 @@
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
-import { nameOf } from '../../objects/helpers.js';
-import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
-import { needsHistory, resolveRules } from '../../policy/rules.js';
 import {
   closedWarnings,
   nothingStartsWarnings,
   type PoolWarning,
-} from '../../core/status/report.js';
+} from '../../core/status/warnings.js';
+import { nameOf } from '../../objects/helpers.js';
+import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
+import { needsHistory, resolveRules } from '../../policy/rules.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import { isBudgetRaised } from './budget.js';
 import type { StepContext } from './context.js';

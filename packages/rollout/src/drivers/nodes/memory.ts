@@ -2,8 +2,8 @@
 // with the template keys of the pods that were on it.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
+import { templateKey } from '../../core/observe/workload-names.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
-import { templateKey } from '../../core/observe/workload-health.js';
 import type { PoolMemory } from '../../core/record/progress.js';
 
 const maximumTemplateKeys = 20;

@@ -14,13 +14,13 @@ import {
   parseTarget,
   poolNamedIn,
 } from '@gardener-inplace/node-state/internal';
+import { compatible } from '../../core/finish-plan.js';
 import { isHalfUpdated } from '../../node/history.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { blocked, needsManualAction } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
-import { compatible } from '../../core/create.js';
 import type { RolloutNode } from '../../core/node.js';
 import type { Call } from '../../core/record/calls.js';
 import { needsSlot } from '../../core/observe/nodes.js';

@@ -1,5 +1,6 @@
 import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
 import { isAgentUpdatingHost, readMarks } from '@gardener-inplace/node-state/internal';
+import { compatible, requeueDelay } from '../../core/finish-plan.js';
 import { planCanceledDrains, planCancellationsByHold } from '../../core/steps/give-back.js';
 import { isClosedBy } from '../../node/closed.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
@@ -7,7 +8,6 @@ import { annotateNode, decide, decideEach, type Decision } from '../../objects/w
 import { nameOf } from '../../objects/helpers.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { compatible, requeueDelay } from '../../core/create.js';
 import type { RolloutNode } from '../../core/node.js';
 import { noProgress, type RolloutProgress } from '../../core/record/progress.js';
 import { type Stall, withClock } from '../../core/record/stall.js';

@@ -27,12 +27,11 @@ import { readAgentProblems } from '../../node/agent-problems.js';
 import { successTime } from '../../node/history.js';
 import { isUnanswered } from '../../node/staging-requests.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { findCondition, listed, nameOf, own } from '../../objects/helpers.js';
+import { findCondition, listed, nameOf, own, quoted } from '../../objects/helpers.js';
 import { minute, shownTime } from '../../objects/time.js';
 import { type KeyRow, policyKeys } from '../../policy/keys.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { Check } from '../../policy/values.js';
-import { quoted } from '../../core/status/evidence.js';
 import { noProgress } from '../../core/record/progress.js';
 import type { NodesRecord } from './driver.js';
 

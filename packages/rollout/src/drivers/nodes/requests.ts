@@ -19,9 +19,8 @@ import { activeStops } from '../../core/observe/failed-workloads.js';
 import { classifySoak, wereCanariesTried } from '../../core/proof/state.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
 import type { SetAsideNodes } from '../../core/record/set-aside.js';
-import { quoted } from '../../core/status/evidence.js';
-import type { PoolWarning } from '../../core/status/report.js';
-import { listed, nameOf, own } from '../../objects/helpers.js';
+import type { PoolWarning } from '../../core/status/warnings.js';
+import { listed, nameOf, own, quoted } from '../../objects/helpers.js';
 import { type Answer, oldAgentOn, patchesAhead } from './reports.js';
 import type { NodesPlan } from './types.js';
 

@@ -2,6 +2,13 @@
 // is complete.
 import type { Node } from '@gardener-inplace/api';
 import { isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
+import { unwritableNodes } from '../../core/status/activity.js';
+import { createStatusLine, type Line, lostLines } from '../../core/status/lines.js';
+import {
+  closedWarnings,
+  nothingStartsWarnings,
+  setAsideWarnings,
+} from '../../core/status/warnings.js';
 import { isClosedBy } from '../../node/closed.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
@@ -11,21 +18,10 @@ import { policyWarnings } from '../../policy/policy.js';
 import type { RolloutNode } from '../../core/node.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import { createBlockerEvidence } from '../../core/status/evidence.js';
-import { notesOn, phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
-import {
-  closedWarnings,
-  nothingStartsWarnings,
-  nodeReport,
-  setAsideWarnings,
-} from '../../core/status/report.js';
+import { phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
+import { nodeReport, notesOn } from '../../core/status/report.js';
 import { judgePool, withNode } from '../../core/status/status.js';
-import {
-  type Line,
-  createStatusLine,
-  lostLines,
-  type StatusInput,
-  unwritableNodes,
-} from '../../core/status/wait.js';
+import type { StatusInput } from '../../core/status/wait.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
 import { selectNodes } from '../../core/steps/select.js';
 import type { RolloutContext } from '../../core/types.js';

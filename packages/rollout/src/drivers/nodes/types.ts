@@ -7,6 +7,7 @@ import type {
   PodDisruptionBudget,
 } from '@gardener-inplace/api';
 import type { Phase } from '@gardener-inplace/node-state';
+import type { PoolWarning } from '../../core/status/warnings.js';
 import type { EvictionAnswer } from '../../drain/plan-types.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Blocker } from '../../objects/blocker.js';
@@ -14,7 +15,7 @@ import type { Decision } from '../../objects/write.js';
 import type { Call, CallAnswer, CheckResult } from '../../core/record/calls.js';
 import type { Gate, GateFacts } from '../../core/gate.js';
 import type { SetAside } from '../../core/record/set-aside.js';
-import type { NodeReport, PoolWarning } from '../../core/status/report.js';
+import type { NodeReport } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import type { PoolVersions } from '../../core/status/versions.js';
 import type { Budget } from '../../core/types.js';

@@ -1,4 +1,7 @@
 import type { Input } from '@gardener-inplace/api';
+import { nextChance } from '../../../src/core/forecast/wait-ends.js';
+import { minReadyWaits } from '../../../src/core/gates/min-ready.js';
+import { unreleasedSlotBlocker } from '../../../src/core/observe/unreleased-slots.js';
 import { lastUpdateTimes } from '../../../src/node/history.js';
 import { nameOf } from '../../../src/objects/helpers.js';
 import { day, timestamp } from '../../../src/objects/time.js';
@@ -10,11 +13,9 @@ import {
   type Assumed,
   type RolloutAssumptions,
 } from '../../../src/core/forecast/assumptions.js';
-import { ForecastRecorder, nextChance } from '../../../src/core/forecast/recorder.js';
+import { ForecastRecorder } from '../../../src/core/forecast/recorder.js';
 import type { RolloutForecast } from '../../../src/core/forecast/types.js';
 import { nodeInState } from '../../../src/core/node.js';
-import { unreleasedSlotBlocker } from '../../../src/core/observe/tracks.js';
-import { minReadyWaits } from '../../../src/core/gates/limit.js';
 import { maxUnavailableOf } from '../../../src/drivers/machines/budget.js';
 import { getOrCreateContext } from '../../../src/drivers/machines/driver.js';
 import { explain } from '../../../src/drivers/machines/explain.js';

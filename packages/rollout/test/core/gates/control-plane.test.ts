@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Node } from '@gardener-inplace/api';
+import { observeControlPlane } from '../../../src/core/gates/control-plane-state.js';
 import {
   agreementBlocker,
   controlPlaneGate,
-  observeControlPlane,
   quorumBlocker,
   rebootBlocker,
   winsTie,

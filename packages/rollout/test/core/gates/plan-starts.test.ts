@@ -1,11 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
-import {
-  compatible,
-  createPoolDisruptions,
-  createRollout,
-  requeueDelay,
-} from '../../../src/core/create.js';
+import { createPoolDisruptions, createRollout } from '../../../src/core/create.js';
+import { compatible, requeueDelay } from '../../../src/core/finish-plan.js';
 import { computeLimitUse } from '../../../src/core/gates/limit.js';
 import type { RolloutNode } from '../../../src/core/node.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';

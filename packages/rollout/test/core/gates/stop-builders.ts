@@ -1,7 +1,7 @@
 // Builds the observation of a pool in which the workload `shop/web` blocks the version.
 import { type Observation, observe } from '../../../src/core/observation.js';
-import { shortHash } from '../../../src/core/observe/affected-nodes.js';
 import type { FailedWorkload } from '../../../src/core/record/failed-workload.js';
+import { shortHash } from '../../../src/objects/helpers.js';
 import { minutesAgo, poolContext, type PoolTraits, progressWith } from '../start-builders.js';
 
 export interface StopTraits extends PoolTraits {

@@ -1,9 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { followAffectedNodes, shortHash } from '../../../src/core/observe/affected-nodes.js';
+import { followAffectedNodes } from '../../../src/core/observe/affected-nodes.js';
 import { followFailedWorkloads, inNewRollout } from '../../../src/core/observe/failed-workloads.js';
 import { followFailedVersions } from '../../../src/core/observe/later-versions.js';
 import { createWorkloadHealth } from '../../../src/core/observe/workload-health.js';
 import type { FailedVersions, FailedWorkload } from '../../../src/core/record/failed-workload.js';
+import { shortHash } from '../../../src/objects/helpers.js';
 import {
   crashingPod,
   member,

@@ -2,12 +2,11 @@ import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import {
   diagnosePod,
-  findCanaryProblems,
   hasProblem,
   nothingStarts,
   type PodProblem,
-  rejectionProblem,
-} from '../../../src/core/observe/pods.js';
+} from '../../../src/core/observe/pod-problems.js';
+import { findCanaryProblems, rejectionProblem } from '../../../src/core/observe/pod-traces.js';
 import { identifyWorkload } from '../../../src/core/observe/workload-names.js';
 import { node, ownedBy, pod } from '../../support/builders.js';
 import { crashingPod, minutesAgo, now, readyPod, startingPod } from '../start-builders.js';

@@ -1,8 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import { templateKey } from '../../../src/core/observe/workload-health.js';
+import { templateKey } from '../../../src/core/observe/workload-names.js';
 import { trialRunning } from '../../../src/core/proof/blockers.js';
 import { followTrial } from '../../../src/core/proof/follow-trial.js';
-import { dueTrial, dueWorkloadTrial } from '../../../src/core/proof/trial.js';
+import { dueTrial } from '../../../src/core/proof/trial.js';
+import { dueWorkloadTrial } from '../../../src/core/proof/workload-trial.js';
 import type { Trial } from '../../../src/core/record/trial.js';
 import { controlPlane } from '../../support/builders.js';
 import { crashingPod, member, minutesAgo, now, readyPod, startingPod } from '../start-builders.js';

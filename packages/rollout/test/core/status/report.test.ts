@@ -3,10 +3,12 @@ import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-
 import type { RolloutNode } from '../../../src/core/node.js';
 import type { UnreleasedSlot } from '../../../src/core/outcome.js';
 import { awaitsItsTurn } from '../../../src/core/status/budget-turns.js';
-import { createBlockerEvidence, indexTwins } from '../../../src/core/status/evidence.js';
-import { budgetWith, startWarnings } from '../../../src/core/status/report.js';
+import { createBlockerEvidence } from '../../../src/core/status/evidence.js';
+import { budgetWith } from '../../../src/core/status/report.js';
 import { areAhead } from '../../../src/core/status/versions.js';
+import { startWarnings } from '../../../src/core/status/warnings.js';
 import type { RolloutContext } from '../../../src/core/types.js';
+import { indexTwins } from '../../../src/node/twins.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { budget, node, pod } from '../../support/builders.js';
 import { crashingPod, member, minutesAgo, now, readyPod, startingPod } from '../start-builders.js';

@@ -1,0 +1,69 @@
+// Builds the lines of a status. The drivers describe each node as a `StatusLine`: its state, and
+// what it waits for.
+import { holdsSlot, type Phase } from '@gardener-inplace/node-state';
+import type { Blocker } from '../../objects/blocker.js';
+import type { RolloutNode } from '../node.js';
+import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
+import type { Starts } from '../outcome.js';
+
+/** One node of a status. */
+export interface Line {
+  readonly name: string;
+  readonly phase: Phase;
+  readonly state: 'waiting' | 'updating' | 'failed' | 'done';
+  /** What the node waits for. That is costly to find out, and most plans ask only a few nodes. */
+  readonly reason: () => Blocker;
+  /**
+   * The driver's reason why the node is neither updated nor about to be, even if the core sees it
+   * differently.
+   */
+  readonly doubt?: Blocker | undefined;
+  /** Absent if the node does not exist, or is not the pool's to update. */
+  readonly member?: RolloutNode | undefined;
+  /** It gets its slot with this plan. */
+  readonly isStarting?: boolean;
+}
+
+export function isLine(cause: Line | Blocker): cause is Line {
+  return 'reason' in cause;
+}
+
+export function createStatusLine(
+  member: RolloutNode,
+  reason: () => Blocker,
+  doubt?: Blocker,
+): Line {
+  const { name, phase } = member;
+  return { name, phase, state: decideLineState(member, doubt), reason, doubt, member };
+}
+
+function decideLineState(
+  { phase, state, isUpdated }: RolloutNode,
+  doubt: Blocker | undefined,
+): Line['state'] {
+  // A node that is being deleted or is leaving the pool needs no update, but a status has no state
+  // for that. It is shown as done if it is updated and idle, and as waiting otherwise.
+  const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
+  const coreState = state === 'leaving' ? stateIfLeaving : state;
+
+  // A node is not done while it has the marks of an update, or while the driver doubts it.
+  const isUnfinished = coreState === 'done' && (doubt !== undefined || phase !== 'Idle');
+  if (!isUnfinished) return coreState;
+  return holdsSlot(phase) ? 'updating' : 'waiting';
+}
+
+/** Creates a line for each node that keeps a slot although it is not among `lines`. */
+export function lostLines(
+  starts: Starts | undefined,
+  lines: readonly Pick<Line, 'name'>[],
+): readonly Line[] {
+  if (starts === undefined) return [];
+  return [...starts.unreleasedSlots]
+    .filter(([name]) => !lines.some((line) => line.name === name))
+    .map(([name, slot]) => ({
+      name,
+      phase: 'Idle',
+      state: 'updating',
+      reason: () => unreleasedSlotBlocker(name, slot),
+    }));
+}

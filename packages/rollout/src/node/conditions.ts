@@ -1,0 +1,29 @@
+// Tells from the type and status of a Node's condition whether it reports a problem.
+
+/**
+ * Whether a condition reports a problem, judged without a baseline.
+ *
+ * @param problems the condition types that are configured to make the node unhealthy
+ */
+export function isProblemCondition(
+  type: string,
+  status: string | undefined,
+  problems: readonly string[],
+): boolean {
+  if (problems.includes(type)) return status !== 'False';
+  if (reportsHealth(type)) return status === 'False';
+  return status === 'True' && namesProblem(type);
+}
+
+/** By convention, a true condition reports a problem. These report that something works. */
+export function reportsHealth(type: string): boolean {
+  return /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
+}
+
+/** Whether the name of a condition says that it reports a problem. */
+export function namesProblem(type: string): boolean {
+  return (
+    /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady/.test(type) ||
+    /Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type)
+  );
+}
