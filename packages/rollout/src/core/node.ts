@@ -1,6 +1,6 @@
 // The model of a node that the whole core uses, whatever the kind of pool. A driver reads the
 // `NodeFacts`, and the `UpdateState` says how far the node has come. The functions answer simple
-// questions about one node.
+// questions about nodes.
 import type { Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import {
@@ -224,6 +224,11 @@ export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>
 export const automatic = <N extends Pick<NodeFacts, 'selection'>>(
   nodes: readonly N[],
 ): readonly N[] => nodes.filter((each) => !hasManualSelection(each));
+
+/** Whether any node of the pool is being updated. */
+export function hasRunningUpdate({ nodes }: { readonly nodes: readonly RolloutNode[] }): boolean {
+  return nodes.some(({ state }) => state === 'updating');
+}
 
 /** The past faults after which a user may have undone the node's update. */
 export function faultsSinceUpdate(

@@ -123,6 +123,14 @@ export type BlockerOfPolicy = Blocker<
 >;
 
 /**
+ * Passes a blocker on as a `BlockerOfPolicy`, although that type may lack its code. A wider type
+ * would break the exhaustive switches of callers.
+ */
+export function asPolicyBlocker(blocker: Blocker): BlockerOfPolicy {
+  return blocker as BlockerOfPolicy;
+}
+
+/**
  * The `PoolWarning` about nodes that fit no window. The warnings about an idle canary and a lapsed
  * stop use this type too, with codes of their own.
  */

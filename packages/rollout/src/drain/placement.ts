@@ -11,7 +11,7 @@ import {
 } from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
 import { readPoolNode } from '../node/pool-node.js';
-import { startingTaint } from '../node/taints.js';
+import { isCordonOrConditionTaint, startingTaint } from '../node/taints.js';
 import { findCondition, lazy, nameOf } from '../objects/helpers.js';
 import { replacementSelector } from './kueue.js';
 import { cordonTaint, tolerates } from './pods.js';
@@ -121,8 +121,7 @@ export function permanentTaints(node: Node): readonly Taint[] {
   // Reading the node's phase is costly, so it is skipped for a node without such taints.
   if (hardTaints.length === 0 || !isBeingUpdated(node)) return hardTaints;
 
-  // Kubernetes uses this prefix for the cordon, and for conditions such as `not-ready` in a reboot.
-  return hardTaints.filter(({ key }) => !key?.startsWith('node.kubernetes.io/'));
+  return hardTaints.filter(({ key }) => !isCordonOrConditionTaint(key));
 }
 
 /** Whether this is our taint against new jobs before a drain, or the node's startup taint. */

@@ -11,6 +11,11 @@ export const removalTaints: readonly string[] = [
   'karpenter.sh/disruption',
 ];
 
+/** Kubernetes uses this prefix for the cordon, and for conditions such as `not-ready`. */
+export function isCordonOrConditionTaint(key: string | undefined): boolean {
+  return key?.startsWith('node.kubernetes.io/') === true;
+}
+
 /**
  * Startup taints, which a component removes once it is running: those of Gardener's critical
  * components, Cilium, CSI drivers, cloud controllers and the cluster autoscaler.

@@ -10,6 +10,9 @@ export const day = 24 * 60 * minute;
 /** An earlier leader may have stored a time by a clock that was this far ahead of ours. */
 export const leaderClockSkewMilliseconds = 60_000;
 
+/** RFC 3339 has four digits for the year, so later times are capped or count as unknown. */
+export const farFuture = Date.UTC(9999, 0);
+
 /** A span of time in RFC 3339. The end is exclusive. */
 export interface Interval {
   readonly from: string;

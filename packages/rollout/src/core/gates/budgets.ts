@@ -24,7 +24,7 @@ import {
   usedByUpdatesBlocker,
 } from './budget-waits.js';
 import { canceledDrainBlocker } from './canceled-drains.js';
-import { waitingSince } from './order.js';
+import { endOfWaitAfterAsking } from './order.js';
 
 /** Returns why disruption budgets or a canceled drain keep the node's drain from beginning. */
 export function budgetBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
@@ -137,13 +137,9 @@ export function awaitsOtherHosts(
   const { hostCheckInterval } = rollout.driver;
   if (hostCheckInterval === undefined || member.isOnRequest === true) return undefined;
 
-  // A node that does not show when it asked counts as having asked long ago. A time in the future
-  // comes from a wrong clock, and causes no wait either.
-  const askedAt = waitingSince(member.node) ?? 0;
-  const waitEndsAt = askedAt + hostCheckInterval + hostReportMilliseconds;
-  const time = Date.parse(rollout.now);
-  const isWithinWait = askedAt <= time && time < waitEndsAt;
-  if (!isWithinWait) return undefined;
+  const waitLength = hostCheckInterval + hostReportMilliseconds;
+  const waitEndsAt = endOfWaitAfterAsking(member.node, waitLength, Date.parse(rollout.now));
+  if (waitEndsAt === undefined) return undefined;
 
   const reasonToGoLast = whyDrainGoesLast(rollout, member);
   if (reasonToGoLast === undefined || !rollout.nodes.some(mayStillAsk)) return undefined;

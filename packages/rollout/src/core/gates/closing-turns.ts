@@ -9,7 +9,7 @@ import type { RolloutNode } from '../node.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { ClosedNode, RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { hasOnlyJobs, markEnd } from './pod-marks.js';
+import { hasOnlyJobs, podHoldEnd } from './pod-marks.js';
 import { readWindows, windowWait } from './window.js';
 
 /** The nodes whose turn has come, by name. */
@@ -112,10 +112,10 @@ export function hasTimeLeft(context: StartContext, turn: ClosedNode): boolean {
   return context.time < jobDeadline(context, turn);
 }
 
-/** A node waits for `podHoldTimeout` after it is closed, or until its last mark has ended. */
+/** Returns until when a node waits for its jobs. That wait begins when the node is closed. */
 export function jobDeadline(context: StartContext, { name, since }: ClosedNode): number {
   const { node } = context.nodeNamed(name)!;
-  return Math.min(Date.parse(since) + context.rules.podHold, markEnd(context, node));
+  return podHoldEnd(context, node, since);
 }
 
 /** What the windows say about the waiting nodes, and how many nodes may start. */

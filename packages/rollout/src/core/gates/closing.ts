@@ -6,7 +6,7 @@ import { closedBy } from '../../node/closed.js';
 import { blocked } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
+import { hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { ClosedNode, RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';
@@ -19,7 +19,6 @@ import {
   type Turns,
   waitsForJobs,
 } from './closing-turns.js';
-import { hasRunningUpdate } from './neighbours.js';
 import { hasOnlyJobs, markCause } from './pod-marks.js';
 
 /**

@@ -9,7 +9,7 @@ import { because, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import type { BlockerOfPolicy, Starts } from '../outcome.js';
+import { asPolicyBlocker, type BlockerOfPolicy, type Starts } from '../outcome.js';
 import type { ControlPlane, RolloutContext, StartContext } from '../types.js';
 import type { ControlPlaneProblem } from './control-plane-members.js';
 import { findTrackProblems, peerProblems, type Tracks } from './control-plane-state.js';
@@ -267,12 +267,4 @@ export function requireControlPlaneNodes(rollout: RolloutContext): readonly stri
   const controlPlane = rollout.controlPlane();
   if (controlPlane === undefined) throw new Error('the pool has no control plane node');
   return [...controlPlane.keys()];
-}
-
-/**
- * The exported type does not list the codes of this file, because a wider type would break the
- * exhaustive switches of callers.
- */
-function asPolicyBlocker(blocker: Blocker): BlockerOfPolicy {
-  return blocker as BlockerOfPolicy;
 }

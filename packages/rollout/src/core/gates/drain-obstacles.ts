@@ -10,6 +10,7 @@ import type { Eviction } from '../../drain/evictions.js';
 import { permanentTaints } from '../../drain/placement.js';
 import { clockSkewMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { backoffUntil } from '../../node/history.js';
+import { isCordonOrConditionTaint } from '../../node/taints.js';
 import { controllerOf, countWhere, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { CanceledDrain, RolloutNode } from '../node.js';
@@ -202,11 +203,6 @@ function listOtherClusterNodes({ disruptions }: RolloutContext, except: string):
   );
   nodesByName.delete(except);
   return [...nodesByName.values()];
-}
-
-/** Kubernetes uses this prefix for the cordon, and for conditions such as `not-ready`. */
-function isCordonOrConditionTaint(key: string | undefined): boolean {
-  return key?.startsWith('node.kubernetes.io/') === true;
 }
 
 /** Later pods are not counted, because small new ones would hide that a large one has gone. */

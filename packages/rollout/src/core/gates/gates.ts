@@ -11,19 +11,19 @@ import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker, type Cause, createBlocker } from '../../objects/blocker.js';
-import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
+import { isReady, nameOf, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import { hasManualSelection, type RolloutNode, type Selector } from '../node.js';
-import { isTracked } from '../observe/nodes.js';
+import { isTracked, wasUnhealthy } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import { findFirstBlocker, type Gate, type GateFacts } from '../gate.js';
 import { noFreeSlotBlocker } from './limit.js';
 import { neighbourBlocker } from './neighbours.js';
-import { markCause, markedPod, markEnd } from './pod-marks.js';
+import { markCause, markedPod, podHoldEnd } from './pod-marks.js';
 import { failureBudgetSpent } from './policy.js';
 import { stagingFailure } from './staging.js';
 
@@ -248,7 +248,7 @@ export function silenceBlocker(rollout: RolloutContext, member: RolloutNode): Bl
 }
 
 function mayBeRepair(rollout: RolloutContext, member: RolloutNode): boolean {
-  const isUnhealthy = own(rollout.record?.progress?.ill, member.name) !== undefined;
+  const isUnhealthy = wasUnhealthy(rollout.record?.progress, member.name);
   return hasManualSelection(member) || isTracked(rollout, member) || isUnhealthy;
 }
 
@@ -289,8 +289,7 @@ export function podMarkGate(
     });
   }
 
-  const endOfHold = Date.parse(podHoldSince) + context.rules.podHold;
-  const end = Math.min(endOfHold, markEnd(context, node));
+  const end = podHoldEnd(context, node, podHoldSince);
   if (context.time >= end) return undefined;
 
   const until = timestamp(end);

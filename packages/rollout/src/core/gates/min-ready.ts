@@ -3,7 +3,7 @@
 import { lastUpdateTimes } from '../../node/history.js';
 import { blocked } from '../../objects/blocker.js';
 import { findCondition } from '../../objects/helpers.js';
-import { shownTime, timestamp } from '../../objects/time.js';
+import { farFuture, shownTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext } from '../types.js';
@@ -37,9 +37,6 @@ export function minReadyWaits(pool: PoolAtTime): readonly BlockerOfPolicy[] {
   return waits.sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!));
 }
 
-/** An RFC 3339 time has a year of four digits, so a wait has to end before the year 10000. */
-const latestEnd = Date.UTC(9999, 0);
-
 /**
  * With `waitMinReadySeconds`, an updated node takes pods at once, but counts as unavailable until
  * it has been ready for long enough.
@@ -57,7 +54,7 @@ export function minReadyWait(
   // After an update without a restart, the Ready condition is older than the update. A condition
   // without a readable time counts as older too.
   const readySince = Date.parse(findCondition(member.node, 'Ready')?.lastTransitionTime ?? '') || 0;
-  const end = Math.min(Math.max(update.ended, readySince) + seconds * 1000, latestEnd);
+  const end = Math.min(Math.max(update.ended, readySince) + seconds * 1000, farFuture);
   if (end <= Date.parse(now)) return undefined;
 
   const until = timestamp(end);

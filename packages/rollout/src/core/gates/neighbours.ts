@@ -96,8 +96,3 @@ function isUnavailable(rollout: RolloutContext, member: RolloutNode): boolean {
   const mayBeInUpdate = state === 'updating' || state === 'failed' || isPending === true;
   return mayBeInUpdate || !isAvailable || minReadyWait(rollout, member) !== undefined;
 }
-
-/** Whether any node of the pool is being updated. */
-export function hasRunningUpdate({ nodes }: StartContext): boolean {
-  return nodes.some(({ state }) => state === 'updating');
-}

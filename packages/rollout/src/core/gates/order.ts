@@ -154,6 +154,18 @@ export function waitingSince({ metadata }: Node): number | undefined {
   return parseTime(metadata?.annotations?.[marks.waitingSince]) || undefined;
 }
 
+/**
+ * If the node's host has only just asked for its update, returns when the wait of this length after
+ * its request ends. Times are milliseconds.
+ */
+export function endOfWaitAfterAsking(node: Node, length: number, time: number): number | undefined {
+  // A node that does not show when it asked counts as having asked long ago. A time in the future
+  // comes from a wrong clock, and causes no wait either.
+  const askedAt = waitingSince(node) ?? 0;
+  const end = askedAt + length;
+  return askedAt <= time && time < end ? end : undefined;
+}
+
 /** Alternates between the zones, beginning where the fewest nodes are unavailable. */
 function balanceZones(candidates: readonly CandidateView[]): readonly CandidateView[] {
   const nextPositions = new Map<string, number>();

@@ -7,9 +7,8 @@ import {
 } from '../../drain/do-not-disturb.js';
 import { staysBecause } from '../../drain/pods.js';
 import { isTerminating, nameOf, podName } from '../../objects/helpers.js';
-import type { RolloutNode } from '../node.js';
+import { hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { StartContext } from '../types.js';
-import { hasRunningUpdate } from './neighbours.js';
 
 type PodMarkContext = Pick<StartContext, 'rules' | 'time' | 'podsOn'>;
 
@@ -86,6 +85,14 @@ function endsByItself({ pod, end }: PodMark): boolean {
  */
 export function markEnd(context: StartContext, node: Node): number {
   return listMarks(context, node).reduce((latest, { end }) => Math.max(latest, end), 0);
+}
+
+/**
+ * Returns when a node's wait for its marked pods ends, in milliseconds: `podHoldTimeout` after it
+ * began, or when the last mark ends, whichever is earlier.
+ */
+export function podHoldEnd(context: StartContext, node: Node, since: string): number {
+  return Math.min(Date.parse(since) + context.rules.podHold, markEnd(context, node));
 }
 
 /**

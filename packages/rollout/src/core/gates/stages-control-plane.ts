@@ -3,14 +3,15 @@
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { blocked } from '../../objects/blocker.js';
-import { nameOf, own } from '../../objects/helpers.js';
+import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { isAnnounced } from '../calls/hooks.js';
 import type { Observation } from '../observation.js';
-import type { BlockerOfPolicy } from '../outcome.js';
+import { wasUnhealthy } from '../observe/nodes.js';
+import { asPolicyBlocker, type BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { goesFirst, needsAgreement } from './control-plane.js';
-import { askedTogetherMilliseconds, goesAfterWorkers, waitingSince } from './order.js';
+import { askedTogetherMilliseconds, endOfWaitAfterAsking, goesAfterWorkers } from './order.js';
 import { createQuorumGate, eligible, emptyMap, type Queue, sift } from './queue.js';
 
 /**
@@ -58,7 +59,7 @@ function hasToGoLast(
   if (!goesAfterWorkers(context, name)) return false;
 
   const hasTurnBegun = isAnnounced(context, name) || turns.has(name);
-  const needsRepair = tracks.has(name) || own(progress.ill, name) !== undefined;
+  const needsRepair = tracks.has(name) || wasUnhealthy(progress, name);
   return !hasTurnBegun && !needsRepair;
 }
 
@@ -97,11 +98,8 @@ function awaitWorkerAgents(
   { time, members = [] }: StartContext,
   node: Node,
 ): BlockerOfPolicy | undefined {
-  // The node does not wait if the time of its request is missing or in the future.
-  const askedAt = waitingSince(node) ?? 0;
-  const until = askedAt + askedTogetherMilliseconds;
-  const hasJustAsked = askedAt <= time && time < until;
-  if (!hasJustAsked) return undefined;
+  const until = endOfWaitAfterAsking(node, askedTogetherMilliseconds, time);
+  if (until === undefined) return undefined;
 
   const name = nameOf(node);
   const mayWorkerAsk = members.some((member) => member.name !== name && member.phase === 'Idle');
@@ -113,7 +111,7 @@ function awaitWorkerAgents(
 
 function workersFirstBlocker(name: string, help: string, until?: string): BlockerOfPolicy {
   const cause = `${name} is the only control plane node, so workers go first`;
-  return blocked('CONTROL_PLANE', cause, { help, until }) as unknown as BlockerOfPolicy;
+  return asPolicyBlocker(blocked('CONTROL_PLANE', cause, { help, until }));
 }
 
 /**

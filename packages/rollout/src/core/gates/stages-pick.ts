@@ -3,7 +3,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { holdBlocker } from '../../node/hold.js';
 import { nameOf } from '../../objects/helpers.js';
-import { hasManualSelection, type RolloutNode } from '../node.js';
+import { hasManualSelection, hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
 import type { Track } from '../record/track.js';
@@ -11,7 +11,7 @@ import type { StartContext } from '../types.js';
 import { waitsForJobs } from './closing-turns.js';
 import { oneControlPlaneNode } from './control-plane.js';
 import { takesFix } from './fixes.js';
-import { hasRunningUpdate, neighbourBlocker } from './neighbours.js';
+import { neighbourBlocker } from './neighbours.js';
 import {
   collectUnavailable,
   createQueueSorter,

@@ -5,7 +5,7 @@ import type { Node } from '@gardener-inplace/api';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
-import type { BlockerOfPolicy } from '../outcome.js';
+import { asPolicyBlocker } from '../outcome.js';
 import { isCanaryNext, needsNextCanary } from '../proof/canaries.js';
 import { dueTrial, movesPodsThatFailed } from '../proof/trial.js';
 import { dueWorkloadTrial } from '../proof/workload-trial.js';
@@ -115,7 +115,8 @@ export function awaitBetterCanary(
     const name = nameOf(node);
     if (observation.tracks.has(name)) return undefined;
 
-    return notYetCanary(nodeNamed(name)!) as BlockerOfPolicy | undefined;
+    const blocker = notYetCanary(nodeNamed(name)!);
+    return blocker === undefined ? undefined : asPolicyBlocker(blocker);
   });
 }
 

@@ -3,7 +3,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
-import type { BlockerOfPolicy } from '../outcome.js';
+import { asPolicyBlocker } from '../outcome.js';
 import { missingCanaries } from '../proof/canaries.js';
 import type { StartContext } from '../types.js';
 import { closeForJobs } from './closing.js';
@@ -133,10 +133,10 @@ function applyNeighbourRules(
   if (policy.maxUnavailablePer === undefined && gates.length === 0) return {};
 
   const rules = { policy, gates, podsOn, now };
-  return sift(
-    queue,
-    (node) => neighbourBlocker(rules, node, unavailable) as BlockerOfPolicy | undefined,
-  );
+  return sift(queue, (node) => {
+    const blocker = neighbourBlocker(rules, node, unavailable);
+    return blocker === undefined ? undefined : asPolicyBlocker(blocker);
+  });
 }
 
 /**

@@ -2,7 +2,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
 import { shownTime } from '../../objects/time.js';
-import { automatic, type RolloutNode } from '../node.js';
+import { automatic, hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { hasRecoveredThere } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
@@ -59,7 +59,7 @@ function whyFixWaits(observation: Observation): string | undefined {
       takesFix(observation, member),
   );
   if (nextFix === undefined) return undefined;
-  if (nodes.some(({ state }) => state === 'updating')) return undefined;
+  if (hasRunningUpdate(observation.context)) return undefined;
 
   const windowBlocker = windowClosed(observation);
   if (windowBlocker !== undefined) return `the fix waits, because ${windowBlocker.cause}`;

@@ -1,7 +1,7 @@
 // Reports the stop of a version, which lasts while a workload that has failed on updated nodes
 // blocks it. Only a fix may start then (see `fixes.ts`). If no fix is under way for ten minutes,
 // the stop needs manual action, and `stop-alerts.ts` raises an alert.
-import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { advice, blocked } from '../../objects/blocker.js';
 import { minute, parseTime, shownTime, timestamp } from '../../objects/time.js';
 import type { Observation } from '../observation.js';
 import { lapsesAt } from '../observe/lapse.js';
@@ -9,7 +9,7 @@ import { hasLaterVersion } from '../observe/later-versions.js';
 import { showsFailure } from '../observe/pod-problems.js';
 import { shortestRun } from '../observe/stop-ends.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
-import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
+import { asPolicyBlocker, type BlockerOfPolicy, type WindowWarning } from '../outcome.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import { otherHostAllowedAt } from './fixes.js';
 import { hasFindings, listRemedies } from './stop-remedies.js';
@@ -139,12 +139,4 @@ export function stopChangeTimes(observation: Observation): readonly number[] {
   return times
     .filter((time) => time !== undefined)
     .filter((time) => time > context.time && time < Infinity);
-}
-
-/**
- * The exported type does not list `PODS_NOT_STARTING`, because a wider type would break the
- * exhaustive switches of callers.
- */
-function asPolicyBlocker(blocker: Blocker): BlockerOfPolicy {
-  return blocker as BlockerOfPolicy;
 }

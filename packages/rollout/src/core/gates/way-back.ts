@@ -5,11 +5,12 @@ import type { Pod } from '@gardener-inplace/api';
 import { wayBackOwner } from '@gardener-inplace/node-state/internal';
 import { indexHosts } from '../../drain/placement.js';
 import { toleratesCordon } from '../../drain/pods.js';
-import { controllerOf, isReady, nameOf, own, podName } from '../../objects/helpers.js';
+import { controllerOf, isReady, nameOf, podName } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
 import { hasWayBackCordon, mayBeCanceled, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
+import { wasUnhealthy } from '../observe/nodes.js';
 import { diagnosePod, hasProblem, showsFailure } from '../observe/pod-problems.js';
 import { belongsToNode, crashedWithin, isActive, longestBackoff } from '../observe/pods.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
@@ -54,7 +55,7 @@ function listSuspectNodes(observation: Observation): readonly RolloutNode[] {
   const isAffected = createAffectedNodeTest(observation.progress);
   return membersOf(observation).filter((member) => {
     const { name, state } = member;
-    if (isAffected(name) || own(observation.ill, name) !== undefined) return true;
+    if (isAffected(name) || wasUnhealthy(observation, name)) return true;
     if (state === 'waiting') return false;
     if (state === 'updating') return !willBeGivenBack(member);
     return !observation.workloadHealth.isOld(name);

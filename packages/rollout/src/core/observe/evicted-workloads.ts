@@ -13,6 +13,7 @@ import {
   podName,
 } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
+import { hasRunningUpdate } from '../node.js';
 import { noProgress, type RolloutProgress, type WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import {
@@ -68,7 +69,7 @@ export function findWaveProblem(
   workloadHealth: WorkloadHealth,
 ): RecoveryProblem | undefined {
   if (context.policy.waitForPods !== true) return undefined;
-  if (context.nodes.some(({ state }) => state === 'updating')) return undefined;
+  if (hasRunningUpdate(context)) return undefined;
 
   const podsWithRegressions = progress.lastWave
     .filter((name) => !context.setAside?.has(name))

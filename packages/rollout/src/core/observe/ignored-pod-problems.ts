@@ -8,6 +8,7 @@ import type { RolloutNode } from '../node.js';
 import { isAccepted } from '../record/set-aside.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
+import { wasUnhealthy } from './nodes.js';
 import { provingTime } from './pod-problems.js';
 import { belongsToNode, nodeNameOf } from './pods.js';
 import { failedBefore } from './workload-memory.js';
@@ -51,7 +52,7 @@ export function isProven(health: HealthContext, pod: Pod): boolean {
 
 /** Whether a node is unhealthy, is being updated, or was updated less than the proving time ago. */
 export function isNodeUntested({ context, memory }: HealthContext, name: string): boolean {
-  if (own(memory.ill, name) !== undefined) return true;
+  if (wasUnhealthy(memory, name)) return true;
 
   const member = context.nodeNamed(name);
   if (member === undefined) return false;

@@ -8,7 +8,7 @@ import { endOfDelay } from '../../node/load-balancers.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { isHealthyNode, startingTaint } from '../../node/taints.js';
 import { isReady, own } from '../../objects/helpers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { farFuture, minute, timestamp } from '../../objects/time.js';
 import type { NodeFacts, RolloutNode, UpdateState } from '../node.js';
 import type { PoolMemory } from '../record/progress.js';
 import type { Removal, RolloutPool } from '../types.js';
@@ -21,9 +21,6 @@ type PoolWithSlots = Pick<RolloutPool, 'slots' | 'record'>;
  * out of the measured time.
  */
 const returnAllowance = 5 * minute;
-
-/** A host can report any time, but RFC 3339 ends with the year 9999. */
-const latestPlausibleEnd = Date.UTC(9999, 0);
 
 /** Adds the state of the update to the facts that a driver has just read. It modifies `facts`. */
 export function withUpdateState<F extends NodeFacts>(
@@ -88,7 +85,8 @@ function latestReturnTime({ marks }: NodeFacts): string | undefined {
   const times = lastUpdateTimes(marks);
   if (times === undefined) return undefined;
 
-  const isEndKnown = times.ended > times.begun && times.ended < latestPlausibleEnd;
+  // A host can report any time.
+  const isEndKnown = times.ended > times.begun && times.ended < farFuture;
   return isEndKnown ? timestamp(times.ended + returnAllowance) : undefined;
 }
 
@@ -115,8 +113,8 @@ export function isTracked({ record }: PoolWithRecord, { name }: NodeFacts): bool
 }
 
 /** Whether the record lists the node as unhealthy. */
-export function wasUnhealthy({ ill }: PoolMemory, name: string): boolean {
-  return own(ill, name) !== undefined;
+export function wasUnhealthy(memory: Pick<PoolMemory, 'ill'> | undefined, name: string): boolean {
+  return own(memory?.ill, name) !== undefined;
 }
 
 /** Whether the node is compared with a baseline after its uncordon. */

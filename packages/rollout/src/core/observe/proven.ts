@@ -2,7 +2,7 @@
 // for long enough, it is proven: its failures no longer count against the version.
 import type { Pod } from '@gardener-inplace/api';
 import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
-import { findCondition, isReady, own } from '../../objects/helpers.js';
+import { findCondition, isReady } from '../../objects/helpers.js';
 import { landedAt } from '../../objects/pod-status.js';
 import { parseTime } from '../../objects/time.js';
 import { faultsSinceUpdate, hasHadFault, kernelOf, type RolloutNode } from '../node.js';
@@ -11,6 +11,7 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { activeStops } from './failed-workloads.js';
 import { isRecent } from './known-versions.js';
+import { wasUnhealthy } from './nodes.js';
 import { provingTime } from './pod-problems.js';
 import { containersOf, isSteadilyReady, shouldBeReady } from './pods.js';
 import { identifyWorkload, templateKey } from './workload-names.js';
@@ -137,7 +138,7 @@ function withoutRequestedUpdates(updates: readonly Update[]): readonly Update[] 
 /** Whether a node has had its version for the proving time, and is known to have stayed healthy. */
 function canProveWorkloads(
   { time, rules, setAside }: StartContext,
-  { ill, harms = [] }: RolloutProgress,
+  progress: RolloutProgress,
   { member, endedAt }: Update,
   soaking: readonly string[],
 ): boolean {
@@ -146,7 +147,7 @@ function canProveWorkloads(
   // A node that is set aside is not watched, so its faults would not show.
   if (setAside?.has(member.name) === true) return false;
 
-  return own(ill, member.name) === undefined && !hasHadFault(harms, member);
+  return !wasUnhealthy(progress, member.name) && !hasHadFault(progress.harms ?? [], member);
 }
 
 function addProvenWorkloads(

@@ -4,7 +4,7 @@ import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker, type Cause } from '../../objects/blocker.js';
 import { shownTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import type { BlockerOfPolicy } from '../outcome.js';
+import { asPolicyBlocker, type BlockerOfPolicy } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
@@ -195,8 +195,7 @@ export function unhealthyNodeBlocker(finding: Finding, isCanary = false): Blocke
       ? blocked(code, describeFailure(finding, isCanary), adviseRepair(finding))
       : blocked(code, describeProblemOnNode(finding, isCanary), adviseWaiting(finding));
 
-  // `BlockerOfPolicy` is exported, and lists only the codes that it began with.
-  return blocker as BlockerOfPolicy;
+  return asPolicyBlocker(blocker);
 }
 
 function describeFailure(finding: Finding, isCanary: boolean): string {

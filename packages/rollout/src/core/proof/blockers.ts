@@ -9,7 +9,7 @@ import { showsFailure, startupAllowance } from '../observe/pod-problems.js';
 import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { failureTime } from '../observe/workload-failure.js';
 import type { Finding } from '../observe/workload-health.js';
-import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
+import { asPolicyBlocker, type BlockerOfPolicy, type WindowWarning } from '../outcome.js';
 import { faultsAwaitingCanary } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
@@ -127,8 +127,7 @@ export function trialRunning(facts: ProofFacts): BlockerOfPolicy | undefined {
     help: describeOutlook(facts, problems),
   });
 
-  // `BlockerOfPolicy` lacks this code, because a wider type would break the code of callers.
-  return blocker as BlockerOfPolicy;
+  return asPolicyBlocker(blocker);
 }
 
 function describeTrial(trial: Trial, [firstProblem]: readonly Finding[]): string {

@@ -1,9 +1,9 @@
 // Decides which nodes are the canaries. At first, they are the nodes that start first. Others take
 // their place when a canary leaves, when only control plane nodes have soaked, and after a fault.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { own } from '../../objects/helpers.js';
 import { automatic, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
 import { isNodeDown } from '../observe/known-versions.js';
+import { wasUnhealthy } from '../observe/nodes.js';
 import type { Tracking } from '../observe/tracks.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
@@ -128,8 +128,8 @@ const isProofLostWith = (context: StartContext, health: Health, name: string): b
 function wasLastSeenUnhealthy({ progress: stored }: StartContext, name: string): boolean {
   if (stored === undefined) return false;
 
-  const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = stored;
-  if (failedTrials > 0 || own(ill, name) !== undefined) return true;
+  const { tracked = [], failedWorkloads = [], failedTrials = 0 } = stored;
+  if (failedTrials > 0 || wasUnhealthy(stored, name)) return true;
   if (failedWorkloads.some(({ nodes }) => nodes.includes(name))) return true;
 
   return tracked.some(

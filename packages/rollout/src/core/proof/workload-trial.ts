@@ -4,7 +4,7 @@
 // an update.
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
-import { hasWayBackCordon, type RolloutNode } from '../node.js';
+import { hasRunningUpdate, hasWayBackCordon, type RolloutNode } from '../node.js';
 import { hasRecoveredThere } from '../observe/failed-workloads.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
 import { isActive, isActiveAndReady, isCrashLooping } from '../observe/pods.js';
@@ -43,7 +43,7 @@ function findWorkloadsToTry(
   facts: Tracking & Health,
 ): readonly NamedWorkload[] {
   if (context.canGiveBack !== true) return [];
-  if (context.nodes.some(({ state }) => state === 'updating')) return [];
+  if (hasRunningUpdate(context)) return [];
   if (facts.updated.length === 0 || mustPodsStay(context, facts)) return [];
 
   if (facts.stops.length > 0) return findStopsToTry(context, facts);

@@ -1,9 +1,9 @@
 // Gives a reason to the nodes of a status that are unhealthy or unavailable. A node that only waits
 // gets none, so that a large pool costs no more than a small one.
 import type { Blocker } from '../../objects/blocker.js';
-import { own } from '../../objects/helpers.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { hasWayBackCordon } from '../node.js';
+import { wasUnhealthy } from '../observe/nodes.js';
 import type { Starts } from '../outcome.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { RolloutContext } from '../types.js';
@@ -31,7 +31,7 @@ export function nodeReasons(
   lines: readonly Line[],
 ): ReadonlyMap<string, NodeReason> {
   const stored = starts?.progress ?? starts?.memory;
-  const isUnhealthy = ({ name }: Line): boolean => own(stored?.ill, name) !== undefined;
+  const isUnhealthy = ({ name }: Line): boolean => wasUnhealthy(stored, name);
 
   const reasons = new Map<string, NodeReason>();
   for (const line of lines.filter(isUnhealthy)) {

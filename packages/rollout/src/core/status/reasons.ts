@@ -8,7 +8,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { advice, because, blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
-import { parseTime, parseTimeout, shownTime, timestamp } from '../../objects/time.js';
+import { farFuture, parseTime, parseTimeout, shownTime, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
@@ -19,9 +19,6 @@ import { planDrainStep } from '../steps/drain.js';
 import { drainedNodeBlocker } from '../steps/drained-node.js';
 import type { RolloutContext } from '../types.js';
 import { whyNodeIsNotEmpty } from './pod-reasons.js';
-
-/** RFC 3339 has four digits for the year, so a deadline from this time on counts as unknown. */
-const farFuture = Date.UTC(9999, 0);
 
 type UpdatingNode = Pick<RolloutNode, 'name' | 'node' | 'phase' | 'marks'>;
 
