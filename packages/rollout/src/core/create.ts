@@ -8,7 +8,7 @@ import { lazy, memoized } from '../objects/helpers.js';
 import { withRecorded } from '../policy/actions.js';
 import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/policy.js';
 import { resolveRules } from '../policy/rules.js';
-import { mayTry, updatesAround } from './gates/budgets.js';
+import { mayStartBlockedDrain, observeUpdates } from './gates/budgets.js';
 import { recordedActions } from './gates/calls.js';
 import { listCanceledDrains } from './gates/canceled-drains.js';
 import { findCandidates } from './gates/candidates.js';
@@ -18,7 +18,7 @@ import { resolveLimit } from './gates/limit.js';
 import { findUnavailableNodes } from './gates/neighbours.js';
 import { createSilenceCheck, isMeltdown } from './gates/outages.js';
 import { planStarts } from './gates/plan-starts.js';
-import { automatic, type RolloutNode } from './node.js';
+import { automaticNodes, type RolloutNode } from './node.js';
 import { drainStartOf, hasSlotInPool } from './observe/nodes.js';
 import type { ClusterFacts, ControlPlane, Driver, RolloutContext, RolloutPool } from './types.js';
 
@@ -42,15 +42,15 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
     silenceOn: createSilenceCheck(pool),
     disruptions: driver.disruptions,
-    away: lazy(() => findUnavailableNodes(rollout)),
+    unavailableNodes: lazy(() => findUnavailableNodes(rollout)),
     controlPlane: lazy(() => findControlPlane(rollout)),
-    updatesAround: lazy(() => updatesAround(pool)),
+    recentUpdates: lazy(() => observeUpdates(pool)),
     obstacleOf: memoized((member) => findNodeObstacle(rollout, member)),
-    mayTry: lazy(() => mayTry(rollout)),
+    mayStartBlockedDrain: lazy(() => mayStartBlockedDrain(rollout)),
     canceledDrains: lazy(() => listCanceledDrains(rollout)),
-    unplaced: lazy(() => findUnplacedPods(pool.cluster)),
+    unscheduledPods: lazy(() => findUnscheduledPods(pool.cluster)),
     candidates: lazy(() => findCandidates(rollout)),
-    selectionBlocker: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
+    selectionBlocker: lazy(() => poolBlocker(rollout, automaticNodes(rollout.candidates()))),
     starts: lazy(() => planStarts(rollout)),
   };
   return rollout;
@@ -80,11 +80,11 @@ function findControlPlane(rollout: RolloutContext): ControlPlane | undefined {
   const { nodes, cluster, slots, now, driver, policy } = rollout;
 
   // If the pool states a Kubernetes version or has a comparator, that decides who goes first.
-  const isOrderOpen = !driver.statesKubernetesVersion && typeof policy.order !== 'function';
+  const isOrderOpen = !driver.hasConfiguredKubernetesVersion && typeof policy.order !== 'function';
   return observeControlPlane(nodes, cluster, slots.keys(), now, isOrderOpen);
 }
 
-function findUnplacedPods({ pods = [], otherPods = [] }: ClusterFacts): readonly Pod[] {
+function findUnscheduledPods({ pods = [], otherPods = [] }: ClusterFacts): readonly Pod[] {
   return podsToDrain([...pods, ...otherPods].filter(({ spec }) => !spec?.nodeName));
 }
 

@@ -8,7 +8,7 @@ import type { Decision, Write } from '../objects/write.js';
 import type { ClusterFacts, RolloutPool } from './types.js';
 
 /** Returns the decisions that can be applied together, in their order. */
-export function compatible(
+export function dropConflictingDecisions(
   { cluster }: RolloutPool,
   decisions: readonly Decision[],
 ): readonly Decision[] {

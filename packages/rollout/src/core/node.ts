@@ -11,14 +11,14 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import { type DrainRefusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
-import { type PastFault, isAboutAll } from './record/past-fault.js';
+import { isAboutAll, type PastFault } from './record/past-fault.js';
 
 /** Who starts a node's update. */
-export type Selector =
+export type SelectedBy =
   /** We select the node and drain it. */
   | 'ours'
   /** A user selects the node, and we drain it. */
-  | 'by-person'
+  | 'by-user'
   /**
    * We drain the node if we may, and then select it. machine-controller-manager does the rest,
    * which cannot be taken back.
@@ -55,7 +55,7 @@ export interface NodeFacts {
    */
   readonly wasOnlyDrained?: boolean;
   /** Who starts the node's update. */
-  readonly selection: Selector;
+  readonly selection: SelectedBy;
   /** The node's MachineDeployment is paused, so the node does not become a candidate. */
   readonly isPaused: boolean;
   /**
@@ -67,7 +67,7 @@ export interface NodeFacts {
    * The node or its Machine is being deleted, so an update would be cut short. Always false for a
    * conductor, which has `isBeingRemoved` instead.
    */
-  readonly isGoing: boolean;
+  readonly isBeingDeleted: boolean;
   /** The node is Ready, and is not being deleted. */
   readonly isReady: boolean;
   /** The node takes pods, and its marks show no slot. */
@@ -105,9 +105,9 @@ export interface UpdateState {
   /**
    * The node is waiting, but its update may have begun all the same. Only a conductor sets this.
    */
-  readonly isPending?: boolean | undefined;
+  readonly mayHaveStarted?: boolean | undefined;
   /** The node is updating but still runs the old version, so its baseline can still be taken. */
-  readonly isUntouched?: boolean | undefined;
+  readonly runsOldVersion?: boolean | undefined;
   /** The node is updating or overdue, but has the new version and only has to become healthy. */
   readonly isReturning?: boolean | undefined;
   /** The node is done, and counts as having had a successful update. */
@@ -154,7 +154,7 @@ export interface CanceledDrain extends DrainRefusal {
 }
 
 /** The roles that nodes have in the canaries' proof. All nodes are given by name. */
-export interface Roles {
+export interface ProofRoles {
   /** The canaries, until their soak has passed. */
   readonly soaking: readonly string[];
   /** The canaries, while any trial is running, including that of a workload. */
@@ -172,7 +172,7 @@ const noMarks = readMarks({});
 export const nodeInState = (
   node: Node,
   state: UpdateState['state'],
-  selection: Selector = 'ours',
+  selection: SelectedBy = 'ours',
 ): RolloutNode => ({
   name: nameOf(node),
   node,
@@ -184,7 +184,7 @@ export const nodeInState = (
   selection,
   isPaused: false,
   isLeaving: false,
-  isGoing: false,
+  isBeingDeleted: false,
   isReady: true,
   isAvailable: true,
   isWorking: true,
@@ -196,7 +196,7 @@ export const kernelOf = ({ node }: RolloutNode): string | undefined =>
   node.status?.nodeInfo?.kernelVersion;
 
 export const hasManualSelection = ({ selection }: Pick<NodeFacts, 'selection'>): boolean =>
-  selection === 'by-person';
+  selection === 'by-user';
 
 /** Whether the node waits for the rollout's version, and not only for a requested update. */
 export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
@@ -206,8 +206,8 @@ export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
  * Whether the node is waiting, and no update can be under way on it. A node that had a slot gets
  * here when it is given back, or needs another update.
  */
-export const isWaitingUnstarted = ({ state, isPending }: RolloutNode): boolean =>
-  state === 'waiting' && isPending !== true;
+export const isWaitingUnstarted = ({ state, mayHaveStarted }: RolloutNode): boolean =>
+  state === 'waiting' && mayHaveStarted !== true;
 
 /**
  * Whether the node's drain may be canceled. A node that may be half updated has to continue, and so
@@ -221,7 +221,7 @@ export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>
   marks.cordoned && marks.cordonOwner === wayBackOwner;
 
 /** The nodes that we select, as opposed to those that a user has to select. */
-export const automatic = <N extends Pick<NodeFacts, 'selection'>>(
+export const automaticNodes = <N extends Pick<NodeFacts, 'selection'>>(
   nodes: readonly N[],
 ): readonly N[] => nodes.filter((each) => !hasManualSelection(each));
 

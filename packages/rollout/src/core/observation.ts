@@ -10,9 +10,9 @@ import {
   type RecoveryProblem,
 } from './observe/evicted-workloads.js';
 import { dropFinishedTracks } from './observe/kept-tracks.js';
-import { knownVersions } from './observe/known-versions.js';
+import { createKnownVersions } from './observe/known-versions.js';
 import { shouldBeReady } from './observe/pods.js';
-import { provenWorkloads } from './observe/proven.js';
+import { followProvenWorkloads } from './observe/proven.js';
 import { carryOver } from './observe/rollout-change.js';
 import { followRunningNodes } from './observe/running-nodes.js';
 import { trackNodes } from './observe/tracks.js';
@@ -38,7 +38,7 @@ class Unedited {
  */
 export interface Observation extends Unedited, ProofFacts {
   /** Why the last wave has not recovered, with `waitForPods`. */
-  readonly recovery: RecoveryProblem | undefined;
+  readonly waveProblem: RecoveryProblem | undefined;
   /**
    * Once every node is done: a pod that a drain has moved, and that may have been waiting for the
    * last node.
@@ -51,11 +51,11 @@ export function observe(input: StartContext): Observation {
   // Begin with the part of the record that still applies.
   const carried = carryOver(input);
   const roles = deriveProofRoles(carried.progress, input.rules);
-  const proven = provenWorkloads(input, carried.progress, roles.soaking);
+  const proven = followProvenWorkloads(input, carried.progress, roles.soaking);
   const before = { ...carried.progress, proven };
 
   // Judge the updated nodes and their pods.
-  const versions = knownVersions(input, before, carried.tracks);
+  const versions = createKnownVersions(input, before, carried.tracks);
   const workloadHealth = createWorkloadHealth(input, before, versions);
   const tracking = trackNodes(input, before, carried.tracks, { workloadHealth, roles });
   const health = observeHealth(input, before, tracking);
@@ -71,17 +71,17 @@ export function observe(input: StartContext): Observation {
   const tracks = dropFinishedTracks(context, progress, tracking);
 
   // Look for the pods that the drains have moved.
-  const recovery = findWaveProblem(context, progress, tracks, workloadHealth);
+  const waveProblem = findWaveProblem(context, progress, tracks, workloadHealth);
   const unplaced = findUnplacedPod(context, workloadHealth);
 
   return Object.assign(new Unedited(), tracking, health, {
     tracks,
     context,
-    recovery,
+    waveProblem,
     unplaced,
     progress: {
       ...progress,
-      unseenSince: followUnseenSince(context, before, recovery),
+      unseenSince: followUnseenSince(context, before, waveProblem),
       unplacedSince: unplaced === undefined ? undefined : (before.unplacedSince ?? context.now),
       ...packTracks([...tracks.values()]),
     },

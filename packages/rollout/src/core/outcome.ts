@@ -164,7 +164,7 @@ export interface DrainOrders {
    */
   readonly workloadTrial?: string | undefined;
   /** Set while a trial is running, and says what its node waits for. */
-  readonly trial?: Blocker | undefined;
+  readonly trialBlocker?: Blocker | undefined;
 }
 
 /**

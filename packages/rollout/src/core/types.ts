@@ -11,7 +11,7 @@ import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
 import type { CallAnswer } from './record/calls.js';
 import type { Gate } from './gate.js';
-import type { RolloutNode, CanceledDrain } from './node.js';
+import type { CanceledDrain, RolloutNode } from './node.js';
 import type { BlockerOfPolicy, Starts } from './outcome.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
 import type { PoolRecord, Slot } from './record/record.js';
@@ -103,11 +103,11 @@ export interface NodeGroup {
 export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   StartInput,
   | 'staging'
-  | 'restartsOpenNodes'
+  | 'restartsHoldOfOpenNodes'
   | 'missingCount'
   | 'isRecurring'
   | 'configuredVersion'
-  | 'statesTarget'
+  | 'hasConfiguredTarget'
 > {
   /** The pool's limit, and how much of it is in use. */
   readonly limit: Budget;
@@ -129,7 +129,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
    * Lists the nodes that count against the limit without a slot. Each entry is for a message, and
    * has the form `name (cause)`.
    */
-  readonly unavailable: () => readonly string[];
+  readonly describeOutages: () => readonly string[];
   /** What messages call the program that updates a node. Default: the node agent. */
   readonly updater?: string | undefined;
   /**
@@ -147,7 +147,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
    */
   readonly recordsAll?: boolean;
   /** The pool names a Kubernetes version, which the control plane has to get first. */
-  readonly statesKubernetesVersion?: boolean;
+  readonly hasConfiguredKubernetesVersion?: boolean;
   /**
    * Set if the node has already applied the pool's configuration, so that its agent would do
    * nothing. `wanted`: that configuration belongs to the target. `stale`: it may still be that of
@@ -174,14 +174,14 @@ export interface Targets
 }
 
 /** The updates that may be using a disruption budget. */
-export interface UpdatesAround {
+export interface RecentUpdates {
   /** The nodes of any pool that are being updated and will return without help, sorted. */
   readonly running: readonly string[];
   /**
    * Of the finished updates that were under way at this time (RFC 3339), returns the one that ended
    * last. `ended` is in milliseconds.
    */
-  readonly endedAfter: (
+  readonly findUpdateAt: (
     time: string,
   ) => { readonly name: string; readonly ended: number } | undefined;
 }
@@ -213,19 +213,19 @@ export interface RolloutContext<
   /** What the disruption budgets allow. */
   readonly disruptions: Disruptions;
   /** The pool's unavailable nodes, as the marks and slots show them. */
-  readonly away: () => UnavailableNodes;
+  readonly unavailableNodes: () => UnavailableNodes;
   /** The control plane nodes of all pools. Undefined if this pool has none. */
   readonly controlPlane: () => ControlPlane | undefined;
   /** The updates that may be using a disruption budget. */
-  readonly updatesAround: () => UpdatesAround;
+  readonly recentUpdates: () => RecentUpdates;
   /** Returns why a waiting node may not start, apart from disruption budgets. */
   readonly obstacleOf: (node: RolloutNode) => Blocker | undefined;
   /** Whether a node may start whose drain is likely to be blocked. Such nodes go last and alone. */
-  readonly mayTry: () => boolean;
+  readonly mayStartBlockedDrain: () => boolean;
   /** The waiting nodes that were given back, and whose obstacle is still there. */
   readonly canceledDrains: () => readonly CanceledDrain[];
   /** The pods that the scheduler has not placed. */
-  readonly unplaced: () => readonly Pod[];
+  readonly unscheduledPods: () => readonly Pod[];
   /** The nodes that could start now, if the pool and the policy allow it. */
   readonly candidates: () => readonly N[];
   /** Why the state of the pool keeps us from selecting any node. */
@@ -295,8 +295,8 @@ export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
 export type UnavailableNodes = ReadonlyMap<string, Node | undefined>;
 
 /**
- * What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then changes it
- * as its simulated clock advances.
+ * What `decideStarts` reads. `sharedStartInput` takes it from a rollout, and a forecast then
+ * changes it as its simulated clock advances.
  */
 export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceSlices'> {
   /** Every node of the pool that is not leaving. */
@@ -315,7 +315,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
    */
   readonly configuredVersion?: string | undefined;
   /** The pool has a `target`, which a user can change back to an earlier value. */
-  readonly statesTarget?: boolean | undefined;
+  readonly hasConfiguredTarget?: boolean | undefined;
   /** The label selector of the pods that drains evict. Default: all pods. */
   readonly podSelector?: string | undefined;
   /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */
@@ -350,7 +350,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
     | ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>)
     | undefined;
   /** The unavailable nodes, apart from those with an unreleased slot. Default: none. */
-  readonly away?: UnavailableNodes | undefined;
+  readonly unavailableNodes?: UnavailableNodes | undefined;
   /** The caller's gates, each of which can keep a node from starting. */
   readonly gates?: readonly Gate[] | undefined;
   /**
@@ -365,7 +365,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
    * taint that closes it to new pods. Default: true in a `Driver`. Here it is false, because the
    * taint may never be accepted.
    */
-  readonly restartsOpenNodes?: boolean | undefined;
+  readonly restartsHoldOfOpenNodes?: boolean | undefined;
   /** The desired replicas of workloads, by UID, for `waitForPods`. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
   /** The results of earlier `calls`, by id. Undefined if the caller makes no calls. */

@@ -1,6 +1,6 @@
 import { requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
-import { spanOfSoak } from '../core/proof/state.js';
+import { soakInterval } from '../core/proof/state.js';
 import { explain } from '../drivers/machines/explain.js';
 import { type Member, viewPool } from '../drivers/machines/view.js';
 import { explainNodePool, type ExplainNodePoolOptions } from '../drivers/conductor/explain.js';
@@ -54,7 +54,7 @@ export function rolloutHistory(
   const canaries = findEnclosingInterval(
     nodes.filter(({ isCanary }) => isCanary).flatMap(({ phases }) => phases),
   );
-  const soak = progress && spanOfSoak(progress, now);
+  const soak = progress && soakInterval(progress, now);
   const soaks = soak === undefined ? [] : [soak];
   const whole = findEnclosingInterval([...nodes.flatMap(({ phases }) => phases), ...soaks]);
   const bands = [

@@ -149,7 +149,7 @@ const decidedOn = (
   nodes: Place['nodes'],
   progress: Place['progress'],
 ) => ({
-  entries: aside.setAsideNodes([holder], nodes, progress),
+  entries: aside.findActiveSetAside([holder], nodes, progress),
   progress,
 });
 

@@ -1,5 +1,5 @@
 import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { formatOwner, workloadNamed } from '../core/observe/evicted-workloads.js';
+import { formatOwner, parseOwner } from '../core/observe/evicted-workloads.js';
 import { nothingStarts } from '../core/observe/pod-problems.js';
 import { indexBudgets } from '../drain/budget-coverage.js';
 import { allowedDisruptions, isHealthyForBudget } from '../drain/budget-status.js';
@@ -45,7 +45,7 @@ export async function readWorkloads(
   const distinct = [...new Set(owners)];
   if (await lists.prefersAll(distinct.length * 2)) return;
   const queries = distinct.map(async (owner) => {
-    const { resource, object } = workloadNamed(owner);
+    const { resource, object } = parseOwner(owner);
     const selector = resource && (await lists.source.selectorOf(resource, object));
     const fieldSelector = selector && fields?.get(owner);
     return {

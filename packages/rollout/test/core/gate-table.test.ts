@@ -67,8 +67,8 @@ const cases: readonly Case[] = [
         'next',
         'fix',
         'workloadTrial',
-        'again',
-        'fixAgain',
+        'reregistered',
+        'reregisteredFix',
         'drain',
         'workloadTrialDrain',
       ],
@@ -121,7 +121,7 @@ const cases: readonly Case[] = [
     when: 'a node is updated alone after a fault',
     nodes: [updated, member('b', 'updating'), waiting],
     progress: { harms: [{ node: 'a', seenAt: since }], successor: 'b' },
-    blocked: { WAVE_UPDATING: ['next', 'fix', 'chosen'] },
+    blocked: { WAVE_UPDATING: ['next', 'fix', 'byUser'] },
   },
   {
     when: 'pods of the last wave are missing',
@@ -138,12 +138,12 @@ const cases: readonly Case[] = [
   {
     when: 'the window is closed',
     policy: { window: '02:00-06:00' },
-    blocked: { WINDOW_CLOSED: ['next', 'fix', 'workloadTrial', 'again', 'fixAgain'] },
+    blocked: { WINDOW_CLOSED: ['next', 'fix', 'workloadTrial', 'reregistered', 'reregisteredFix'] },
   },
   {
     when: 'an updated node is not ready',
     nodes: [member('a', 'done', false), waiting],
-    blocked: { NODE_WORSE: ['next', 'workloadTrial', 'chosen', 'again', 'end', 'idle'] },
+    blocked: { NODE_WORSE: ['next', 'workloadTrial', 'byUser', 'reregistered', 'end', 'idle'] },
   },
   {
     when: 'a moved pod is starting beside one that runs',
@@ -161,7 +161,9 @@ const cases: readonly Case[] = [
   {
     when: 'a workload has begun to fail',
     pods: [crashing('a', now), ready('z')],
-    blocked: { PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end'] },
+    blocked: {
+      PODS_NOT_STARTING: ['next', 'workloadTrial', 'byUser', 'reregistered', 'update', 'end'],
+    },
   },
   {
     when: 'a workload has begun to fail on the canary',
@@ -169,7 +171,7 @@ const cases: readonly Case[] = [
     progress: soaked,
     pods: [crashing('a', now), ready('z')],
     blocked: {
-      PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end'],
+      PODS_NOT_STARTING: ['next', 'workloadTrial', 'byUser', 'reregistered', 'update', 'end'],
       CANARY_UNHEALTHY: ['fix'],
     },
   },
@@ -177,13 +179,23 @@ const cases: readonly Case[] = [
     when: 'a workload has only just stopped failing',
     progress: { failedWorkloads: [web] },
     pods: [ready('a')],
-    blocked: { PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end'] },
+    blocked: {
+      PODS_NOT_STARTING: ['next', 'workloadTrial', 'byUser', 'reregistered', 'update', 'end'],
+    },
   },
   {
     when: 'a workload has failed for hours',
     pods: [crashing('a', since), ready('z')],
     blocked: {
-      PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end', 'idle'],
+      PODS_NOT_STARTING: [
+        'next',
+        'workloadTrial',
+        'byUser',
+        'reregistered',
+        'update',
+        'end',
+        'idle',
+      ],
       NODE_WORSE: ['drain', 'workloadTrialDrain'],
     },
   },
@@ -191,7 +203,7 @@ const cases: readonly Case[] = [
     when: 'a failed workload has moved back to old nodes',
     progress: { failedWorkloads: [{ ...web, stands: true }] },
     pods: [ready('z')],
-    blocked: { PODS_NOT_STARTING: ['next', 'chosen', 'again', 'drain', 'end', 'idle'] },
+    blocked: { PODS_NOT_STARTING: ['next', 'byUser', 'reregistered', 'drain', 'end', 'idle'] },
   },
 ];
 

@@ -231,7 +231,7 @@ describe('checkDrain', () => {
       rules: resolveRules({}),
       maxUnavailable: 1,
     });
-    expect(model.impossible('a')?.cause).toContain('no scale subresource');
+    expect(model.findDrainBlocker('a')?.cause).toContain('no scale subresource');
   });
 
   const on = (field: string, key: string, value: string) => ({

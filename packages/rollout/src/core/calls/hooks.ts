@@ -80,7 +80,7 @@ function decideEvent(
 
 function mayBeUpdating(member: RolloutNode | undefined): boolean {
   if (member === undefined) return false;
-  return member.state === 'updating' || (member.isPending === true && !member.isWorking);
+  return member.state === 'updating' || (member.mayHaveStarted === true && !member.isWorking);
 }
 
 /** `failed` is not final, because the node may still be retried or recover. */

@@ -26,11 +26,11 @@ export interface RolloutAssumptions {
 }
 
 /** The assumptions with their defaults applied. Times and durations are in milliseconds. */
-export interface Assumed {
+export interface ResolvedAssumptions {
   /** When the simulation starts. */
-  readonly begun: number;
+  readonly startTime: number;
   /** How long one node takes, including the policy's `loadBalancerDelay`. */
-  readonly perNode: number;
+  readonly timePerNode: number;
   readonly maximumRounds: number;
   /** The simulation stops at this time, and reports the nodes that have not started as left. */
   readonly horizon: number;
@@ -54,19 +54,19 @@ const minutesPerNodeLimit = 1e9;
  * @param caller the name of the public function, for error messages
  * @throws TypeError if `now` or `minutesPerNode` is invalid
  */
-export function assume(
+export function resolveAssumptions(
   caller: string,
   assumptions: Input<RolloutAssumptions>,
   pool: PoolFacts,
-): Assumed {
-  const begun = requireTime(assumptions?.now, `${caller}: now`);
+): ResolvedAssumptions {
+  const startTime = requireTime(assumptions?.now, `${caller}: now`);
   const { minutesPerNode, maximumRounds = 10_000 + 4 * pool.size } = assumptions;
   if (minutesPerNode !== undefined && !isValidMinutesPerNode(minutesPerNode)) {
     throw new TypeError(`${caller}: minutesPerNode must be a number of minutes, such as 10.`);
   }
 
-  const perNode = Math.round(estimateTimePerNode(minutesPerNode, pool));
-  return { begun, perNode, maximumRounds, horizon: begun + hundredYears };
+  const timePerNode = Math.round(estimateTimePerNode(minutesPerNode, pool));
+  return { startTime, timePerNode, maximumRounds, horizon: startTime + hundredYears };
 }
 
 const isValidMinutesPerNode = (minutes: number): boolean =>
@@ -86,9 +86,12 @@ function estimateTimePerNode(
  * Returns when a node is back whose update began at `since`. An update that is overdue or nearly
  * finished when the simulation starts still takes a tenth of the usual time.
  */
-export function simulatedUpdateEnd({ begun, perNode }: Assumed, since: number): number {
-  const earliestEnd = begun + Math.round(perNode / 10);
-  return Math.max(since + perNode, earliestEnd);
+export function simulatedUpdateEnd(
+  { startTime, timePerNode }: ResolvedAssumptions,
+  since: number,
+): number {
+  const earliestEnd = startTime + Math.round(timePerNode / 10);
+  return Math.max(since + timePerNode, earliestEnd);
 }
 
 /** Returns a ready copy of the pod. A simulation cannot know when a workload will recover. */
@@ -113,7 +116,7 @@ export function healthyNode({ metadata }: Node): Node {
 }
 
 /** Returns the budget as it is once the pods that a rollout has evicted are ready again. */
-export function recovered(budget: PodDisruptionBudget): PodDisruptionBudget {
+export function recoveredBudget(budget: PodDisruptionBudget): PodDisruptionBudget {
   const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
   const canAllowDisruptions = expectedPods > desiredHealthy;
   if (!canAllowDisruptions) return budget;

@@ -64,7 +64,7 @@ export function decideAutomaticStarts(
     admit: (nodes, mayGo) => admitNodes(selection, offered, nodes, mayGo),
     isSurplus: (node) =>
       surplus.some((member) => member.node === node && member.obstacle === undefined),
-    away: selection.unavailable,
+    unavailableNodes: selection.unavailable,
     gates: pool.input.gates,
   });
 }

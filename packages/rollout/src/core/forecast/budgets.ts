@@ -14,7 +14,7 @@ export interface BudgetModel {
   /** Returns the budgets that the node's drain needs, as `namespace/name`. */
   readonly neededBy: (node: string) => ReadonlySet<string>;
   /** Returns why the node can never be drained, or undefined if it can. */
-  readonly impossible: (node: string) => Blocker | undefined;
+  readonly findDrainBlocker: (node: string) => Blocker | undefined;
   /** Returns new reservations that hold the evictions of these nodes. */
   readonly reservedBy: (updating: Iterable<string>) => Reservations;
 }
@@ -25,14 +25,14 @@ export function modelBudgets({
   pods = [],
   budgets = [],
   drains,
-}: Omit<ForecastInput, 'ask'>): BudgetModel {
+}: Omit<ForecastInput, 'simulatedGates'>): BudgetModel {
   const evictions = indexEvictions({ nodes: [], ...drains, podsOn: indexPods(pods), budgets });
   const settingsByNode = new Map(nodes.map(({ name, settings }) => [name, settings]));
 
   return {
     neededBy: (node) =>
       new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
-    impossible(node) {
+    findDrainBlocker(node) {
       const settings = settingsByNode.get(node);
       if (settings === undefined) throw new Error(`the forecast has no node ${node}`);
 

@@ -3,8 +3,8 @@
 import { describeNodeOutage } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, countWhere, listed } from '../../objects/helpers.js';
-import { computeLimitUse, coversUnavailable, limitUsedUp } from '../gates/limit.js';
-import { isLeftOut, type SetAsideNodes } from '../record/set-aside.js';
+import { computeLimitUse, hasSlotForUnavailableNode, limitUsedUp } from '../gates/limit.js';
+import { type SetAsideNodes, takesNoSlot } from '../record/set-aside.js';
 import type { Budget, NodeGroup } from '../types.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
 import { isBeingDeleted, type SimulatedNode } from './simulated-nodes.js';
@@ -78,13 +78,13 @@ export class Capacity {
     const ownLimitUse = counts.ownLimitUse(
       countWhere(returning, (member) => member.group === group),
     );
-    const fitsOwnLimit = ownLimitUse === undefined || coversUnavailable(ownLimitUse);
+    const fitsOwnLimit = ownLimitUse === undefined || hasSlotForUnavailableNode(ownLimitUse);
     const updatesUnderWay = countWhere([...counts.selected], ({ hasTarget }) => !hasTarget);
 
     return {
       free: ownLimitUse?.free ?? Infinity,
       coversUnavailable:
-        counts.down.size > 0 && fitsOwnLimit && coversUnavailable(this.poolLimitUse()),
+        counts.down.size > 0 && fitsOwnLimit && hasSlotForUnavailableNode(this.poolLimitUse()),
       remaining: group.size - counts.updated - updatesUnderWay,
     };
   }
@@ -155,7 +155,7 @@ function classifyAvailability(
   setAside: SetAsideNodes | undefined,
 ): Availability {
   // A node that is set aside uses none of the limit, whatever its state.
-  if (isLeftOut(setAside, member.name)) return 'available';
+  if (takesNoSlot(setAside, member.name)) return 'available';
   if (member.state === 'updating' || member.state === 'failed') return 'selected';
 
   const isDown = member.isDown === true || (member.state === 'waiting' && !member.isWorking);

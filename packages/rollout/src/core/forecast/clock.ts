@@ -2,13 +2,13 @@
 // Between two steps, the clock jumps to the next time at which something can happen. Times are in
 // milliseconds.
 import { isReady } from '../../objects/helpers.js';
-import { closingTimes } from '../gates/closing.js';
+import { listClosingTimes } from '../gates/closing.js';
 import type { Starts } from '../outcome.js';
 import { decideAutomaticStarts } from './automatic-starts.js';
 import { decideManualStarts } from './manual-starts.js';
 import type { SimulatedPool } from './pool.js';
 import { isAutomatic, isBeingDeleted, type SimulatedNode } from './simulated-nodes.js';
-import { findEndOfWait, never, nextChance } from './wait-ends.js';
+import { findEndOfWait, findNextPolicyChange, never } from './wait-ends.js';
 
 interface ClockStep extends Starts {
   /** The step has changed the pool, so another step is needed at the same time. */
@@ -116,8 +116,8 @@ function findNextEvent(
 ): number {
   const { progress, time } = pool.context;
   return Math.min(
-    nextChance(step, withHolds),
-    ...closingTimes(progress, time),
+    findNextPolicyChange(step, withHolds),
+    ...listClosingTimes(progress, time),
     ...pool.updateEnds.values(),
     ...pool.minReadyEnds.values(),
     pool.capacity.hasJoiningNodes() ? pool.joinTime : never,

@@ -3,9 +3,9 @@
 import type { Blocker } from '../../objects/blocker.js';
 import { lazy, memoized } from '../../objects/helpers.js';
 import { canceledDrainBlocker } from '../gates/canceled-drains.js';
-import { gateBlocker, poolGates } from '../gates/gates.js';
+import { findObstacleWithoutStaging, poolGates } from '../gates/gates.js';
 import { stagingFailure } from '../gates/staging.js';
-import { automatic, type RolloutNode } from '../node.js';
+import { automaticNodes, type RolloutNode } from '../node.js';
 import type { RolloutContext, UnavailableNodes } from '../types.js';
 import { findEndOfWait, isExpired, maxExtensions, never } from './wait-ends.js';
 
@@ -15,11 +15,11 @@ import { findEndOfWait, isExpired, maxExtensions, never } from './wait-ends.js';
  */
 export interface ForecastGates {
   /** Returns why the planner selects no node. */
-  readonly ofPool: (now: string) => Blocker | undefined;
+  readonly selectionBlocker: (now: string) => Blocker | undefined;
   /** Returns why the nodes that a user has selected do not start. */
-  readonly ofUserSelection: (now: string) => Blocker | undefined;
+  readonly userSelectionBlocker: (now: string) => Blocker | undefined;
   /** Returns why a waiting node does not start. */
-  readonly ofNode: (
+  readonly nodeBlocker: (
     name: string,
     now: string,
     unavailable: UnavailableNodes,
@@ -47,20 +47,20 @@ export function forecastGates(
 ): ForecastGates {
   const nodes = rollout.nodes.filter((member) => !isRetried(member));
   const nodesByName = new Map(nodes.map((member) => [member.name, member]));
-  const candidates = automatic(nodes).filter(({ state }) => state === 'waiting');
+  const candidates = automaticNodes(nodes).filter(({ state }) => state === 'waiting');
 
   // The prerequisite is computed once: it may look at every node, and does not depend on the time.
   const prerequisite = lazy(() => rollout.driver.prerequisite?.());
   const pool = { ...rollout, nodes, driver: { ...rollout.driver, prerequisite } };
 
   return {
-    ofPool: memoized(
+    selectionBlocker: memoized(
       (now) =>
         poolBlockerAt(pool, now, candidates) ??
         unlessExpired(rollout.targets().changing?.blocker, now),
     ),
-    ofUserSelection: memoized((now) => poolBlockerAt(pool, now, undefined)),
-    ofNode(name, now, unavailable) {
+    userSelectionBlocker: memoized((now) => poolBlockerAt(pool, now, undefined)),
+    nodeBlocker(name, now, unavailable) {
       const member = nodesByName.get(name);
       return member === undefined ? undefined : nodeBlockerAt(rollout, member, now, unavailable);
     },
@@ -85,7 +85,10 @@ function nodeBlockerAt(
   now: string,
   unavailable: UnavailableNodes,
 ): Blocker | undefined {
-  const blocker = gateBlocker({ ...rollout, now, away: () => unavailable }, member);
+  const blocker = findObstacleWithoutStaging(
+    { ...rollout, now, unavailableNodes: () => unavailable },
+    member,
+  );
 
   // A drain that was canceled is assumed to succeed once its backoff is over.
   return blocker ?? unlessExpired(backoffBlocker(rollout, member), now);
@@ -104,11 +107,11 @@ function unlessExpired(blocker: Blocker | undefined, now: string): Blocker | und
  * Adds a driver's own reason why no node starts. It applies until its `until`, or for good if it
  * has none.
  */
-export function withStop(gates: ForecastGates, stop: Blocker | undefined): ForecastGates {
+export function withPoolBlocker(gates: ForecastGates, stop: Blocker | undefined): ForecastGates {
   return {
     ...gates,
-    ofPool: (now) => unlessExpired(stop, now) ?? gates.ofPool(now),
-    ofUserSelection: (now) => unlessExpired(stop, now) ?? gates.ofUserSelection(now),
+    selectionBlocker: (now) => unlessExpired(stop, now) ?? gates.selectionBlocker(now),
+    userSelectionBlocker: (now) => unlessExpired(stop, now) ?? gates.userSelectionBlocker(now),
   };
 }
 
@@ -137,7 +140,7 @@ export function findEarliestStart(
   from: string,
 ): string | undefined {
   const { opensAt } = findOpening(
-    (now) => gates.ofPool(now) ?? gates.ofNode(name, now, noneUnavailable),
+    (now) => gates.selectionBlocker(now) ?? gates.nodeBlocker(name, now, noneUnavailable),
     from,
   );
   return opensAt;

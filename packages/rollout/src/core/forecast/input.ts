@@ -11,13 +11,13 @@ import { reasons } from '../../objects/reasons.js';
 import { day } from '../../objects/time.js';
 import type { Limit } from '../gates/limit.js';
 import { minReadyWait } from '../gates/min-ready.js';
-import { startInput } from '../gates/plan-starts.js';
+import { sharedStartInput } from '../gates/plan-starts.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
 import { hasOutdatedClaim } from '../steps/update.js';
 import type { RolloutContext, StartInput } from '../types.js';
-import { recovered } from './assumptions.js';
+import { recoveredBudget } from './assumptions.js';
 import { type ForecastGates, forecastGates, permanentGateBlocker } from './gates.js';
 
 /** What a driver tells the forecast about its pool. */
@@ -30,10 +30,10 @@ export interface ForecastInput extends Omit<
   /** Needed only if the nodes have groups. */
   readonly groups?: readonly ForecastGroup[] | undefined;
   /** The gates that the forecast asks as its clock advances. */
-  readonly ask: ForecastGates;
+  readonly simulatedGates: ForecastGates;
   /**
    * A budget that is used up here stays used up for the whole forecast. If it is expected to
-   * recover, pass it through `recovered` first.
+   * recover, pass it through `recoveredBudget` first.
    */
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
   /** What drains depend on besides pods and budgets. */
@@ -117,7 +117,7 @@ export function forecastInput<N extends RolloutNode>(
   const isNewTargetDue = changing?.blocker?.until !== undefined;
 
   return {
-    ...startInput(rollout),
+    ...sharedStartInput(rollout),
     nodes: nodes
       .filter(({ state }) => state !== 'leaving')
       .map((member) => ({
@@ -127,11 +127,11 @@ export function forecastInput<N extends RolloutNode>(
         ...driverFacts(member),
       })),
     maxUnavailable: driver.limit.maxUnavailable,
-    ask: forecastGates(rollout, isRetriedForNewTarget),
+    simulatedGates: forecastGates(rollout, isRetriedForNewTarget),
     gates: driver.gates,
     isNewRollout: isNewRollout ?? isNewTargetDue,
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
-    budgets: hasRolloutBegun(rollout) ? cluster.budgets?.map(recovered) : cluster.budgets,
+    budgets: hasRolloutBegun(rollout) ? cluster.budgets?.map(recoveredBudget) : cluster.budgets,
     drains: rollout.disruptions.facts,
     durations: measureDurations(rollout),
   };

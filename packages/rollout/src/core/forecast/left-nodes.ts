@@ -4,7 +4,7 @@ import type { Node } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { controlPlaneGate } from '../gates/control-plane.js';
-import { requestGate } from '../gates/gates.js';
+import { userRequestGate } from '../gates/gates.js';
 import { labelLimitBlocker } from '../gates/neighbours.js';
 import { decideStarts } from '../gates/starts.js';
 import { hasManualSelection } from '../node.js';
@@ -67,7 +67,7 @@ function decideWithAllNodes(pool: SimulatedPool): Starts {
     nodes: [...[...pool.nodes.values()].filter(isAutomatic), ...pool.lostNodes],
     isBlocked: (node) => pool.nodes.get(nameOf(node))?.isBlocked === true,
     freeSlots: 0,
-    away: pool.collectUnavailable(),
+    unavailableNodes: pool.collectUnavailable(),
   });
 }
 
@@ -104,7 +104,7 @@ function findOwnBlocker(
 ): Blocker | undefined {
   if (member.state !== 'waiting') return member.obstacle;
   return (
-    requestGate(member.node, pool.context) ??
+    userRequestGate(member.node, pool.context) ??
     member.obstacle ??
     pool.findNodeWait(member, unavailable)
   );

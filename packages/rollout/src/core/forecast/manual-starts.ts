@@ -3,7 +3,7 @@
 // `manualMaximumParallel`.
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
-import { controlPlaneGate, oneControlPlaneNode } from '../gates/control-plane.js';
+import { controlPlaneGate, keepOneControlPlaneNode } from '../gates/control-plane.js';
 import { neighbourBlocker } from '../gates/neighbours.js';
 import type { UnavailableNodes } from '../types.js';
 import type { SimulatedPool } from './pool.js';
@@ -30,7 +30,7 @@ function findStartableNodes(pool: SimulatedPool, unavailable: UnavailableNodes):
     .filter(({ node }) => quorumBlocker(node) === undefined)
     .filter((member) => pool.findNodeWait(member, unavailable) === undefined)
     .map(({ node }) => node);
-  return oneControlPlaneNode(nodes, (node) => node);
+  return keepOneControlPlaneNode(nodes, (node) => node);
 }
 
 /**

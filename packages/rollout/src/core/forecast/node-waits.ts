@@ -19,7 +19,7 @@ interface TimedWait {
 export class NodeWaits {
   private readonly waitsByNode = new Map<string, TimedWait>();
 
-  constructor(private readonly gates: Pick<ForecastGates, 'ofNode'>) {}
+  constructor(private readonly gates: Pick<ForecastGates, 'nodeBlocker'>) {}
 
   /** Returns why the node does not start now. During a certain wait, the gates are not asked. */
   findBlocker(
@@ -30,7 +30,7 @@ export class NodeWaits {
     const previous = this.waitsByNode.get(name);
     if (previous?.isCertain === true && time < previous.end) return previous.blocker;
 
-    const blocker = this.gates.ofNode(name, now, unavailable);
+    const blocker = this.gates.nodeBlocker(name, now, unavailable);
     const end = findEndOfWait(blocker, time);
     if (blocker === undefined || end === never) {
       this.waitsByNode.delete(name);
@@ -39,7 +39,7 @@ export class NodeWaits {
 
     const isCertain =
       unavailable.size === 0 ||
-      this.gates.ofNode(name, now, noneUnavailable)?.until === blocker.until;
+      this.gates.nodeBlocker(name, now, noneUnavailable)?.until === blocker.until;
     const extensions = countExtensions(previous, time);
     this.waitsByNode.set(name, { blocker, end, isCertain, extensions });
     return blocker;

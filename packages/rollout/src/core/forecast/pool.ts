@@ -6,7 +6,7 @@ import type { Blocker } from '../../objects/blocker.js';
 import { timestamp } from '../../objects/time.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 import type { StartContext, UnavailableNodes } from '../types.js';
 import { type BudgetModel, modelBudgets } from './budgets.js';
 import { Capacity } from './capacity.js';
@@ -53,7 +53,7 @@ export class SimulatedPool {
     readonly joinTime: number,
   ) {
     this.budgets = modelBudgets(input);
-    this.waits = new NodeWaits(input.ask);
+    this.waits = new NodeWaits(input.simulatedGates);
     for (const member of input.nodes) {
       this.nodes.set(member.name, applyBudgets(member, this.budgets));
       if (member.unavailableUntil !== undefined) {
@@ -129,7 +129,7 @@ export class SimulatedPool {
 
   /** A lost node keeps its slot until a user sets it aside. */
   listLostNodesWithSlot(): readonly RolloutNode[] {
-    return this.lostNodes.filter(({ name }) => !isLeftOut(this.input.setAside, name));
+    return this.lostNodes.filter(({ name }) => !takesNoSlot(this.input.setAside, name));
   }
 
   /** Returns a new map of the unavailable nodes, by name. A lost node has no Node object. */
@@ -147,12 +147,12 @@ export class SimulatedPool {
 
   /** Returns why the planner selects no node now. */
   selectionBlocker(): Blocker | undefined {
-    return this.input.ask.ofPool(this.context.now);
+    return this.input.simulatedGates.selectionBlocker(this.context.now);
   }
 
   /** Returns why the nodes that a user has selected do not start now. */
   userSelectionBlocker(): Blocker | undefined {
-    return this.input.ask.ofUserSelection(this.context.now);
+    return this.input.simulatedGates.userSelectionBlocker(this.context.now);
   }
 
   /** Returns what a waiting node's gates say now. They are not asked if it has an `obstacle`. */

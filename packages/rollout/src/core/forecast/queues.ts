@@ -5,8 +5,8 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
 import { groupBy, zoneOf } from '../../objects/helpers.js';
 import { orderCandidates } from '../gates/order.js';
-import { hasOnlyJobs, markEnd } from '../gates/pod-marks.js';
-import { graceOn } from '../gates/window.js';
+import { hasOnlyJobs, lastPodMarkEnd } from '../gates/pod-marks.js';
+import { computeGraceTime } from '../gates/window.js';
 import type { StartContext } from '../types.js';
 import type { BudgetModel } from './budgets.js';
 import type { ForecastGroup } from './input.js';
@@ -97,8 +97,8 @@ function queueKey(
     zoneOf(node),
     hold?.code,
     hold?.until,
-    markEnd(context, node),
-    graceOn(context, member)?.time,
+    lastPodMarkEnd(context, node),
+    computeGraceTime(context, member)?.time,
     hasOnlyJobs(context, node),
     member.isBlocked,
     isControlPlaneNode(node),

@@ -10,7 +10,7 @@ import type { RolloutNode } from '../node.js';
 import type { Starts } from '../outcome.js';
 import { failureReason } from '../status/reasons.js';
 import type { StartInput } from '../types.js';
-import { type Assumed, simulatedUpdateEnd } from './assumptions.js';
+import { type ResolvedAssumptions, simulatedUpdateEnd } from './assumptions.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 
 /** The pool at the end of a simulation. */
@@ -41,7 +41,7 @@ export class ForecastRecorder {
   private readonly pauses: Span[] = [];
 
   constructor(
-    private readonly assumed: Assumed,
+    private readonly assumed: ResolvedAssumptions,
     private readonly rules: Rules,
   ) {}
 
@@ -59,15 +59,15 @@ export class ForecastRecorder {
    *   simulation.
    */
   resume(node: string, since: string | undefined): number {
-    const { begun } = this.assumed;
-    const start = Math.min(parseKnownTime(since) ?? begun, begun);
+    const { startTime } = this.assumed;
+    const start = Math.min(parseKnownTime(since) ?? startTime, startTime);
     const end = simulatedUpdateEnd(this.assumed, start);
     this.updates.set(node, { start, end, isResumed: true });
     return end;
   }
 
   /** Records the canaries of a step, and the soak or pause for which it waits. */
-  note({ blocker, progress }: Pick<Starts, 'blocker' | 'progress'>): void {
+  recordStep({ blocker, progress }: Pick<Starts, 'blocker' | 'progress'>): void {
     for (const name of progress?.canaries ?? []) this.canaries.add(name);
     if (blocker?.until === undefined) return;
 
@@ -78,7 +78,7 @@ export class ForecastRecorder {
 
   /** Builds the forecast, once the simulation has ended. */
   forecast(outcome: SimulationOutcome): RolloutForecast {
-    const { begun, perNode } = this.assumed;
+    const { startTime, timePerNode } = this.assumed;
     const nodes = outcome.nodes.map((member) => this.forecastNode(member, outcome));
     const left = nodes
       .filter((node) => node.outcome === 'left' || node.outcome === 'failed')
@@ -92,10 +92,10 @@ export class ForecastRecorder {
       waves: this.listWaves(),
       isComplete: left.length === 0,
       left,
-      now: timestamp(begun),
+      now: timestamp(startTime),
       ...(this.updates.size > 0 && { endsAt: timestamp(end) }),
       limit: outcome.limit,
-      minutesPerNode: perNode / minute,
+      minutesPerNode: timePerNode / minute,
       nodes,
       bands: this.listBands([start, end], outcome.shootInfo),
     };
@@ -133,7 +133,7 @@ export class ForecastRecorder {
   /** The wait for load balancers is shown as part of the drain. */
   private splitIntoPhases({ start, end }: RecordedUpdate): NodeForecast['phases'] {
     const { loadBalancerDelay } = this.rules;
-    const evictionTime = Math.round((this.assumed.perNode - loadBalancerDelay) * drainShare);
+    const evictionTime = Math.round((this.assumed.timePerNode - loadBalancerDelay) * drainShare);
     const drainEnd = start + loadBalancerDelay + evictionTime;
     return [
       { phase: 'Draining', ...toInterval([start, drainEnd]) },
@@ -143,8 +143,8 @@ export class ForecastRecorder {
 
   /** Returns the span that covers all updates and the start of the simulation. */
   private measureRollout(): Span {
-    let earliest = this.assumed.begun;
-    let latest = this.assumed.begun;
+    let earliest = this.assumed.startTime;
+    let latest = this.assumed.startTime;
     for (const { start, end } of this.updates.values()) {
       earliest = Math.min(earliest, start);
       latest = Math.max(latest, end);
@@ -162,7 +162,7 @@ export class ForecastRecorder {
     }
 
     return [...nodesByStart]
-      .map(([start, nodes]) => ({ afterMinutes: (start - this.assumed.begun) / minute, nodes }))
+      .map(([start, nodes]) => ({ afterMinutes: (start - this.assumed.startTime) / minute, nodes }))
       .sort((a, b) => a.afterMinutes - b.afterMinutes);
   }
 

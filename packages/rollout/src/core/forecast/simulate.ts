@@ -4,12 +4,16 @@ import type { Input } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { isReady } from '../../objects/helpers.js';
 import { windowWarnings } from '../gates/window.js';
-import { automatic } from '../node.js';
+import { automaticNodes } from '../node.js';
 import { observe } from '../observation.js';
 import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { assume, type Assumed, type RolloutAssumptions } from './assumptions.js';
+import {
+  resolveAssumptions,
+  type ResolvedAssumptions,
+  type RolloutAssumptions,
+} from './assumptions.js';
 import { advanceTo, findNextTime } from './clock.js';
 import type { ForecastInput } from './input.js';
 import { explainLeftNodes } from './left-nodes.js';
@@ -23,7 +27,7 @@ interface Simulation {
   readonly startingPoint: StartingPoint;
   /** The progress at the start. */
   readonly progress: RolloutProgress;
-  readonly assumed: Assumed;
+  readonly assumed: ResolvedAssumptions;
   readonly pool: SimulatedPool;
   readonly recorder: ForecastRecorder;
 }
@@ -52,7 +56,7 @@ function prepareSimulation(
   const startingPoint = deriveStartingPoint(input, assumptions.now);
   const { context } = startingPoint;
   const { progress } = observe(context);
-  const assumed = assume(caller, assumptions, {
+  const assumed = resolveAssumptions(caller, assumptions, {
     rules: context.rules,
     durations: input.durations ?? progress.durations,
     size: input.nodes.length,
@@ -60,7 +64,7 @@ function prepareSimulation(
 
   const groups = input.groups ?? [{ size: input.nodes.length, surge: 0, joining: 0 }];
   const nodes = createSimulatedNodes(input, startingPoint, groups);
-  const joinTime = assumed.begun + assumed.perNode;
+  const joinTime = assumed.startTime + assumed.timePerNode;
   const pool = new SimulatedPool({ ...input, nodes, groups }, { ...context, progress }, joinTime);
 
   const recorder = new ForecastRecorder(assumed, context.rules);
@@ -76,7 +80,7 @@ function continueRunningUpdates(simulation: Simulation): void {
   );
 
   for (const { name, stage, since, isApplied } of running) {
-    const startTime = startingPoint.restartTimes.get(name) ?? assumed.begun;
+    const startTime = startingPoint.restartTimes.get(name) ?? assumed.startTime;
     const takesNoTime = stage === 'over' || isApplied === true;
 
     let endTime: number;
@@ -89,11 +93,11 @@ function continueRunningUpdates(simulation: Simulation): void {
 
 /** Moves the clock from one event to the next, until nothing more happens or a limit is reached. */
 function runClock({ assumed, pool, recorder }: Simulation): void {
-  let time = assumed.begun;
+  let time = assumed.startTime;
   let round = 0;
   while (round < assumed.maximumRounds && time < assumed.horizon) {
     const step = advanceTo(pool, time);
-    recorder.note(step);
+    recorder.recordStep(step);
     for (const name of step.start) {
       const takesNoTime = pool.requireNode(name).isApplied === true;
       pool.startUpdate(name, takesNoTime ? time : recorder.start(name, time));
@@ -148,7 +152,7 @@ function findNodesThatStayDown(
   const failures = new Map<string, Blocker>();
   const downNodes = new Set(finalNodes.filter(isUpdatedButDown).map(({ name }) => name));
   if (downNodes.size === 0) return failures;
-  if (automatic(finalNodes).some(({ state }) => state === 'waiting')) return failures;
+  if (automaticNodes(finalNodes).some(({ state }) => state === 'waiting')) return failures;
 
   // Without its waiting nodes, the real pool looks as it will at the end of the rollout.
   const { unreleasedSlots } = observe({

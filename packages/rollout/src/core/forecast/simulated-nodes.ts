@@ -1,8 +1,8 @@
 // The nodes of a simulation: how they are made from a driver's nodes, and what they are like after
 // their update.
-import { agreementBlocker } from '../gates/control-plane.js';
+import { etcdOutageBlocker } from '../gates/control-plane.js';
 import { hasManualSelection, nodeInState } from '../node.js';
-import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
+import { setAsideBlocker, takesNoSlot } from '../record/set-aside.js';
 import { healthyNode } from './assumptions.js';
 import type { BudgetModel } from './budgets.js';
 import type { ForecastGroup, ForecastInput, ForecastNode } from './input.js';
@@ -30,7 +30,7 @@ export function createSimulatedNodes(
     if (group === undefined) throw new Error(`node ${name} belongs to no group`);
 
     const { state } = context.nodeNamed(name) ?? member;
-    const isSetAside = state === 'waiting' && isLeftOut(setAside, name);
+    const isSetAside = state === 'waiting' && takesNoSlot(setAside, name);
     const obstacle = isSetAside ? setAsideBlocker(setAside, name) : member.obstacle;
 
     // The driver sees the node as done, but it keeps its slot because it is degraded. Unless the
@@ -42,7 +42,7 @@ export function createSimulatedNodes(
       ...member,
       state,
       stage: restartTimes.has(name) ? 'granted' : member.stage,
-      obstacle: obstacle ?? agreementBlocker(controlPlane, member),
+      obstacle: obstacle ?? etcdOutageBlocker(controlPlane, member),
       isDown: member.isDown === true && !isRecovering,
       group,
       hasTarget: member.state === 'done',
@@ -56,7 +56,7 @@ export function createSimulatedNodes(
  */
 export function applyBudgets(member: SimulatedNode, budgets: BudgetModel): SimulatedNode {
   const isDraining = member.state === 'updating' && member.stage === 'draining';
-  const isGivenBack = isDraining && budgets.impossible(member.name) !== undefined;
+  const isGivenBack = isDraining && budgets.findDrainBlocker(member.name) !== undefined;
   return member.state === 'waiting' || isGivenBack ? asWaiting(member, budgets) : member;
 }
 
@@ -80,7 +80,7 @@ export function afterUpdate(member: SimulatedNode, budgets: BudgetModel): Simula
 }
 
 function asWaiting(member: SimulatedNode, budgets: BudgetModel): SimulatedNode {
-  const obstacle = member.obstacle ?? budgets.impossible(member.name);
+  const obstacle = member.obstacle ?? budgets.findDrainBlocker(member.name);
   return { ...member, state: 'waiting', obstacle, isBlocked: obstacle !== undefined };
 }
 

@@ -6,7 +6,7 @@ import type { PoolPolicy } from '../../policy/policy.js';
 import { resolveRules, type Rules } from '../../policy/rules.js';
 import { resolveLimit } from '../gates/limit.js';
 import { decideStarts, startContext } from '../gates/starts.js';
-import { automatic, type RolloutNode } from '../node.js';
+import { automaticNodes, type RolloutNode } from '../node.js';
 import { type Observation, observe } from '../observation.js';
 import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import { proofInForecast } from '../proof/state.js';
@@ -36,7 +36,7 @@ export function deriveStartingPoint(input: ForecastInput, now: string): Starting
   const observation = observe(actual);
   const policy = { ...input.rules.policy, checks: [], hooks: [] };
 
-  const restartTimes = findRestartTimes(actual, observation, policy, input.ask);
+  const restartTimes = findRestartTimes(actual, observation, policy, input.simulatedGates);
   const failedSlots = findFailedSlots(actual, observation, restartTimes);
   const nodes = observation.context.nodes.map((member): RolloutNode => {
     if (!observation.unreleasedSlots.has(member.name)) return member;
@@ -103,7 +103,7 @@ function findFailedSlots(
 
 function resolveSimulatedRules(policy: PoolPolicy, nodes: readonly RolloutNode[]): Rules {
   // The steps of a simulation see only a few nodes, so a percentage has to be resolved now.
-  const failureBudget = resolveLimit(policy.failureBudget ?? '100%', automatic(nodes).length);
+  const failureBudget = resolveLimit(policy.failureBudget ?? '100%', automaticNodes(nodes).length);
   return resolveRules({ ...policy, failureBudget, compareWithBaseline: false });
 }
 

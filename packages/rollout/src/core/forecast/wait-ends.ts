@@ -39,7 +39,7 @@ export function isWaitedFor({ code }: Blocker, withHolds: boolean): boolean {
  *
  * @param withHolds whether the end of a user's hold counts too
  */
-export function nextChance(
+export function findNextPolicyChange(
   { blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>,
   withHolds: boolean,
 ): number {

@@ -81,7 +81,7 @@ export function usedByUpdatesBlocker(
   const shortage = rollout.disruptions.findShortage(member.name);
   if (shortage === undefined) return undefined;
 
-  const { running } = rollout.updatesAround();
+  const { running } = rollout.recentUpdates();
   const evictions = rollout.disruptions.on(member.name);
   return running.length > 0
     ? runningUpdatesBlocker(evictions, shortage, running)
@@ -124,7 +124,7 @@ function recoveringBudgetBlocker(
     const usedUpAt = exhaustedSince(budget);
     if (usedUpAt === undefined) continue;
 
-    const update = rollout.updatesAround().endedAfter(usedUpAt);
+    const update = rollout.recentUpdates().findUpdateAt(usedUpAt);
     if (update === undefined) continue;
 
     const waitEndsAt = update.ended + recoveryMilliseconds;

@@ -17,7 +17,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { memoized } from '../../objects/helpers.js';
 import { isoTime, parseTime, shownTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import type { RolloutContext, RolloutPool, UpdatesAround } from '../types.js';
+import type { RecentUpdates, RolloutContext, RolloutPool } from '../types.js';
 import {
   impossibleDrainBlocker,
   unplacedReplicaBlocker,
@@ -39,7 +39,9 @@ export function budgetBlocker(rollout: RolloutContext, member: RolloutNode): Blo
   if (reasonToWait !== undefined) return reasonToWait;
 
   const reasonToGoLast = whyDrainGoesLast(rollout, member);
-  if (reasonToGoLast !== undefined) return rollout.mayTry() ? undefined : reasonToGoLast;
+  if (reasonToGoLast !== undefined) {
+    return rollout.mayStartBlockedDrain() ? undefined : reasonToGoLast;
+  }
 
   // A used-up budget was handled above. This one allows fewer evictions than the drain needs.
   const shortage = rollout.disruptions.findShortage(member.name);
@@ -101,9 +103,9 @@ function earlierDrainBlocker(rollout: RolloutContext, member: RolloutNode): Bloc
 }
 
 /** Whether a node that goes last may be drained now. */
-export function mayTry(rollout: RolloutContext): boolean {
+export function mayStartBlockedDrain(rollout: RolloutContext): boolean {
   // Such a node is drained alone, because two drains may each need the other's node.
-  const isPoolBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
+  const isPoolBusy = rollout.recentUpdates().running.some((name) => rollout.slots.has(name));
   if (isPoolBusy) return false;
 
   // Its drain may take hours, which a node that can start soon should not have to wait for.
@@ -130,7 +132,7 @@ const hostReportMilliseconds = 30_000;
  * Returns why a node that goes last must not become the canary yet. The hosts of a recurring pool
  * ask for their update at different times, so each of the others first gets its turn to ask.
  */
-export function awaitsOtherHosts(
+export function otherHostsBlocker(
   rollout: RolloutContext,
   member: RolloutNode,
 ): Blocker | undefined {
@@ -160,7 +162,7 @@ function mayStillAsk({ phase, isOfThisRollout }: RolloutNode): boolean {
  * @param take is called for each node that fits, when its turn has come. A node that it rejects
  *   uses up no budget.
  */
-export function* fitting(
+export function* admitWithinBudgets(
   rollout: RolloutContext,
   candidates: readonly RolloutNode[],
   take: (member: RolloutNode) => boolean,
@@ -207,11 +209,11 @@ function rankCandidate({ node }: RolloutNode, goesLast: boolean): number {
 }
 
 /** Finds the running and finished updates that may be using a disruption budget. */
-export function updatesAround(pool: RolloutPool): UpdatesAround {
+export function observeUpdates(pool: RolloutPool): RecentUpdates {
   const finishedUpdates = listFinishedUpdates(pool.nodes);
   return {
     running: listRunningUpdates(pool),
-    endedAfter: memoized((time) => findUpdateAt(finishedUpdates, time)),
+    findUpdateAt: memoized((time) => findUpdateAt(finishedUpdates, time)),
   };
 }
 

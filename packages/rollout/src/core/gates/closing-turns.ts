@@ -86,7 +86,8 @@ function rescheduleTurn(
   if (isOpen) return { name, since: now };
 
   // A process may have died before it set the taint. The jobs then get their whole timeout.
-  const isTaintMissing = context.restartsOpenNodes === true && closedBy(member.node) === undefined;
+  const isTaintMissing =
+    context.restartsHoldOfOpenNodes === true && closedBy(member.node) === undefined;
   return isTaintMissing ? { ...turn, since: now } : turn;
 }
 

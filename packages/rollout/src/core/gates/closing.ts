@@ -19,7 +19,7 @@ import {
   type Turns,
   waitsForJobs,
 } from './closing-turns.js';
-import { hasOnlyJobs, markCause } from './pod-marks.js';
+import { describePodMark, hasOnlyJobs } from './pod-marks.js';
 
 /**
  * How long a node stays closed while something else keeps it from starting. That may be a pod which
@@ -204,7 +204,7 @@ function explainWaits(
 }
 
 function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): BlockerOfPolicy {
-  const cause = markCause(context, node);
+  const cause = describePodMark(context, node);
   const until = timestamp(jobDeadline(context, turn));
 
   if (!isDueToClose(turn, context.time)) {
@@ -221,7 +221,7 @@ function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): Blocke
 
 function notYetClosedBlocker(context: StartContext, node: Node): BlockerOfPolicy {
   const help = 'when its turn comes, the node is tainted NoSchedule so that its jobs can finish';
-  return blocked('HELD_BY_POD', markCause(context, node), { help });
+  return blocked('HELD_BY_POD', describePodMark(context, node), { help });
 }
 
 function turnBlocker(names: readonly string[]): BlockerOfPolicy {
@@ -230,13 +230,16 @@ function turnBlocker(names: readonly string[]): BlockerOfPolicy {
 }
 
 /** Lists the nodes that should have the taint now. */
-export function closedNames(progress: RolloutProgress | undefined, now: string): readonly string[] {
+export function listClosedNodes(
+  progress: RolloutProgress | undefined,
+  now: string,
+): readonly string[] {
   const turns = progress?.closed ?? [];
   return turns.filter((turn) => isDueToClose(turn, Date.parse(now))).map(({ name }) => name);
 }
 
 /** Lists when nodes will be closed or opened even if no object changes, in milliseconds. */
-export function closingTimes(
+export function listClosingTimes(
   progress: RolloutProgress | undefined,
   time: number,
 ): readonly number[] {

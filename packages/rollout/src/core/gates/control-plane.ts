@@ -74,7 +74,7 @@ function startBlocker(peers: Peers, name: string): BlockerOfPolicy | undefined {
   if (isNext(peers, name)) return undefined;
 
   const nextPeer = peerNames.find((peer) => isNext(peers, peer));
-  return nextPeer === undefined ? undefined : goesFirst(nextPeer);
+  return nextPeer === undefined ? undefined : peerGoesFirstBlocker(nextPeer);
 }
 
 function findPeerProblem(peers: Peers, name: string): ControlPlaneProblem | undefined {
@@ -84,7 +84,7 @@ function findPeerProblem(peers: Peers, name: string): ControlPlaneProblem | unde
   const observedProblem = peers.controlPlane.get(name)?.problem;
   if (observedProblem !== undefined) return observedProblem;
 
-  if (member?.state === 'updating' || member?.isPending === true) return peerProblems.updating;
+  if (member?.state === 'updating' || member?.mayHaveStarted === true) return peerProblems.updating;
   return peers.trackProblems.get(name);
 }
 
@@ -93,7 +93,7 @@ function isNext({ controlPlane, closedNodes }: Peers, name: string): boolean {
 }
 
 /** Returns the blocker of a node that waits because it is the turn of the named one. */
-export function goesFirst(name: string): BlockerOfPolicy {
+export function peerGoesFirstBlocker(name: string): BlockerOfPolicy {
   return peerBlocker(name, { cause: 'goes first' });
 }
 
@@ -122,7 +122,7 @@ function twoMembersBlocker(
  * Keeps the workers, and the first control plane node that `admit` lets through. The other control
  * plane nodes cannot start, so they must not use up capacity that workers could have.
  */
-export function oneControlPlaneNode<T>(
+export function keepOneControlPlaneNode<T>(
   items: readonly T[],
   nodeOf: (item: T) => Node,
   admit: (items: readonly T[]) => Iterable<T> = (all) => all,
@@ -219,22 +219,22 @@ function staleLeaseBlocker(
 }
 
 /** Finds a node of the pool that waits for a user to accept an etcd outage, and says why. */
-export function awaitedAgreement(
+export function findEtcdOutageBlocker(
   { controlPlane, nodes }: RolloutContext,
   starts: Starts | undefined,
 ): BlockerOfPolicy | undefined {
   if (controlPlane() === undefined) return undefined;
 
   return nodes
-    .map((member) => agreementBlocker(controlPlane(), member) ?? starts?.skipped.get(member.name))
-    .find(needsAgreement);
+    .map((member) => etcdOutageBlocker(controlPlane(), member) ?? starts?.skipped.get(member.name))
+    .find(isEtcdOutageBlocker);
 }
 
 /**
  * Returns why a node that has started stops before its ready mark or its reboot, if the reason is
  * that no user has accepted the etcd outage.
  */
-export function agreementBlocker(
+export function etcdOutageBlocker(
   controlPlane: ControlPlane | undefined,
   member: RolloutNode,
 ): BlockerOfPolicy | undefined {
@@ -245,7 +245,7 @@ export function agreementBlocker(
 
   const mayBeVoting = wantsReboot || isReady(member.node);
   const blocker = quorumBlocker({ controlPlane: () => controlPlane }, member, mayBeVoting);
-  return needsAgreement(blocker) ? blocker : undefined;
+  return isEtcdOutageBlocker(blocker) ? blocker : undefined;
 }
 
 function isBeingDrained({ selection, node, phase }: RolloutNode): boolean {
@@ -253,7 +253,7 @@ function isBeingDrained({ selection, node, phase }: RolloutNode): boolean {
 }
 
 /** Whether the blocker asks a user to accept an etcd outage. */
-export function needsAgreement(blocker: Blocker | undefined): boolean {
+export function isEtcdOutageBlocker(blocker: Blocker | undefined): boolean {
   return blocker?.code === 'TWO_ETCD_MEMBERS';
 }
 

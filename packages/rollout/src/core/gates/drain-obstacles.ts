@@ -63,7 +63,7 @@ function wasUsedUpByDrain(
 export function findUnplacedPod(rollout: RolloutContext, eviction: Eviction): Pod | undefined {
   const budget = usedUpBudgetOf(eviction);
   if (budget === undefined) return undefined;
-  return rollout.unplaced().find((pod) => covers(budget, pod));
+  return rollout.unscheduledPods().find((pod) => covers(budget, pod));
 }
 
 /** Returns the budget that refuses the eviction, if the reason is that it is used up. */

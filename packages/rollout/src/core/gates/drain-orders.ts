@@ -16,7 +16,13 @@ export function decideDrainOrders(observation: Observation): DrainOrders {
   const fixes = hasProblem ? listRunningFixes(observation) : [];
   const workloadTrial = findContinuingWorkloadTrial(observation);
 
-  return { cancelReason, suspectedFailure, trial: trialRunning(observation), fixes, workloadTrial };
+  return {
+    cancelReason,
+    suspectedFailure,
+    trialBlocker: trialRunning(observation),
+    fixes,
+    workloadTrial,
+  };
 }
 
 /** Lists the nodes whose running update may fix the problem. They go on in spite of it. */

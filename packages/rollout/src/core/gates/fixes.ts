@@ -8,7 +8,7 @@ import { createAffectedNodeTest } from '../observe/affected-nodes.js';
 import { lapsesAt, week } from '../observe/lapse.js';
 import { mayHaveFailedKernel } from '../observe/later-versions.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 
 /** Whether the node's update would be a fix. */
 export function takesFix(observation: Observation, member: RolloutNode): boolean {
@@ -68,7 +68,7 @@ function hasOtherCanary({ context }: Observation, member: RolloutNode): boolean 
   return context.nodes.some(({ name, state, isOfThisRollout }) => {
     if (name === member.name) return false;
     if (state === 'updating' || state === 'failed') return true;
-    return isOfThisRollout === true && !isLeftOut(context.setAside, name);
+    return isOfThisRollout === true && !takesNoSlot(context.setAside, name);
   });
 }
 
@@ -87,7 +87,9 @@ export function otherHostAllowedAt({ context, progress, stops }: Observation): n
   if (!doHostsChooseVersion || stops.length === 0) return undefined;
 
   const isAffected = createAffectedNodeTest(progress);
-  const hasAffectedHost = nodes.some(({ name }) => isAffected(name) && !isLeftOut(setAside, name));
+  const hasAffectedHost = nodes.some(
+    ({ name }) => isAffected(name) && !takesNoSlot(setAside, name),
+  );
   if (hasAffectedHost) return undefined;
 
   // That other host may disappear too, so each update starts the week again. The pool may know only
@@ -99,7 +101,7 @@ export function otherHostAllowedAt({ context, progress, stops }: Observation): n
 }
 
 /** Returns how many nodes may take a fix at the same time, or infinity for no limit. */
-export function roomForFix(observation: Observation): number {
+export function maximumParallelFixes(observation: Observation): number {
   // Only unhealthy nodes may take a fix together, because they have nothing to lose.
   const isFixForHealthyNode = observation.stops.length > 0 && observation.ill === undefined;
   return isFixForHealthyNode || awaitsOnlyLaterVersion(observation) ? 1 : Infinity;

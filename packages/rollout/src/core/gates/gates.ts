@@ -15,7 +15,7 @@ import { isReady, nameOf, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
-import { hasManualSelection, type RolloutNode, type Selector } from '../node.js';
+import { hasManualSelection, type RolloutNode, type SelectedBy } from '../node.js';
 import { isTracked, wasUnhealthy } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -23,7 +23,7 @@ import type { RolloutContext, StartContext } from '../types.js';
 import { findFirstBlocker, type Gate, type GateFacts } from '../gate.js';
 import { noFreeSlotBlocker } from './limit.js';
 import { neighbourBlocker } from './neighbours.js';
-import { markCause, markedPod, podHoldEnd } from './pod-marks.js';
+import { describePodMark, findMarkedPod, podHoldEnd } from './pod-marks.js';
 import { failureBudgetSpent } from './policy.js';
 import { stagingFailure } from './staging.js';
 
@@ -104,17 +104,20 @@ export function findNodeObstacle(
   rollout: RolloutContext,
   member: RolloutNode,
 ): Blocker | undefined {
-  return gateBlocker(rollout, member) ?? stagingFailure(member.node, rollout);
+  return findObstacleWithoutStaging(rollout, member) ?? stagingFailure(member.node, rollout);
 }
 
 /**
  * Applies gates 3 and 4 to a waiting node. Staging is left out, so that a forecast can ask about a
  * later time: by then, staging that is under way would have timed out.
  */
-export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+export function findObstacleWithoutStaging(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): Blocker | undefined {
   return (
     driverBlocker(rollout, member) ??
-    requestGate(member.node, rollout) ??
+    userRequestGate(member.node, rollout) ??
     refusedWrites(rollout.cluster.unwritable, member.name) ??
     askCallerGates(rollout, member) ??
     nodeStateBlocker(rollout, member) ??
@@ -128,7 +131,7 @@ function driverBlocker({ driver }: RolloutContext, member: RolloutNode): Blocker
 }
 
 /** Blocks a node that a user has set aside or put on hold. */
-export function requestGate(
+export function userRequestGate(
   node: Node,
   { setAside, now }: Pick<StartContext, 'setAside' | 'now'>,
 ): BlockerOfPolicy | undefined {
@@ -139,14 +142,18 @@ function askCallerGates(rollout: RolloutContext, { node }: RolloutNode): Blocker
   const { driver, podsOn, now } = rollout;
 
   // The policy is left empty, because the stages apply its `maxUnavailablePer` later.
-  return neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
+  return neighbourBlocker(
+    { policy: {}, gates: driver.gates, podsOn, now },
+    node,
+    rollout.unavailableNodes(),
+  );
 }
 
 // 4. The state of the node.
 
 interface NodeGateFacts extends GateFacts {
   readonly policy: ResolvedPolicy;
-  readonly selection: Selector;
+  readonly selection: SelectedBy;
   /** The record still follows its last update. Only set for a node that a conductor hands over. */
   readonly isTracked: boolean;
 }
@@ -207,12 +214,12 @@ function mustRespectCordon(
   // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all
   // cordoned nodes alone.
   if (selection === 'handed-over') return true;
-  if (selection === 'by-person') return false;
+  if (selection === 'by-user') return false;
   return policy.skipForeignCordons && cordonOwner !== policy.owner;
 }
 
 function notReady(node: Node, { selection }: NodeGateFacts): Cause | undefined {
-  if (selection === 'by-person' || isReady(node)) return undefined;
+  if (selection === 'by-user' || isReady(node)) return undefined;
   return {
     code: 'NOT_READY',
     cause: 'the node is not ready, so it cannot be updated',
@@ -280,9 +287,9 @@ export function podMarkGate(
   node: Node,
   podHoldSince: string | undefined,
 ): BlockerOfPolicy | undefined {
-  if (markedPod(context, node) === undefined) return undefined;
+  if (findMarkedPod(context, node) === undefined) return undefined;
 
-  const cause = markCause(context, node);
+  const cause = describePodMark(context, node);
   if (podHoldSince === undefined) {
     return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, {
       help: 'remove the annotation to change that',

@@ -5,9 +5,9 @@ import { nameOf } from '../../objects/helpers.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import { hasSlotInPool, isTracked } from '../observe/nodes.js';
 import type { NodeGroup, RolloutContext } from '../types.js';
-import { fitting } from './budgets.js';
-import { closedNames } from './closing.js';
-import { isCounted, nodeGroupOf } from './limit.js';
+import { admitWithinBudgets } from './budgets.js';
+import { listClosedNodes } from './closing.js';
+import { isAlreadyCounted, nodeGroupOf } from './limit.js';
 
 /** What is left of the limit of each group that has admitted a node. */
 type RoomLeft = Map<NodeGroup, Pick<NodeGroup, 'free' | 'remaining'>>;
@@ -31,14 +31,16 @@ export function* admitNodes(
 
   // The limits of the groups do not apply to the nodes that users select.
   if (members.some(hasManualSelection)) {
-    yield* fitting(rollout, members, ({ node }) => mayGo(node));
+    yield* admitWithinBudgets(rollout, members, ({ node }) => mayGo(node));
     return;
   }
 
-  const closed = closedNames(rollout.record?.progress, rollout.now);
+  const closed = listClosedNodes(rollout.record?.progress, rollout.now);
   const roomLeft = reserveRoomForClosedNodes(rollout, closed, ordered);
   const inTurn = moveConfiguredNodesLast(rollout, closed, members);
-  yield* fitting(rollout, inTurn, (member) => takeRoom(rollout, roomLeft, member, mayGo));
+  yield* admitWithinBudgets(rollout, inTurn, (member) =>
+    takeRoom(rollout, roomLeft, member, mayGo),
+  );
 }
 
 /** A node that is closed to new pods uses the limit of its group even if it cannot start now. */
@@ -98,7 +100,7 @@ export function hasRoomInGroup(rollout: RolloutContext, member: RolloutNode): bo
 
 /** Whether a node counts against the limit of its group already, so that its start adds nothing. */
 function needsNoRoom(rollout: RolloutContext, member: RolloutNode): boolean {
-  if (isCounted(rollout, member)) return true;
+  if (isAlreadyCounted(rollout, member)) return true;
 
   // If a node has been down since its last update, only the next one can bring it back.
   return !member.isAvailable && isTracked(rollout, member);

@@ -8,7 +8,7 @@ import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import { hasSlotInPool } from '../observe/nodes.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 import type { Budget, NodeGroup, RolloutContext } from '../types.js';
 
 interface LimitCounts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'selected'> {
@@ -64,13 +64,21 @@ export function resolveLimit(value: IntOrString | undefined, total: number): num
  * Whether a waiting node needs no free slot: it counts against the limits of its pool and its group
  * already, and the other unavailable nodes leave it that slot.
  */
-export function isCounted(rollout: RolloutContext, member: RolloutNode): boolean {
+export function isAlreadyCounted(rollout: RolloutContext, member: RolloutNode): boolean {
   if (member.isAvailable) return false;
-  return coversUnavailable(rollout.driver.limit) && nodeGroupOf(rollout, member).coversUnavailable;
+  return (
+    hasSlotForUnavailableNode(rollout.driver.limit) &&
+    nodeGroupOf(rollout, member).coversUnavailable
+  );
 }
 
 /** Whether a node that is unavailable would have a slot if it were not counted itself. */
-export function coversUnavailable({ maxUnavailable, selected, down, free }: Budget): boolean {
+export function hasSlotForUnavailableNode({
+  maxUnavailable,
+  selected,
+  down,
+  free,
+}: Budget): boolean {
   if (free > 0) return true;
   if (down > 0) return selected + down <= maxUnavailable;
 
@@ -91,28 +99,28 @@ export const nodeGroupOf = ({ driver }: RolloutContext, member: RolloutNode): No
 
 /** A node that is set aside does not count, unless it is being deleted. */
 export const isExemptFromLimits = ({ setAside }: RolloutContext, member: RolloutNode): boolean =>
-  !member.isGoing && isLeftOut(setAside, member.name);
+  !member.isBeingDeleted && takesNoSlot(setAside, member.name);
 
 /** Lists the nodes whose slots count against `manualMaximumParallel`. */
-export const slotHolders = ({ slots, setAside }: RolloutContext): readonly string[] =>
-  [...slots.keys()].filter((name) => !isLeftOut(setAside, name));
+export const listSlotHolders = ({ slots, setAside }: RolloutContext): readonly string[] =>
+  [...slots.keys()].filter((name) => !takesNoSlot(setAside, name));
 
 /** Blocks the pool if none of the candidates can get a slot. */
 export function noFreeSlotBlocker(
   rollout: RolloutContext,
   candidates: readonly RolloutNode[],
 ): Blocker<'NO_FREE_SLOT'> | undefined {
-  const { limit, unavailable } = rollout.driver;
+  const { limit, describeOutages } = rollout.driver;
 
   const hasFreeSlot =
     limit.free > 0 && candidates.some((member) => nodeGroupOf(rollout, member).free > 0);
   if (hasFreeSlot) return undefined;
-  if (candidates.some((member) => isCounted(rollout, member))) return undefined;
+  if (candidates.some((member) => isAlreadyCounted(rollout, member))) return undefined;
 
   const holders = rollout.nodes
     .filter((member) => hasSlotInPool(rollout, member) && !isExemptFromLimits(rollout, member))
     .map((member) => toSlotHolder(member, rollout.now));
-  return limitUsedUp(limit, holders, unavailable());
+  return limitUsedUp(limit, holders, describeOutages());
 }
 
 interface SlotHolder {

@@ -14,7 +14,7 @@ type PoolAtTime = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
  * Returns the updated nodes that take pods but still count as unavailable: the record does not show
  * them as healthy yet, or they wait for `minReadySeconds`.
  */
-export function notBack(pool: PoolAtTime): ReadonlySet<string> {
+export function findNodesNotBack(pool: PoolAtTime): ReadonlySet<string> {
   const tracks = pool.record?.progress?.tracked ?? [];
   const openTracks = tracks.filter(({ state }) => state === 'updating' || state === 'worse');
   const notYetHealthy = new Set(openTracks.map(({ name }) => name));

@@ -6,7 +6,7 @@ import { listed, nameOf, own } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { callerBlocker, type GateFacts } from '../gate.js';
 import type { RolloutNode } from '../node.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 import type { RolloutContext, StartContext, UnavailableNodes } from '../types.js';
 import { minReadyWait } from './min-ready.js';
 
@@ -82,17 +82,17 @@ export function findUnavailableNodes(rollout: RolloutContext): UnavailableNodes 
   const unavailable = new Map<string, Node | undefined>();
 
   for (const member of nodes) {
-    if (isLeftOut(setAside, member.name)) continue;
+    if (takesNoSlot(setAside, member.name)) continue;
     if (isUnavailable(rollout, member)) unavailable.set(member.name, member.node);
   }
   for (const name of driver.absent?.() ?? []) {
-    if (!isLeftOut(setAside, name)) unavailable.set(name, undefined);
+    if (!takesNoSlot(setAside, name)) unavailable.set(name, undefined);
   }
   return unavailable;
 }
 
 function isUnavailable(rollout: RolloutContext, member: RolloutNode): boolean {
-  const { state, isPending, isAvailable } = member;
-  const mayBeInUpdate = state === 'updating' || state === 'failed' || isPending === true;
+  const { state, mayHaveStarted, isAvailable } = member;
+  const mayBeInUpdate = state === 'updating' || state === 'failed' || mayHaveStarted === true;
   return mayBeInUpdate || !isAvailable || minReadyWait(rollout, member) !== undefined;
 }

@@ -1,7 +1,7 @@
 // Decides whose turn it is. The waiting nodes go through the stages in two queues: first the nodes
 // that we select, then those that users have selected.
 import { countWhere } from '../../objects/helpers.js';
-import { automatic, hasManualSelection } from '../node.js';
+import { automaticNodes, hasManualSelection } from '../node.js';
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -24,10 +24,10 @@ export function nextNodes(
 
   const automaticQueue = runQueue(pool, observation, {
     hasManualSelection: false,
-    nodes: automatic(waiting),
+    nodes: automaticNodes(waiting),
     selectionBlocker,
-    free: freeSlots,
-    ahead: [],
+    freeSlots,
+    pickedEarlier: [],
   });
   if (pool.freeForUsers === undefined) return automaticQueue;
 
@@ -35,15 +35,15 @@ export function nextNodes(
     hasManualSelection: true,
     nodes: waiting.filter(hasManualSelection),
     selectionBlocker: undefined,
-    free: pool.freeForUsers - countSlotsWithoutUpdate(pool, observation),
-    ahead: automaticQueue.picked,
+    freeSlots: pool.freeForUsers - countSlotsWithoutUpdate(pool, observation),
+    pickedEarlier: automaticQueue.picked,
   });
   return joinQueues(automaticQueue, userQueue);
 }
 
 type QueueInput = Pick<
   Queue,
-  'hasManualSelection' | 'nodes' | 'selectionBlocker' | 'free' | 'ahead'
+  'hasManualSelection' | 'nodes' | 'selectionBlocker' | 'freeSlots' | 'pickedEarlier'
 >;
 
 function runQueue(pool: StartContext, observation: Observation, input: QueueInput): Queue {
@@ -57,18 +57,18 @@ function runQueue(pool: StartContext, observation: Observation, input: QueueInpu
 function createQueue(input: QueueInput): Queue {
   return {
     hasManualSelection: input.hasManualSelection,
-    ahead: input.ahead,
+    pickedEarlier: input.pickedEarlier,
     nodes: input.nodes,
     skipped: emptyMap,
-    free: input.free,
-    room: input.free,
+    freeSlots: input.freeSlots,
+    room: input.freeSlots,
     selectionBlocker: input.selectionBlocker,
-    only: [],
-    places: Infinity,
+    restrictedTo: [],
+    stagingPlaces: Infinity,
     turns: emptyMap,
     late: emptyMap,
-    first: new Set(),
-    again: [],
+    firstInWindow: new Set(),
+    reregistered: [],
     picked: [],
     staging: emptyMap,
     toStage: [],
@@ -93,7 +93,7 @@ function countSlotsWithoutUpdate(pool: StartContext, { unreleasedSlots }: Observ
 function joinQueues(automaticQueue: Queue, userQueue: Queue): Queue {
   return {
     ...automaticQueue,
-    again: [...automaticQueue.again, ...userQueue.again],
+    reregistered: [...automaticQueue.reregistered, ...userQueue.reregistered],
     picked: [...automaticQueue.picked, ...userQueue.picked],
     skipped: new Map([...automaticQueue.skipped, ...userQueue.skipped]),
     toStage: [...automaticQueue.toStage, ...userQueue.toStage],

@@ -5,12 +5,12 @@ import { compareStrings, nameOf, zoneOf } from '../../objects/helpers.js';
 import { minute, parseTime } from '../../objects/time.js';
 import { type CandidateView, type PoolPolicy, settingOf } from '../../policy/policy.js';
 import { isAnnounced } from '../calls/hooks.js';
-import { automatic, type RolloutNode } from '../node.js';
+import { automaticNodes, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { isCanaryNext } from '../proof/canaries.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { markedPod } from './pod-marks.js';
+import { findMarkedPod } from './pod-marks.js';
 
 /** Hosts that ask for an update within this time have asked together. */
 export const askedTogetherMilliseconds = 2 * minute;
@@ -35,16 +35,16 @@ interface Preferences {
   /** The nodes that are closed to new pods, by name. */
   readonly turns: ReadonlyMap<string, unknown>;
   /** The nodes that the windows prefer. They go first within their rank. */
-  readonly first: ReadonlySet<Node>;
+  readonly firstInWindow: ReadonlySet<Node>;
   /** The nodes whose drain would try the canary. */
-  readonly loaded?: ReadonlySet<Node>;
+  readonly trialNodes?: ReadonlySet<Node>;
 }
 
 /** Sorts nodes by their rank, then by the windows' preference, and then by the policy's order. */
 export function sortByTurn(
   observation: Observation,
   nodes: readonly Node[],
-  { turns, first, loaded }: Preferences,
+  { turns, firstInWindow, trialNodes }: Preferences,
 ): readonly Node[] {
   const { context, tracks } = observation;
   const inPolicyOrder = orderCandidates(nodes, context);
@@ -58,13 +58,13 @@ export function sortByTurn(
     const isTracked = tracks.has(name);
     const isCordoned = node.spec?.unschedulable === true;
     if (picksCanary && isCordoned && !isTracked) return ranks.cordonedCanary;
-    if (markedPod(context, node) !== undefined) return ranks.hasMarkedPod;
+    if (findMarkedPod(context, node) !== undefined) return ranks.hasMarkedPod;
     if (isTracked) return ranks.tracked;
-    return loaded?.has(node) ? ranks.triesCanary : ranks.ordinary;
+    return trialNodes?.has(node) ? ranks.triesCanary : ranks.ordinary;
   };
 
   return inPolicyOrder
-    .map((node) => ({ node, rank: rankNode(node), isFirst: first.has(node) }))
+    .map((node) => ({ node, rank: rankNode(node), isFirst: firstInWindow.has(node) }))
     .sort((a, b) => a.rank - b.rank || trueFirst(a.isFirst, b.isFirst))
     .map(({ node }) => node);
 }
@@ -150,7 +150,7 @@ function countInFlightByZone(nodes: readonly RolloutNode[]): ReadonlyMap<string,
 }
 
 /** When the node's host asked for its update, in milliseconds. Undefined if that is unknown. */
-export function waitingSince({ metadata }: Node): number | undefined {
+function waitingSince({ metadata }: Node): number | undefined {
   return parseTime(metadata?.annotations?.[marks.waitingSince]) || undefined;
 }
 
@@ -193,7 +193,7 @@ export function currentZone(
 ): string | undefined {
   if (context.policy.order !== 'zone-by-zone') return undefined;
 
-  const updating = automatic(context.nodes).filter(({ state }) => state === 'updating');
+  const updating = automaticNodes(context.nodes).filter(({ state }) => state === 'updating');
   const deciding = updating.length > 0 ? updating : preferWorkers(context, listWaiting());
   const zones = new Set(deciding.map(({ node }) => zoneOf(node)));
 

@@ -1,22 +1,23 @@
 // Runs `decideStarts` on a real pool. It turns the pool's limit, its blockers and its candidates
-// into the input, and reduces the resulting progress to what the pool has to store.
+// into the input, and reduces the resulting progress to what the pool has to store. The forecast
+// shares a part of that input.
 import type { Node } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { needsManualAction } from '../../objects/blocker.js';
 import { lazy } from '../../objects/helpers.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { needsHistory } from '../../policy/rules.js';
-import { automatic, hasManualSelection, type RolloutNode } from '../node.js';
+import { automaticNodes, hasManualSelection, type RolloutNode } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
 import { extractMemory } from '../observe/rollout-change.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
 import { proofWithoutCanaries } from '../proof/state.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { RolloutContext, StartInput } from '../types.js';
-import { awaitsOtherHosts } from './budgets.js';
+import { otherHostsBlocker } from './budgets.js';
 import { poolBlocker } from './gates.js';
 import { admitNodes, findSurplusNodes, hasRoomInGroup } from './group-limits.js';
-import { isCounted, slotHolders } from './limit.js';
+import { isAlreadyCounted, listSlotHolders } from './limit.js';
 import { minReadyWaits } from './min-ready.js';
 import { isEmptyMemory } from './pool-memory.js';
 import { decideStarts, startContext } from './starts.js';
@@ -56,9 +57,9 @@ export function planStarts(rollout: RolloutContext): Starts {
 
 function measureCapacity(rollout: RolloutContext): Capacity {
   const freeSlots = countFreeSlots(rollout);
-  const candidates = automatic(rollout.candidates());
+  const candidates = automaticNodes(rollout.candidates());
   const withRoom = candidates.filter((member) => hasRoomInGroup(rollout, member));
-  const alreadyCounted = candidates.filter((member) => isCounted(rollout, member));
+  const alreadyCounted = candidates.filter((member) => isAlreadyCounted(rollout, member));
 
   return {
     freeSlots,
@@ -98,7 +99,7 @@ function isDueForRepair(rollout: RolloutContext, member: RolloutNode): boolean {
   if (member.selection !== 'ours' || member.phase !== 'Idle' || member.isUpdated) return false;
 
   // These nodes do not become candidates, so the pool would wait for them forever.
-  if (member.isGoing || member.isLeaving) return false;
+  if (member.isBeingDeleted || member.isLeaving) return false;
   if (isUpdatedByGardenlet(member.node)) return false;
   if (refusesWrites(rollout.cluster, member.name)) return false;
 
@@ -114,7 +115,7 @@ function findUserSelections(rollout: RolloutContext): readonly RolloutNode[] {
 }
 
 /** Builds the part of the input of `decideStarts` that a rollout and its forecast share. */
-export function startInput(rollout: RolloutContext) {
+export function sharedStartInput(rollout: RolloutContext) {
   const { driver, cluster, setAside } = rollout;
   const { progress, memory, isNewRollout, isNewRound, isTargetKnown = true } = rollout.targets();
 
@@ -125,7 +126,7 @@ export function startInput(rollout: RolloutContext) {
     memory,
     isRecurring: driver.isRecurring,
     configuredVersion: driver.configuredVersion,
-    statesTarget: driver.statesTarget,
+    hasConfiguredTarget: driver.hasConfiguredTarget,
     podSelector: rollout.disruptions.facts.podSelector,
     isNewRollout,
     isNewRound,
@@ -146,13 +147,13 @@ function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInpu
   const startable = collectNodes([...capacity.withRoom, ...capacity.selectedByUser]);
   const surplus = lazy(() => findSurplusNodes(rollout, capacity.automatic));
 
-  return Object.assign(startInput(rollout), {
+  return Object.assign(sharedStartInput(rollout), {
     pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
     freeSlots: capacity.freeSlots - capacity.minReadyWaits.length,
     freeForUsers: countFreeSlotsForUsers(rollout, capacity),
     isBlocked: (node: Node) => !startable.has(node),
     isCounted: alreadyCounted.size === 0 ? undefined : (node: Node) => alreadyCounted.has(node),
-    notYetCanary: (member: RolloutNode) => awaitsOtherHosts(rollout, member),
+    notYetCanary: (member: RolloutNode) => otherHostsBlocker(rollout, member),
     members: rollout.nodes,
     canGiveBack: rollout.disruptions.facts.canGiveBack !== false,
     heartbeats: cluster.heartbeats,
@@ -164,11 +165,11 @@ function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInpu
     lostNodeDeadline: driver.lostNodeDeadline,
     admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) =>
       admitNodes(rollout, nodes, mayGo),
-    away: rollout.away(),
+    unavailableNodes: rollout.unavailableNodes(),
     gates: driver.gates,
     isSurplus: (node: Node) => surplus().has(node),
     isStopped: selectionBlocker !== undefined && needsManualAction(selectionBlocker),
-    restartsOpenNodes: driver.restartsOpenNodes ?? true,
+    restartsHoldOfOpenNodes: driver.restartsHoldOfOpenNodes ?? true,
     now: rollout.now,
   });
 }
@@ -178,7 +179,7 @@ function countFreeSlotsForUsers(rollout: RolloutContext, capacity: Capacity): nu
   if (capacity.selectedByUser.length === 0) return undefined;
 
   const limit = rollout.policy.manualMaximumParallel ?? Infinity;
-  return limit - slotHolders(rollout).length - capacity.minReadyWaits.length;
+  return limit - listSlotHolders(rollout).length - capacity.minReadyWaits.length;
 }
 
 /** Returns the wait for `minReadySeconds` that ends first, if such waits may hold up the pool. */

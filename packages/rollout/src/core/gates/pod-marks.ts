@@ -1,5 +1,6 @@
-// Finds the pods for which a node waits before its drain. A pod is "marked" if it has a
-// do-not-disturb annotation that counts under the policy, and the drain would evict it.
+// Finds the pods for which a node waits before its drain, and says when that wait ends. A pod is
+// "marked" if it has a do-not-disturb annotation that counts under the policy, and the drain would
+// evict it.
 import type { Node, Pod } from '@gardener-inplace/api';
 import {
   findDoNotDisturbAnnotation,
@@ -22,12 +23,12 @@ interface PodMark {
 }
 
 /** Finds the first marked pod of a node. */
-export function markedPod(context: StartContext, node: Node): Pod | undefined {
+export function findMarkedPod(context: StartContext, node: Node): Pod | undefined {
   return findFirstMark(context, node)?.pod;
 }
 
 /** Says why a node waits. The node must have a marked pod. */
-export function markCause(context: StartContext, node: Node): string {
+export function describePodMark(context: StartContext, node: Node): string {
   const mark = findFirstMark(context, node);
   if (mark === undefined) throw new Error(`node ${nameOf(node)} has no do-not-disturb pod`);
 
@@ -83,7 +84,7 @@ function endsByItself({ pod, end }: PodMark): boolean {
  * Returns when the last mark on a node expires, in milliseconds. Most marks never do, which gives
  * `Infinity`. A node without marks gives 0, so that its wait is always over.
  */
-export function markEnd(context: StartContext, node: Node): number {
+export function lastPodMarkEnd(context: StartContext, node: Node): number {
   return listMarks(context, node).reduce((latest, { end }) => Math.max(latest, end), 0);
 }
 
@@ -92,7 +93,7 @@ export function markEnd(context: StartContext, node: Node): number {
  * began, or when the last mark ends, whichever is earlier.
  */
 export function podHoldEnd(context: StartContext, node: Node, since: string): number {
-  return Math.min(Date.parse(since) + context.rules.podHold, markEnd(context, node));
+  return Math.min(Date.parse(since) + context.rules.podHold, lastPodMarkEnd(context, node));
 }
 
 /**
@@ -109,7 +110,7 @@ export function podHoldStart(
   storedSince: string | undefined,
   room: number,
 ): string | undefined {
-  const isMarked = ({ node }: RolloutNode): boolean => markedPod(context, node) !== undefined;
+  const isMarked = ({ node }: RolloutNode): boolean => findMarkedPod(context, node) !== undefined;
   if (storedSince !== undefined) return waiting.some(isMarked) ? storedSince : undefined;
 
   const startable = waiting.filter(({ node }) => !context.isBlocked?.(node));

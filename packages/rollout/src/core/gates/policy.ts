@@ -6,12 +6,12 @@ import { minute, shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
-import { automatic } from '../node.js';
+import { automaticNodes } from '../node.js';
 import type { Observation } from '../observation.js';
-import { rememberedNodes } from '../observe/running-nodes.js';
+import { maximumWave } from '../observe/running-nodes.js';
 import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import { missingCanaries, needsNextCanary } from '../proof/canaries.js';
+import { countMissingCanaries, needsNextCanary } from '../proof/canaries.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import { isExemptFromLimits, resolveLimit } from './limit.js';
@@ -19,7 +19,7 @@ import { isExemptFromLimits, resolveLimit } from './limit.js';
 /** Blocks once the number of failed nodes has reached the policy's limit. */
 export function tooManyFailures(observation: Observation): BlockerOfPolicy | undefined {
   const { context } = observation;
-  const nodes = automatic(context.nodes);
+  const nodes = automaticNodes(context.nodes);
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
   const limit = resolveFailureLimit(context.policy, nodes.length);
   if (failed.length < limit) return undefined;
@@ -108,13 +108,13 @@ const unreadableWorkloadWait = 60 * minute;
 export function podsNotReady({
   context,
   progress: { unseenSince },
-  recovery,
+  waveProblem,
 }: Observation): BlockerOfPolicy | undefined {
-  if (recovery === undefined) return undefined;
+  if (waveProblem === undefined) return undefined;
 
-  const isWorkloadUnreadable = recovery.missing === 'unseen' && unseenSince !== undefined;
+  const isWorkloadUnreadable = waveProblem.missing === 'unseen' && unseenSince !== undefined;
   if (!isWorkloadUnreadable) {
-    return blocked('PODS_NOT_READY', recovery.cause, {
+    return blocked('PODS_NOT_READY', waveProblem.cause, {
       help: 'the rollout goes on once the workload has recovered',
     });
   }
@@ -123,7 +123,7 @@ export function podsNotReady({
   const until = timestamp(Date.parse(unseenSince) + unreadableWorkloadWait);
   if (context.time >= Date.parse(until)) return undefined;
 
-  const cause = `${recovery.cause}, and cannot be read to see if it was scaled down`;
+  const cause = `${waveProblem.cause}, and cannot be read to see if it was scaled down`;
   return blocked('PODS_NOT_READY', cause, {
     help: `the rollout waits until ${shownTime(until)} at most`,
     until,
@@ -183,11 +183,11 @@ export function estimateNodeDuration(context: CalendarContext, progress: Rollout
 export function countAllowedStarts(observation: Observation): number {
   const { context, progress } = observation;
 
-  const forCanaries = missingCanaries(context, progress) ?? Infinity;
+  const forCanaries = countMissingCanaries(context, progress) ?? Infinity;
   const afterFault = needsNextCanary(observation) ? 1 : Infinity;
 
   // `waitForPods` needs the whole wave in the record, which has room for only so many nodes.
-  const roomInRecord = Math.max(1, rememberedNodes - progress.running.length);
+  const roomInRecord = Math.max(1, maximumWave - progress.running.length);
   const forWave = context.policy.waitForPods === true ? roomInRecord : Infinity;
 
   return Math.min(forCanaries, afterFault, forWave);
@@ -200,7 +200,9 @@ export function countAllowedStarts(observation: Observation): number {
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
 
 /** Says why a node keeps its slot. Of several such nodes, one that has failed comes first. */
-export function firstUnreleasedSlot({ unreleasedSlots }: Observation): BlockerOfPolicy | undefined {
+export function firstUnreleasedSlotBlocker({
+  unreleasedSlots,
+}: Observation): BlockerOfPolicy | undefined {
   const entries = [...unreleasedSlots];
   const first = entries.find(([, slot]) => slot.isFailed) ?? entries[0];
   if (first === undefined) return undefined;

@@ -18,33 +18,33 @@ export interface Queue {
   /** Users have selected the nodes of this queue. Otherwise we select them. */
   readonly hasManualSelection: boolean;
   /** The nodes that an earlier queue has picked in this plan. They count as unavailable. */
-  readonly ahead: readonly Track[];
+  readonly pickedEarlier: readonly Track[];
   /** The nodes that have passed all stages so far. */
   readonly nodes: readonly RolloutNode[];
   /** Why nodes have to wait, by name. */
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
   /** The free slots under the limit. If negative, not even an unavailable node may start. */
-  readonly free: number;
+  readonly freeSlots: number;
   /** How many nodes may be picked now. */
   readonly room: number;
   /** Why the pool may not start its next node, or may not end. No stage changes it. */
   readonly selectionBlocker: BlockerOfPolicy | undefined;
   /** Unless this list is empty, only its nodes may be picked. */
-  readonly only: readonly RolloutNode[];
+  readonly restrictedTo: readonly RolloutNode[];
   /** The next node is only drained, so it has nothing to stage. */
   readonly isWorkloadTrial?: boolean;
   /** How many more nodes may stage an operating system before the soak has ended. */
-  readonly places: number;
+  readonly stagingPlaces: number;
   /** The nodes whose turn has come, and whose marked pods may finish first. */
   readonly turns: Turns;
   /** The nodes that wait for a later window, by name. */
   readonly late: ReadonlyMap<string, BlockerOfPolicy>;
   /** The nodes that go first when a window opens. */
-  readonly first: ReadonlySet<Node>;
+  readonly firstInWindow: ReadonlySet<Node>;
   /** The nodes whose drain would try the canary. */
-  readonly loaded?: ReadonlySet<Node>;
+  readonly trialNodes?: ReadonlySet<Node>;
   /** The lost nodes that have registered again and start now. If there are any, none is picked. */
-  readonly again: readonly string[];
+  readonly reregistered: readonly string[];
   /** The nodes that start once their checks and hooks have passed, each as its new track. */
   readonly picked: readonly Track[];
   /** The nodes that were picked, but have to stage the update first, by name. */
@@ -65,7 +65,7 @@ export const emptyMap = new Map<never, never>();
 export type NodeGate = (node: Node) => BlockerOfPolicy | undefined;
 
 /** Takes the nodes that a gate refuses out of the queue, and adds their blockers to `skipped`. */
-export function sift(
+export function applyGate(
   { nodes, skipped }: Pick<Queue, 'nodes' | 'skipped'>,
   gate: NodeGate,
 ): Pick<Queue, 'nodes' | 'skipped'> {
@@ -82,17 +82,17 @@ export function sift(
 }
 
 /** Returns the nodes of the queue that may be picked. */
-export function eligible({ nodes, only }: Queue): readonly RolloutNode[] {
-  if (only.length === 0) return nodes;
-  return nodes.filter((member) => only.includes(member));
+export function eligibleNodes({ nodes, restrictedTo }: Queue): readonly RolloutNode[] {
+  if (restrictedTo.length === 0) return nodes;
+  return nodes.filter((member) => restrictedTo.includes(member));
 }
 
 /** Returns the observed tracks, with the new ones of the nodes that an earlier queue has picked. */
-export function tracksIn({ ahead }: Queue, { tracks }: Observation): Iterable<Track> {
-  if (ahead.length === 0) return tracks.values();
+export function collectTracks({ pickedEarlier }: Queue, { tracks }: Observation): Iterable<Track> {
+  if (pickedEarlier.length === 0) return tracks.values();
 
   const tracksByName = new Map(tracks);
-  for (const track of ahead) tracksByName.set(track.name, track);
+  for (const track of pickedEarlier) tracksByName.set(track.name, track);
   return tracksByName.values();
 }
 
@@ -102,7 +102,7 @@ export function createQuorumGate(
   observation: Observation,
   pool: StartContext,
 ): NodeGate {
-  return controlPlaneGate(pool, tracksIn(queue, observation), [...queue.turns.keys()]);
+  return controlPlaneGate(pool, collectTracks(queue, observation), [...queue.turns.keys()]);
 }
 
 /** Returns a function that sorts nodes into the order in which they start. */
@@ -130,12 +130,12 @@ function sortAnnouncedFirst(context: StartContext, nodes: readonly Node[]): read
  * undefined for a node that no longer exists.
  */
 export function collectUnavailable(
-  { ahead }: Queue,
+  { pickedEarlier }: Queue,
   { unreleasedSlots }: Observation,
-  { away = emptyMap, nodeNamed }: StartContext,
+  { unavailableNodes = emptyMap, nodeNamed }: StartContext,
 ): Map<string, Node | undefined> {
-  const unavailable = new Map<string, Node | undefined>(away);
-  for (const { name } of ahead) unavailable.set(name, nodeNamed(name)?.node);
+  const unavailable = new Map<string, Node | undefined>(unavailableNodes);
+  for (const { name } of pickedEarlier) unavailable.set(name, nodeNamed(name)?.node);
   for (const name of unreleasedSlots.keys()) unavailable.set(name, nodeNamed(name)?.node);
   return unavailable;
 }

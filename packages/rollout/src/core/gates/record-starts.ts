@@ -4,12 +4,12 @@ import type { Observation } from '../observation.js';
 import { listAwaitedWorkloads } from '../observe/evicted-workloads.js';
 import { keepTracks } from '../observe/kept-tracks.js';
 import { addRunningNodes, resetLastWave } from '../observe/running-nodes.js';
-import { withRoles } from '../proof/canaries.js';
+import { assignProofRoles } from '../proof/canaries.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { packTracks } from '../record/track.js';
 import type { CallGate } from './calls.js';
 import type { Queue } from './queue.js';
-import { graceOn } from './window.js';
+import { computeGraceTime } from './window.js';
 
 /** @param failedWorkloads replaces the observed list, which lacks the notifications just sent */
 export function recordStarts(
@@ -30,12 +30,17 @@ export function recordStarts(
     lateSince: queue.lateSince(started.length),
   };
   // The queue picks only nodes of this context.
-  const graceTimeOf = (name: string) => graceOn(context, context.nodeNamed(name)!)?.time;
+  const graceTimeOf = (name: string) => computeGraceTime(context, context.nodeNamed(name)!)?.time;
   const running = addRunningNodes(context, progress, started, graceTimeOf);
   const healthBefore = rememberWorkloadHealth(observation, started);
   if (started.length === 0) return { ...progress, ...healthBefore, running };
 
-  const withNewRoles = withRoles(observation, progress, started, queue.isWorkloadTrial === true);
+  const withNewRoles = assignProofRoles(
+    observation,
+    progress,
+    started,
+    queue.isWorkloadTrial === true,
+  );
   const keptTracks = keepTracks(observation, withNewRoles.canaries, started);
   return {
     ...withNewRoles,
@@ -58,7 +63,7 @@ function rememberWorkloadHealth(
   const alreadyTracked = new Set(context.progress?.tracked?.map(({ name }) => name));
   const adopted = [...tracks.values()]
     .map(({ name }) => name)
-    .filter((name) => !alreadyTracked.has(name) && context.nodeNamed(name)?.isUntouched);
+    .filter((name) => !alreadyTracked.has(name) && context.nodeNamed(name)?.runsOldVersion);
 
   const disturbed = [...started, ...adopted];
   return disturbed.length === 0 ? {} : workloadHealth.remember(disturbed);

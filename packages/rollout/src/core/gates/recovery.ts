@@ -7,7 +7,7 @@ import { diagnosePod, type PodProblem } from '../observe/pod-problems.js';
 import { crashedWithin, longestBackoff } from '../observe/pods.js';
 import { isPodOf } from '../observe/workload-names.js';
 import type { Recovery } from '../outcome.js';
-import { dueWorkloadTrial } from '../proof/workload-trial.js';
+import { createWorkloadTrialTest } from '../proof/workload-trial.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { takesFix } from './fixes.js';
 import { overdueStops } from './stop-alerts.js';
@@ -55,7 +55,7 @@ function findDueNodes(observation: Observation): readonly string[] {
   const willFixStart = opensWithoutUser(blockerFor('fix', observation));
   const willTrialStart = opensWithoutUser(blockerFor('workloadTrial', observation));
   const triesWorkload = willTrialStart
-    ? dueWorkloadTrial(context, progress, observation)
+    ? createWorkloadTrialTest(context, progress, observation)
     : undefined;
 
   return context.nodes

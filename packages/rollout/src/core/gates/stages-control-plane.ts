@@ -10,9 +10,9 @@ import type { Observation } from '../observation.js';
 import { wasUnhealthy } from '../observe/nodes.js';
 import { asPolicyBlocker, type BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { goesFirst, needsAgreement } from './control-plane.js';
+import { isEtcdOutageBlocker, peerGoesFirstBlocker } from './control-plane.js';
 import { askedTogetherMilliseconds, endOfWaitAfterAsking, goesAfterWorkers } from './order.js';
-import { createQuorumGate, eligible, emptyMap, type Queue, sift } from './queue.js';
+import { applyGate, createQuorumGate, eligibleNodes, emptyMap, type Queue } from './queue.js';
 
 /**
  * Skips each of two etcd members until a user accepts the outage. This stage comes early so that
@@ -26,9 +26,9 @@ export function awaitEtcdAgreement(
   if (driverView.controlPlane === undefined) return {};
 
   const quorumGate = createQuorumGate(queue, observation, driverView);
-  return sift(queue, (node) => {
+  return applyGate(queue, (node) => {
     const blocker = quorumGate(node);
-    return needsAgreement(blocker) && !driverView.isBlocked?.(node) ? blocker : undefined;
+    return isEtcdOutageBlocker(blocker) && !driverView.isBlocked?.(node) ? blocker : undefined;
   });
 }
 
@@ -40,12 +40,12 @@ export function putWorkersFirst(queue: Queue, observation: Observation): Partial
   const { controlPlane, isBlocked } = observation.context;
   if (controlPlane?.size !== 1) return {};
 
-  const waitingWorkers = eligible(queue)
+  const waitingWorkers = eligibleNodes(queue)
     .filter(({ name }) => !controlPlane.has(name))
     .filter(({ name, node }) => !isBlocked?.(node) && !queue.late.has(name))
     .map(({ node }) => node);
 
-  return sift(queue, (node) => {
+  return applyGate(queue, (node) => {
     if (!hasToGoLast(queue, observation, nameOf(node))) return undefined;
     return awaitWorkers(observation, node, waitingWorkers);
   });
@@ -132,10 +132,10 @@ export function explainControlPlaneWaits(
   const nextNames = [...queue.picked, ...(queue.stored.closed ?? [])].map(({ name }) => name);
   const nextPeer = nextNames.find((name) => peers.some((peer) => peer.name === name));
 
-  const { skipped } = sift({ nodes: peers, skipped: emptyMap }, (node) => {
+  const { skipped } = applyGate({ nodes: peers, skipped: emptyMap }, (node) => {
     if (nextPeer === undefined) return quorumGate(node);
     if (nextPeer === nameOf(node)) return undefined;
-    return quorumGate(node) ?? goesFirst(nextPeer);
+    return quorumGate(node) ?? peerGoesFirstBlocker(nextPeer);
   });
   return { skipped: new Map([...skipped, ...queue.skipped]) };
 }

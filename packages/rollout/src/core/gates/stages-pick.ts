@@ -9,16 +9,16 @@ import { createRoomCheck, newTrack } from '../observe/tracks.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { waitsForJobs } from './closing-turns.js';
-import { oneControlPlaneNode } from './control-plane.js';
+import { keepOneControlPlaneNode } from './control-plane.js';
 import { takesFix } from './fixes.js';
 import { neighbourBlocker } from './neighbours.js';
 import {
+  collectTracks,
   collectUnavailable,
   createQueueSorter,
   createQuorumGate,
-  eligible,
+  eligibleNodes,
   type Queue,
-  tracksIn,
 } from './queue.js';
 import { blockerFor } from './table.js';
 import { missesWindow } from './window.js';
@@ -29,11 +29,11 @@ export function pickNodes(
   observation: Observation,
   driverView: StartContext,
 ): Partial<Queue> {
-  if (queue.room <= 0 || queue.again.length > 0) return {};
+  if (queue.room <= 0 || queue.reregistered.length > 0) return {};
 
   const { context, tracks } = observation;
   const candidates = rankCandidates(queue, observation, driverView);
-  const fitsIntoRecord = createRoomCheck(tracksIn(queue, observation));
+  const fitsIntoRecord = createRoomCheck(collectTracks(queue, observation));
   const unavailable = collectUnavailable(queue, observation, driverView);
   const picked: Track[] = [];
 
@@ -73,11 +73,11 @@ function rankCandidates(
     return quorumGate(node) === undefined;
   };
 
-  const candidates = eligible(queue).filter(mayBePicked);
+  const candidates = eligibleNodes(queue).filter(mayBePicked);
   const sortNodes = createQueueSorter(queue, observation);
   const sorted = sortNodes(candidates.map(({ node }) => node));
   if (context.controlPlane === undefined) return sorted;
-  return oneControlPlaneNode(sorted, (node) => node, context.admit);
+  return keepOneControlPlaneNode(sorted, (node) => node, context.admit);
 }
 
 /** The default for `admit`. It is lazy, because each pick changes the answers of `mayGo`. */
@@ -96,7 +96,7 @@ export function restartLostNodes(
   observation: Observation,
   driverView: StartContext,
 ): Partial<Queue> {
-  if (queue.free < 0 || observation.unreleasedSlots.size === 0) return {};
+  if (queue.freeSlots < 0 || observation.unreleasedSlots.size === 0) return {};
 
   const quorumGate = createQuorumGate(queue, observation, driverView);
   const nodes = findReregisteredNodes(queue, observation, driverView)
@@ -106,7 +106,7 @@ export function restartLostNodes(
   if (nodes.length === 0) return {};
 
   const admitted = driverView.admit?.(nodes) ?? nodes;
-  return { again: [...admitted].map(nameOf) };
+  return { reregistered: [...admitted].map(nameOf) };
 }
 
 /** Finds the nodes of this queue that keep a slot, although the driver sees them as waiting. */
@@ -132,7 +132,7 @@ function mayRestart(
   observation: Observation,
   driverView: StartContext,
 ): boolean {
-  const purpose = takesFix(observation, member) ? 'fixAgain' : 'again';
+  const purpose = takesFix(observation, member) ? 'reregisteredFix' : 'reregistered';
   return (
     blockerFor(purpose, observation) === undefined &&
     holdBlocker(member.node, driverView.now) === undefined &&

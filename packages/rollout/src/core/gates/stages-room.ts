@@ -1,24 +1,24 @@
 // The stages that decide how many nodes may start now (`room`), and whether only certain nodes may
-// (`only`). They hold the exceptions by which a node starts although the pool is blocked or has no
-// free slot. stages.ts has their order.
+// (`restrictedTo`). They hold the exceptions by which a node starts although the pool is blocked or
+// has no free slot. stages.ts has their order.
 import type { Node } from '@gardener-inplace/api';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { asPolicyBlocker } from '../outcome.js';
 import { isCanaryNext, needsNextCanary } from '../proof/canaries.js';
-import { dueTrial, movesPodsThatFailed } from '../proof/trial.js';
-import { dueWorkloadTrial } from '../proof/workload-trial.js';
+import { createCanaryTrialTest, movesPodsThatFailed } from '../proof/trial.js';
+import { createWorkloadTrialTest } from '../proof/workload-trial.js';
 import type { StartContext } from '../types.js';
-import { roomForFix, takesFix } from './fixes.js';
+import { maximumParallelFixes, takesFix } from './fixes.js';
 import { countAllowedStarts } from './policy.js';
-import { eligible, type Queue, sift } from './queue.js';
+import { applyGate, eligibleNodes, type Queue } from './queue.js';
 import { blockerFor, hasSomethingToFix } from './table.js';
 
 /** Unless the pool is blocked, as many nodes may start as both the limit and the policy allow. */
 export function countRoom(queue: Queue, observation: Observation): Partial<Queue> {
   if (queue.selectionBlocker !== undefined) return { room: 0 };
-  return { room: Math.min(queue.free, countAllowedStarts(observation)) };
+  return { room: Math.min(queue.freeSlots, countAllowedStarts(observation)) };
 }
 
 /**
@@ -29,24 +29,24 @@ export function countRoom(queue: Queue, observation: Observation): Partial<Queue
  * that it may end.
  */
 export function allowRepairs(
-  { nodes, free, room }: Queue,
+  { nodes, freeSlots, room }: Queue,
   observation: Observation,
   driverView: StartContext,
 ): Partial<Queue> {
-  if (room > 0 || free < 0) return {};
+  if (room > 0 || freeSlots < 0) return {};
 
   const needsRepair = hasSomethingToFix(observation) ? takesFix : isLeftBehind;
-  const hasFreeSlot = free > 0;
+  const hasFreeSlot = freeSlots > 0;
   const repairs = nodes.filter(
     (member) =>
       needsRepair(observation, member) && (hasFreeSlot || usesSlotAlready(driverView, member)),
   );
   if (repairs.length === 0 || blockerFor('fix', observation) !== undefined) return {};
 
-  const slots = hasFreeSlot ? free : repairs.length;
+  const slots = hasFreeSlot ? freeSlots : repairs.length;
   return {
-    only: repairs,
-    room: Math.min(slots, countAllowedStarts(observation), roomForFix(observation)),
+    restrictedTo: repairs,
+    room: Math.min(slots, countAllowedStarts(observation), maximumParallelFixes(observation)),
   };
 }
 
@@ -67,16 +67,16 @@ function usesSlotAlready({ isCounted }: StartContext, { node, isWorking }: Rollo
  * is not counted twice.
  */
 export function allowCountedNodes(
-  { nodes, free, room }: Queue,
+  { nodes, freeSlots, room }: Queue,
   observation: Observation,
   { isCounted }: StartContext,
 ): Partial<Queue> {
-  if (isCounted === undefined || room > 0 || free !== 0) return {};
+  if (isCounted === undefined || room > 0 || freeSlots !== 0) return {};
 
   const counted = nodes.filter(({ node }) => isCounted(node));
   if (counted.length === 0 || blockerFor('next', observation) !== undefined) return {};
 
-  return { only: counted, room: Math.min(counted.length, countAllowedStarts(observation)) };
+  return { restrictedTo: counted, room: Math.min(counted.length, countAllowedStarts(observation)) };
 }
 
 /**
@@ -84,12 +84,16 @@ export function allowCountedNodes(
  * node is not updated, so it waits neither for the end of a stop nor for a soak.
  */
 export function allowWorkloadTrial(
-  { nodes, free, room }: Queue,
+  { nodes, freeSlots, room }: Queue,
   observation: Observation,
 ): Partial<Queue> {
-  if (room > 0 || free <= 0) return {};
+  if (room > 0 || freeSlots <= 0) return {};
 
-  const triesWorkload = dueWorkloadTrial(observation.context, observation.progress, observation);
+  const triesWorkload = createWorkloadTrialTest(
+    observation.context,
+    observation.progress,
+    observation,
+  );
   if (triesWorkload === undefined) return {};
   if (blockerFor('workloadTrial', observation) !== undefined) return {};
 
@@ -98,7 +102,7 @@ export function allowWorkloadTrial(
   );
   if (trialNodes.length === 0) return {};
 
-  return { only: trialNodes, room: 1, isWorkloadTrial: true };
+  return { restrictedTo: trialNodes, room: 1, isWorkloadTrial: true };
 }
 
 /** If the next node becomes a canary, skips the nodes that should wait for a better one. */
@@ -107,10 +111,10 @@ export function awaitBetterCanary(
   observation: Observation,
   { notYetCanary, nodeNamed }: StartContext,
 ): Partial<Queue> {
-  const isOrdinaryStart = queue.room > 0 && queue.only.length === 0;
+  const isOrdinaryStart = queue.room > 0 && queue.restrictedTo.length === 0;
   if (notYetCanary === undefined || !isOrdinaryStart || !isCanaryNext(observation)) return {};
 
-  return sift(queue, (node) => {
+  return applyGate(queue, (node) => {
     // A node that an earlier update has left with a problem does not wait.
     const name = nameOf(node);
     if (observation.tracks.has(name)) return undefined;
@@ -125,10 +129,10 @@ export function preferTrialNodes(queue: Queue, observation: Observation): Partia
   if (queue.room <= 0) return {};
 
   const { context, progress } = observation;
-  const triesCanary = dueTrial(context, progress, observation);
+  const triesCanary = createCanaryTrialTest(context, progress, observation);
   if (triesCanary === undefined) return {};
 
-  const trialNodes = eligible(queue).filter(({ name }) => triesCanary(name));
+  const trialNodes = eligibleNodes(queue).filter(({ name }) => triesCanary(name));
   if (trialNodes.length === 0) return {};
 
   // The best trial moves a workload that has failed before.
@@ -137,23 +141,23 @@ export function preferTrialNodes(queue: Queue, observation: Observation): Partia
       movesPodsThatFailed(context, observation, name) && !context.isBlocked?.(node),
   );
   const preferred = best.length > 0 ? best : trialNodes;
-  return { room: 1, loaded: new Set(preferred.map(({ node }) => node)) };
+  return { room: 1, trialNodes: new Set(preferred.map(({ node }) => node)) };
 }
 
 /** Applies the gates of table.ts that hold even for a node that a user has selected. */
 export function allowUserSelection(queue: Queue, observation: Observation): Partial<Queue> {
-  const blockerForFixes = blockerFor('chosenFix', observation);
-  const blockerForOthers = blockerFor('chosen', observation);
+  const blockerForFixes = blockerFor('byUserFix', observation);
+  const blockerForOthers = blockerFor('byUser', observation);
   const gate = (node: Node) => {
     const member = observation.context.nodeNamed(nameOf(node))!;
     return takesFix(observation, member) ? blockerForFixes : blockerForOthers;
   };
 
   // After a fault, the next node is updated alone, whoever has selected it.
-  const roomAfterFault = needsNextCanary(observation) ? 1 - queue.ahead.length : Infinity;
+  const roomAfterFault = needsNextCanary(observation) ? 1 - queue.pickedEarlier.length : Infinity;
 
   return {
-    ...sift(queue, gate),
-    room: Math.min(queue.room, roomForFix(observation), roomAfterFault),
+    ...applyGate(queue, gate),
+    room: Math.min(queue.room, maximumParallelFixes(observation), roomAfterFault),
   };
 }

@@ -4,15 +4,21 @@ import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
 import { asPolicyBlocker } from '../outcome.js';
-import { missingCanaries } from '../proof/canaries.js';
+import { countMissingCanaries } from '../proof/canaries.js';
 import type { StartContext } from '../types.js';
 import { closeForJobs } from './closing.js';
 import { followTurns, waitsForJobs, yieldTurns } from './closing-turns.js';
-import { podMarkGate, requestGate, zoneGate } from './gates.js';
+import { podMarkGate, userRequestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone } from './order.js';
 import { podHoldStart } from './pod-marks.js';
-import { collectUnavailable, createQueueSorter, eligible, type Queue, sift } from './queue.js';
+import {
+  applyGate,
+  collectUnavailable,
+  createQueueSorter,
+  eligibleNodes,
+  type Queue,
+} from './queue.js';
 import {
   awaitEtcdAgreement,
   explainControlPlaneWaits,
@@ -85,7 +91,7 @@ export const stagesForUserSelection: readonly Stage[] = [
 
 /** Skips the nodes that a user holds or has set aside. */
 function applyUserRequests(queue: Queue, { context }: Observation): Partial<Queue> {
-  return sift(queue, (node) => requestGate(node, context));
+  return applyGate(queue, (node) => userRequestGate(node, context));
 }
 
 /** Reads from the record which nodes were closed to new pods, and still have their turn. */
@@ -103,15 +109,15 @@ function applyZonesAndCanaryPlaces(
   queue: Queue,
   { context, progress }: Observation,
 ): Partial<Queue> {
-  const candidates = eligible(queue);
-  const places = canaryPlaces(context, candidates, missingCanaries(context, progress));
+  const candidates = eligibleNodes(queue);
+  const places = canaryPlaces(context, candidates, countMissingCanaries(context, progress));
 
   const listZoneCandidates = () => candidates.filter(({ node }) => places.gate(node) === undefined);
   const zone = currentZone(context, progress, listZoneCandidates);
 
   return {
-    ...sift(queue, (node) => zoneGate(node, zone) ?? places.gate(node)),
-    places: places.left,
+    ...applyGate(queue, (node) => zoneGate(node, zone) ?? places.gate(node)),
+    stagingPlaces: places.left,
     stored: { zone },
   };
 }
@@ -122,18 +128,18 @@ function applyNeighbourRules(
   observation: Observation,
   driverView: StartContext,
 ): Partial<Queue> {
-  const { policy, podsOn, now, away, gates: callerGates = [] } = driverView;
+  const { policy, podsOn, now, unavailableNodes, gates: callerGates = [] } = driverView;
   const unavailable = collectUnavailable(queue, observation, driverView);
   if (unavailable.size === 0) return {};
 
   // For the nodes that we select, the caller's gates have already seen the nodes whose marks show
   // them as unavailable.
-  const hasFurtherNodes = unavailable.size > (away?.size ?? 0);
+  const hasFurtherNodes = unavailable.size > (unavailableNodes?.size ?? 0);
   const gates = hasFurtherNodes || queue.hasManualSelection ? callerGates : [];
   if (policy.maxUnavailablePer === undefined && gates.length === 0) return {};
 
   const rules = { policy, gates, podsOn, now };
-  return sift(queue, (node) => {
+  return applyGate(queue, (node) => {
     const blocker = neighbourBlocker(rules, node, unavailable);
     return blocker === undefined ? undefined : asPolicyBlocker(blocker);
   });
@@ -147,11 +153,11 @@ function applyPodMarks(queue: Queue, { context, progress }: Observation): Partia
   // Each zone gets a new timeout.
   const { zone } = queue.stored;
   const storedSince = zone === progress.zone ? progress.podHoldSince : undefined;
-  const podHoldSince = podHoldStart(context, eligible(queue), storedSince, queue.room);
+  const podHoldSince = podHoldStart(context, eligibleNodes(queue), storedSince, queue.room);
 
   const gate = (node: Node) =>
     waitsForJobs(context, queue.turns, node) ? undefined : podMarkGate(context, node, podHoldSince);
-  return { ...sift(queue, gate), stored: { zone, podHoldSince } };
+  return { ...applyGate(queue, gate), stored: { zone, podHoldSince } };
 }
 
 /**
@@ -162,10 +168,10 @@ function applyPodMarks(queue: Queue, { context, progress }: Observation): Partia
  */
 function applyWindows(queue: Queue, { context, progress }: Observation): Partial<Queue> {
   const { room } = queue;
-  const { fitting, late, first, blocker, lateSince } = windowTurns(
+  const { fitting, late, firstInWindow, blocker, lateSince } = windowTurns(
     context,
     progress,
-    eligible(queue),
+    eligibleNodes(queue),
   );
 
   // While a blocker stops the whole pool, the waits of single nodes are not reported.
@@ -174,7 +180,7 @@ function applyWindows(queue: Queue, { context, progress }: Observation): Partial
 
   return {
     late,
-    first,
+    firstInWindow,
     turns: yieldTurns(context, queue.turns, { fitting, late, room }),
     skipped: reportsLateNodes ? new Map([...queue.skipped, ...late]) : queue.skipped,
     blocker,
@@ -190,10 +196,10 @@ function awaitStaging(queue: Queue, observation: Observation): Partial<Queue> {
   const { context } = observation;
   const { picked, waits, toAsk } = stageFirst(context, {
     picked: queue.picked,
-    candidates: queue.again.length > 0 ? [] : eligible(queue),
+    candidates: queue.reregistered.length > 0 ? [] : eligibleNodes(queue),
     inOrder: createQueueSorter(queue, observation),
-    places: queue.places,
-    freeSlots: queue.hasManualSelection ? queue.free : context.freeSlots,
+    places: queue.stagingPlaces,
+    freeSlots: queue.hasManualSelection ? queue.freeSlots : context.freeSlots,
     blocker: queue.selectionBlocker,
   });
 

@@ -70,7 +70,7 @@ export function stageFirst(context: StartContext, selection: Selection): Staging
       ready.push(track);
     } else {
       waits.set(track.name, wait);
-      if (!isAsked(node)) toAsk.push(node);
+      if (!isAskedToStage(node)) toAsk.push(node);
     }
   }
 
@@ -83,11 +83,11 @@ export function stageFirst(context: StartContext, selection: Selection): Staging
 /** Whether the command that stages the operating system has run there, or may at any moment. */
 export function mayHaveStagedOs(node: Node): boolean {
   const os = stagingOf(node).report?.os;
-  return os === 'begun' || (os === 'wanted' && isAsked(node));
+  return os === 'begun' || (os === 'wanted' && isAskedToStage(node));
 }
 
 /** Whether the node's agent has been asked to stage the config that it reports on. */
-export function isAsked(node: Node): boolean {
+export function isAskedToStage(node: Node): boolean {
   return askedAt(stagingOf(node)) !== undefined;
 }
 

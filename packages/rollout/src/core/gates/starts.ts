@@ -6,17 +6,17 @@ import { timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import { type Observation, observe } from '../observation.js';
 import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
-import { idleCanary } from '../proof/blockers.js';
+import { idleCanaryWarnings } from '../proof/blockers.js';
 import { hasSoaked, runningTrial } from '../proof/state.js';
-import { dueTrial } from '../proof/trial.js';
+import { createCanaryTrialTest } from '../proof/trial.js';
 import type { RolloutProgress } from '../record/progress.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 import type { StartContext, StartInput } from '../types.js';
 import { type CallGate, decideCalls } from './calls.js';
-import { closingTimes } from './closing.js';
+import { listClosingTimes } from './closing.js';
 import { decideDrainOrders } from './drain-orders.js';
 import { nextNodes } from './next-nodes.js';
-import { firstUnreleasedSlot } from './policy.js';
+import { firstUnreleasedSlotBlocker } from './policy.js';
 import { decidePoolMemory } from './pool-memory.js';
 import type { Queue } from './queue.js';
 import { recordStarts } from './record-starts.js';
@@ -24,7 +24,7 @@ import { findRecovery } from './recovery.js';
 import { addControlPlane, listJudgedNodes } from './relied-on.js';
 import { planAlert } from './stop-alerts.js';
 import { blockerFor } from './table.js';
-import { lapsedStops, stopChangeTimes } from './version-stop.js';
+import { lapseWarnings, stopChangeTimes } from './version-stop.js';
 import { wayBackSteps } from './way-back.js';
 import { windowWarnings } from './window.js';
 
@@ -108,7 +108,7 @@ function watchEarlierRounds(observation: Observation): Starts {
     wayBack: wayBackSteps(observation),
     calls,
     memory,
-    warnings: lapsedStops(observation),
+    warnings: lapseWarnings(observation),
     requeueAt: changeTimes.length === 0 ? undefined : timestamp(Math.min(...changeTimes)),
   };
 }
@@ -144,7 +144,7 @@ function findSelectionBlocker(
 
   // A degraded or lost node does not block the pool while the others can use another slot.
   if (hasWaitingNodes && freeSlots > 0) return undefined;
-  return firstUnreleasedSlot(observation);
+  return firstUnreleasedSlotBlocker(observation);
 }
 
 /**
@@ -154,13 +154,15 @@ function findSelectionBlocker(
 function lastWaveBlocker(observation: Observation): BlockerOfPolicy | undefined {
   const { context, unreleasedSlots } = observation;
   const expectsNoUpdate = (member: RolloutNode): boolean =>
-    isDone(member) || unreleasedSlots.has(member.name) || isLeftOut(context.setAside, member.name);
+    isDone(member) ||
+    unreleasedSlots.has(member.name) ||
+    takesNoSlot(context.setAside, member.name);
 
   return context.nodes.every(expectsNoUpdate) ? blockerFor('end', observation) : undefined;
 }
 
 const listNextNodes = (queue: Queue): readonly string[] => [
-  ...queue.again,
+  ...queue.reregistered,
   ...queue.picked.map(({ name }) => name),
 ];
 
@@ -219,7 +221,7 @@ function continueRollout(
 /** Whether a trial of the canaries is due, and is running or possible with a waiting node. */
 function awaitsCanaryTrial(observation: Observation, progress: RolloutProgress): boolean {
   const { context } = observation;
-  const wouldTryCanaries = dueTrial(context, progress, observation);
+  const wouldTryCanaries = createCanaryTrialTest(context, progress, observation);
   if (wouldTryCanaries === undefined) return false;
   if (runningTrial(progress) !== undefined) return true;
   return context.nodes.some((member) => isWaiting(member) && wouldTryCanaries(member.name));
@@ -235,7 +237,7 @@ function findNextChange(
 
   const waits = [queue.selectionBlocker, ...queue.skipped.values(), ...unreleasedSlots.values()];
   const endsOfWaits = waits.map((wait) => wait?.until).filter((until) => until !== undefined);
-  const deadlines = [...closingTimes(progress, context.time), ...stopChangeTimes(observation)];
+  const deadlines = [...listClosingTimes(progress, context.time), ...stopChangeTimes(observation)];
 
   const times = [...endsOfWaits, ...deadlines.map(timestamp)];
   return times.sort((a, b) => Date.parse(a) - Date.parse(b))[0];
@@ -258,6 +260,6 @@ function chooseShownBlocker(
 
 const collectWarnings = (observation: Observation): readonly WindowWarning[] => [
   ...windowWarnings(observation.context, observation.progress),
-  ...idleCanary(observation.progress),
-  ...lapsedStops(observation),
+  ...idleCanaryWarnings(observation.progress),
+  ...lapseWarnings(observation),
 ];

@@ -2,7 +2,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
 import { shownTime } from '../../objects/time.js';
-import { automatic, hasRunningUpdate, type RolloutNode } from '../node.js';
+import { automaticNodes, hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { hasRecoveredThere } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
@@ -10,7 +10,7 @@ import { isActive } from '../observe/pods.js';
 import type { Finding } from '../observe/workload-health.js';
 import { isPodOf } from '../observe/workload-names.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 import { cannotNoticeFix, otherHostAllowedAt, takesFix } from './fixes.js';
 import { windowClosed } from './policy.js';
 import { seeExplain, wayBackAdvice } from './way-back.js';
@@ -52,10 +52,10 @@ function remediesWithoutUpdatedNode({ name }: FailedWorkload): readonly string[]
  */
 function whyFixWaits(observation: Observation): string | undefined {
   const { nodes, setAside, freeSlots } = observation.context;
-  const nextFix = automatic(nodes).find(
+  const nextFix = automaticNodes(nodes).find(
     (member) =>
       member.state === 'waiting' &&
-      !isLeftOut(setAside, member.name) &&
+      !takesNoSlot(setAside, member.name) &&
       takesFix(observation, member),
   );
   if (nextFix === undefined) return undefined;
@@ -118,7 +118,7 @@ export function hasFindings({ findings }: Observation, workload: FailedWorkload)
 /** The application may be at fault as well as the version, so its repair is named first. */
 function adviseRepair({ context }: Observation, { name }: FailedWorkload): string {
   const repair = `repair the application if ${name} is at fault, or else give the pool a fixed version`;
-  if (context.statesTarget !== true) return repair;
+  if (context.hasConfiguredTarget !== true) return repair;
   return `${repair}; setting target back also helps, if apply can downgrade`;
 }
 

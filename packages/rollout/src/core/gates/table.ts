@@ -3,19 +3,24 @@
 // whether that gate holds for that purpose.
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import { canariesUnproven, nextCanaryAlone, trialRunning, trialsSpent } from '../proof/blockers.js';
+import {
+  canariesUnproven,
+  nextCanaryAlone,
+  tooManyFailedTrials,
+  trialRunning,
+} from '../proof/blockers.js';
 import {
   confirmedUnhealthyNode,
   failedUnderLoad,
   failingPods,
+  podUnplaced,
   unhealthyCanaries,
   unhealthyNodes,
-  podUnplaced,
   unsettledNodes,
 } from './health.js';
 import {
-  canaryUnavailable,
   canaryFailed,
+  canaryUnavailable,
   pauseBetweenWaves,
   podsNotReady,
   tooManyFailures,
@@ -30,10 +35,10 @@ export const purposes = [
   'next', // The next node in line.
   'fix', // A node whose update may fix the problem, so it does not wait for the problem to end.
   'workloadTrial', // A node that is drained to try a workload, and is not updated.
-  'chosen', // A node that a user has selected. The user has chosen the time too.
-  'chosenFix', // A node that a user has selected, and whose update may be a fix.
-  'again', // A lost node that has registered again. It has kept its slot.
-  'fixAgain', // A node that has registered again, and whose update may be a fix.
+  'byUser', // A node that a user has selected. The user has chosen the time too.
+  'byUserFix', // A node that a user has selected, and whose update may be a fix.
+  'reregistered', // A lost node that has registered again. It has kept its slot.
+  'reregisteredFix', // A node that has registered again, and whose update may be a fix.
 
   // May a node go on? These columns do not apply to a fix, to a node that a user has selected, or
   // to one that is half updated: see steps/cancel-drain.ts.
@@ -69,27 +74,27 @@ const _ = false;
 // oxfmt-ignore
 const rows: readonly Row[] = [
   // oxlint-disable-next-line plain/comment-width -- the head of a grid cannot be wrapped
-  //                       next  fix  workloadTrial  chosen  chosenFix  again  fixAgain    drain  workloadTrialDrain  update    end  idle
-  [tooManyFailures,        X,    X,   X,             _,      _,         X,     X,          X,     X,                  _,        _,   _],
-  [canaryFailed,           X,    X,   X,             _,      _,         _,     _,          X,     X,                  _,        X,   _],
-  [canaryUnavailable,      X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
-  [failedUnderLoad,        _,    _,   _,             _,      _,         _,     _,          X,     X,                  _,        _,   _],
-  [versionStop,            X,    _,   _,             X,      _,         X,     _,          X,     _,                  _,        X,   X],
-  [canariesUnproven,       X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
-  [trialsSpent,            X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
-  [trialRunning,           X,    X,   X,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
-  [waveUpdating,           X,    X,   X,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
-  [podsNotReady,           X,    _,   X,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
-  [unhealthyNodes,         X,    _,   X,             X,      _,         X,     _,          _,     _,                  _,        _,   _],
-  [unhealthyCanaries,      _,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
-  [failingPods,            _,    _,   _,             _,      _,         _,     _,          _,     _,                  X,        _,   _],
-  [unsettledNodes,         _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
-  [confirmedUnhealthyNode, _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        _,   X],
-  [stabilizingWorkload,    X,    _,   X,             X,      _,         X,     _,          _,     _,                  X,        X,   _],
-  [nextCanaryAlone,        X,    X,   _,             X,      _,         _,     _,          _,     _,                  _,        _,   _],
-  [podUnplaced,            _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
-  [pauseBetweenWaves,      X,    X,   X,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
-  [windowClosed,           X,    X,   X,             _,      _,         X,     X,          _,     _,                  _,        _,   _],
+  //                       next  fix  workloadTrial  byUser  byUserFix  reregistered  reregisteredFix    drain  workloadTrialDrain  update    end  idle
+  [tooManyFailures,        X,    X,   X,             _,      _,         X,            X,                 X,     X,                  _,        _,   _],
+  [canaryFailed,           X,    X,   X,             _,      _,         _,            _,                 X,     X,                  _,        X,   _],
+  [canaryUnavailable,      X,    X,   _,             _,      _,         _,            _,                 _,     _,                  _,        X,   _],
+  [failedUnderLoad,        _,    _,   _,             _,      _,         _,            _,                 X,     X,                  _,        _,   _],
+  [versionStop,            X,    _,   _,             X,      _,         X,            _,                 X,     _,                  _,        X,   X],
+  [canariesUnproven,       X,    X,   _,             _,      _,         _,            _,                 _,     _,                  _,        X,   _],
+  [tooManyFailedTrials,    X,    X,   _,             _,      _,         _,            _,                 _,     _,                  _,        _,   _],
+  [trialRunning,           X,    X,   X,             _,      _,         _,            _,                 _,     _,                  _,        _,   _],
+  [waveUpdating,           X,    X,   X,             _,      _,         _,            _,                 _,     _,                  _,        _,   _],
+  [podsNotReady,           X,    _,   X,             _,      _,         _,            _,                 _,     _,                  _,        X,   _],
+  [unhealthyNodes,         X,    _,   X,             X,      _,         X,            _,                 _,     _,                  _,        _,   _],
+  [unhealthyCanaries,      _,    X,   _,             _,      _,         _,            _,                 _,     _,                  _,        _,   _],
+  [failingPods,            _,    _,   _,             _,      _,         _,            _,                 _,     _,                  X,        _,   _],
+  [unsettledNodes,         _,    _,   _,             _,      _,         _,            _,                 _,     _,                  _,        X,   _],
+  [confirmedUnhealthyNode, _,    _,   _,             _,      _,         _,            _,                 _,     _,                  _,        _,   X],
+  [stabilizingWorkload,    X,    _,   X,             X,      _,         X,            _,                 _,     _,                  X,        X,   _],
+  [nextCanaryAlone,        X,    X,   _,             X,      _,         _,            _,                 _,     _,                  _,        _,   _],
+  [podUnplaced,            _,    _,   _,             _,      _,         _,            _,                 _,     _,                  _,        X,   _],
+  [pauseBetweenWaves,      X,    X,   X,             _,      _,         _,            _,                 _,     _,                  _,        _,   _],
+  [windowClosed,           X,    X,   X,             _,      _,         X,            X,                 _,     _,                  _,        _,   _],
 ];
 
 /** Asks the gates that hold for a purpose from top to bottom, and returns the first blocker. */

@@ -83,7 +83,7 @@ export function stabilizingWorkload(observation: Observation): BlockerOfPolicy |
 }
 
 /** Returns a warning for each stop that has lapsed. */
-export function lapsedStops({ failedWorkloads, stops }: Observation): readonly WindowWarning[] {
+export function lapseWarnings({ failedWorkloads, stops }: Observation): readonly WindowWarning[] {
   // The warning says that later versions go on, which is not true while another stop is active.
   if (stops.length > 0) return [];
 
@@ -129,7 +129,7 @@ export function stopChangeTimes(observation: Observation): readonly number[] {
     ({ failingSince, wellSince }) => failingSince !== undefined || wellSince !== undefined,
   );
   const times = [
-    ...findings.map(({ until }) => until),
+    ...findings.map(({ failsAt }) => failsAt),
     ...stops.map(alertDueAt),
     ...stops.filter((stop) => hasLaterVersion(context, stop)).map(lapsesAt),
     otherHostAllowedAt(observation),

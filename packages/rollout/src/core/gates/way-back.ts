@@ -64,7 +64,7 @@ function listSuspectNodes(observation: Observation): readonly RolloutNode[] {
 
 /** Whether the stop cancels the node's drain while the node still has the old version. */
 function willBeGivenBack(member: RolloutNode): boolean {
-  return member.isUntouched === true && mayBeCanceled(member);
+  return member.runsOldVersion === true && mayBeCanceled(member);
 }
 
 /** The pods of one workload that have to leave the suspect nodes. */

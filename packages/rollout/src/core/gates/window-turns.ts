@@ -14,7 +14,7 @@ interface WindowTurns {
   /** The nodes that wait for a later window, by name. */
   readonly late: ReadonlyMap<string, BlockerOfPolicy>;
   /** The nodes that go first. A late node with marked jobs may get its turn only after them. */
-  readonly first: ReadonlySet<Node>;
+  readonly firstInWindow: ReadonlySet<Node>;
   /** The shortest wait, if every node that could start is late. */
   readonly blocker: BlockerOfPolicy | undefined;
   /** Returns the `lateSince` to store, given how many nodes could start and how many do. */
@@ -45,7 +45,7 @@ export function windowTurns(
   return {
     fitting,
     late,
-    first: new Set(first.map(({ node }) => node)),
+    firstInWindow: new Set(first.map(({ node }) => node)),
     blocker: findShortestWait(startable, late),
     lateSince(room, started) {
       if (started > 0 || tooSlow.length === 0) return undefined;

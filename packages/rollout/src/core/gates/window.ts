@@ -125,7 +125,7 @@ function judgeNode(
   mayStartLate: (openedAt: number) => boolean,
 ): BlockerOfPolicy | undefined {
   const { context } = schedule;
-  const grace = graceOn(context, member);
+  const grace = computeGraceTime(context, member);
   if (grace === undefined) return undefined;
 
   const fit = schedule.fit(grace.time);
@@ -170,7 +170,7 @@ function waitForWindow(
  * Computes how long the pods of a node may take to stop. Undefined if the policy has no windows, or
  * if the drain waits for no pod that is slower than usual.
  */
-export function graceOn(context: WindowContext, member: WindowSubject): Grace | undefined {
+export function computeGraceTime(context: WindowContext, member: WindowSubject): Grace | undefined {
   const { policy } = context.rules;
   if (isAlwaysOpen(policy)) return undefined;
 
@@ -208,7 +208,7 @@ function timeToStop(pod: Pod, now: number): number {
 
 /** Whether the grace periods of its pods make the node take longer than any window is open. */
 export function fitsNoWindow(schedule: WindowSchedule, member: WindowSubject): boolean {
-  const grace = graceOn(schedule.context, member);
+  const grace = computeGraceTime(schedule.context, member);
   return grace !== undefined && schedule.fit(grace.time).when === 'never';
 }
 
@@ -223,7 +223,7 @@ export function windowWarnings(
     .sort((a, b) => compareStrings(nameOf(a.node), nameOf(b.node)));
 
   const [example] = tooSlow;
-  const grace = example === undefined ? undefined : graceOn(context, example);
+  const grace = example === undefined ? undefined : computeGraceTime(context, example);
   if (grace === undefined) return [];
 
   const names = tooSlow.map(({ node }) => nameOf(node));
@@ -235,6 +235,6 @@ export function windowWarnings(
   return [{ code: 'FITS_NO_WINDOW', detail, help, nodes: names }];
 }
 
-function isBeforeEndOfDrain({ state, isUntouched }: RolloutNode): boolean {
-  return state === 'waiting' || isUntouched === true;
+function isBeforeEndOfDrain({ state, runsOldVersion }: RolloutNode): boolean {
+  return state === 'waiting' || runsOldVersion === true;
 }

@@ -18,7 +18,7 @@ import {
   taintName,
   unreadyDaemons,
 } from './baseline.js';
-import { lostDevices } from './dra-devices.js';
+import { compareDraDevices } from './dra-devices.js';
 import { stableNameOf } from './pods.js';
 import { identifyWorkload } from './workload-names.js';
 
@@ -45,7 +45,7 @@ export function compareWithBaseline(
 
   return [
     ...compareAllocatable(before, member, rules),
-    ...lostDevices(before, resourceSlices, member.name, rules.mayChange),
+    ...compareDraDevices(before, resourceSlices, member.name, rules.mayChange),
     ...compareConditions(before, member, rules),
     ...compareTaints(before, member, rules),
     ...compareDaemons(baseline, suspectPods, rules),

@@ -37,7 +37,7 @@ type MayChange = (name: string) => boolean;
 const noDevices: DeviceCount = { all: 0, untainted: 0, taints: [] };
 
 /** Returns a regression for each driver that offers fewer devices than in the baseline. */
-export function lostDevices(
+export function compareDraDevices(
   before: NonNullable<Baseline['node']>,
   slices: Slices,
   nodeName: string,

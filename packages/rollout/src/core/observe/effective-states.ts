@@ -4,7 +4,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { nodeInState, type RolloutNode } from '../node.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
 import type { Tracking } from './tracks.js';
 
@@ -44,7 +44,7 @@ function overrideSetAsideNodes(
   const overrides = new Map<string, RolloutNode>();
   for (const name of setAside?.keys() ?? []) {
     const member = nodeNamed(name);
-    if (member === undefined || !isLeftOut(setAside, name)) continue;
+    if (member === undefined || !takesNoSlot(setAside, name)) continue;
 
     const track = tracks.get(name);
     const hasFinished = member.state === 'done' && (track === undefined || track.state === 'back');

@@ -75,17 +75,17 @@ export function findWaveProblem(
     .filter((name) => !context.setAside?.has(name))
     .flatMap((name) => workloadHealth.regressionsOn(name, tracks.get(name)))
     .map(({ pod }) => pod);
-  return recoveryProblem(context, progress, podsWithRegressions);
+  return findRecoveryProblem(context, progress, podsWithRegressions);
 }
 
 /** Returns since when the wave has waited for missing pods of a workload that cannot be read. */
 export function followUnseenSince(
   { now }: StartContext,
   before: RolloutProgress,
-  recovery: RecoveryProblem | undefined,
+  waveProblem: RecoveryProblem | undefined,
 ): string | undefined {
-  if (recovery?.missing === undefined) return undefined;
-  if (recovery.missing === 'unseen') return before.unseenSince ?? now;
+  if (waveProblem?.missing === undefined) return undefined;
+  if (waveProblem.missing === 'unseen') return before.unseenSince ?? now;
 
   // A conductor that can read the workload keeps the stored time. Otherwise it and a conductor that
   // cannot read the workload would overwrite each other's record.
@@ -97,7 +97,7 @@ export function followUnseenSince(
  *
  * @param regressedPods the pods that have a regression on the nodes of that wave
  */
-export function recoveryProblem(
+export function findRecoveryProblem(
   context: StartContext,
   progress: RolloutProgress,
   regressedPods: readonly Pod[],
@@ -168,7 +168,7 @@ function findWorkloadProblem(
 
 /** The record may have had no room for a workload's owner. Its pods then show the namespace. */
 function findNamespace({ owner, pods }: EvictedWorkload): string | undefined {
-  return owner === undefined ? pods[0]?.metadata?.namespace : workloadNamed(owner).object.namespace;
+  return owner === undefined ? pods[0]?.metadata?.namespace : parseOwner(owner).object.namespace;
 }
 
 function describeWorkload({ uid, owner }: EvictedWorkload): string {
@@ -200,8 +200,8 @@ function withoutStoredWorkloads(pods: readonly Pod[], stored: StoredWorkloads): 
 }
 
 /**
- * With `waitForPods`, the next wave waits for the workloads whose pods this one evicts. The wait for
- * workloads that cannot be read begins anew.
+ * With `waitForPods`, the next wave waits for the workloads whose pods this one evicts. The wait
+ * for workloads that cannot be read begins anew.
  */
 export function listAwaitedWorkloads(
   { policy, podsOn, pods = [] }: StartContext,
@@ -276,7 +276,7 @@ export function formatOwner(pod: Pod): string {
 }
 
 /** The object that `formatOwner` names. Its resource is undefined unless it is a built-in one. */
-export function workloadNamed(owner: string) {
+export function parseOwner(owner: string) {
   const [kind, namespace = '', name = ''] = owner.split('/');
   return {
     resource: workloadResources.find((resource) => resource.kind === kind),
@@ -303,7 +303,7 @@ export function workloadsToRead(
   for (const { uid, owner, pods, readyBefore } of readEvictedWorkloads(progress, allPods)) {
     if (owner === undefined || pods.length >= readyBefore) continue;
 
-    const { resource, object } = workloadNamed(owner);
+    const { resource, object } = parseOwner(owner);
     if (resource !== undefined) awaited.push({ uid, resource, object });
   }
   return awaited.slice(0, maximumReads);

@@ -236,7 +236,7 @@ export function activeStops(
 }
 
 /** Carries the failed workloads over to a new rollout. */
-export function inNewRollout(
+export function carryWorkloadsToNewRollout(
   context: StartContext,
   workloads: readonly FailedWorkload[],
 ): readonly FailedWorkload[] {
@@ -265,7 +265,7 @@ export function inNewRollout(
  * Reads the failed workloads from the record. Earlier releases stored only the template key of one
  * that had failed and moved away, in `unproven`. It becomes a stop if it still has a pod.
  */
-export function storedWorkloads(
+export function readFailedWorkloads(
   { pods = [], now }: StartContext,
   { failedWorkloads = [], unproven, canaries }: RolloutProgress,
 ): readonly FailedWorkload[] {

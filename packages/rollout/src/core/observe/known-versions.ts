@@ -36,7 +36,7 @@ interface VersionClues {
 }
 
 /** Returns the functions that say whether a node has the version that is being rolled out. */
-export function knownVersions(
+export function createKnownVersions(
   context: StartContext,
   progress: RolloutProgress,
   tracks: readonly Track[],
@@ -59,7 +59,7 @@ function collectClues(
   const pastUpdate = tracks.filter(({ state }) => state !== 'updating');
   const isOfThisRollout = (member: RolloutNode): boolean => member.isOfThisRollout === true;
   const hasGotVersion = (member: RolloutNode): boolean =>
-    member.state === 'done' && member.isOnRequest !== true && isRecent(context, member);
+    member.state === 'done' && member.isOnRequest !== true && wasRecentlyUpdated(context, member);
 
   return {
     context,
@@ -78,7 +78,9 @@ function findOldestOutdated(
   context: StartContext,
   members: readonly RolloutNode[],
 ): number | undefined {
-  const outdated = members.filter((member) => !needsNoUpdate(member) || isRecent(context, member));
+  const outdated = members.filter(
+    (member) => !needsNoUpdate(member) || wasRecentlyUpdated(context, member),
+  );
   if (outdated.length === 0) return undefined;
   return outdated.map(creationTimeOf).reduce((oldest, time) => Math.min(oldest, time));
 }
@@ -96,7 +98,7 @@ function isOld(clues: VersionClues, name: string): boolean {
 
   // A node that waits only for a requested update may have the version already.
   if (member.isOnRequest === true) return false;
-  return member.state === 'waiting' || member.isUntouched === true;
+  return member.state === 'waiting' || member.runsOldVersion === true;
 }
 
 function isNew(clues: VersionClues, member: RolloutNode): boolean {
@@ -112,7 +114,7 @@ function isNew(clues: VersionClues, member: RolloutNode): boolean {
 /** Whether the node is up to date without a recent update of ours. It may have either version. */
 function hasUnknownVersion(clues: VersionClues, member: RolloutNode): boolean {
   if (member.state !== 'done' || !isUnsuspected(clues, member)) return false;
-  return !isRecent(clues.context, member) && !hasYetToAsk(clues, member);
+  return !wasRecentlyUpdated(clues.context, member) && !hasYetToAsk(clues, member);
 }
 
 /** Whether the node is ready, and the record does not suggest that an update has changed it. */
@@ -132,7 +134,7 @@ function isUnsuspected(clues: VersionClues, { name, node }: RolloutNode): boolea
 function hasYetToAsk(clues: VersionClues, member: RolloutNode): boolean {
   const { context } = clues;
   const isVersionUnnamed = context.isRecurring === true && context.configuredVersion === undefined;
-  if (!isVersionUnnamed || isRecent(context, member)) return false;
+  if (!isVersionUnnamed || wasRecentlyUpdated(context, member)) return false;
 
   return !mayHaveJoinedWithVersion(clues, member) && !showsNewKernel(clues, member);
 }
@@ -150,7 +152,7 @@ function showsNewKernel({ newKernels, oldKernels }: VersionClues, member: Rollou
 }
 
 /** Whether the node was updated in the running rollout or in the last 24 hours. */
-export function isRecent(context: StartContext, member: RolloutNode): boolean {
+export function wasRecentlyUpdated(context: StartContext, member: RolloutNode): boolean {
   const { progress, memory, isNewRollout } = context;
   const isRolling = progress !== undefined && isNewRollout !== true;
   if (isRolling && member.isOfThisRollout === true) return true;

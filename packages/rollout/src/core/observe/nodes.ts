@@ -32,14 +32,14 @@ export function withUpdateState<F extends NodeFacts>(
 
 /** Returns the state of a node that we claim ourselves. A conductor derives its own. */
 function deriveUpdateState(pool: PoolWithSlots, facts: NodeFacts): UpdateState {
-  if (facts.isGoing) return { state: 'leaving' };
+  if (facts.isBeingDeleted) return { state: 'leaving' };
   if (facts.phase === 'Failed') return { state: 'failed' };
 
   // A node that has registered again does not inherit the slot of the earlier Node with its name.
   const hasOwnSlot = pool.slots.get(facts.name)?.uid === uidOf(facts);
   if (hasOwnSlot) {
     const isReturning = facts.phase === 'Succeeded' && !isFitForRelease(pool, facts);
-    return { state: 'updating', isUntouched: isUntouched(facts), isReturning };
+    return { state: 'updating', runsOldVersion: isUntouched(facts), isReturning };
   }
 
   if (!facts.isUpdated) return { state: facts.isLeaving ? 'leaving' : 'waiting' };
@@ -104,7 +104,7 @@ export function needsSlot(pool: RolloutPool, member: RolloutNode): boolean {
   // If a node without a target got a slot, a pause would leave it waiting with that slot.
   if (member.target === undefined) return false;
 
-  const staysInPool = !member.isGoing && !member.isLeaving;
+  const staysInPool = !member.isBeingDeleted && !member.isLeaving;
   return staysInPool && !member.isUpdated && !hasSlotInPool(pool, member);
 }
 
@@ -118,7 +118,7 @@ export function wasUnhealthy(memory: Pick<PoolMemory, 'ill'> | undefined, name: 
 }
 
 /** Whether the node is compared with a baseline after its uncordon. */
-export function isCompared({ record }: PoolWithRecord, { name }: NodeFacts): boolean {
+export function hasNodeBaseline({ record }: PoolWithRecord, { name }: NodeFacts): boolean {
   const progress = record?.progress;
   const index = progress?.tracked?.find((track) => track.name === name)?.baseline;
   return index !== undefined && progress?.baselines?.[index]?.node !== undefined;
@@ -129,7 +129,7 @@ export function isFitForRelease(pool: PoolWithRecord, facts: NodeFacts): boolean
   if (isHealthyNode(facts.node, facts.settings.problemConditions)) return true;
 
   // Only the comparison can tell whether a problem is new, so a compared node need only be ready.
-  return facts.isReady && isCompared(pool, facts);
+  return facts.isReady && hasNodeBaseline(pool, facts);
 }
 
 /**

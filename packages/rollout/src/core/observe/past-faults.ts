@@ -15,7 +15,7 @@ import { isAccepted } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
 import type { Fault } from './current-faults.js';
 import { isExplainedByOldNodes } from './failed-workloads.js';
-import { isAllowed } from './stop-ends.js';
+import { isFailureAllowed } from './stop-ends.js';
 import type { WorkloadHealth } from './workload-health.js';
 
 /** An outage must not fill the record. */
@@ -129,7 +129,8 @@ function dropExplainedFaults(
   workloadHealth: WorkloadHealth,
 ): readonly PastFault[] {
   const explainedWorkloads = failedWorkloads.filter(
-    (workload) => isAllowed(context, workload) || isExplainedByOldNodes(workloadHealth, workload),
+    (workload) =>
+      isFailureAllowed(context, workload) || isExplainedByOldNodes(workloadHealth, workload),
   );
   const isExplained = (subject: string): boolean =>
     context.rules.mayChange(subject) || explainedWorkloads.some(({ name }) => name === subject);

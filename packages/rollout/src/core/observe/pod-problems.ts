@@ -54,7 +54,7 @@ export interface PodProblem {
   /** A phrase that follows the pod's name. */
   readonly text: string;
   /** When it counts as failed, in milliseconds. */
-  readonly until?: number;
+  readonly failsAt?: number;
 }
 
 /**
@@ -77,16 +77,16 @@ export function diagnosePod(
 
   const loadingSince = hasError ? undefined : findLoadingStart(pod, time);
   const since = loadingSince ?? findProblemStart(pod, node, time);
-  const until = since + (loadingSince === undefined ? startupAllowance : loadingAllowance);
+  const failsAt = since + (loadingSince === undefined ? startupAllowance : loadingAllowance);
   const isSlow = hasError || time - since > startupAllowance;
   const stageBeforeFailure = isSlow ? 'slow' : 'starting';
 
   return {
     kind: cannotRun || hasError ? 'fails' : 'unready',
-    stage: time >= until ? 'failed' : stageBeforeFailure,
+    stage: time >= failsAt ? 'failed' : stageBeforeFailure,
     hasError,
     text: describePodProblem(pod, error),
-    until,
+    failsAt,
   };
 }
 

@@ -20,7 +20,7 @@ const persistentRejectionCount = 3;
  * pods are not cleaned up. So they count only while they are fresh, or while there are several and
  * no newer pod is Ready.
  */
-export function rejectionProblem(
+export function describeRejections(
   pods: readonly Pod[],
   startedAt: number,
   time: number,

@@ -10,7 +10,7 @@ import { faultsAwaitingCanary } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { activeStops } from './failed-workloads.js';
-import { isRecent } from './known-versions.js';
+import { wasRecentlyUpdated } from './known-versions.js';
 import { wasUnhealthy } from './nodes.js';
 import { provingTime } from './pod-problems.js';
 import { containersOf, isSteadilyReady, shouldBeReady } from './pods.js';
@@ -41,7 +41,7 @@ interface Update {
  * @param soaking these canaries prove nothing yet: a crash has to restart their soak, however long
  *   that has taken
  */
-export function provenWorkloads(
+export function followProvenWorkloads(
   context: StartContext,
   progress: RolloutProgress,
   soaking: readonly string[],
@@ -73,7 +73,9 @@ function findRecentUpdates(
     if (context.isRecurring !== true && member.isOfThisRollout !== true) continue;
 
     const endedAt = successTime(member.marks);
-    if (endedAt !== undefined && isRecent(context, member)) updates.push({ member, endedAt });
+    if (endedAt !== undefined && wasRecentlyUpdated(context, member)) {
+      updates.push({ member, endedAt });
+    }
   }
 
   // A new kernel may be released during a round of reboots, so a node proves nothing about later

@@ -5,7 +5,7 @@ import { awaitsVersion, type RolloutNode } from '../node.js';
 import { noProgress, type PoolMemory, type RolloutProgress } from '../record/progress.js';
 import { type Track, unpackTracks } from '../record/track.js';
 import type { StartContext } from '../types.js';
-import { inNewRollout, storedWorkloads } from './failed-workloads.js';
+import { carryWorkloadsToNewRollout, readFailedWorkloads } from './failed-workloads.js';
 import { tracksInNewRollout } from './kept-tracks.js';
 import { faultsInNewRollout } from './past-faults.js';
 import { carryDurations } from './running-nodes.js';
@@ -19,14 +19,14 @@ interface CarriedOver {
 export function carryOver(context: StartContext): CarriedOver {
   const { progress: stored = { ...noProgress, ...context.memory } } = context;
   const isNew = beginsNewRollout(context, stored);
-  const failedWorkloads = storedWorkloads(context, stored);
+  const failedWorkloads = readFailedWorkloads(context, stored);
 
   const progress = {
     ...(isNew ? resetProgress(context, stored) : stored),
     ...carryDurations(context, stored),
-    failedWorkloads: isNew ? inNewRollout(context, failedWorkloads) : failedWorkloads,
+    failedWorkloads: isNew ? carryWorkloadsToNewRollout(context, failedWorkloads) : failedWorkloads,
     harms: isNew ? faultsInNewRollout(context, stored) : stored.harms,
-    // Earlier releases wrote this field. `storedWorkloads` has read it as a failed workload.
+    // Earlier releases wrote this field. `readFailedWorkloads` has read it as a failed workload.
     unproven: undefined,
   };
   return { progress, tracks: isNew ? tracksInNewRollout(context, stored) : unpackTracks(stored) };
@@ -62,7 +62,7 @@ export function extractMemory(
  * Whether the stored progress belongs to an earlier rollout. Not every driver can report a new
  * target, but a finished node that needs another update also shows that the pool has changed.
  */
-export function beginsNewRollout(context: StartContext, stored: RolloutProgress): boolean {
+function beginsNewRollout(context: StartContext, stored: RolloutProgress): boolean {
   if (context.isNewRollout === true) return true;
 
   const isRunning = (name: string): boolean => stored.running.some((entry) => entry.name === name);

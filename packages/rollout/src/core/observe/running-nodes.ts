@@ -8,7 +8,7 @@ import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 
 /** The maximum length of `lastWave`, and therefore the largest wave with `waitForPods`. */
-export const rememberedNodes = 100;
+export const maximumWave = 100;
 
 /** The record keeps the durations of this many nodes. */
 const measuredNodes = 5;
@@ -66,7 +66,7 @@ export function followRunningNodes(
   return {
     ...progress,
     running,
-    lastWave: [...wave].slice(-rememberedNodes),
+    lastWave: [...wave].slice(-maximumWave),
     lastEndedAt: timestamp(Math.max(parseTime(progress.lastEndedAt) ?? 0, ...ends)),
     ...addDurations(context, progress, finished),
   };

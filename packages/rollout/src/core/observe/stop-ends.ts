@@ -26,7 +26,9 @@ export function whyStopEnds(
   podsOnVersion: readonly Pod[],
 ): 'runs' | 'allowed' | 'lapses' | undefined {
   if (runsOnVersion(context, workload, podsOnVersion)) return 'runs';
-  if (isAllowed(context, workload) || areAllNodesAccepted(context, workload)) return 'allowed';
+  if (isFailureAllowed(context, workload) || areAllNodesAccepted(context, workload)) {
+    return 'allowed';
+  }
   if (context.time >= lapsesAt(workload) && hasLaterVersion(context, workload)) return 'lapses';
   return undefined;
 }
@@ -43,7 +45,7 @@ function runsOnVersion(
 }
 
 /** Whether a user has accepted the workload's failure, or the policy lets it fail. */
-export function isAllowed(context: StartContext, workload: FailedWorkload): boolean {
+export function isFailureAllowed(context: StartContext, workload: FailedWorkload): boolean {
   const { rules } = context;
   if (isAccepted(context, workload.name)) return true;
   if (rules.mayChange(workload.name) || rules.mayChange(workload.lastingName)) return true;

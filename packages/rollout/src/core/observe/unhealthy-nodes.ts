@@ -12,7 +12,7 @@ import { createAffectedNodeTest } from './affected-nodes.js';
 import { findCurrentFaults } from './current-faults.js';
 import { activeStops, followFailedWorkloads } from './failed-workloads.js';
 import { isLateOutage } from './follow-node.js';
-import { isRecent } from './known-versions.js';
+import { wasRecentlyUpdated } from './known-versions.js';
 import { findProblemsOn, type JudgedPool } from './node-findings.js';
 import { wasUnhealthy } from './nodes.js';
 import { followPastFaults } from './past-faults.js';
@@ -110,14 +110,14 @@ function isWatched(pool: WatchedPool, member: RolloutNode): boolean {
   const { context, progress, tracks, roles } = pool;
   if (wasUnhealthy(progress, member.name) || tracks.has(member.name)) return true;
 
-  const hasSuspectVersion = pool.isAffected(member.name) || isRecent(context, member);
+  const hasSuspectVersion = pool.isAffected(member.name) || wasRecentlyUpdated(context, member);
   return hasSuspectVersion && !isLateOutage(context, progress, roles, member);
 }
 
 /** A node is not judged while it is set aside, is being removed, or another pool has it. */
 function isOurConcern({ setAside }: StartContext, member: RolloutNode): boolean {
   if (setAside?.has(member.name) || member.isInOtherPool === true) return false;
-  return !member.isGoing && whyBeingRemoved(member.node) === undefined;
+  return !member.isBeingDeleted && whyBeingRemoved(member.node) === undefined;
 }
 
 /**
@@ -216,7 +216,7 @@ function adviseRepair({ node, pod }: Finding) {
 }
 
 function adviseWaiting(finding: Finding): Pick<Cause, 'help' | 'until' | 'shownAs'> {
-  const until = finding.until === undefined ? undefined : timestamp(finding.until);
+  const until = finding.failsAt === undefined ? undefined : timestamp(finding.failsAt);
   const deadline = until === undefined ? '' : `, and decides at ${shownTime(until)} at the latest`;
   const shownAs = finding.stage === 'starting' ? 'STARTING' : undefined;
   return { help: `the rollout waits for that${deadline}`, until, shownAs };

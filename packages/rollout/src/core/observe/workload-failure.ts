@@ -3,7 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
-import type { Roles, RolloutNode } from '../node.js';
+import type { ProofRoles, RolloutNode } from '../node.js';
 import type { FailedVersions, FailedWorkload } from '../record/failed-workload.js';
 import type { PastFault } from '../record/past-fault.js';
 import type { StartContext } from '../types.js';
@@ -25,7 +25,7 @@ export interface WorkloadHealthFacts {
   readonly isAffected: (node: string) => boolean;
   /** The past faults of updated nodes. */
   readonly harms: readonly PastFault[];
-  readonly roles: Roles;
+  readonly roles: ProofRoles;
 }
 
 /** A pod's regression, with the updated node on which it was observed. */
@@ -167,7 +167,7 @@ function isBeingFixed(
   context: StartContext,
   { hasNewTarget, nodes }: FailedWorkload,
   { podsOnVersion }: PodEvidence,
-  { workloadTrialNode }: Roles,
+  { workloadTrialNode }: ProofRoles,
 ): boolean {
   const isUpdating = (member: RolloutNode | undefined): boolean =>
     member?.state === 'updating' && member.name !== workloadTrialNode;

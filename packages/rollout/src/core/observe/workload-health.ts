@@ -38,7 +38,7 @@ export interface WorkloadHealth extends KnownVersions {
    */
   isIgnored(pod: Pod, kind: ProblemKind, track?: Track): boolean;
   /** Why such a problem of the pod would be the version's fault. Undefined if it would not. */
-  comparison(pod: Pod, kind: ProblemKind, track?: Track): string | undefined;
+  compareWithPeers(pod: Pod, kind: ProblemKind, track?: Track): string | undefined;
   /**
    * Whether at least half of the pods with this template key on old nodes have had such a problem
    * for minutes.
@@ -49,7 +49,7 @@ export interface WorkloadHealth extends KnownVersions {
   /** The regressions of the node's pods, the most serious first. */
   regressionsOn(node: string, track?: Track): readonly PodRegression[];
   /** The pods on a node, without those rejected pods whose rejection is ignored. */
-  judged(node: string, track?: Track): readonly Pod[];
+  podsToJudge(node: string, track?: Track): readonly Pod[];
   /** What to remember when these nodes begin their updates. */
   remember(nodes: readonly string[]): WorkloadMemory;
 }
@@ -75,9 +75,9 @@ export function createWorkloadHealth(
     isIgnored: (pod, kind, track) => isIgnored(health, pod, kind, track),
     failsOnOldNodes: (key, kind) => failsOnOldNodes(health, key, kind),
     isMissed: (pod) => isMissed(health, pod),
-    comparison: (pod, kind, track) => compareWithPeers(health, pod, kind, track),
+    compareWithPeers: (pod, kind, track) => compareWithPeers(health, pod, kind, track),
     regressionsOn: (node, track) => findRegressions(health, node, track),
-    judged: (node, track) => podsToJudge(health, node, track),
+    podsToJudge: (node, track) => podsToJudge(health, node, track),
     remember: (nodes) => rememberWorkloads(health, nodes),
   };
 }

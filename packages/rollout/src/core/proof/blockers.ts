@@ -99,7 +99,7 @@ function explainRepeatedSoak({ progress, harms: faults = [] }: ProofFacts): stri
 }
 
 /** Blocks once too many trials in a row have failed. */
-export function trialsSpent({ progress }: ProofFacts): BlockerOfPolicy | undefined {
+export function tooManyFailedTrials({ progress }: ProofFacts): BlockerOfPolicy | undefined {
   const { failedTrials = 0, canaries } = progress;
   const [canary] = canaries;
   if (failedTrials < maximumTrials || canary === undefined) return undefined;
@@ -157,7 +157,9 @@ function predictStopTime(
   { context: { time }, failedWorkloads }: ProofFacts,
   failures: readonly Finding[],
 ): number | undefined {
-  const podDeadlines = failures.map(({ until }) => until).filter((until) => until !== undefined);
+  const podDeadlines = failures
+    .map(({ failsAt }) => failsAt)
+    .filter((until) => until !== undefined);
 
   // A pod's deadline moves with each restart, but the failure time of its workload adds up.
   const workloadDeadlines = failedWorkloads
@@ -185,7 +187,7 @@ export function nextCanaryAlone(facts: ProofFacts): BlockerOfPolicy | undefined 
 }
 
 /** Warns if the trial of the canaries has ended although no evicted pod ran on an updated node. */
-export function idleCanary({ trial, canaries }: RolloutProgress): readonly WindowWarning[] {
+export function idleCanaryWarnings({ trial, canaries }: RolloutProgress): readonly WindowWarning[] {
   if (trial?.outcome !== 'idle' || isWorkloadTrial(trial)) return [];
 
   const warning = {

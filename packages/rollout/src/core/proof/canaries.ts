@@ -1,7 +1,7 @@
 // Decides which nodes are the canaries. At first, they are the nodes that start first. Others take
 // their place when a canary leaves, when only control plane nodes have soaked, and after a fault.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { automatic, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
+import { automaticNodes, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import { wasUnhealthy } from '../observe/nodes.js';
 import type { Tracking } from '../observe/tracks.js';
@@ -20,7 +20,7 @@ import {
   untriedCanaries,
   workloadTrialNode,
 } from './state.js';
-import { dueTrial, isWorker } from './trial.js';
+import { createCanaryTrialTest, isWorker } from './trial.js';
 
 /**
  * Brings the canaries, their soak and their trial up to date.
@@ -74,7 +74,7 @@ function followNextCanary(
 
   // If no soak can follow, it is enough that the node is back and healthy.
   const isManual = hasManualSelection(nextCanary);
-  const areOnlyManualNodesLeft = isManual && !automatic(nodes).some(awaitsVersion);
+  const areOnlyManualNodesLeft = isManual && !automaticNodes(nodes).some(awaitsVersion);
   if (rules.canary === 0 || areOnlyManualNodesLeft) {
     return nextCanary.state === 'done' ? withFaultsAnswered(progress) : progress;
   }
@@ -178,12 +178,12 @@ export function isCanaryNext(facts: ProofFacts): boolean {
   if (facts.context.rules.canary === 0) return false;
   if (needsNextCanary(facts)) return true;
 
-  const missing = missingCanaries(facts.context, facts.progress);
+  const missing = countMissingCanaries(facts.context, facts.progress);
   return missing !== undefined && missing > 0;
 }
 
 /** How many more canaries may start. Undefined if the rollout is past its canaries or has none. */
-export function missingCanaries(
+export function countMissingCanaries(
   context: StartContext,
   progress: RolloutProgress,
 ): number | undefined {
@@ -208,7 +208,7 @@ function needsWorkerCanaries(context: StartContext, { canaries }: RolloutProgres
  *
  * @param started names of nodes of the pool
  */
-export function withRoles(
+export function assignProofRoles(
   facts: ProofFacts,
   progress: RolloutProgress,
   started: readonly string[],
@@ -225,7 +225,7 @@ export function withRoles(
   const getsVersion = (name: string): boolean => context.nodeNamed(name)!.isOnRequest !== true;
   let next = withCanaries(context, progress, selectedByUs.filter(getsVersion));
 
-  const triesCanaries = dueTrial(context, progress, facts);
+  const triesCanaries = createCanaryTrialTest(context, progress, facts);
   const trialNode = triesCanaries === undefined ? undefined : selectedByUs.find(triesCanaries);
   if (trialNode !== undefined) next = { ...next, trial: { node: trialNode } };
 
@@ -257,7 +257,7 @@ function withCanaries(
   progress: RolloutProgress,
   started: readonly string[],
 ): RolloutProgress {
-  if (missingCanaries(context, progress) === undefined) return progress;
+  if (countMissingCanaries(context, progress) === undefined) return progress;
 
   if (!hasSoaked(progress, context.rules)) {
     return { ...progress, canaries: [...progress.canaries, ...started] };

@@ -71,9 +71,9 @@ function readHistory(
 
   const isCrashDueToVersion = (pod: Pod): boolean =>
     !workloadHealth.isIgnored(pod, 'fails') &&
-    workloadHealth.comparison(pod, 'restarts', track) !== undefined;
+    workloadHealth.compareWithPeers(pod, 'restarts', track) !== undefined;
 
-  const pods = workloadHealth.judged(name, track);
+  const pods = workloadHealth.podsToJudge(name, track);
   const problems = findCanaryProblems(node, pods, Date.parse(track.startedAt), isCrashDueToVersion);
   return { name, outage: problems.outage, podProblems: problems.others, storedTrace };
 }

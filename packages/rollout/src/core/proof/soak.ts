@@ -4,7 +4,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
 import { minute, parseTime } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
-import { automatic, awaitsVersion, type RolloutNode } from '../node.js';
+import { automaticNodes, awaitsVersion, type RolloutNode } from '../node.js';
 import { belongsToNode } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
@@ -128,7 +128,9 @@ export function needsMoreCanaries(
   canaries: readonly string[],
 ): boolean {
   if (canaries.length >= rules.canary) return false;
-  return automatic(nodes).some((member) => awaitsVersion(member) && !setAside?.has(member.name));
+  return automaticNodes(nodes).some(
+    (member) => awaitsVersion(member) && !setAside?.has(member.name),
+  );
 }
 
 const shortenCause = (cause: string): string => cause.slice(0, maximumCauseLength);

@@ -3,7 +3,7 @@
 // this folder names the stored fields of the two. Other code calls these functions.
 import type { Interval } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
-import type { Roles } from '../node.js';
+import type { ProofRoles } from '../node.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
 import type { Tracking } from '../observe/tracks.js';
 import { faultsAwaitingCanary } from '../record/past-fault.js';
@@ -48,7 +48,7 @@ export function classifySoak({ soakingSince, soakedAt }: StoredProof = {}): Soak
 }
 
 /** The time that the soak has covered so far. Undefined if it has not begun. */
-export function spanOfSoak(
+export function soakInterval(
   { soakingSince, soakedAt }: StoredProof,
   now: string,
 ): Interval | undefined {
@@ -86,7 +86,7 @@ export const waitsForNextCanary = ({ harms, successor }: StoredProof, node: stri
   faultsAwaitingCanary(harms).length > 0 && successor !== node;
 
 /** Tells `observe/`, which may not read the stored proof, which nodes take part in it. */
-export function deriveProofRoles(progress: RolloutProgress, rules: Rules): Roles {
+export function deriveProofRoles(progress: RolloutProgress, rules: Rules): ProofRoles {
   return {
     soaking: hasSoaked(progress, rules) ? [] : progress.canaries,
     onTrial: runningTrial(progress) === undefined ? [] : progress.canaries,

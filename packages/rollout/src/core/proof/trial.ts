@@ -23,7 +23,7 @@ export type DrainTest = (name: string) => boolean;
  * Returns a function that says whether a node's drain would try the canaries. Undefined if no such
  * trial is due.
  */
-export function dueTrial(
+export function createCanaryTrialTest(
   context: StartContext,
   progress: RolloutProgress,
   health: Health,

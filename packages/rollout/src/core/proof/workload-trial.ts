@@ -22,7 +22,7 @@ import { type DrainTest, podsMovedByDrain } from './trial.js';
  * Returns a function that says whether a node's drain would try a workload that blocks the version,
  * or may soon block it. Undefined if no such trial is due.
  */
-export function dueWorkloadTrial(
+export function createWorkloadTrialTest(
   context: StartContext,
   progress: RolloutProgress,
   facts: Tracking & Health,

@@ -82,7 +82,7 @@ const nodeKeyPattern = /"([\w.-]{1,253})": ?\{/g;
  * @param holders the metadata of the objects that may have the annotation
  * @param isOfPool needed if `nodes` includes nodes outside the pool
  */
-export function setAsideNodes(
+export function findActiveSetAside(
   holders: readonly (ObjectMeta | undefined)[],
   nodes: readonly Node[],
   progress: Partial<RolloutProgress> | undefined,
@@ -196,7 +196,7 @@ export function isAccepted(
  * Whether the node takes no slot, whatever its state. An accepted node is in service, so it still
  * counts against the limit if it goes down.
  */
-export function isLeftOut(setAside: SetAsideNodes | undefined, name: string): boolean {
+export function takesNoSlot(setAside: SetAsideNodes | undefined, name: string): boolean {
   const entry = setAside?.get(name);
   return entry !== undefined && entry.as !== 'accepted';
 }

@@ -54,7 +54,7 @@ export interface Activity extends Pick<Stall, 'pods' | 'unwritable'> {
 }
 
 /** The clock as it is now. Store it with any other change of the record, or if it `isDue`. */
-export interface Clock {
+export interface StallClock {
   /** Undefined if the record needs no clock. */
   readonly stall: Stall | undefined;
   /** The record has to be written for the sake of the clock alone. */
@@ -101,7 +101,7 @@ export function followStall(
   stored: Stall | undefined,
   activity: Activity | undefined,
   now: string,
-): Clock {
+): StallClock {
   if (activity === undefined) return { stall: undefined, isDue: stored !== undefined };
 
   const elapsed = measureElapsed(stored, activity, now);
@@ -195,8 +195,8 @@ function nextWriteTime(
  * @param format returns the text of the next record with this clock
  * @param isStored whether the stored record has this text
  */
-export function withClock(
-  { stall, isDue }: Clock,
+export function formatWithStallClock(
+  { stall, isDue }: StallClock,
   stored: Stall | undefined,
   format: (stall: Stall | undefined) => string,
   isStored: (text: string) => boolean,

@@ -50,7 +50,7 @@ function observeProgress(
 
   for (const member of rollout.nodes) {
     const { name, state, marks } = member;
-    const isDraining = member.isUntouched === true || starting.includes(name);
+    const isDraining = member.runsOldVersion === true || starting.includes(name);
     if (isDraining) {
       podCounts.push([name, countFewestPods(rollout, member)]);
     } else if (state === 'waiting') {

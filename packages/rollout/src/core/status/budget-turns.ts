@@ -22,7 +22,7 @@ export const inTurnAdvice = {
   help: 'the pods of a PodDisruptionBudget leave in turn; if this lasts, check its other pods',
 } as const;
 
-type BudgetTurnFacts = Pick<RolloutContext, 'now' | 'unplaced'>;
+type BudgetTurnFacts = Pick<RolloutContext, 'now' | 'unscheduledPods'>;
 
 /** Whether our drain has made progress recently, and each refused pod only awaits its turn. */
 export function allAwaitTheirTurn(
@@ -66,14 +66,17 @@ export function awaitsItsTurn(
  * Whether evictions explain all the pods that the budget lacks, and nothing is known to keep it
  * from recovering.
  */
-function isLikelyToRecover({ unplaced }: BudgetTurnFacts, budget: PodDisruptionBudget): boolean {
+function isLikelyToRecover(
+  { unscheduledPods }: BudgetTurnFacts,
+  budget: PodDisruptionBudget,
+): boolean {
   if (allowedDisruptions(budget) === undefined) return false;
   if (describePermanentRefusal(budget) !== undefined) return false;
 
   // Evictions alone never take a budget below its minimum.
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
   const hasMinimum = currentHealthy >= desiredHealthy;
-  return hasMinimum && !unplaced().some((pod) => covers(budget, pod));
+  return hasMinimum && !unscheduledPods().some((pod) => covers(budget, pod));
 }
 
 /**

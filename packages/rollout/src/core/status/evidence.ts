@@ -39,9 +39,9 @@ export interface BlockerSubject {
 
 export interface BlockerEvidence {
   /** Lists what is wrong with the node itself. The list is empty for a healthy node. */
-  readonly about: (subject: Omit<BlockerSubject, 'pods'>) => readonly string[];
+  readonly describeNode: (subject: Omit<BlockerSubject, 'pods'>) => readonly string[];
   /** Adds those facts to the blocker, with the state of a disruption budget that it is about. */
-  readonly explained: (blocker: Blocker, subject: BlockerSubject) => Blocker;
+  readonly addEvidence: (blocker: Blocker, subject: BlockerSubject) => Blocker;
 }
 
 /** This is cheap to call, because nothing is indexed before a node with a problem needs it. */
@@ -53,7 +53,7 @@ export function createBlockerEvidence(cluster: ClusterFacts): BlockerEvidence {
     hasFailingPod: usedUp.unhealthyPods.some((pod) => findPodError(pod) !== undefined),
   }));
 
-  function explained(blocker: Blocker, subject: BlockerSubject): Blocker {
+  function addEvidence(blocker: Blocker, subject: BlockerSubject): Blocker {
     const nodeFacts = describeNode(subject, findTwin(subject.node), blocker);
     const mayBeAboutBudget = budgetRelatedCodes.has(blocker.code);
     const usedUp = mayBeAboutBudget ? findUsedUpBudget(subject.pods) : undefined;
@@ -64,7 +64,7 @@ export function createBlockerEvidence(cluster: ClusterFacts): BlockerEvidence {
     return withFacts(advised, [...facts, ...nodeFacts]);
   }
 
-  return { about: (subject) => describeNode(subject, findTwin(subject.node)), explained };
+  return { describeNode: (subject) => describeNode(subject, findTwin(subject.node)), addEvidence };
 }
 
 function describeNode(

@@ -22,8 +22,8 @@ import {
   doneReason,
   drainReason,
   notReadyReason,
-  untilDrained,
-  updateReasonIn,
+  updateReasonInPool,
+  withDrainDeadline,
 } from './reasons.js';
 import { whyNodeHasNotStarted } from './waiting-reasons.js';
 
@@ -34,7 +34,7 @@ interface SelectionStop {
 }
 
 /** Says why the pool selects no node right now. The result is undefined if it may select one. */
-export function selectionStop(rollout: RolloutContext): SelectionStop | undefined {
+export function whyNoNodeIsSelected(rollout: RolloutContext): SelectionStop | undefined {
   const poolBlocker = rollout.selectionBlocker();
   if (poolBlocker === undefined) return findStopByPolicy(rollout.starts());
 
@@ -142,7 +142,7 @@ function healthReason(
 /**
  * Says what a node waits for in its current phase, for a driver that runs the steps of an update.
  *
- * @param stop the blocker of `selectionStop`
+ * @param stop the blocker of `whyNoNodeIsSelected`
  */
 export function phaseReason(
   rollout: UpdateContext,
@@ -153,7 +153,9 @@ export function phaseReason(
   if (isUpdatedByGardenlet(node)) return reasons.gardenlet;
 
   // No step of an update is taken on a node that is being deleted.
-  if (member.isGoing && holdsSlot(phase)) return blocked('DELETION', 'the node is being deleted');
+  if (member.isBeingDeleted && holdsSlot(phase)) {
+    return blocked('DELETION', 'the node is being deleted');
+  }
 
   const minReadyBlocker = minReadyWait(rollout, member);
   if (minReadyBlocker !== undefined) return minReadyBlocker;
@@ -162,12 +164,12 @@ export function phaseReason(
   switch (phase) {
     case 'Draining':
       return isDrainLeftToMachineController(rollout, member)
-        ? untilDrained(rollout, member, reasons.machineController)
+        ? withDrainDeadline(rollout, member, reasons.machineController)
         : drainReason(rollout, member);
     case 'Ready':
     case 'Updating':
     case 'Failed':
-      return updateReasonIn(rollout, member);
+      return updateReasonInPool(rollout, member);
     case 'Succeeded':
       return releaseReason(rollout, member);
     default:
@@ -202,16 +204,3 @@ function releaseReason(rollout: UpdateContext, member: RolloutNode): Blocker {
   }
   return reasons.move;
 }
-
-/**
- * Turns off the risks that a node's notes leave out. The node's blocker covers disruption budgets,
- * and replicas and features cannot be judged from one pool.
- */
-export const withoutClusterRisks = {
-  budgetsOf: () => [],
-  deadlockOf: () => undefined,
-  isOverridden: () => false,
-  replicasOf: () => undefined,
-  localClaims: () => [],
-  missingFeatures: () => [],
-};

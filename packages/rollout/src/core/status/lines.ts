@@ -7,7 +7,7 @@ import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import type { Starts } from '../outcome.js';
 
 /** One node of a status. */
-export interface Line {
+export interface StatusLine {
   readonly name: string;
   readonly phase: Phase;
   readonly state: 'waiting' | 'updating' | 'failed' | 'done';
@@ -24,7 +24,7 @@ export interface Line {
   readonly isStarting?: boolean;
 }
 
-export function isLine(cause: Line | Blocker): cause is Line {
+export function isLine(cause: StatusLine | Blocker): cause is StatusLine {
   return 'reason' in cause;
 }
 
@@ -32,7 +32,7 @@ export function createStatusLine(
   member: RolloutNode,
   reason: () => Blocker,
   doubt?: Blocker,
-): Line {
+): StatusLine {
   const { name, phase } = member;
   return { name, phase, state: decideLineState(member, doubt), reason, doubt, member };
 }
@@ -40,7 +40,7 @@ export function createStatusLine(
 function decideLineState(
   { phase, state, isUpdated }: RolloutNode,
   doubt: Blocker | undefined,
-): Line['state'] {
+): StatusLine['state'] {
   // A node that is being deleted or is leaving the pool needs no update, but a status has no state
   // for that. It is shown as done if it is updated and idle, and as waiting otherwise.
   const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
@@ -55,8 +55,8 @@ function decideLineState(
 /** Creates a line for each node that keeps a slot although it is not among `lines`. */
 export function lostLines(
   starts: Starts | undefined,
-  lines: readonly Pick<Line, 'name'>[],
-): readonly Line[] {
+  lines: readonly Pick<StatusLine, 'name'>[],
+): readonly StatusLine[] {
   if (starts === undefined) return [];
   return [...starts.unreleasedSlots]
     .filter(([name]) => !lines.some((line) => line.name === name))

@@ -2,10 +2,10 @@
 // invalid pool or an alert is reported at once. An unplanned wait is reported once the pool is
 // stuck.
 import { type Blocker, createBlocker, hasTrait } from '../../objects/blocker.js';
-import { awaitedAgreement } from '../gates/control-plane.js';
+import { findEtcdOutageBlocker } from '../gates/control-plane.js';
 import type { RolloutContext } from '../types.js';
 import { advisesWaiting } from './evidence.js';
-import { isLine, type Line } from './lines.js';
+import { isLine, type StatusLine } from './lines.js';
 import type { StatusInput } from './wait.js';
 
 /** A blocker that needs manual action. It has a `node` if it is about one. */
@@ -14,11 +14,11 @@ type Problem = Blocker & { readonly node?: string };
 interface ManualActionFacts {
   readonly input: StatusInput;
   /** The nodes that are not done and not set aside. */
-  readonly openLines: readonly Line[];
+  readonly openLines: readonly StatusLine[];
   /** What the pool waits for, if it has made no progress for too long. */
-  readonly stuckOn: Line | Blocker | undefined;
+  readonly stuckOn: StatusLine | Blocker | undefined;
   /** Returns the reason of a node, in words that name the node. */
-  readonly describeLine: (line: Line) => Blocker;
+  readonly describeLine: (line: StatusLine) => Blocker;
 }
 
 export function findManualAction(
@@ -51,7 +51,7 @@ function findUrgentProblem(
     const obstacle = findObstacle(rollout, line);
     if (obstacle !== undefined && isUrgent(obstacle)) return withNodeField(obstacle, line.name);
   }
-  return alert ?? starts?.alert ?? awaitedAgreement(rollout, starts);
+  return alert ?? starts?.alert ?? findEtcdOutageBlocker(rollout, starts);
 }
 
 function isUrgent(blocker: Blocker | undefined): boolean {
@@ -60,7 +60,7 @@ function isUrgent(blocker: Blocker | undefined): boolean {
 
 function findObstacle(
   rollout: RolloutContext,
-  { doubt, state, member }: Line,
+  { doubt, state, member }: StatusLine,
 ): Blocker | undefined {
   if (doubt !== undefined) return doubt;
   return state === 'waiting' && member !== undefined ? rollout.obstacleOf(member) : undefined;

@@ -5,9 +5,9 @@ import { isAboutHealth } from '../gates/policy.js';
 import { hasWayBackCordon } from '../node.js';
 import { wasUnhealthy } from '../observe/nodes.js';
 import type { Starts } from '../outcome.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 import type { RolloutContext } from '../types.js';
-import type { Line } from './lines.js';
+import type { StatusLine } from './lines.js';
 
 interface NodeReason {
   readonly reason: Blocker['code'];
@@ -28,10 +28,10 @@ const maxUnavailableWithReason = 100;
 export function nodeReasons(
   rollout: RolloutContext,
   starts: Starts | undefined,
-  lines: readonly Line[],
+  lines: readonly StatusLine[],
 ): ReadonlyMap<string, NodeReason> {
   const stored = starts?.progress ?? starts?.memory;
-  const isUnhealthy = ({ name }: Line): boolean => wasUnhealthy(stored, name);
+  const isUnhealthy = ({ name }: StatusLine): boolean => wasUnhealthy(stored, name);
 
   const reasons = new Map<string, NodeReason>();
   for (const line of lines.filter(isUnhealthy)) {
@@ -53,7 +53,7 @@ export function nodeReasons(
 function whyUnhealthy(
   rollout: RolloutContext,
   starts: Starts | undefined,
-  line: Line,
+  line: StatusLine,
 ): Blocker['code'] {
   const { name, state, member } = line;
   if (state === 'updating' || member?.isReady !== true) return whyUnavailable(rollout, line);
@@ -64,7 +64,7 @@ function whyUnhealthy(
   return rollout.silenceOn(name)?.code ?? 'PODS_NOT_STARTING';
 }
 
-function isUnavailableWithoutUpdate({ state, member, doubt }: Line): boolean {
+function isUnavailableWithoutUpdate({ state, member, doubt }: StatusLine): boolean {
   if (state === 'updating') return false;
 
   // A line without a member is either a Machine without a node, which is unavailable, or a node
@@ -78,10 +78,10 @@ function isUnavailableWithoutUpdate({ state, member, doubt }: Line): boolean {
 
 function whyUnavailable(
   { setAside }: RolloutContext,
-  { name, state, member, isStarting, reason }: Line,
+  { name, state, member, isStarting, reason }: StatusLine,
 ): Blocker['code'] {
   if (isStarting === true) return 'SLOT';
-  if (state === 'updating' || member === undefined || isLeftOut(setAside, name)) {
+  if (state === 'updating' || member === undefined || takesNoSlot(setAside, name)) {
     return shownCode(reason());
   }
 

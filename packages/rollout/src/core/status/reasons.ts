@@ -77,7 +77,7 @@ export function awaitsTarget({ target, selection }: RolloutNode): boolean {
 }
 
 /** Adds the deadline of a machine controller's drain to a blocker that has no end of its own. */
-export function untilDrained(
+export function withDrainDeadline(
   { policy, now }: RolloutContext,
   { marks, settings }: RolloutNode,
   blocker: Blocker,
@@ -89,7 +89,7 @@ export function untilDrained(
 }
 
 /** Like `updateReason`, with the node's own timeout and its wait for permission to reboot. */
-export function updateReasonIn(rollout: RolloutContext, member: RolloutNode): Blocker {
+export function updateReasonInPool(rollout: RolloutContext, member: RolloutNode): Blocker {
   const { policy, driver, now } = rollout;
   if (member.phase === 'Updating' && rebootRequest(member) !== undefined) {
     const blocker = rebootBlocker(rollout, member);
@@ -183,7 +183,7 @@ export function budgetReason({ disruptions }: RolloutContext, name: string): Blo
  * Turns the pool's blocker into the reason of a waiting node. If another node is degraded or lost,
  * the waiting node only lacks a free slot.
  */
-export function waitReason(blocker: Blocker): Blocker {
+export function asReasonOfWaitingNode(blocker: Blocker): Blocker {
   const isAboutOtherNode = blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST';
   return isAboutOtherNode ? { ...blocker, code: 'NO_FREE_SLOT' } : blocker;
 }

@@ -16,7 +16,6 @@ import type { RolloutNode } from '../node.js';
 import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
 import { type BlockerEvidence, type BlockerSubject, findPodError } from './evidence.js';
-import { withoutClusterRisks } from './explain.js';
 import { type NodeVersions, readNodeVersions } from './versions.js';
 
 /** The state of one node and what it is waiting for. */
@@ -86,7 +85,7 @@ export function nodeReport(
 ): NodeReport {
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
   const subject = { node, pods, problemConditions };
-  const blocker = evidence?.explained(facts.blocker, subject) ?? facts.blocker;
+  const blocker = evidence?.addEvidence(facts.blocker, subject) ?? facts.blocker;
 
   const versions = readNodeVersions(node);
   const podProblems = describePodErrors(pods);
@@ -134,12 +133,25 @@ export function absentNodeReport(name: string, blocker: Blocker): NodeReport {
 }
 
 /**
+ * Turns off the risks that a node's notes leave out. The node's blocker covers disruption budgets,
+ * and replicas and features cannot be judged from one pool.
+ */
+const withoutClusterRisks = {
+  budgetsOf: () => [],
+  deadlockOf: () => undefined,
+  isOverridden: () => false,
+  replicasOf: () => undefined,
+  localClaims: () => [],
+  missingFeatures: () => [],
+};
+
+/**
  * Lists what users should know about a node's pods before or during its drain.
  *
  * @param isDrainedByManager whether machine-controller-manager drains the node. It deletes the
  *   remaining pods at the timeout, whatever the policy says.
  */
-export function notesOn(
+export function listDrainNotes(
   { podsOn, policy, now }: RolloutContext,
   { name, marks: { claim }, isUpdated, settings }: RolloutNode,
   isDrainedByManager = false,
@@ -167,13 +179,15 @@ export function notesOn(
  * Adds to the driver's counts what only the core knows. A node that is closed to new pods holds a
  * slot, and one that is degraded or lost counts as down.
  */
-export function budgetWith(
+export function countUnavailableNodes(
   unreleasedSlots: Starts['unreleasedSlots'],
   { nodes, driver: { limit, missingCount = 0 } }: RolloutContext,
 ): Budget {
   // The driver's `down` already includes the nodes that are not working, and as many lost nodes as
   // `missingCount` says.
-  const degraded = nodes.filter(({ name, isGoing }) => !isGoing && unreleasedSlots.has(name));
+  const degraded = nodes.filter(
+    ({ name, isBeingDeleted }) => !isBeingDeleted && unreleasedSlots.has(name),
+  );
   const uncountedDegraded = countWhere(degraded, ({ isWorking }) => isWorking);
   const uncountedLost = Math.max(0, unreleasedSlots.size - degraded.length - missingCount);
   const down = uncountedDegraded + uncountedLost;

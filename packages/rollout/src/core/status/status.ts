@@ -7,12 +7,12 @@ import { rebootRequest } from '../gates/control-plane.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { buildWayBack } from '../gates/way-back.js';
 import type { WayBack } from '../outcome.js';
-import { isLeftOut } from '../record/set-aside.js';
-import { type Clock, followStall, stuckMilliseconds } from '../record/stall.js';
+import { takesNoSlot } from '../record/set-aside.js';
+import { followStall, type StallClock, stuckMilliseconds } from '../record/stall.js';
 import type { RolloutContext } from '../types.js';
 import { observeActivity } from './activity.js';
 import { createBlockerEvidence } from './evidence.js';
-import type { Line } from './lines.js';
+import type { StatusLine } from './lines.js';
 import { findManualAction } from './manual-action.js';
 import { nodeReasons } from './node-reasons.js';
 import { classifyWait, isAboutNodes, type PoolWait, type StatusInput } from './wait.js';
@@ -65,7 +65,7 @@ type PoolJudgment = {
   /** Whether every node is done or set aside, and the pool has nothing else to wait for. */
   readonly isComplete: boolean;
   /** The clock of the pool's wait, for the driver to store. */
-  readonly clock: Clock;
+  readonly clock: StallClock;
   /**
    * When the pool will be stuck or its clock has to be stored, in milliseconds since the epoch.
    * Infinity means never.
@@ -79,15 +79,15 @@ type PoolJudgment = {
 interface PoolFacts {
   readonly input: StatusInput;
   /** The driver's lines with their final states. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly StatusLine[];
   /** The nodes that are not done and not set aside. */
-  readonly openLines: readonly Line[];
+  readonly openLines: readonly StatusLine[];
   /** What the updated nodes still have to prove. */
   readonly healthBlocker: Blocker | undefined;
   readonly isComplete: boolean;
   /** Undefined if the pool has no work. */
   readonly wait: PoolWait | undefined;
-  readonly clock: Clock;
+  readonly clock: StallClock;
 }
 
 export function judgePool(rollout: RolloutContext, input: StatusInput): PoolJudgment {
@@ -104,7 +104,7 @@ function observePool(rollout: RolloutContext, input: StatusInput): PoolFacts {
   const { setAside, driver, record, now } = rollout;
   const lines = withFinalStates(rollout, input);
   const openLines = lines.filter(
-    ({ state, name }) => state !== 'done' && !isLeftOut(setAside, name),
+    ({ state, name }) => state !== 'done' && !takesNoSlot(setAside, name),
   );
 
   const policyBlocker = input.starts?.blocker;
@@ -122,14 +122,14 @@ function observePool(rollout: RolloutContext, input: StatusInput): PoolFacts {
 function withFinalStates(
   { setAside }: RolloutContext,
   { lines, starts, starting = [] }: StatusInput,
-): readonly Line[] {
+): readonly StatusLine[] {
   const corrections = setAside.size + starting.length + (starts?.unreleasedSlots.size ?? 0);
   if (corrections === 0) return lines;
 
   const startingNodes = new Set(starting);
   return lines.map((line) => {
     if (startingNodes.has(line.name)) return { ...line, state: 'updating', isStarting: true };
-    if (line.state !== 'done' && isLeftOut(setAside, line.name)) {
+    if (line.state !== 'done' && takesNoSlot(setAside, line.name)) {
       return { ...line, state: 'waiting' };
     }
 
@@ -148,11 +148,11 @@ function findRequeueTime({ now }: RolloutContext, { wait, clock }: PoolFacts): n
   return Math.min(stuckAt, storeAt);
 }
 
-function hasRunOut(clock: Clock): boolean {
+function hasRunOut(clock: StallClock): boolean {
   return waitedMilliseconds(clock) >= stuckMilliseconds;
 }
 
-function waitedMilliseconds({ stall }: Clock): number {
+function waitedMilliseconds({ stall }: StallClock): number {
   return stall?.waited ?? 0;
 }
 
@@ -164,7 +164,7 @@ function buildStatus(rollout: RolloutContext, facts: PoolFacts): PoolStatus {
     input,
     openLines,
     stuckOn: whyStuck(facts),
-    describeLine: (line) => withNode(explainLine(line), line.name),
+    describeLine: (line) => withNodeInText(explainLine(line), line.name),
   });
   const nodes = describeNodes(rollout, facts);
   const blocker = choosePoolBlocker(rollout, facts, explainLine);
@@ -182,16 +182,16 @@ function buildStatus(rollout: RolloutContext, facts: PoolFacts): PoolStatus {
 }
 
 /** Returns a function that gives the reason of a node, with what the objects show about it. */
-function createLineExplainer({ cluster, podsOn }: RolloutContext): (line: Line) => Blocker {
-  const { explained } = createBlockerEvidence(cluster);
+function createLineExplainer({ cluster, podsOn }: RolloutContext): (line: StatusLine) => Blocker {
+  const { addEvidence } = createBlockerEvidence(cluster);
   return ({ reason, member }) => {
     if (member === undefined) return reason();
-    return explained(reason(), { node: member.node, pods: podsOn(member.name) });
+    return addEvidence(reason(), { node: member.node, pods: podsOn(member.name) });
   };
 }
 
 /** Returns the cause of an unplanned wait that has lasted too long. */
-function whyStuck({ wait, clock }: PoolFacts): Line | Blocker | undefined {
+function whyStuck({ wait, clock }: PoolFacts): StatusLine | Blocker | undefined {
   return wait?.is === 'unplanned' && hasRunOut(clock) ? wait.cause : undefined;
 }
 
@@ -212,7 +212,7 @@ function describeNodes(
 function choosePoolBlocker(
   { driver }: RolloutContext,
   { input, openLines, healthBlocker }: PoolFacts,
-  explainLine: (line: Line) => Blocker,
+  explainLine: (line: StatusLine) => Blocker,
 ): Blocker | undefined {
   const nextLine = findNextInLine(openLines);
   if (nextLine === undefined) return driver.unreadable ?? healthBlocker ?? input.unfinished;
@@ -225,7 +225,7 @@ function choosePoolBlocker(
 }
 
 /** Chooses the node whose reason is shown as the pool's if each node has a reason of its own. */
-function findNextInLine(openLines: readonly Line[]): Line | undefined {
+function findNextInLine(openLines: readonly StatusLine[]): StatusLine | undefined {
   for (const phase of ['Selected', 'Candidate', 'Failed']) {
     const line = openLines.find((each) => each.phase === phase);
     if (line !== undefined) return line;
@@ -233,12 +233,12 @@ function findNextInLine(openLines: readonly Line[]): Line | undefined {
   return openLines[0];
 }
 
-function awaitsRebootPermission({ member, reason }: Line): boolean {
+function awaitsRebootPermission({ member, reason }: StatusLine): boolean {
   if (member === undefined || rebootRequest(member) === undefined) return false;
   return ['CONTROL_PLANE', 'TWO_ETCD_MEMBERS'].includes(reason().code);
 }
 
-function countNodes(lines: readonly Line[]): PoolStatus['counts'] {
+function countNodes(lines: readonly StatusLine[]): PoolStatus['counts'] {
   return {
     nodes: lines.length,
     updated: countWhere(lines, ({ state }) => state === 'done'),
@@ -264,7 +264,7 @@ function decidePoolState(
 }
 
 /** Names the node in a blocker's text unless it is named already. Most reasons of a node do not. */
-export function withNode(blocker: Blocker, node: string | undefined): Blocker {
+export function withNodeInText(blocker: Blocker, node: string | undefined): Blocker {
   if (!node) return blocker;
 
   const words = blocker.cause.split(/[\s,;:()]+/);

@@ -46,7 +46,8 @@ export function poolVersions(
   configuredKubelet?: string,
 ): { versions?: PoolVersions } {
   const oldNodes = findNodesWithOldVersion(outdated);
-  const newKubelet = withoutLeadingV(configuredKubelet) ?? agreed(listVersions(updated, 'kubelet'));
+  const newKubelet =
+    withoutLeadingV(configuredKubelet) ?? soleVersion(listVersions(updated, 'kubelet'));
   const newOs = findNewOsVersion(outdated, updated);
 
   const kubelet = describeChange(listVersions(oldNodes, 'kubelet'), newKubelet);
@@ -72,11 +73,11 @@ function findNewOsVersion(
   outdated: readonly NodeInPhase[],
   updated: readonly Node[],
 ): string | undefined {
-  if (updated.length > 0) return agreed(listVersions(updated, 'os'));
+  if (updated.length > 0) return soleVersion(listVersions(updated, 'os'));
 
   // A failed node does not count, because its annotation outlives a corrected target.
   const installing = outdated.filter(({ phase }) => phase === 'Ready' || phase === 'Updating');
-  return agreed(
+  return soleVersion(
     installing.map(({ node }) => node.metadata?.annotations?.[marks.updatingOsVersion]),
   );
 }
@@ -110,7 +111,7 @@ function describeChange(
 }
 
 /** Returns the one version in the list, or undefined if it has none or several. */
-export function agreed(versions: readonly (string | undefined)[]): string | undefined {
+export function soleVersion(versions: readonly (string | undefined)[]): string | undefined {
   const distinct = distinctVersions(versions);
   return distinct.length === 1 ? distinct[0] : undefined;
 }

@@ -7,12 +7,12 @@ import { hasManualSelection } from '../node.js';
 import type { Starts } from '../outcome.js';
 import { wasSoakRestarted } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
-import type { Line } from './lines.js';
+import type { StatusLine } from './lines.js';
 import { awaitsTarget } from './reasons.js';
 
 /** What a driver knows beyond the core. */
 export interface StatusInput {
-  readonly lines: readonly Line[];
+  readonly lines: readonly StatusLine[];
   /** Why the pool as a whole starts no node. */
   readonly stop: Blocker | undefined;
   /** Undefined if the policy does not apply. */
@@ -32,7 +32,7 @@ export interface StatusInput {
 }
 
 export type PoolWait =
-  | { readonly is: 'unplanned'; readonly cause: Line | Blocker }
+  | { readonly is: 'unplanned'; readonly cause: StatusLine | Blocker }
   /** `isHeld`: only a pause, holds or a user's selection are left. */
   | { readonly is: 'planned'; readonly isHeld?: boolean }
   /** Nodes are unavailable, and each of them waits as planned, usually for its agent. */
@@ -47,7 +47,7 @@ export type PoolWait =
 export function classifyWait(
   rollout: RolloutContext,
   input: StatusInput,
-  openLines: readonly Line[],
+  openLines: readonly StatusLine[],
   healthBlocker: Blocker | undefined,
 ): PoolWait | undefined {
   if (openLines.length === 0 && healthBlocker === undefined) {
@@ -73,7 +73,11 @@ export function classifyWait(
 }
 
 /** Whether an unavailable node is expected to advance, because its wait is not a planned one. */
-function shouldMakeProgress(rollout: RolloutContext, input: StatusInput, line: Line): boolean {
+function shouldMakeProgress(
+  rollout: RolloutContext,
+  input: StatusInput,
+  line: StatusLine,
+): boolean {
   if (line.isStarting === true) return true;
 
   // The reason of a drain is costly, so it is not asked for if it cannot be a planned one.
@@ -82,12 +86,12 @@ function shouldMakeProgress(rollout: RolloutContext, input: StatusInput, line: L
 }
 
 /** A drain waits as planned only for load balancers, or if a pause keeps its next target back. */
-function mayDrainWaitAsPlanned(rollout: RolloutContext, line: Line): boolean {
+function mayDrainWaitAsPlanned(rollout: RolloutContext, line: StatusLine): boolean {
   if (line.member === undefined) return true;
   return isLeavingLoadBalancers(rollout, line) || awaitsTarget(line.member);
 }
 
-function isLeavingLoadBalancers({ now }: RolloutContext, { phase, member }: Line): boolean {
+function isLeavingLoadBalancers({ now }: RolloutContext, { phase, member }: StatusLine): boolean {
   if (phase !== 'Draining' || member === undefined) return false;
   const delayEndsAt = endOfDelay(member.node);
   return delayEndsAt !== undefined && delayEndsAt > Date.parse(now);
@@ -112,12 +116,12 @@ function isPlannedBlocker(blocker: Blocker | undefined, input: StatusInput): boo
   }
 }
 
-function hasUnplannedDoubt(rollout: RolloutContext, input: StatusInput, line: Line): boolean {
+function hasUnplannedDoubt(rollout: RolloutContext, input: StatusInput, line: StatusLine): boolean {
   if (line.doubt === undefined) return false;
   return !isPlannedBlocker(line.doubt, input) && !isHeld(rollout, line);
 }
 
-function isHeld({ now }: RolloutContext, { member }: Line): boolean {
+function isHeld({ now }: RolloutContext, { member }: StatusLine): boolean {
   return member !== undefined && holdBlocker(member.node, now) !== undefined;
 }
 
@@ -125,7 +129,7 @@ function isHeld({ now }: RolloutContext, { member }: Line): boolean {
 function classifyWaitForStart(
   rollout: RolloutContext,
   input: StatusInput,
-  openLines: readonly Line[],
+  openLines: readonly StatusLine[],
   healthBlocker: Blocker | undefined,
 ): PoolWait {
   const dueLines = openLines.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
@@ -143,7 +147,7 @@ function classifyWaitForStart(
   return cause === undefined ? { is: 'planned' } : { is: 'unplanned', cause };
 }
 
-function awaitsSelection({ member, phase }: Line): boolean {
+function awaitsSelection({ member, phase }: StatusLine): boolean {
   return member !== undefined && hasManualSelection(member) && phase === 'Candidate';
 }
 

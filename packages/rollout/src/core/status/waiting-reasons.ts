@@ -5,10 +5,10 @@ import { reasons } from '../../objects/reasons.js';
 import { whyDrainGoesLast } from '../gates/budgets.js';
 import { nodeBlocker } from '../gates/candidates.js';
 import { poolBlocker } from '../gates/gates.js';
-import { nodeGroupOf, slotHolders } from '../gates/limit.js';
+import { listSlotHolders, nodeGroupOf } from '../gates/limit.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
-import { waitReason } from './reasons.js';
+import { asReasonOfWaitingNode } from './reasons.js';
 import { isAboutNodes } from './wait.js';
 
 /** @param poolStop why the pool as a whole selects no node */
@@ -75,7 +75,7 @@ function manualLimitReason(rollout: RolloutContext): Blocker | undefined {
   if (limit === undefined) return undefined;
 
   const { start, unreleasedSlots } = rollout.starts();
-  const holders = new Set([...slotHolders(rollout), ...unreleasedSlots.keys(), ...start]);
+  const holders = new Set([...listSlotHolders(rollout), ...unreleasedSlots.keys(), ...start]);
   if (holders.size < limit) return undefined;
 
   const isOrdinaryWait =
@@ -92,7 +92,7 @@ function automaticSelectionReason(
   member: RolloutNode,
   poolStop: Blocker | undefined,
 ): Blocker | undefined {
-  const stop = poolStop && waitReason(poolStop);
+  const stop = poolStop && asReasonOfWaitingNode(poolStop);
 
   // The node's place in the order matters only if nothing stops the whole pool.
   if (stop === undefined || isAboutNodes(stop)) {

@@ -110,7 +110,9 @@ export function nothingStartsWarnings(
   const canBeStopped = isRolloutUnderWay(status);
   return nodes
     .filter(isBackFromUpdate)
-    .flatMap((member) => startWarnings(member, podsOn(member.name), now, canBeStopped));
+    .flatMap((member) =>
+      nothingStartsOnNodeWarnings(member, podsOn(member.name), now, canBeStopped),
+    );
 }
 
 function isBackFromUpdate(member: RolloutNode): boolean {
@@ -129,7 +131,7 @@ export function isRolloutUnderWay({ state, blocker, nodes }: PoolStatus): boolea
  * Warns if no pod has started on an updated node. This needs only the objects, so the warning also
  * shows outside a rollout, and where none of our programs is running.
  */
-export function startWarnings(
+export function nothingStartsOnNodeWarnings(
   { name, node }: Pick<RolloutNode, 'name' | 'node'>,
   pods: readonly Pod[],
   now: string,

@@ -6,7 +6,7 @@ import { closingPatch, isClosedBy, openingPatch } from '../../node/closed.js';
 import { nameOf } from '../../objects/helpers.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { closedNames } from '../gates/closing.js';
+import { listClosedNodes } from '../gates/closing.js';
 import type { RolloutNode } from '../node.js';
 import { hasSlotInPool } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
@@ -21,7 +21,7 @@ export function planClosings(
   { nodes, cluster, policy, now }: UpdateContext,
   { progress, grants }: Pick<Selection, 'progress' | 'grants'>,
 ): readonly Decision[] {
-  const namesToClose = closedNames(progress, now).filter((name) => {
+  const namesToClose = listClosedNodes(progress, now).filter((name) => {
     // The claim cordons the node anyway, and a second patch would conflict with it.
     const isClaimedNow = grants.some(({ member }) => member.name === name);
     return !isClaimedNow && !refusesWrites(cluster, name);
@@ -44,7 +44,7 @@ export function planOpenings(rollout: UpdateContext): readonly Decision[] {
   if (closedMembers.length === 0) return [];
 
   const starts = rollout.starts();
-  const waitingForJobs = closedNames(starts.progress, rollout.now);
+  const waitingForJobs = listClosedNodes(starts.progress, rollout.now);
   return decideEach(closedMembers, (member) => {
     if (waitingForJobs.includes(member.name)) return undefined;
 

@@ -19,7 +19,7 @@ export function drainedNodeBlocker(
     isDrainedForCanaryTrial(rollout, member) || isDrainedForWorkloadTrial(rollout, member);
   if (!isTrial) return suspectedFailureBlocker(rollout, member);
 
-  const { trial: trialBlocker } = rollout.starts().drains;
+  const { trialBlocker } = rollout.starts().drains;
   if (trialBlocker !== undefined) return trialBlocker;
   return blocked(
     'CANARY_TRIAL',

@@ -159,7 +159,7 @@ export function markNode(
     owner: policy.owner,
     now,
     pool: id,
-    keepsSelection: selection === 'by-person',
+    keepsSelection: selection === 'by-user',
     isPlanned: true,
     ...values,
   });

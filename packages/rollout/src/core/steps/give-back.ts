@@ -15,7 +15,7 @@ import {
 /** Gives back each node whose drain is canceled, or whose pods have not left in time. */
 export function planCanceledDrains(rollout: UpdateContext): readonly Decision[] {
   return decideEach(rollout.nodes, (member) => {
-    if (member.phase !== 'Draining' || member.isGoing) return undefined;
+    if (member.phase !== 'Draining' || member.isBeingDeleted) return undefined;
     if (isDrainLeftToMachineController(rollout, member)) return undefined;
 
     const reason = findCancelReason(rollout, member);
@@ -30,7 +30,7 @@ export function planCanceledDrains(rollout: UpdateContext): readonly Decision[] 
  */
 export function planCancellationsByHold(rollout: UpdateContext): readonly Decision[] {
   return decideEach(rollout.nodes, (member) => {
-    if (member.phase !== 'Draining' || member.isGoing) return undefined;
+    if (member.phase !== 'Draining' || member.isBeingDeleted) return undefined;
     if (member.marks.claim === undefined) return undefined;
     if (!cancelsDrain(member.node, rollout.now)) return undefined;
 

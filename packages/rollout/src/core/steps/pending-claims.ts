@@ -65,7 +65,7 @@ export function isSlotNeeded({ driver }: UpdateContext, member: RolloutNode, slo
 function isClaimable(member: RolloutNode): boolean {
   if (member.marks.claim !== undefined) return false;
   if (member.isUpdated || member.target === undefined) return false;
-  return !member.isGoing && !isUpdatedByGardenlet(member.node);
+  return !member.isBeingDeleted && !isUpdatedByGardenlet(member.node);
 }
 
 /** Whether the record has a slot for the node that can still be used. */

@@ -8,7 +8,7 @@ import { taintOfUpdate } from '../../node/taints.js';
 import { nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
-import { isCompared, isFitForRelease } from '../observe/nodes.js';
+import { hasNodeBaseline, isFitForRelease } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 import { markNode, milestoneWrites, requireTransition, type UpdateContext } from './driver.js';
 
@@ -16,7 +16,7 @@ import { markNode, milestoneWrites, requireTransition, type UpdateContext } from
 export function planReleases(rollout: UpdateContext): readonly Decision[] {
   return decideEach(rollout.nodes, (member) => {
     // A node that is being deleted does not return to service.
-    if (member.isGoing) return undefined;
+    if (member.isBeingDeleted) return undefined;
 
     const target = findReachedTarget(rollout, member);
     if (target === undefined) return undefined;
@@ -59,7 +59,7 @@ export function findAwaitedTaint(rollout: UpdateContext, member: RolloutNode): s
   if (member.marks.claim === undefined) return undefined;
 
   // A node with a baseline does not wait here. It is compared with its baseline after the release.
-  if (isCompared(rollout, member)) return undefined;
+  if (hasNodeBaseline(rollout, member)) return undefined;
 
   return taintOfUpdate(member.node, member.marks, member.settings.wantedTaints, rollout.now);
 }

@@ -8,7 +8,7 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import { closedBy } from '../../node/closed.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { checkResultLifetimeMilliseconds } from '../calls/checks.js';
-import { requestGate, silenceBlocker } from '../gates/gates.js';
+import { silenceBlocker, userRequestGate } from '../gates/gates.js';
 import { neighbourBlocker } from '../gates/neighbours.js';
 import { hasOnlyJobs } from '../gates/pod-marks.js';
 import { outsideWindow } from '../gates/policy.js';
@@ -48,7 +48,7 @@ function isNodeBlocked(rollout: UpdateContext, member: RolloutNode): boolean {
   // The claim could not be written, and the slot would keep another node from starting.
   if (refusesWrites(rollout.cluster, member.name)) return true;
 
-  const isHeldOrSetAside = requestGate(member.node, rollout) !== undefined;
+  const isHeldOrSetAside = userRequestGate(member.node, rollout) !== undefined;
   if (isHeldOrSetAside) return true;
 
   if (isBlockedByNeighbours(rollout, member)) return true;
@@ -62,7 +62,7 @@ function isBlockedByNeighbours(rollout: UpdateContext, member: RolloutNode): boo
 
   // The slot alone makes the node count as unavailable, and `maxUnavailablePer` lets every
   // unavailable node pass. So a node that is still in service is taken off the list.
-  const unavailable = new Map(rollout.away());
+  const unavailable = new Map(rollout.unavailableNodes());
   if (member.isAvailable) unavailable.delete(member.name);
 
   const context = { policy, gates: driver.gates, podsOn, now };

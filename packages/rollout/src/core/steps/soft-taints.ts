@@ -8,7 +8,7 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
-import { isLeftOut } from '../record/set-aside.js';
+import { takesNoSlot } from '../record/set-aside.js';
 import { markNode, type UpdateContext } from './driver.js';
 
 /** The value of the annotation `tainted-by` on a candidate that has no soft taint of ours. */
@@ -79,5 +79,5 @@ function needsSoftTaint({ setAside }: UpdateContext, member: RolloutNode): boole
 
   // gardenlet requires the taint on every outdated node of a Shoot, even on one that is set aside.
   if (member.settings.staysTainted === true) return true;
-  return !isLeftOut(setAside, member.name);
+  return !takesNoSlot(setAside, member.name);
 }

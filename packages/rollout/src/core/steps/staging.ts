@@ -4,7 +4,7 @@ import { marks } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
 import { isUnanswered, requestText, withdrawnChecksum } from '../../node/staging-requests.js';
 import { annotateNode, decideEach, type Decision } from '../../objects/write.js';
-import { isAsked } from '../gates/staging.js';
+import { isAskedToStage } from '../gates/staging.js';
 import type { RolloutNode } from '../node.js';
 import { needsSlot } from '../observe/nodes.js';
 import type { UpdateContext } from './driver.js';
@@ -33,7 +33,7 @@ function planRequest(rollout: UpdateContext, member: RolloutNode): Decision | un
     return hasOurRequest ? removeRequest(rollout, member) : undefined;
   }
 
-  if (isAsked(member.node)) return withdrawUnansweredRequest(rollout, member);
+  if (isAskedToStage(member.node)) return withdrawUnansweredRequest(rollout, member);
   return requestStagingIfDue(rollout, member);
 }
 

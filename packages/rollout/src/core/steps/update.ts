@@ -38,7 +38,7 @@ export function planUpdates(rollout: UpdateContext): readonly Decision[] {
 /** Picks the step by the node's phase. A step returns undefined if it has nothing to write now. */
 function planNextStep(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   // The node is being deleted, which would cut its update short.
-  if (member.isGoing) return undefined;
+  if (member.isBeingDeleted) return undefined;
 
   switch (member.phase) {
     case 'Idle':

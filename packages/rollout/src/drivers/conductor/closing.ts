@@ -3,7 +3,7 @@ import { readableMetadata, stagingOf } from '@gardener-inplace/node-state/intern
 import { readNodeObjects } from '../../drain/cluster.js';
 import { closingPatch, openingPatch } from '../../node/closed.js';
 import { nameOf } from '../../objects/helpers.js';
-import { closedNames } from '../../core/gates/closing.js';
+import { listClosedNodes } from '../../core/gates/closing.js';
 import { formatProgress, parseProgress } from '../../core/record/progress-format.js';
 import type { Starts } from '../../core/outcome.js';
 import { rejoinWrites, releaseWrites } from './drain.js';
@@ -52,7 +52,7 @@ export function closingWrites(
 ) {
   // A newer conductor may be at work.
   if (!view.stored.ok) return { open: [], close: [] };
-  const names = closedNames(progress, now);
+  const names = listClosedNodes(progress, now);
   const isAboutToDrain = ({ name, step, node }: ObservedNode): boolean =>
     start.includes(name) ||
     ((step === 'selected' || step === 'draining') && node.spec?.unschedulable !== true);

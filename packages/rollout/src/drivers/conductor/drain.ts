@@ -16,7 +16,7 @@ import { conductedSince } from '../../node/other-programs.js';
 import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { quorumBlocker } from '../../core/gates/control-plane.js';
-import { requestGate } from '../../core/gates/gates.js';
+import { userRequestGate } from '../../core/gates/gates.js';
 import { whyCanceled } from '../../core/steps/cancel-drain.js';
 import { planDrainStep } from '../../core/steps/drain.js';
 import { planExclusionAfterDrain } from '../../core/steps/load-balancers.js';
@@ -126,7 +126,7 @@ export function drainStep(
   // canary.
   const isUnwanted =
     since === undefined ||
-    requestGate(node, rollout) !== undefined ||
+    userRequestGate(node, rollout) !== undefined ||
     view.started.get(name)?.isSuperseded === true;
   if (
     isUnwanted ||

@@ -10,13 +10,13 @@ import { recordUnreadable } from '../../objects/reasons.js';
 import { factShapes } from '../../objects/shapes.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
-import { createRollout, createPoolDisruptions } from '../../core/create.js';
+import { createPoolDisruptions, createRollout } from '../../core/create.js';
 import type { UpdateState } from '../../core/node.js';
 import { classifyDeparture } from '../../core/observe/nodes.js';
 import { parseProgress } from '../../core/record/progress-format.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
 import { readStall } from '../../core/record/stall.js';
-import type { Driver, RolloutPool, RolloutContext } from '../../core/types.js';
+import type { Driver, RolloutContext, RolloutPool } from '../../core/types.js';
 import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import {
   type ConductedUpdate,
@@ -121,7 +121,7 @@ export function createConductorRollout(
       !stalled.has(member.name) &&
       (pending.size === 0 || pending.has(member.name)),
     gates: [],
-    unavailable: () =>
+    describeOutages: () =>
       unavailableNodes.flatMap(({ name, outOfService }) =>
         slots.has(name) ? [] : `${name} (${outOfService ?? 'selected'})`,
       ),
@@ -144,7 +144,7 @@ export function createConductorRollout(
     }),
     recordsAll: true,
     staging: stages ? {} : undefined,
-    restartsOpenNodes: snapshot.isAfterGap === true,
+    restartsHoldOfOpenNodes: snapshot.isAfterGap === true,
     classifyRemoval(name, uid) {
       const observedNode = byName.get(name);
       const hasLeft = observedNode === undefined || observedNode.node.metadata?.uid !== uid;
@@ -217,12 +217,14 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
       return { state: 'failed', isReturning };
     }
     // It may end on the previous version, so it must not pass for a canary.
-    if (slot?.isSuperseded === true) return { state: 'waiting', isPending: true };
+    if (slot?.isSuperseded === true) return { state: 'waiting', mayHaveStarted: true };
     if (step !== undefined || view.stalled.has(name)) {
-      return { state: 'updating', isUntouched: step !== 'updating' };
+      return { state: 'updating', runsOldVersion: step !== 'updating' };
     }
     if (slot !== undefined) return { state: 'updating', isReturning };
-    if (observedNode.isCandidate) return { state: 'waiting', isPending: view.pending.has(name) };
+    if (observedNode.isCandidate) {
+      return { state: 'waiting', mayHaveStarted: view.pending.has(name) };
+    }
     const isOfThisRollout = ends.has(name) && !observedNode.isBeingRemoved;
     return {
       state: 'done',

@@ -2,19 +2,19 @@ import { marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import {
   closedWarnings,
   isRolloutUnderWay,
+  nothingStartsOnNodeWarnings,
   type PoolWarning,
   setAsideWarnings,
-  startWarnings,
 } from '../../core/status/warnings.js';
-import { summarizeRisks, findPodRisks } from '../../drain/check.js';
+import { findPodRisks, summarizeRisks } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import { closedBy } from '../../node/closed.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { policyWarnings, type PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
-import { isAsked } from '../../core/gates/staging.js';
+import { isAskedToStage } from '../../core/gates/staging.js';
 import { parseProgress } from '../../core/record/progress-format.js';
-import { isLeftOut } from '../../core/record/set-aside.js';
+import { takesNoSlot } from '../../core/record/set-aside.js';
 import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
 import { absentNodeReport, type NodeReport, nodeReport } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
@@ -27,13 +27,13 @@ import {
 import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
 import {
-  keepsSlot,
+  explainNodeWait,
   isOutdated,
   isTimedOut,
   judgeConducted,
+  keepsSlot,
   type ReasonContext,
   reasonContext,
-  explainNodeWait,
 } from './reasons.js';
 import { type ConductorRecord, readConductorRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot, DrainingPlan } from './types.js';
@@ -98,7 +98,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   };
   const { lease, shootInfo, replicas, resourceSlices } = options;
   // Without a request no conductor may be running, and then a node waits for its selection.
-  const stages = members.some(({ node }) => isAsked(node));
+  const stages = members.some(({ node }) => isAskedToStage(node));
   const snapshot = {
     ...cluster,
     otherNodes: [],
@@ -132,7 +132,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
       .map(({ name, blocker }) => absentNodeReport(name, blocker!)),
   ];
   const counted = (nodeNames: readonly string[]): number =>
-    new Set(nodeNames.filter((name) => !isLeftOut(setAside, name))).size;
+    new Set(nodeNames.filter((name) => !takesNoSlot(setAside, name))).size;
   const failed = nodes
     .filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE')
     .map(({ node }) => node);
@@ -165,7 +165,9 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     ],
     warnings: [
       ...members.flatMap((member) =>
-        member.updatedAt === undefined ? [] : startWarnings(member, member.pods, now, canBeStopped),
+        member.updatedAt === undefined
+          ? []
+          : nothingStartsOnNodeWarnings(member, member.pods, now, canBeStopped),
       ),
       ...(plan?.warnings ?? []),
       ...closedWarnings(members),

@@ -1,8 +1,8 @@
 import { type Input, requireTimestamp } from '@gardener-inplace/api';
-import { startInput } from '../../core/gates/plan-starts.js';
+import { sharedStartInput } from '../../core/gates/plan-starts.js';
 import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { recovered, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
+import { recoveredBudget, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
 import { forecastGates } from '../../core/forecast/gates.js';
 import { hasRolloutBegun, permanentObstacle } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
@@ -38,13 +38,13 @@ export function forecastConductor(
   });
   const { pods, maxUnavailable } = view;
   const input = {
-    ...startInput(rollout),
+    ...sharedStartInput(rollout),
     nodes,
     pods,
-    budgets: hasRolloutBegun(rollout) ? view.budgets.map(recovered) : view.budgets,
+    budgets: hasRolloutBegun(rollout) ? view.budgets.map(recoveredBudget) : view.budgets,
     drains: rollout.disruptions.facts,
     maxUnavailable,
-    ask: forecastGates(rollout),
+    simulatedGates: forecastGates(rollout),
   };
   return simulate('forecastConductor', input, { ...assumptions, now });
 }

@@ -61,7 +61,7 @@ export function observeNode(node: Node): ObservedNode {
     isOverdue: false,
     isPaused: false,
     isLeaving: false,
-    isGoing: false,
+    isBeingDeleted: false,
     settings: {},
     isUpdated: phase === 'Idle',
     isReady,

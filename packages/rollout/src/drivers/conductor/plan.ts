@@ -10,7 +10,7 @@ import { timestamp } from '../../objects/time.js';
 import { withRecorded } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { formatProgress } from '../../core/record/progress-format.js';
-import type { Clock } from '../../core/record/stall.js';
+import type { StallClock } from '../../core/record/stall.js';
 import type { Starts } from '../../core/outcome.js';
 import { closingWrites } from './closing.js';
 import { cordonWrite, drainStep, releaseWrites } from './drain.js';
@@ -19,7 +19,7 @@ import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { judgeConducted } from './reasons.js';
 import type { ConductorRecord } from './record.js';
 import { hasPolicy, withSettings } from './running-policy.js';
-import { slotDeadline, handingOver, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
+import { handingOver, newSlot, quietMilliseconds, seemsAutomatic, slotDeadline } from './slots.js';
 import { judgeConductorState, nodeStatuses, withEvidence } from './status.js';
 import type {
   ConductorPlan,
@@ -275,7 +275,7 @@ function nextRecord(
   starting: readonly ObservedNode[],
   drained: readonly string[],
   gate: Starts,
-  clock: Clock,
+  clock: StallClock,
   policy: PoolPolicy,
   now: string,
   drains: boolean,

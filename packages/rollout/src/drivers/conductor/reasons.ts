@@ -2,7 +2,7 @@ import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { unwritableNodes } from '../../core/status/activity.js';
-import { createStatusLine, type Line, lostLines } from '../../core/status/lines.js';
+import { createStatusLine, lostLines, type StatusLine } from '../../core/status/lines.js';
 import { findPodRisks } from '../../drain/check.js';
 import { gatherDrainFacts } from '../../drain/facts.js';
 import { podsToDrain } from '../../drain/pods.js';
@@ -19,11 +19,11 @@ import { isJustBack } from '../../core/observe/unreleased-slots.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
 import { awaitsItsTurn, inTurnAdvice } from '../../core/status/budget-turns.js';
 import {
-  futureDeadline,
+  asReasonOfWaitingNode,
   drainReason,
+  futureDeadline,
   notReadyReason,
   updateReason,
-  waitReason,
 } from '../../core/status/reasons.js';
 import { judgePool } from '../../core/status/status.js';
 import type { ConductorRollout } from './driver.js';
@@ -33,7 +33,7 @@ import type { ConductorNode, ConductorPlan, ConductorSnapshot } from './types.js
 export interface ReasonContext {
   readonly facts: () => DrainFacts;
   /** Pods that the scheduler cannot place. */
-  readonly unplaced: () => readonly Pod[];
+  readonly unscheduledPods: () => readonly Pod[];
   /** What the conductor's own drain of a node waits for. */
   readonly explainDrain: (node: string) => Blocker;
   /** Why the policy or the limit lets no node start. */
@@ -177,7 +177,7 @@ function candidateReason(
         'waiting to be selected',
         advice({ type: 'select', intro: 'in a manual pool,' }),
       )
-    : waitReason(waitsFor);
+    : asReasonOfWaitingNode(waitsFor);
 }
 
 /**
@@ -238,7 +238,7 @@ export function reasonContext(
         ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }),
       }),
     ),
-    unplaced: rollout.unplaced,
+    unscheduledPods: rollout.unscheduledPods,
     explainDrain: (node) =>
       drainReason(
         rollout,
@@ -263,7 +263,7 @@ export function judgeConducted(
   starting?: readonly string[],
 ) {
   const context = reasonContext(rollout, nodes, blocker);
-  const members = rollout.nodes.map((member): Line => {
+  const members = rollout.nodes.map((member): StatusLine => {
     const line = createStatusLine(member, () =>
       explainNodeWait(readPoolNode(member.node, rollout.podsOn(member.name)), context),
     );

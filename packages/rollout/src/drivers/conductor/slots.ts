@@ -1,7 +1,7 @@
 import { conductedSince } from '../../node/other-programs.js';
 import { timestamp } from '../../objects/time.js';
 import { maxSlots } from '../../core/gates/limit.js';
-import { isLeftOut, type SetAsideNodes } from '../../core/record/set-aside.js';
+import { type SetAsideNodes, takesNoSlot } from '../../core/record/set-aside.js';
 import { isUnavailable, isWaiting, type ObservedNode } from './observe.js';
 import type { ConductedUpdate, ConductorRecord, ConductorSlot } from './record.js';
 
@@ -43,7 +43,7 @@ export function syncRecord(
     if (
       observed === undefined ||
       observed.node.metadata?.uid !== slot.uid ||
-      isLeftOut(settings.setAside, slot.node)
+      takesNoSlot(settings.setAside, slot.node)
     ) {
       continue;
     }
@@ -230,7 +230,7 @@ function foreignSlots(
   return [...nodes.values()]
     .filter(
       ({ name, step }) =>
-        step !== undefined && !known.has(name) && !isLeftOut(settings.setAside, name),
+        step !== undefined && !known.has(name) && !takesNoSlot(settings.setAside, name),
     )
     .slice(0, Math.max(0, maxSlots - slots.length))
     .map((observed) => {

@@ -9,7 +9,7 @@ import {
 } from '../../objects/blocker.js';
 import { byName, listed, quoted } from '../../objects/helpers.js';
 import { nodeBlocker } from '../../core/gates/candidates.js';
-import { closedNames } from '../../core/gates/closing.js';
+import { listClosedNodes } from '../../core/gates/closing.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
 import { createBlockerEvidence } from '../../core/status/evidence.js';
@@ -54,7 +54,7 @@ export function nodeStatuses(
       blocker: unreleasedSlotBlocker(name, gate.unreleasedSlots.get(name)!),
     });
   }
-  for (const name of closedNames(gate.progress, now)) {
+  for (const name of listClosedNodes(gate.progress, now)) {
     nodes.set(name, { ...nodes.get(name)!, isAway: true });
   }
   for (const name of gate.start) {
@@ -76,7 +76,7 @@ export function withEvidence(
   view: ConductorView,
   nodes: readonly ConductorNode[],
 ): readonly ConductorNode[] {
-  const { about } = createBlockerEvidence({
+  const { describeNode } = createBlockerEvidence({
     nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes],
   });
   return nodes.map((status) => {
@@ -86,7 +86,7 @@ export function withEvidence(
     // The message of a failure is the agent's own.
     const problems = state === 'failed' ? [] : readAgentProblems(node).slice(0, 1);
     const facts = [
-      ...about({ node }),
+      ...describeNode({ node }),
       ...problems.map((problem) => `its agent reports: ${quoted(problem.detail)}`),
     ];
     if (facts.length === 0) return status;

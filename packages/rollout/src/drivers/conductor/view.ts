@@ -12,7 +12,11 @@ import { refuseStayingPods, requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { resolvePolicyLimit } from '../../core/gates/limit.js';
 import { parseProgress } from '../../core/record/progress-format.js';
-import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
+import {
+  findActiveSetAside,
+  type SetAsideNodes,
+  takesNoSlot,
+} from '../../core/record/set-aside.js';
 import { isUnavailable, type ObservedNode, observeNode } from './observe.js';
 import {
   conductorLease,
@@ -78,7 +82,7 @@ export function viewConductor(
   const stored = readConductorRecord(snapshot.lease);
   const before = stored.ok ? stored.value : undefined;
   const progress = parseProgress(before?.progress);
-  const setAside = setAsideNodes(
+  const setAside = findActiveSetAside(
     [readableMetadata(snapshot.lease)],
     nodes.map(({ node }) => node),
     progress,
@@ -117,4 +121,4 @@ export const takesSlot = (
   observed: ObservedNode,
 ): boolean =>
   (isUnavailable(observed) || started.has(observed.name) || stalled.has(observed.name)) &&
-  !isLeftOut(setAside, observed.name);
+  !takesNoSlot(setAside, observed.name);

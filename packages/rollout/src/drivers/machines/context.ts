@@ -73,10 +73,10 @@ export function buildMachineNode(view: PoolView, member: Member): MachineNode | 
     // Its machine needs a set to move to.
     target: deployment.newSet && deployment.hash,
     isUpdated: isUpdated && !mustBeUpdatedBack(member, state.marks),
-    selection: deployment.isAuto ? 'ours' : 'by-person',
+    selection: deployment.isAuto ? 'ours' : 'by-user',
     isPaused: spec.paused === true,
     isLeaving: isLeaving(deployment),
-    isGoing,
+    isBeingDeleted: isGoing,
     isReady: member.isReady,
     isAvailable,
     isWorking: isWorking(view, member),

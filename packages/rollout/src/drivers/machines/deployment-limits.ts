@@ -1,4 +1,4 @@
-import { coversUnavailable, type Limit, limitText } from '../../core/gates/limit.js';
+import { hasSlotForUnavailableNode, type Limit, limitText } from '../../core/gates/limit.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countWhere, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
@@ -7,9 +7,9 @@ import type { NodeGroup } from '../../core/types.js';
 import { budgetOf, isWorking } from './budget.js';
 import {
   type DeploymentView,
-  memberHasSlot,
   leftOut,
   type Member,
+  memberHasSlot,
   memberNodeName,
   type PoolView,
 } from './view.js';
@@ -59,7 +59,7 @@ export function deploymentLimits(
           {
             limit: { maxUnavailable, surge },
             free,
-            coversUnavailable: coversUnavailable(budget),
+            coversUnavailable: hasSlotForUnavailableNode(budget),
             unavailable,
           },
         ];

@@ -1,6 +1,6 @@
 import { type MachineSet, marks } from '@gardener-inplace/api';
 import { data, decodeNode } from '@gardener-inplace/node-state/internal';
-import { notBack } from '../../core/gates/min-ready.js';
+import { findNodesNotBack } from '../../core/gates/min-ready.js';
 import { describeNodeOutage, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countWhere, lazy, listed, nameOf, own } from '../../objects/helpers.js';
@@ -8,16 +8,16 @@ import { recordUnreadable } from '../../objects/reasons.js';
 import { parseTimeout } from '../../objects/time.js';
 import { refuseStayingPods } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { createRollout, createPoolDisruptions } from '../../core/create.js';
+import { createPoolDisruptions, createRollout } from '../../core/create.js';
 import { classifyDeparture } from '../../core/observe/nodes.js';
-import { isLeftOut } from '../../core/record/set-aside.js';
+import { takesNoSlot } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Driver, RolloutPool } from '../../core/types.js';
 import { budgetOf, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from './budget.js';
 import {
+  buildMachineNode,
   isFailedAndKept,
   type MachineNode,
-  buildMachineNode,
   type StepContext,
 } from './context.js';
 import { deploymentGroups } from './deployment-limits.js';
@@ -29,9 +29,9 @@ import { followTargets } from './targets.js';
 import { hashOfSet, parseWantedSince } from './template.js';
 import {
   type DeploymentView,
-  memberHasSlot,
   leftOut,
   type Member,
+  memberHasSlot,
   memberNodeName,
   type PoolView,
   readSetAsideFromView,
@@ -108,7 +108,9 @@ function createMachinesDriver(
 ): UpdateDriver<MachineNode> {
   const { view, policy, now, preservation } = facts;
   const { snapshot } = view;
-  const groups = lazy(() => deploymentGroups(view, policy, notBack({ ...pool, policy, now })));
+  const groups = lazy(() =>
+    deploymentGroups(view, policy, findNodesNotBack({ ...pool, policy, now })),
+  );
   return {
     limit: budgetOf(view, policy),
     unreadable: view.isUnclear ? malformedDeployment : unreadableRecord(view),
@@ -131,7 +133,7 @@ function createMachinesDriver(
       },
     ],
     groupOf: ({ member }) => groups().get(member.deployment)!,
-    unavailable() {
+    describeOutages() {
       const aside = leftOut(view);
       return view.members
         .filter(
@@ -275,6 +277,6 @@ function createRemovalLookup(view: PoolView): Driver['classifyRemoval'] {
 function missingNodes(view: PoolView): number {
   const setAside = readSetAsideFromView(view);
   const isThere = (member: Member): boolean =>
-    !member.isGoing && (member.node !== undefined || isLeftOut(setAside, memberNodeName(member)));
+    !member.isGoing && (member.node !== undefined || takesNoSlot(setAside, memberNodeName(member)));
   return Math.max(0, view.replicas - countWhere(view.members, isThere));
 }

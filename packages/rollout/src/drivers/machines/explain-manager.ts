@@ -8,8 +8,8 @@ import { isDownOutsideUpdate } from '../../core/gates/limit.js';
 import {
   budgetReason,
   doneReason,
-  untilDrained,
-  updateReasonIn,
+  updateReasonInPool,
+  withDrainDeadline,
 } from '../../core/status/reasons.js';
 import type { StepContext } from './context.js';
 import { atLeastOne, resolveDeploymentLimits } from './fenceposts.js';
@@ -87,7 +87,7 @@ export function managerReason(member: Member, context: StepContext): Blocker {
   if (machineNode === undefined) return whyNoNode(member);
   const { name, node, phase, isUpdated } = machineNode;
   const { isAuto } = member.deployment;
-  if (machineNode.isGoing) return reasons.deleted;
+  if (machineNode.isBeingDeleted) return reasons.deleted;
   const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
   const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
   if (hold !== undefined) {
@@ -114,11 +114,11 @@ export function managerReason(member: Member, context: StepContext): Blocker {
     case 'Selected':
       return blocked('SLOT', 'the machine controller drains it next');
     case 'Draining':
-      return untilDrained(context, machineNode, reasons.machineController);
+      return withDrainDeadline(context, machineNode, reasons.machineController);
     case 'Ready':
     case 'Updating':
     case 'Failed':
-      return updateReasonIn(context, machineNode);
+      return updateReasonInPool(context, machineNode);
     case 'Succeeded':
       return blocked('MOVE', 'machine-controller-manager moves its machine next');
   }

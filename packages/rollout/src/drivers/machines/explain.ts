@@ -9,16 +9,16 @@ import type { PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
 import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
-import { selectionStop } from '../../core/status/explain.js';
+import { whyNoNodeIsSelected } from '../../core/status/explain.js';
 import {
   absentNodeReport,
-  budgetWith,
+  countUnavailableNodes,
+  listDrainNotes,
   type NodeReport,
   nodeReport,
-  notesOn,
 } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
-import { agreed, poolVersions, type PoolVersions } from '../../core/status/versions.js';
+import { poolVersions, type PoolVersions, soleVersion } from '../../core/status/versions.js';
 import type { Starts } from '../../core/outcome.js';
 import type { Budget } from '../../core/types.js';
 import type { StepContext } from './context.js';
@@ -84,12 +84,12 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const isOver = ({ node, isUpdated, phase }: Member): boolean =>
     node === undefined || (isUpdated && phase === 'Idle');
   const shown = view.members.map(memberNodeName);
-  const stop = isManaged ? undefined : selectionStop(context);
+  const stop = isManaged ? undefined : whyNoNodeIsSelected(context);
   const evidence = createBlockerEvidence(context.cluster);
   const { status, explainMember } = judgeMachines(context);
   const poolStatus = status();
   return {
-    budget: budgetWith(unreleasedSlots, context),
+    budget: countUnavailableNodes(unreleasedSlots, context),
     updated: countWhere(
       view.members,
       (member) =>
@@ -168,7 +168,7 @@ function findMachineVersions({
       node !== undefined && isUpdated && !holdsSlot ? node : [],
     ),
     snapshot.expected?.kubeletVersion ??
-      agreed(deployments.map(({ object }) => templateVersionOf(object))),
+      soleVersion(deployments.map(({ object }) => templateVersionOf(object))),
   );
 }
 
@@ -188,7 +188,7 @@ function buildMachineReport(
   };
   const blocker = withFacts(reason, [
     ...describeLastOperation(member, reason),
-    ...(machineNode === undefined ? evidence.about({ node: absent }) : []),
+    ...(machineNode === undefined ? evidence.describeNode({ node: absent }) : []),
   ]);
   const facts = {
     machine: nameOf(machine),
@@ -213,7 +213,7 @@ function buildMachineReport(
     node,
     {
       ...facts,
-      notes: notesOn(context, machineNode, leader === 'machine-controller-manager'),
+      notes: listDrainNotes(context, machineNode, leader === 'machine-controller-manager'),
       pods: context.podsOn(name),
       problemConditions,
       leader,

@@ -1,5 +1,5 @@
 import { requireTimestamp } from '@gardener-inplace/api';
-import { compatible, requeueDelay } from '../../core/finish-plan.js';
+import { dropConflictingDecisions, requeueDelay } from '../../core/finish-plan.js';
 import { planCanceledDrains } from '../../core/steps/give-back.js';
 import type { DrainPlan } from '../../drain/plan-types.js';
 import type { Decision } from '../../objects/write.js';
@@ -131,10 +131,12 @@ export function planMachineDecisions(context: StepContext): readonly Decision[] 
   if (!isOurs(context)) return [];
   // Until they are adopted, the pool seems to lack these machines.
   const adoptions = planAdoption(context.view);
-  if (adoptions.length > 0) return compatible(context, [...planDeletion(context), ...adoptions]);
+  if (adoptions.length > 0) {
+    return dropConflictingDecisions(context, [...planDeletion(context), ...adoptions]);
+  }
   const decisions: Decision[] = [];
   for (const step of planningSteps) for (const decision of step(context)) decisions.push(decision);
-  return compatible(context, decisions);
+  return dropConflictingDecisions(context, decisions);
 }
 
 /**

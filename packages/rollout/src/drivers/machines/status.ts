@@ -1,9 +1,9 @@
 // The status of a pool with Machines.
-import { createStatusLine, type Line, lostLines } from '../../core/status/lines.js';
+import { createStatusLine, lostLines, type StatusLine } from '../../core/status/lines.js';
 import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
-import { phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
+import { phaseReason, recordedReason, whyNoNodeIsSelected } from '../../core/status/explain.js';
 import { judgePool } from '../../core/status/status.js';
 import { isFailedAndKept, type StepContext } from './context.js';
 import { managerReason, whyNoNode } from './explain-manager.js';
@@ -32,13 +32,13 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
     view.record?.progress === undefined &&
     view.members.every(({ isUpdated, phase }) => isUpdated && phase === 'Idle');
   const starts = isManaged || isIdle ? undefined : context.starts();
-  const stop = isManaged || isIdle ? undefined : selectionStop(context)?.blocker;
+  const stop = isManaged || isIdle ? undefined : whyNoNodeIsSelected(context)?.blocker;
   const explainMember = (member: Member): Blocker =>
     isManaged
       ? managerReason(member, context)
       : (recordedReason(context, starts, memberNodeName(member), context.nodeOf(member)) ??
         memberReason(member, context, stop));
-  const members = view.members.map((member, index): Line => {
+  const members = view.members.map((member, index): StatusLine => {
     const machineNode = context.memberNodes[index];
     const reason = (): Blocker => explainMember(member);
     if (machineNode !== undefined) return createStatusLine(machineNode, reason);

@@ -14,8 +14,12 @@ import { indexPods } from '../../drain/pods.js';
 import { startingTaint } from '../../node/taints.js';
 import { countWhere, groupBy, isReady, isTerminating } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
-import { type PoolRecord, type Slot, collectSlots } from '../../core/record/record.js';
-import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
+import { collectSlots, type PoolRecord, type Slot } from '../../core/record/record.js';
+import {
+  findActiveSetAside,
+  type SetAsideNodes,
+  takesNoSlot,
+} from '../../core/record/set-aside.js';
 import { controllerUidOf, isDeleted, setsOwnedBy } from './ownership.js';
 import { isJustMoved } from './preserved.js';
 import { readRecords, recordHolder } from './record.js';
@@ -128,7 +132,7 @@ export const memberNodeName = ({ machine }: Pick<Member, 'machine'>): string =>
 
 /** The nodes that a user has set aside. */
 export const readSetAsideFromView = ({ snapshot, record }: PoolView): SetAsideNodes =>
-  setAsideNodes(
+  findActiveSetAside(
     snapshot.deployments.map(({ metadata }) => metadata),
     snapshot.nodes,
     record?.progress,
@@ -140,7 +144,7 @@ export function leftOut(view: PoolView): readonly Member[] {
   return setAside.size === 0
     ? []
     : view.members.filter(
-        (member) => !member.isGoing && isLeftOut(setAside, memberNodeName(member)),
+        (member) => !member.isGoing && takesNoSlot(setAside, memberNodeName(member)),
       );
 }
 

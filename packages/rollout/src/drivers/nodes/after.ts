@@ -5,7 +5,7 @@ import { poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition, isReady, nameOf, quoted } from '../../objects/helpers.js';
-import { isLeftOut } from '../../core/record/set-aside.js';
+import { takesNoSlot } from '../../core/record/set-aside.js';
 import { hostStateOf, patchesAhead } from './reports.js';
 import { readSetAsideNodes } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
@@ -30,7 +30,7 @@ export function awaitedPool(
     const stuck = findCondition(other, 'Blocked');
     const setAside = readSetAsideNodes(other, nodes);
     const members = nodes.filter(
-      (node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)),
+      (node) => selectsNode(other, node) && !takesNoSlot(setAside, nameOf(node)),
     );
     const isDue = (node: Node) =>
       hostStateOf(poolView(node, name).node) !== 'up-to-date' &&

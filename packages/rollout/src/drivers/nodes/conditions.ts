@@ -4,7 +4,7 @@ import type { InPlacePool, InPlacePoolCondition } from '@gardener-inplace/api';
 import { type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
 import { findCondition } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
-import { type PoolStatus, withNode } from '../../core/status/status.js';
+import { type PoolStatus, withNodeInText } from '../../core/status/status.js';
 
 const camelCase = (code: string): string =>
   code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
@@ -65,7 +65,7 @@ export function buildPoolConditions(
     stuck ??
     (blocker?.code === 'START' || blocker?.code === 'SLOT'
       ? undefined
-      : blocker && withNode(blocker, blocker.action?.node));
+      : blocker && withNodeInText(blocker, blocker.action?.node));
   const open: Wording =
     wait === undefined
       ? ['Updating', 'nodes are being updated']

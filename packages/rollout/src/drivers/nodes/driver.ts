@@ -29,20 +29,20 @@ import {
 import { recordUnreadable } from '../../objects/reasons.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
-import { createRollout, createPoolDisruptions } from '../../core/create.js';
-import { resolvePolicyLimit, computeLimitUse } from '../../core/gates/limit.js';
+import { createPoolDisruptions, createRollout } from '../../core/create.js';
+import { computeLimitUse, resolvePolicyLimit } from '../../core/gates/limit.js';
 import type { NodeFacts } from '../../core/node.js';
-import { hasSlotInPool, classifyDeparture, withUpdateState } from '../../core/observe/nodes.js';
+import { classifyDeparture, hasSlotInPool, withUpdateState } from '../../core/observe/nodes.js';
 import { readProgress } from '../../core/record/progress-format.js';
 import { noProgress, type PoolMemory } from '../../core/record/progress.js';
 import {
+  collectSlots,
   formatRecord,
   type PoolRecord,
   progressByHand,
-  collectSlots,
   readUndamagedRecord,
 } from '../../core/record/record.js';
-import { isLeftOut, setAsideNodes } from '../../core/record/set-aside.js';
+import { findActiveSetAside, takesNoSlot } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Budget, RolloutPool } from '../../core/types.js';
 import { callerAnswer, judgeNodeSuccess } from './success.js';
@@ -154,7 +154,7 @@ export function createNodesRollout(
   );
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
   const isOfPool = (node: Node): boolean => names.has(nameOf(node)) || hasOurClaim(record, node);
-  const decided = setAsideNodes(
+  const decided = findActiveSetAside(
     [{ annotations: snapshot.steering ?? {} }],
     [...given, ...outside],
     record?.progress,
@@ -223,11 +223,13 @@ export function createNodesRollout(
     gates: options.gates ?? [],
     // The caller may have agents, or update the nodes itself.
     updater: overlay === undefined ? 'the updater' : undefined,
-    unavailable: () =>
+    describeOutages: () =>
       nodes
         .filter(
           (each) =>
-            !each.isAvailable && !hasSlotInPool(pool, each) && !isLeftOut(pool.setAside, each.name),
+            !each.isAvailable &&
+            !hasSlotInPool(pool, each) &&
+            !takesNoSlot(pool.setAside, each.name),
         )
         .map(
           ({ name, node, isInOtherPool }) =>
@@ -342,11 +344,11 @@ function buildNodeFacts(
     target,
     isUpdated: !hasToReport && !isInterrupted && (callerAnswer(node, options) ?? isNoted),
     needsNoUpdate: isEvicting && callerAnswer(node, options) === true,
-    selection: isManual(options) ? 'by-person' : 'ours',
+    selection: isManual(options) ? 'by-user' : 'ours',
     isOverdue: false,
     isPaused: false,
     isLeaving: false,
-    isGoing: isBeingDeleted,
+    isBeingDeleted,
     isReady: !isBeingDeleted && isReady(node),
     isAvailable,
     isWorking: isAvailable && !slots.has(name),
@@ -360,7 +362,7 @@ function countLimitUse(
   policy: PoolPolicy,
   left: DepartedNodes,
 ): Budget {
-  const isAside = (name: string): boolean => isLeftOut(setAside, name);
+  const isAside = (name: string): boolean => takesNoSlot(setAside, name);
   const leaving = countWhere(
     left,
     (each) => isAgentUpdatingHost(each) && !isAside(nameOf(each.node)),

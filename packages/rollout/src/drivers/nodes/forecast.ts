@@ -6,7 +6,7 @@ import { decodeNode, readableNode, revisionOf } from '@gardener-inplace/node-sta
 import { blocked } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
 import type { RolloutAssumptions } from '../../core/forecast/assumptions.js';
-import { withStop } from '../../core/forecast/gates.js';
+import { withPoolBlocker } from '../../core/forecast/gates.js';
 import { forecastInput } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { NodeForecast, RolloutForecast } from '../../core/forecast/types.js';
@@ -71,7 +71,7 @@ export function forecastInPlacePool(
   const stop = invalid ?? (afterEndsAt === undefined ? undefined : wait);
   const forecast = simulate(
     'forecastPool',
-    { ...input, ask: withStop(input.ask, stop) },
+    { ...input, simulatedGates: withPoolBlocker(input.simulatedGates, stop) },
     assumptions,
   );
   return {

@@ -14,7 +14,7 @@ import {
   parseTarget,
   poolNamedIn,
 } from '@gardener-inplace/node-state/internal';
-import { compatible } from '../../core/finish-plan.js';
+import { dropConflictingDecisions } from '../../core/finish-plan.js';
 import { isHalfUpdated } from '../../node/history.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
@@ -24,7 +24,7 @@ import { minute } from '../../objects/time.js';
 import type { RolloutNode } from '../../core/node.js';
 import type { Call } from '../../core/record/calls.js';
 import { needsSlot } from '../../core/observe/nodes.js';
-import { budgetWith } from '../../core/status/report.js';
+import { countUnavailableNodes } from '../../core/status/report.js';
 import { poolVersions } from '../../core/status/versions.js';
 import { whyUpdateIsUnwanted } from '../../core/steps/cancel-drain.js';
 import { releaseInAnyPhase } from '../../core/steps/release.js';
@@ -32,7 +32,7 @@ import type { Selection } from '../../core/steps/select.js';
 import { buildPoolConditions, wasComplete } from './conditions.js';
 import { formatUnhealthyMark } from './memory.js';
 import { buildNodesPlan } from './plan.js';
-import { type PoolRollout, createInPlacePoolRollout } from './pool.js';
+import { createInPlacePoolRollout, type PoolRollout } from './pool.js';
 import { unacknowledgedSince } from './reports.js';
 import { summarizePool } from './summary.js';
 import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
@@ -144,7 +144,7 @@ export function planInPlacePool(
     blocker,
     poolStatus,
     phases: poolStatus.nodes.map(({ phase }) => phase),
-    decisions: compatible(rollout, usable),
+    decisions: dropConflictingDecisions(rollout, usable),
     requeueAfter: requeueAfter ?? Math.min(idleMilliseconds, untilNextChange),
     status: {
       observedGeneration: generation,
@@ -163,7 +163,7 @@ export function planInPlacePool(
     },
     checks: poolRollout.record?.progress?.checks,
     get budget() {
-      return budgetWith(rollout.starts().unreleasedSlots, rollout);
+      return countUnavailableNodes(rollout.starts().unreleasedSlots, rollout);
     },
     get versions() {
       const done = new Set(
@@ -264,7 +264,7 @@ function decideQueueEntry(
   );
   return sharing.queuedFor(
     waiting.map(({ name }) => name),
-    [...rollout.away().keys()],
+    [...rollout.unavailableNodes().keys()],
   );
 }
 
@@ -313,7 +313,7 @@ function withoutEarlySteps(
   }: Selection['grants'][number]): boolean => {
     const isStored = own(record?.selected, name)?.since === slot.since;
     if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isStored;
-    const unavailable = [...rollout.away().keys()].filter((other) => other !== name);
+    const unavailable = [...rollout.unavailableNodes().keys()].filter((other) => other !== name);
     return !isStored || sharing.findBlocker(name, unavailable) !== undefined;
   };
   const early = grants.filter(isEarly);

@@ -1,6 +1,6 @@
 import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
 import { isAgentUpdatingHost, readMarks } from '@gardener-inplace/node-state/internal';
-import { compatible, requeueDelay } from '../../core/finish-plan.js';
+import { dropConflictingDecisions, requeueDelay } from '../../core/finish-plan.js';
 import { planCanceledDrains, planCancellationsByHold } from '../../core/steps/give-back.js';
 import { isClosedBy } from '../../node/closed.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
@@ -10,7 +10,7 @@ import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../../core/node.js';
 import { noProgress, type RolloutProgress } from '../../core/record/progress.js';
-import { type Stall, withClock } from '../../core/record/stall.js';
+import { formatWithStallClock, type Stall } from '../../core/record/stall.js';
 import { planCandidates } from '../../core/steps/candidates.js';
 import { planClosings, planNodeOpening, planOpenings } from '../../core/steps/closing.js';
 import { markNode, type UpdateContext } from '../../core/steps/driver.js';
@@ -23,13 +23,13 @@ import { planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
 import { planBareResult, planReplacedTarget } from './bare-results.js';
 import {
+  createNodesRollout,
   formatNodesRecord,
   type NodesRecord,
   type NodesRollout,
-  createNodesRollout,
 } from './driver.js';
 import { requireValidInput } from './input.js';
-import { type Summary, summarizePool } from './summary.js';
+import { summarizePool, type Summary } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
 /** Lets the compiler find the caller's type for a Node. */
@@ -122,11 +122,16 @@ export function buildNodesPlan(
       },
       rollout.isAuto,
     );
-  const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
+  const next = formatWithStallClock(
+    summary.clock,
+    record?.stall,
+    format,
+    (text) => text === snapshot.record,
+  );
   const decisions =
     unreadable === undefined
       ? planNodeDecisions(nodesRollout, selection)
-      : compatible(rollout, planCancellationsByHold(rollout));
+      : dropConflictingDecisions(rollout, planCancellationsByHold(rollout));
   return {
     record: unreadable === undefined ? next : snapshot.record!,
     decisions,
@@ -185,7 +190,7 @@ function planNodeDecisions(
   { closing, grants, progress }: Selection,
 ): readonly Decision[] {
   const judgedByLabel = takesBareSuccess ? rollout.nodes : [];
-  return compatible(rollout, [
+  return dropConflictingDecisions(rollout, [
     ...decideEach(judgedByLabel, planReplacedTarget),
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
@@ -222,7 +227,7 @@ function planNodeDecisions(
 
 /** The note outlives the claim, and is how the next plans know that the node is updated. */
 function noteTarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const target = member.isGoing ? undefined : findReachedTarget(rollout, member);
+  const target = member.isBeingDeleted ? undefined : findReachedTarget(rollout, member);
   if (target === undefined || rollout.driver.hasStored(member, target)) return undefined;
   return decide('move', `Node/${member.name}`, `the node has reached ${target}`, [
     annotateNode(member.node, { [marks.reachedTarget]: target }),

@@ -30,31 +30,31 @@ import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
 import type { Gate } from '../../core/gate.js';
 import type { NodeFacts } from '../../core/node.js';
-import { isLeftOut, isReregistered } from '../../core/record/set-aside.js';
+import { isReregistered, takesNoSlot } from '../../core/record/set-aside.js';
 import { awaitedPool, poolsBefore } from './after.js';
 import { createNodesRollout } from './driver.js';
 import { memoryOnNodes } from './memory.js';
 import {
   agentNeeds,
   type Answer,
-  judgeHostReport,
   askedSince,
+  chooseRoundTarget,
   hasDiedLate,
   hasRoundEnded,
   hasRun,
   isRoundSettled,
+  judgeHostReport,
   oldAgentOn,
   overlapOn,
   patchesAhead,
-  chooseRoundTarget,
   wasOnlyDrained,
 } from './reports.js';
 import { evaluateRequests } from './requests.js';
 import {
   isOutOfServiceUse,
+  observeSharing,
   readInPlacePoolRecord,
   readSetAsideNodes,
-  observeSharing,
   unbackedClaims,
 } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
@@ -201,7 +201,7 @@ export function createInPlacePoolRollout(snapshot: InPlacePoolSnapshot, now: str
     ...(tracked.size > 0 ? all.filter(isKept) : []),
   ];
   const outdated = members.filter(
-    (node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)),
+    (node) => answers.get(nameOf(node)) === 'outdated' && !takesNoSlot(setAside, nameOf(node)),
   );
   // A node on which an application fails may take our update. Until it has, that failure is the
   // other pool's to judge.
@@ -375,8 +375,8 @@ export function createInPlacePoolRollout(snapshot: InPlacePoolSnapshot, now: str
         hostCheckInterval: readDuration(pool.spec.interval ?? '') ?? defaultInterval,
         configuredVersion:
           [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,
-        statesTarget: Boolean(pool.spec.target),
-        statesKubernetesVersion: Boolean(pool.spec.kubernetesVersion),
+        hasConfiguredTarget: Boolean(pool.spec.target),
+        hasConfiguredKubernetesVersion: Boolean(pool.spec.kubernetesVersion),
         followTargets: () => ({
           progress: record?.progress,
           memory,

@@ -12,7 +12,7 @@ import {
   stagingOf,
 } from '@gardener-inplace/node-state/internal';
 import { activeStops } from '../../core/observe/failed-workloads.js';
-import { runningTrial, classifySoak, untriedCanaries } from '../../core/proof/state.js';
+import { classifySoak, runningTrial, untriedCanaries } from '../../core/proof/state.js';
 import { startingTaint } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import {
@@ -26,16 +26,16 @@ import {
 } from '../../objects/helpers.js';
 import { checkPolicy } from '../../policy/check.js';
 import { findFirstBlocker } from '../../core/gate.js';
-import { closedNames } from '../../core/gates/closing.js';
+import { listClosedNodes } from '../../core/gates/closing.js';
 import { resolvePolicyLimit } from '../../core/gates/limit.js';
 import { labelLimitBlocker } from '../../core/gates/neighbours.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
 import { collectSlots } from '../../core/record/record.js';
 import {
-  isLeftOut,
+  findActiveSetAside,
   isReregistered,
-  setAsideNodes,
   type StoredSetAside,
+  takesNoSlot,
 } from '../../core/record/set-aside.js';
 import { type NodesRecord, parseNodesRecord } from './driver.js';
 
@@ -82,7 +82,7 @@ export function readSetAsideNodes(
 ): ReadonlyMap<string, StoredSetAside> {
   const record = readInPlacePoolRecord(pool);
   const progress = record?.progress ?? record?.memory;
-  return setAsideNodes([pool.metadata], nodes, progress, (node) =>
+  return findActiveSetAside([pool.metadata], nodes, progress, (node) =>
     isNodeOfPool(pool, progress, node),
   );
 }
@@ -155,7 +155,7 @@ function readOverlappingPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>
     used.set(nodeName, suspects.includes(nodeName) && isReleased ? 'suspect' : 'unhealthy');
   }
   const slots = collectSlots(record, (each) => nodes.get(each), []);
-  for (const nodeName of [...slots.keys(), ...closedNames(record?.progress, now)]) {
+  for (const nodeName of [...slots.keys(), ...listClosedNodes(record?.progress, now)]) {
     used.set(nodeName, 'granted');
   }
   for (const [nodeName, node] of members) {
@@ -181,7 +181,7 @@ function readOverlappingPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>
     stoppedBy: stops[0]?.name,
     suspects,
     // Limits go by names across pools, so here any Node with the name of one that is gone counts.
-    setAside: setAsideNodes([pool.metadata], all, record?.progress ?? record?.memory),
+    setAside: findActiveSetAside([pool.metadata], all, record?.progress ?? record?.memory),
     isComplete: status === 'True',
     isManual: pool.spec.orchestrationType === 'Manual',
     untried: untriedCanaries(record?.progress),
@@ -286,7 +286,7 @@ export function observeSharing(
           )
           .filter(
             ([name]) =>
-              ![setAside, self.setAside, by.setAside].some((aside) => isLeftOut(aside, name)),
+              ![setAside, self.setAside, by.setAside].some((aside) => takesNoSlot(aside, name)),
           )
           .map(([name]) => [name, by] as const),
       ),
@@ -311,7 +311,9 @@ export function observeSharing(
       const down = of === self ? [] : of.down();
       const base = [
         ...taken.keys(),
-        ...down.filter((name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name)),
+        ...down.filter(
+          (name) => !takesNoSlot(of.setAside, name) && !takesNoSlot(self.setAside, name),
+        ),
       ];
       return (name: string, unavailable: readonly string[]): SharingBlocker | undefined => {
         if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) {

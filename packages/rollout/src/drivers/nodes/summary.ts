@@ -3,7 +3,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
 import { unwritableNodes } from '../../core/status/activity.js';
-import { createStatusLine, type Line, lostLines } from '../../core/status/lines.js';
+import { createStatusLine, lostLines, type StatusLine } from '../../core/status/lines.js';
 import {
   closedWarnings,
   nothingStartsWarnings,
@@ -16,11 +16,11 @@ import { lazy, listed, nameOf } from '../../objects/helpers.js';
 import { refusedWrites } from '../../objects/reasons.js';
 import { policyWarnings } from '../../policy/policy.js';
 import type { RolloutNode } from '../../core/node.js';
-import { isLeftOut } from '../../core/record/set-aside.js';
+import { takesNoSlot } from '../../core/record/set-aside.js';
 import { createBlockerEvidence } from '../../core/status/evidence.js';
-import { phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
-import { nodeReport, notesOn } from '../../core/status/report.js';
-import { judgePool, withNode } from '../../core/status/status.js';
+import { phaseReason, recordedReason, whyNoNodeIsSelected } from '../../core/status/explain.js';
+import { listDrainNotes, nodeReport } from '../../core/status/report.js';
+import { judgePool, withNodeInText } from '../../core/status/status.js';
 import type { StatusInput } from '../../core/status/wait.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
 import { selectNodes } from '../../core/steps/select.js';
@@ -70,7 +70,7 @@ export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remar
   const { nodes, setAside, podsOn, driver, policy } = rollout;
   const selection = selectNodes(rollout, { mayGrant: driver.unreadable === undefined });
   const starts = rollout.starts();
-  const stop = selectionStop(rollout)?.blocker;
+  const stop = whyNoNodeIsSelected(rollout)?.blocker;
   const members = nodes.map((member) => {
     const doubt = remarks?.whyNotUpdated(member);
     const reason = () =>
@@ -83,7 +83,7 @@ export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remar
   const leftAlone = new Map(
     remarks?.leftAlone.map(([node, doubt]) => [nameOf(node), { node, doubt }]),
   );
-  const others = [...leftAlone].map(([name, { doubt }]): Line => ({
+  const others = [...leftAlone].map(([name, { doubt }]): StatusLine => ({
     name,
     phase: 'Idle',
     state: 'waiting',
@@ -92,12 +92,12 @@ export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remar
   }));
   const lines = [...members, ...others, ...lostLines(starts, nodes)];
   const awaited = left.filter(
-    (each) => !isAgentUpdatingHost(each) || !isLeftOut(setAside, nameOf(each.node)),
+    (each) => !isAgentUpdatingHost(each) || !takesNoSlot(setAside, nameOf(each.node)),
   );
   const overdue = awaited.filter((each) => isOverdue(rollout, each));
   const [refusing] = awaited.flatMap(({ node }) => {
     const refused = refusedWrites(unwritableNodes(rollout), nameOf(node));
-    return refused === undefined ? [] : withNode(refused, nameOf(node));
+    return refused === undefined ? [] : withNodeInText(refused, nameOf(node));
   });
   const isDepartedNodeAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAgentUpdatingHost);
   const emptyPoolBlocker = nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined;
@@ -118,7 +118,7 @@ export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remar
   const report = lazy((): Pick<NodesPlan, 'nodes' | 'warnings'> => {
     const evidence = createBlockerEvidence(rollout.cluster);
     const reports = lines.map(({ name, phase, reason, member, doubt }) => {
-      const notes = member ? notesOn(rollout, member) : [];
+      const notes = member ? listDrainNotes(rollout, member) : [];
       const pods = member ? podsOn(name) : [];
       const isUpdated =
         member?.isUpdated === true &&
@@ -154,7 +154,7 @@ export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remar
   function behind(blocker: Blocker | undefined): Blocker | undefined {
     const updating =
       blocker?.shownAs === 'QUEUED' ? lines.find(({ state }) => state === 'updating') : undefined;
-    return updating === undefined ? blocker : withNode(updating.reason(), updating.name);
+    return updating === undefined ? blocker : withNodeInText(updating.reason(), updating.name);
   }
   return { ...judged, behind, selection, isEmpty: lines.length === 0, report };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import {
-  type ForecastNode,
   forecastInput,
+  type ForecastNode,
   hasRolloutBegun,
 } from '../../../src/core/forecast/input.js';
 import type { Gate } from '../../../src/core/gate.js';
@@ -23,7 +23,7 @@ import {
 type Row = Situation & { rule: string };
 
 const waiting = { labels: candidate };
-const manual = { selection: 'by-person' } as const;
+const manual = { selection: 'by-user' } as const;
 const formerTarget = { [marks.target]: 'v1' };
 const later = '2026-12-01T13:00:00Z';
 
@@ -244,7 +244,9 @@ describe('the gates of a pool', () => {
     },
     { rule: 'open at the end of that wait', rollout: changingUntil(now) },
   ])('$rule', ({ code, ...situation }) => {
-    expect(inputFor({ node: waiting, ...situation }).ask.ofPool(now)?.code).toBe(code);
+    expect(
+      inputFor({ node: waiting, ...situation }).simulatedGates.selectionBlocker(now)?.code,
+    ).toBe(code);
   });
 });
 
@@ -284,7 +286,7 @@ describe('a node whose drain was canceled', () => {
       reason: 'refused',
       obstacle: { pod: 'shop/web-a' },
     }));
-    const { ask } = forecastInput({ ...rollout, canceledDrains: () => canceledDrains });
-    expect(ask.ofNode('a', now, new Map()) !== undefined).toBe(waits);
+    const { simulatedGates } = forecastInput({ ...rollout, canceledDrains: () => canceledDrains });
+    expect(simulatedGates.nodeBlocker('a', now, new Map()) !== undefined).toBe(waits);
   });
 });

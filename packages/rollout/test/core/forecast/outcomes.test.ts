@@ -20,11 +20,11 @@ import {
   readyPod,
 } from '../start-builders.js';
 
-interface Row extends Partial<Omit<ForecastInput, 'ask'>> {
+interface Row extends Partial<Omit<ForecastInput, 'simulatedGates'>> {
   readonly rule: string;
   readonly nodes: readonly ForecastNode[];
   readonly policy?: PoolPolicy;
-  readonly ask?: Partial<ForecastGates>;
+  readonly simulatedGates?: Partial<ForecastGates>;
   /**
    * For each node: the minute at which its update begins, `done` if it takes no time, or the code
    * of its blocker.
@@ -33,16 +33,16 @@ interface Row extends Partial<Omit<ForecastInput, 'ask'>> {
 }
 
 /** Unless a row says otherwise, one node is updated at a time, which takes ten minutes. */
-function expectOutcomes({ policy = {}, ask, outcomes, ...pool }: Row): void {
+function expectOutcomes({ policy = {}, simulatedGates, outcomes, ...pool }: Row): void {
   const openGates = {
-    ofPool: () => undefined,
-    ofUserSelection: () => undefined,
-    ofNode: () => undefined,
+    selectionBlocker: () => undefined,
+    userSelectionBlocker: () => undefined,
+    nodeBlocker: () => undefined,
   };
   const input = {
     maxUnavailable: 1,
     rules: resolveRules(policy),
-    ask: { ...openGates, ...ask },
+    simulatedGates: { ...openGates, ...simulatedGates },
     ...pool,
   };
   const { nodes, left } = simulate('test', input, { now, minutesPerNode: 10 });
@@ -67,7 +67,7 @@ const waiting = inState('waiting');
 const updating = inState('updating');
 const done = inState('done');
 
-const manual = { selection: 'by-person' } as const;
+const manual = { selection: 'by-user' } as const;
 const paused = blocked('PAUSED', 'the pool is paused');
 const inMinutes = (minutes: number) => minutesAgo(-minutes);
 const heldUntil = (until: string) => ({
@@ -187,13 +187,13 @@ describe('a waiting node', () => {
     {
       rule: "starts when the pool's gates open",
       nodes: [waiting('a')],
-      ask: { ofPool: closedFor(25) },
+      simulatedGates: { selectionBlocker: closedFor(25) },
       outcomes: { a: 25 },
     },
     {
       rule: 'starts when its own gates open',
       nodes: [waiting('a')],
-      ask: { ofNode: (_, time) => closedFor(25)(time) },
+      simulatedGates: { nodeBlocker: (_, time) => closedFor(25)(time) },
       outcomes: { a: 25 },
     },
     {
@@ -209,7 +209,7 @@ describe('a waiting node', () => {
     {
       rule: "is left with its own blocker rather than the pool's",
       nodes: [waiting('a', { obstacle: blocked('NOT_READY', 'not ready') }), waiting('b')],
-      ask: { ofPool: () => paused },
+      simulatedGates: { selectionBlocker: () => paused },
       outcomes: { a: 'NOT_READY', b: 'PAUSED' },
     },
     {
@@ -242,13 +242,13 @@ describe('the nodes that users have selected', () => {
     {
       rule: 'ignore the gates of automatic selection',
       nodes,
-      ask: { ofPool: () => paused },
+      simulatedGates: { selectionBlocker: () => paused },
       outcomes: { a: 0, b: 0 },
     },
     {
       rule: 'obey the gates of their own selection',
       nodes,
-      ask: { ofUserSelection: () => paused },
+      simulatedGates: { userSelectionBlocker: () => paused },
       outcomes: { a: 'PAUSED', b: 'PAUSED' },
     },
   ])('$rule', (row) => expectOutcomes(row));
@@ -289,7 +289,7 @@ describe('with surge', () => {
       rule: 'an unreadable pool loses no node',
       nodes: [done('a'), waiting('b')],
       groups: [surge],
-      ask: { ofPool: () => blocked('UNREADABLE', 'unreadable') },
+      simulatedGates: { selectionBlocker: () => blocked('UNREADABLE', 'unreadable') },
       outcomes: { a: 'done', b: 'UNREADABLE' },
     },
   ])('$rule', (row) => expectOutcomes(row));

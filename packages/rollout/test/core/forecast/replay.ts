@@ -1,5 +1,5 @@
 import type { Input } from '@gardener-inplace/api';
-import { nextChance } from '../../../src/core/forecast/wait-ends.js';
+import { findNextPolicyChange } from '../../../src/core/forecast/wait-ends.js';
 import { minReadyWaits } from '../../../src/core/gates/min-ready.js';
 import { unreleasedSlotBlocker } from '../../../src/core/observe/unreleased-slots.js';
 import { lastUpdateTimes } from '../../../src/node/history.js';
@@ -7,10 +7,10 @@ import { nameOf } from '../../../src/objects/helpers.js';
 import { day, timestamp } from '../../../src/objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../../src/policy/policy.js';
 import { resolveRules } from '../../../src/policy/rules.js';
-import { closingTimes } from '../../../src/core/gates/closing.js';
+import { listClosingTimes } from '../../../src/core/gates/closing.js';
 import {
-  assume,
-  type Assumed,
+  resolveAssumptions,
+  type ResolvedAssumptions,
   type RolloutAssumptions,
 } from '../../../src/core/forecast/assumptions.js';
 import { ForecastRecorder } from '../../../src/core/forecast/recorder.js';
@@ -37,14 +37,14 @@ export function replay(
   // The component that removes this taint is not simulated.
   const resolved = resolvePolicy({ ...policy, taintAfterUpdate: false });
   const rules = resolveRules(resolved);
-  const assumed = assume('planRollout', assumptions, {
+  const assumed = resolveAssumptions('planRollout', assumptions, {
     rules,
     durations: measuredDurations(view),
     size: view.members.length,
   });
   const recorder = new ForecastRecorder(assumed, rules);
   const { last, now } = view.isUnclear
-    ? { last: first, now: timestamp(assumed.begun) }
+    ? { last: first, now: timestamp(assumed.startTime) }
     : play(view, resolved, assumed, recorder);
 
   const final = getOrCreateContext(last, resolved, now);
@@ -88,9 +88,14 @@ const measuredDurations = ({ record, members }: PoolView): readonly number[] =>
     .map(({ begun, ended }) => ended - begun)
     .filter((duration) => duration > 0 && duration < day);
 
-function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: ForecastRecorder) {
+function play(
+  start: PoolView,
+  policy: PoolPolicy,
+  assumed: ResolvedAssumptions,
+  recorder: ForecastRecorder,
+) {
   const cluster = new SimulatedCluster(
-    getOrCreateContext(start.snapshot, policy, timestamp(assumed.begun)),
+    getOrCreateContext(start.snapshot, policy, timestamp(assumed.startTime)),
     policy,
   );
   /** What agents and the provider are working on, by machine. */
@@ -103,9 +108,9 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
       .filter(({ holdsSlot, phase }) => holdsSlot && phase !== 'Failed' && phase !== 'Succeeded')
       .map(({ machine, state }) => [nameOf(machine), state?.marks]),
   );
-  let now = timestamp(assumed.begun);
+  let now = timestamp(assumed.startTime);
   for (
-    let round = 0, time = assumed.begun;
+    let round = 0, time = assumed.startTime;
     round < assumed.maximumRounds && time < assumed.horizon;
     round += 1
   ) {
@@ -120,7 +125,10 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
       const key = nameOf(machine);
       if (pending.has(key) || phase === 'Failed') continue;
       if (node === undefined && isUpdated && (machinePhase === '' || machinePhase === 'Pending')) {
-        pending.set(key, { end: time + assumed.perNode, finish: (at) => cluster.join(key, at) });
+        pending.set(key, {
+          end: time + assumed.timePerNode,
+          finish: (at) => cluster.join(key, at),
+        });
       }
       if (node === undefined || phase === 'Idle' || !awaitsAgent(node)) continue;
       const earlier = round === 0 ? underWay.get(key) : undefined;
@@ -129,11 +137,11 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
         : recorder.start(nameOf(node), time);
       pending.set(key, { end, finish: (at) => cluster.succeed(nameOf(node), at) });
     }
-    recorder.note(starts());
+    recorder.recordStep(starts());
     const waits = minReadyWaits(context).map(({ until }) => Date.parse(until!));
-    const closings = closingTimes(starts().progress, time);
+    const closings = listClosingTimes(starts().progress, time);
     time = Math.min(
-      nextChance(starts(), pending.size > 0),
+      findNextPolicyChange(starts(), pending.size > 0),
       ...waits,
       ...closings,
       ...[...pending.values()].map(({ end }) => end),

@@ -11,7 +11,11 @@ import { drive } from '../../support/pool-driver.js';
 
 const now = '2026-11-30T12:00:00Z';
 const pool = poolBeforeUpdate({ nodes: 6, zones: 2 });
-const ask = { ofPool: () => undefined, ofUserSelection: () => undefined, ofNode: () => undefined };
+const simulatedGates = {
+  selectionBlocker: () => undefined,
+  userSelectionBlocker: () => undefined,
+  nodeBlocker: () => undefined,
+};
 
 /** `0:12 10:3` says that nodes 1 and 2 start at once, and node 3 after ten minutes. */
 const schedule = ({ waves }: RolloutForecast): string =>
@@ -69,7 +73,7 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
           nodes: snapshot.nodes.map((node) => nodeInState(node, 'waiting')),
           rules: resolveRules(policy),
           maxUnavailable: 2,
-          ask,
+          simulatedGates,
         },
         { now },
       ),

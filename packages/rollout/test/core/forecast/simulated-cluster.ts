@@ -6,7 +6,7 @@ import { mergePatch } from '../../../src/objects/merge.js';
 import type { PoolPolicy } from '../../../src/policy/policy.js';
 import { resolveRules } from '../../../src/policy/rules.js';
 import { nodeInState } from '../../../src/core/node.js';
-import { healthyPod, recovered } from '../../../src/core/forecast/assumptions.js';
+import { healthyPod, recoveredBudget } from '../../../src/core/forecast/assumptions.js';
 import { type BudgetModel, modelBudgets } from '../../../src/core/forecast/budgets.js';
 import { workloadOf } from '../../../src/core/observe/pods.js';
 import { formatRecord } from '../../../src/core/record/record.js';
@@ -166,7 +166,9 @@ function optimistic({ view, starts }: StepContext): PoolSnapshot {
       .map((pod) => (hasFailed(pod.spec?.nodeName) ? pod : healthyPod(pod))),
     // Evicted pods are not created again here, so they are not waited for.
     replicas: Object.fromEntries(workloads.map((uid) => [uid, 0])),
-    budgets: (snapshot.budgets ?? []).map((budget) => (hasBegun ? recovered(budget) : budget)),
+    budgets: (snapshot.budgets ?? []).map((budget) =>
+      hasBegun ? recoveredBudget(budget) : budget,
+    ),
     otherPods: [],
     awayElsewhere: [],
     evictions: {},

@@ -2,10 +2,10 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Obstacle } from '@gardener-inplace/node-state/internal';
 import {
-  awaitsOtherHosts,
+  admitWithinBudgets,
   budgetBlocker,
-  fitting,
-  updatesAround,
+  observeUpdates,
+  otherHostsBlocker,
 } from '../../../src/core/gates/budgets.js';
 import {
   canceledDrainBlocker,
@@ -188,7 +188,7 @@ describe('a node that has a slot', () => {
   ])('$rule', ({ state, phase, running }) => {
     const rollout = rolloutOf({ nodes: [beingDrained('a')] });
     const nodes = [{ ...nodeA(rollout), state, phase }];
-    expect(updatesAround({ ...rollout, nodes }).running).toEqual(running);
+    expect(observeUpdates({ ...rollout, nodes }).running).toEqual(running);
   });
 });
 
@@ -358,7 +358,7 @@ describe('of several candidates', () => {
     },
   ])('$rule', ({ start, ...pool }) => {
     const rollout = rolloutOf(pool);
-    expect([...fitting(rollout, rollout.nodes, () => true)].map(nameOf)).toEqual(start);
+    expect([...admitWithinBudgets(rollout, rollout.nodes, () => true)].map(nameOf)).toEqual(start);
   });
 });
 
@@ -372,6 +372,6 @@ describe('a node that goes last, in a pool whose hosts ask every five minutes', 
     const nodes = [waiting('a', { [marks.waitingSince]: askedAt }), node('b')];
     const base = rolloutOf({ nodes, budgets: [impossible] });
     const rollout = { ...base, driver: { ...base.driver, hostCheckInterval: 300_000 } };
-    expect(awaitsOtherHosts(rollout, nodeA(rollout)) !== undefined).toBe(waits);
+    expect(otherHostsBlocker(rollout, nodeA(rollout)) !== undefined).toBe(waits);
   });
 });

@@ -123,7 +123,7 @@ describe('a node with a marked job', () => {
     },
     {
       rule: 'gets a new timeout if its taint was never set',
-      restartsOpenNodes: true,
+      restartsHoldOfOpenNodes: true,
       progress: hasTurn(),
       closed: closedNow,
     },

@@ -2,8 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type Node } from '@gardener-inplace/api';
 import { observeControlPlane } from '../../../src/core/gates/control-plane-state.js';
 import {
-  agreementBlocker,
   controlPlaneGate,
+  etcdOutageBlocker,
   quorumBlocker,
   rebootBlocker,
   winsTie,
@@ -210,7 +210,7 @@ describe('one of two etcd members that has started', () => {
     { rule: 'does not wait while its agent works', phase: 'Updating', waits: false },
   ])('$rule', ({ phase, reboot = '', waits }) => {
     const started = { ...nodeB({ annotations: { [marks.reboot]: reboot } }), phase };
-    expect(agreementBlocker(mapOf({ b: { onlyEtcdPeer: 'a' } }), started) !== undefined).toBe(
+    expect(etcdOutageBlocker(mapOf({ b: { onlyEtcdPeer: 'a' } }), started) !== undefined).toBe(
       waits,
     );
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import {
   computeLimitUse,
-  coversUnavailable,
+  hasSlotForUnavailableNode,
   limitUsedUp,
   resolvePolicyLimit,
 } from '../../../src/core/gates/limit.js';
@@ -47,7 +47,7 @@ describe('an unavailable node', () => {
     { rule: 'may start if a surge node stands in for it', maxUnavailable: 0, mayStart: true },
     { rule: 'waits if selected nodes use the limit', available: 8, selected: 2, mayStart: false },
   ])('$rule', ({ mayStart, ...counts }) => {
-    expect(coversUnavailable(limitWith(counts))).toBe(mayStart);
+    expect(hasSlotForUnavailableNode(limitWith(counts))).toBe(mayStart);
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { createPoolDisruptions, createRollout } from '../../../src/core/create.js';
-import { compatible, requeueDelay } from '../../../src/core/finish-plan.js';
+import { dropConflictingDecisions, requeueDelay } from '../../../src/core/finish-plan.js';
 import { computeLimitUse } from '../../../src/core/gates/limit.js';
 import type { RolloutNode } from '../../../src/core/node.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
@@ -49,7 +49,7 @@ function rolloutIn(situation: Situation) {
   const driver: Driver = {
     limit: computeLimitUse({ replicas: 9, available: 9, selected: 0, maxUnavailable }),
     gates: [],
-    unavailable: () => [],
+    describeOutages: () => [],
     disruptions: createPoolDisruptions(pool, policy, undefined),
     followTargets: () => ({ progress }),
     classifyRemoval: () => undefined,
@@ -78,7 +78,7 @@ const silent = (...names: string[]): Partial<ClusterFacts> => ({
   ),
 });
 
-const byUser = waiting('u', { labels: selected, facts: { selection: 'by-person' } });
+const byUser = waiting('u', { labels: selected, facts: { selection: 'by-user' } });
 const unavailable = waiting('a', { facts: { isAvailable: false, isWorking: false } });
 const limitUsedByOne = {
   limit: computeLimitUse({ replicas: 2, available: 1, selected: 0, maxUnavailable: 1 }),
@@ -200,7 +200,7 @@ describe('a waiting node', () => {
     { rule: 'waits if it is not ready', node: { ready: false }, code: 'NOT_READY' },
     {
       rule: 'need not be ready if a user selects it',
-      node: { ready: false, facts: { selection: 'by-person' } },
+      node: { ready: false, facts: { selection: 'by-user' } },
     },
     { rule: 'may be cordoned', node: { cordoned: true }, policy: { skipForeignCordons: false } },
     {
@@ -304,6 +304,8 @@ describe('after a decision that patches node a, another decision', () => {
     { rule: 'may not patch a node that refuses', next: decision('refusing'), isKept: false },
     { rule: 'may close a slot there', next: decision('refusing', 'patch', 'record'), isKept: true },
   ])('$rule', ({ next, isKept }) => {
-    expect(compatible(rolloutIn({ cluster }), [decision('a'), next]).includes(next)).toBe(isKept);
+    expect(
+      dropConflictingDecisions(rolloutIn({ cluster }), [decision('a'), next]).includes(next),
+    ).toBe(isKept);
   });
 });

@@ -18,7 +18,7 @@ const oneFailed = [member('a', 'failed'), member('z', 'waiting')];
 
 describe('the next node', () => {
   const pause = { pauseBetweenWaves: '10m' };
-  const failedForUser = member('a', 'failed', { facts: { selection: 'by-person' } });
+  const failedForUser = member('a', 'failed', { facts: { selection: 'by-user' } });
 
   it.each<PoolTraits & { rule: string; code?: string }>([
     { rule: 'starts after a failure by default', nodes: oneFailed },

@@ -86,7 +86,7 @@ describe('the room', () => {
     },
     {
       rule: 'of users is separate from ours',
-      nodes: [waiting('a'), waiting('b', { facts: { selection: 'by-person' } })],
+      nodes: [waiting('a'), waiting('b', { facts: { selection: 'by-user' } })],
       freeSlots: 0,
       freeForUsers: 1,
       start: ['b'],
@@ -242,12 +242,12 @@ describe('maxUnavailablePer', () => {
     {
       rule: 'counts a lost node in every group',
       nodes: twoRacks,
-      away: new Map([['lost', undefined]]),
+      unavailableNodes: new Map([['lost', undefined]]),
       start: [],
     },
     {
       rule: 'lets a node start that is unavailable already',
-      away: new Map([['b', waiting('b').node]]),
+      unavailableNodes: new Map([['b', waiting('b').node]]),
       start: ['b'],
     },
   ])('$rule', (row) => {

@@ -16,7 +16,7 @@ const decide = (pool: PoolTraits) => decideStarts(poolContext(pool));
 
 const updated = member('a', 'done');
 const waiting = member('z', 'waiting');
-const selectedByUser = member('u', 'waiting', { facts: { selection: 'by-person' } });
+const selectedByUser = member('u', 'waiting', { facts: { selection: 'by-user' } });
 const inZone = (name: string, zone: string) =>
   member(name, 'waiting', { labels: { [marks.zone]: zone } });
 

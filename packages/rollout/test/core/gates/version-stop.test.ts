@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import { roomForFix, takesFix } from '../../../src/core/gates/fixes.js';
+import { maximumParallelFixes, takesFix } from '../../../src/core/gates/fixes.js';
 import { findRecovery } from '../../../src/core/gates/recovery.js';
 import { planAlert } from '../../../src/core/gates/stop-alerts.js';
 import {
-  lapsedStops,
+  lapseWarnings,
   stabilizingWorkload,
   stopChangeTimes,
   versionStop,
@@ -94,7 +94,7 @@ describe('fixes', () => {
     { rule: 'go to one healthy node at a time', room: 1 },
     { rule: 'go to unhealthy nodes together', unhealthy: 'a', room: Infinity },
   ])('$rule', ({ room, ...traits }) => {
-    expect(roomForFix(stoppedPool(traits))).toBe(room);
+    expect(maximumParallelFixes(stoppedPool(traits))).toBe(room);
   });
 });
 
@@ -176,7 +176,7 @@ describe('a workload whose failure is not a stop', () => {
 
   it('is reported as a warning if its stop has lapsed', () => {
     const observation = stoppedPool({ stop: { ...noStop, ...goneForAWeek, lapsedAt: now } });
-    expect(lapsedStops(observation)).toMatchObject([{ code: 'WORKLOAD_GONE', nodes: ['a'] }]);
+    expect(lapseWarnings(observation)).toMatchObject([{ code: 'WORKLOAD_GONE', nodes: ['a'] }]);
   });
 });
 

@@ -47,7 +47,7 @@ describe('the way back', () => {
     },
     {
       rule: 'leaves a node whose drain the stop cancels',
-      nodes: withClaimedB({ isUntouched: true }),
+      nodes: withClaimedB({ runsOldVersion: true }),
       steps: moveFromA,
     },
     {

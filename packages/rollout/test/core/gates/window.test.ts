@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { decideStarts } from '../../../src/core/gates/starts.js';
-import { graceOn, missesWindow, windowWarnings } from '../../../src/core/gates/window.js';
+import { computeGraceTime, missesWindow, windowWarnings } from '../../../src/core/gates/window.js';
 import { minute } from '../../../src/objects/time.js';
 import { ownedBy, pod } from '../../support/builders.js';
 import {
@@ -49,7 +49,7 @@ describe('the time that the pods of a node take to stop', () => {
       minutes: 8,
     },
   ])('$rule', ({ minutes, ...pool }) => {
-    const grace = graceOn(poolContext({ policy: open('13:00', '15:00'), ...pool }), z);
+    const grace = computeGraceTime(poolContext({ policy: open('13:00', '15:00'), ...pool }), z);
     expect(grace && grace.time / minute).toBe(minutes);
   });
 });
@@ -122,7 +122,7 @@ describe('a node that fits no window', () => {
     { rule: 'causes a warning while it waits', node: z, warns: true },
     {
       rule: 'causes a warning during its drain',
-      node: member('z', 'updating', { facts: { isUntouched: true } }),
+      node: member('z', 'updating', { facts: { runsOldVersion: true } }),
       warns: true,
     },
     { rule: 'causes no warning after its drain', node: member('z', 'updating'), warns: false },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { lostDevices } from '../../../src/core/observe/dra-devices.js';
+import { compareDraDevices } from '../../../src/core/observe/dra-devices.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { matrix } from '../../support/matrix.js';
 import { first } from './rollouts.js';
@@ -72,6 +72,6 @@ it.each([
 ])('only counts the devices %j against the baseline of an earlier release', (devices, lost) => {
   const before = { devices: {}, taints: [], conditions: {}, drivers: { [driver]: 2 } };
   expect(
-    lostDevices(before, slicesOf(devices), first, () => false).map(({ text }) => text),
+    compareDraDevices(before, slicesOf(devices), first, () => false).map(({ text }) => text),
   ).toEqual(lost);
 });

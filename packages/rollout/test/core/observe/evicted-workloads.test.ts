@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import {
   addEvictedWorkloads,
-  recoveryProblem,
+  findRecoveryProblem,
   type RecoveryProblem,
   workloadsToRead,
 } from '../../../src/core/observe/evicted-workloads.js';
@@ -58,7 +58,7 @@ describe('a wave that evicted a workload with two ready pods', () => {
   ])('$rule', ({ facts, regressed, problem, ...traits }) => {
     const context = poolContext({ pods: [readyPod('z')], ...traits });
     const regressedPods = regressed === undefined ? [] : [regressed];
-    expect(recoveryProblem(context, evictedWeb(facts), regressedPods)).toEqual(problem);
+    expect(findRecoveryProblem(context, evictedWeb(facts), regressedPods)).toEqual(problem);
   });
 
   it.each([

@@ -1,6 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { followAffectedNodes } from '../../../src/core/observe/affected-nodes.js';
-import { followFailedWorkloads, inNewRollout } from '../../../src/core/observe/failed-workloads.js';
+import {
+  carryWorkloadsToNewRollout,
+  followFailedWorkloads,
+} from '../../../src/core/observe/failed-workloads.js';
 import { followFailedVersions } from '../../../src/core/observe/later-versions.js';
 import { createWorkloadHealth } from '../../../src/core/observe/workload-health.js';
 import type { FailedVersions, FailedWorkload } from '../../../src/core/record/failed-workload.js';
@@ -218,7 +221,7 @@ describe('a stop', () => {
       carried: [stop()],
     },
   ])('$rule', ({ carried, ...traits }) => {
-    expect(inNewRollout(poolContext(traits), [stop()])).toEqual(carried);
+    expect(carryWorkloadsToNewRollout(poolContext(traits), [stop()])).toEqual(carried);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { RolloutNode, UpdateState } from '../../../src/core/node.js';
-import { knownVersions } from '../../../src/core/observe/known-versions.js';
+import { createKnownVersions } from '../../../src/core/observe/known-versions.js';
 import { withUpdateState } from '../../../src/core/observe/nodes.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
 import type { RolloutPool } from '../../../src/core/types.js';
@@ -35,7 +35,7 @@ describe('the state of a node', () => {
     { rule: 'is waiting while it needs the update', expected: { state: 'waiting' } },
     {
       rule: 'is leaving while it is being deleted, even with a slot',
-      facts: { isGoing: true },
+      facts: { isBeingDeleted: true },
       slotUid: 'a',
       expected: { state: 'leaving' },
     },
@@ -43,7 +43,7 @@ describe('the state of a node', () => {
     {
       rule: 'is updating from the moment its slot is stored',
       slotUid: 'a',
-      expected: { state: 'updating', isUntouched: true, isReturning: false },
+      expected: { state: 'updating', runsOldVersion: true, isReturning: false },
     },
     {
       rule: 'ignores the slot of an earlier Node with its name',
@@ -55,7 +55,7 @@ describe('the state of a node', () => {
       facts: { phase: 'Succeeded' },
       ready: false,
       slotUid: 'a',
-      expected: { state: 'updating', isUntouched: false, isReturning: true },
+      expected: { state: 'updating', runsOldVersion: false, isReturning: true },
     },
     {
       rule: 'is waiting if it was given back, although it has the version',
@@ -115,7 +115,7 @@ describe('the version on a node', () => {
     { rule: 'is old while it waits', subject: member('n', 'waiting'), is: ['old'] },
     {
       rule: 'is old during its drain',
-      subject: member('n', 'updating', { facts: { isUntouched: true } }),
+      subject: member('n', 'updating', { facts: { runsOldVersion: true } }),
       is: ['old'],
     },
     { rule: 'is unknown once its update has begun', subject: member('n', 'updating'), is: [] },
@@ -167,7 +167,7 @@ describe('the version on a node', () => {
   ])('$rule', ({ subject, is, progress = {}, ...pool }) => {
     const nodes = [host('a', 'done', '6.2'), host('z', 'waiting', '6.1'), subject];
     const context = poolContext({ ...pool, progress, nodes });
-    const { isOld, isNew, mayBeNew } = knownVersions(context, progressWith(progress), []);
+    const { isOld, isNew, mayBeNew } = createKnownVersions(context, progressWith(progress), []);
 
     expect({ old: isOld('n'), new: isNew(subject), perhapsNew: mayBeNew(subject) }).toEqual({
       old: is.includes('old'),

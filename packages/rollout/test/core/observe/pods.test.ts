@@ -6,7 +6,7 @@ import {
   nothingStarts,
   type PodProblem,
 } from '../../../src/core/observe/pod-problems.js';
-import { findCanaryProblems, rejectionProblem } from '../../../src/core/observe/pod-traces.js';
+import { describeRejections, findCanaryProblems } from '../../../src/core/observe/pod-traces.js';
 import { identifyWorkload } from '../../../src/core/observe/workload-names.js';
 import { node, ownedBy, pod } from '../../support/builders.js';
 import { crashingPod, minutesAgo, now, readyPod, startingPod } from '../start-builders.js';
@@ -124,7 +124,7 @@ describe('rejected pods', () => {
     },
     { rule: 'do not count from before the update', pods: [61, 62, 63].map(rejected), count: false },
   ])('$rule', ({ pods, count }) => {
-    expect(rejectionProblem(pods, startedAt, time) !== undefined).toBe(count);
+    expect(describeRejections(pods, startedAt, time) !== undefined).toBe(count);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
-import { provenWorkloads } from '../../../src/core/observe/proven.js';
+import { followProvenWorkloads } from '../../../src/core/observe/proven.js';
 import { createWorkloadHealth } from '../../../src/core/observe/workload-health.js';
 import { templateKey } from '../../../src/core/observe/workload-names.js';
 import type { PoolMemory } from '../../../src/core/record/progress.js';
@@ -208,7 +208,7 @@ describe('a node is judged', () => {
       judged: [crashing],
     },
   ])('$rule', ({ judged, ...traits }) => {
-    expect(workloadHealth({ pods, ...traits }).judged('a')).toEqual(judged);
+    expect(workloadHealth({ pods, ...traits }).podsToJudge('a')).toEqual(judged);
   });
 });
 
@@ -298,7 +298,7 @@ describe('a workload on an updated node', () => {
       pods: [readyPod('a')],
       ...traits,
     });
-    expect(provenWorkloads(context, progressWith(traits.progress), soaking)).toEqual(
+    expect(followProvenWorkloads(context, progressWith(traits.progress), soaking)).toEqual(
       provenUpTo && { [webKey]: millisecondsAgo(provenUpTo) },
     );
   });

@@ -3,9 +3,13 @@ import type { RolloutNode } from '../../../src/core/node.js';
 import {
   canariesUnproven,
   nextCanaryAlone,
-  trialsSpent,
+  tooManyFailedTrials,
 } from '../../../src/core/proof/blockers.js';
-import { followProof, missingCanaries, withRoles } from '../../../src/core/proof/canaries.js';
+import {
+  assignProofRoles,
+  countMissingCanaries,
+  followProof,
+} from '../../../src/core/proof/canaries.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
 import { controlPlane } from '../../support/builders.js';
 import { crashingPod, member, minutesAgo, now, readyPod, startingPod } from '../start-builders.js';
@@ -33,7 +37,7 @@ function follow({ rule: _, expected, ...situation }: Row): void {
 
 const waiting = member('z', 'waiting');
 const updating = member('b', 'updating');
-const byUser = { facts: { selection: 'by-person' } } as const;
+const byUser = { facts: { selection: 'by-user' } } as const;
 const onRequest = { facts: { isOnRequest: true } };
 const fault = { node: 'a', seenAt: minutesAgo(30) };
 const answeredFault = { ...fault, isAnswered: true };
@@ -300,7 +304,7 @@ it.each<Situation & { rule: string; missing: number | undefined }>([
   },
 ])('$rule', ({ rule: _, missing, ...situation }) => {
   const { context, progress } = proofFacts(situation);
-  expect(missingCanaries(context, progress)).toBe(missing);
+  expect(countMissingCanaries(context, progress)).toBe(missing);
 });
 
 describe('a node that starts', () => {
@@ -344,7 +348,7 @@ describe('a node that starts', () => {
     },
   ])('$rule', ({ rule: _, expected, isWorkloadTrial = false, ...situation }) => {
     const facts = proofFacts(situation);
-    expectFields(withRoles(facts, facts.progress, ['z'], isWorkloadTrial), expected);
+    expectFields(assignProofRoles(facts, facts.progress, ['z'], isWorkloadTrial), expected);
   });
 });
 
@@ -401,7 +405,7 @@ describe('the other nodes', () => {
     },
   ])('$rule', ({ rule: _, code, ...situation }) => {
     const facts = proofFacts(situation);
-    const blocker = canariesUnproven(facts) ?? trialsSpent(facts) ?? nextCanaryAlone(facts);
+    const blocker = canariesUnproven(facts) ?? tooManyFailedTrials(facts) ?? nextCanaryAlone(facts);
     expect(blocker?.code).toBe(code);
   });
 });

@@ -2,8 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { templateKey } from '../../../src/core/observe/workload-names.js';
 import { trialRunning } from '../../../src/core/proof/blockers.js';
 import { followTrial } from '../../../src/core/proof/follow-trial.js';
-import { dueTrial } from '../../../src/core/proof/trial.js';
-import { dueWorkloadTrial } from '../../../src/core/proof/workload-trial.js';
+import { createCanaryTrialTest } from '../../../src/core/proof/trial.js';
+import { createWorkloadTrialTest } from '../../../src/core/proof/workload-trial.js';
 import type { Trial } from '../../../src/core/record/trial.js';
 import { controlPlane } from '../../support/builders.js';
 import { crashingPod, member, minutesAgo, now, readyPod, startingPod } from '../start-builders.js';
@@ -71,7 +71,7 @@ describe('the drain of a waiting node', () => {
     },
   ])('$rule', ({ rule: _, tries, ...situation }) => {
     const facts = proofFacts({ pods: [readyPod('z')], ...situation });
-    expect(dueTrial(facts.context, facts.progress, facts)?.('z') ?? false).toBe(tries);
+    expect(createCanaryTrialTest(facts.context, facts.progress, facts)?.('z') ?? false).toBe(tries);
   });
 
   const replicas = [readyPod('y'), readyPod('z')];
@@ -124,7 +124,9 @@ describe('the drain of a waiting node', () => {
   ])('$rule', ({ rule: _, tries, ...situation }) => {
     const stopped = { canGiveBack: true, pods: replicas, observed: { stops: [stop] } };
     const facts = proofFacts({ ...stopped, ...situation });
-    expect(dueWorkloadTrial(facts.context, facts.progress, facts)?.('z') ?? false).toBe(tries);
+    expect(createWorkloadTrialTest(facts.context, facts.progress, facts)?.('z') ?? false).toBe(
+      tries,
+    );
   });
 });
 

@@ -2,10 +2,10 @@ import { describe, expect, it } from '@jest/globals';
 import type { Node } from '@gardener-inplace/api';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
 import {
+  findActiveSetAside,
   readSetAside,
   setAsideAnnotation,
   setAsideBlocker,
-  setAsideNodes,
   type StoredSetAside,
 } from '../../../src/core/record/set-aside.js';
 import { candidate, node, since } from '../../support/builders.js';
@@ -106,7 +106,9 @@ describe('a decision', () => {
     },
   ])('$rule', ({ name = 'a', entry, nodes = [], progress, isOfPool = true, applies }) => {
     const text = JSON.stringify({ [name]: { ...entry, at: since } });
-    expect(setAsideNodes([holder(text)], nodes, progress, () => isOfPool).has(name)).toBe(applies);
+    expect(findActiveSetAside([holder(text)], nodes, progress, () => isOfPool).has(name)).toBe(
+      applies,
+    );
   });
 });
 

@@ -1,7 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import type { Starts, UnreleasedSlot } from '../../../src/core/outcome.js';
-import { phaseReason, recordedReason, selectionStop } from '../../../src/core/status/explain.js';
+import {
+  phaseReason,
+  recordedReason,
+  whyNoNodeIsSelected,
+} from '../../../src/core/status/explain.js';
 import { drainReason } from '../../../src/core/status/reasons.js';
 import { blocked, type Blocker, type BlockerCode } from '../../../src/objects/blocker.js';
 import { candidate, selected } from '../../support/builders.js';
@@ -75,7 +79,7 @@ describe('the selection of a pool', () => {
         starts: () => startsWith(starts),
       },
     });
-    expect(selectionStop(rollout)?.code).toBe(code);
+    expect(whyNoNodeIsSelected(rollout)?.code).toBe(code);
   });
 });
 
@@ -122,7 +126,7 @@ describe('the record', () => {
 
 describe('a node', () => {
   const waiting = { labels: candidate };
-  const byUser = { node: { labels: selected }, member: { selection: 'by-person' } } as const;
+  const byUser = { node: { labels: selected }, member: { selection: 'by-user' } } as const;
   const blocker = blocked('NO_FREE_SLOT', 'full', { shownAs: 'QUEUED' });
   const fullGroup = {
     groupOf: () => ({ free: 0, coversUnavailable: false, remaining: 1, blocker }),
@@ -183,7 +187,12 @@ describe('a node', () => {
       shown: 'UPDATING',
     },
     { rule: 'waits for an agent that is late', node: ready, shown: 'AGENT' },
-    { rule: 'is being deleted', node: updating, member: { isGoing: true }, shown: 'DELETION' },
+    {
+      rule: 'is being deleted',
+      node: updating,
+      member: { isBeingDeleted: true },
+      shown: 'DELETION',
+    },
     { rule: 'has failed', node: failed, shown: 'FAILED' },
     { rule: 'returns after a success', node: acknowledged, driver: confirmed, shown: 'MOVE' },
     {

@@ -122,7 +122,7 @@ describe('a pool', () => {
     { rule: 'is held by a pause', rollout: { isPaused: true }, state: 'held' },
     {
       rule: 'is held until a user selects a node',
-      node: member('a', 'waiting', { facts: { phase: 'Candidate', selection: 'by-person' } }),
+      node: member('a', 'waiting', { facts: { phase: 'Candidate', selection: 'by-user' } }),
       state: 'held',
     },
     { rule: 'waits for 59 minutes', stall: waitedFor(59), state: 'waiting' },
@@ -206,7 +206,7 @@ describe('an unhealthy node', () => {
 });
 
 describe('progress', () => {
-  const draining = member('a', 'updating', { facts: { isUntouched: true } });
+  const draining = member('a', 'updating', { facts: { runsOldVersion: true } });
   const drained = (minutes: number) =>
     member('a', 'updating', { annotations: { [marks.readySince]: minutesAgo(minutes) } });
   const setAside = (minutes: number) => ({

@@ -4,9 +4,9 @@ import type { RolloutNode } from '../../../src/core/node.js';
 import type { UnreleasedSlot } from '../../../src/core/outcome.js';
 import { awaitsItsTurn } from '../../../src/core/status/budget-turns.js';
 import { createBlockerEvidence } from '../../../src/core/status/evidence.js';
-import { budgetWith } from '../../../src/core/status/report.js';
+import { countUnavailableNodes } from '../../../src/core/status/report.js';
 import { areAhead } from '../../../src/core/status/versions.js';
-import { startWarnings } from '../../../src/core/status/warnings.js';
+import { nothingStartsOnNodeWarnings } from '../../../src/core/status/warnings.js';
 import type { RolloutContext } from '../../../src/core/types.js';
 import { indexTwins } from '../../../src/node/twins.js';
 import { blocked } from '../../../src/objects/blocker.js';
@@ -58,7 +58,7 @@ describe('a refused pod', () => {
       awaits: false,
     },
   ])('$rule', ({ budgets, drainAge = 10, unplaced = [], awaits }) => {
-    const facts = { now, unplaced: () => unplaced };
+    const facts = { now, unscheduledPods: () => unplaced };
     expect(awaitsItsTurn(facts, { pod: readyPod('a'), budgets }, minutesAgo(drainAge))).toBe(
       awaits,
     );
@@ -86,7 +86,7 @@ describe('the evidence about a used-up budget', () => {
     const cluster = { nodes: [], pods, otherPods: [other], budgets: [usedUp] };
     const blocker = blocked('BUDGET_IN_USE', 'waits', { shownAs: 'QUEUED' });
     expect(
-      createBlockerEvidence(cluster).explained(blocker, { node: node('a'), pods }),
+      createBlockerEvidence(cluster).addEvidence(blocker, { node: node('a'), pods }),
     ).toMatchObject({
       cause: `waits; disruption budget shop/web has 1 of 2 pods healthy, and lacks ${lacks}`,
       help,
@@ -117,7 +117,7 @@ describe('the evidence about an updating node', () => {
       status: { conditions: [{ type: 'Ready', status, ...time }] },
     };
     const blocker = blocked('AGENT', 'waits', { shownAs: 'UPDATING' });
-    const { cause } = createBlockerEvidence({ nodes: [] }).explained(blocker, {
+    const { cause } = createBlockerEvidence({ nodes: [] }).addEvidence(blocker, {
       node: updating,
       pods: [],
     });
@@ -161,7 +161,7 @@ describe('the warning that nothing starts', () => {
     },
     { rule: 'is not given for an empty node', pods: [], count: 0 },
   ])('$rule', ({ pods, count }) => {
-    expect(startWarnings(member('a', 'done'), pods, now, true)).toHaveLength(count);
+    expect(nothingStartsOnNodeWarnings(member('a', 'done'), pods, now, true)).toHaveLength(count);
   });
 });
 
@@ -193,7 +193,9 @@ describe('the limit of a pool', () => {
   ])('$rule', ({ nodes, slot, missingCount, counts }) => {
     const slots = new Map(slot === undefined ? [] : [[slot, {} as UnreleasedSlot]]);
     const driver = { limit: { selected: 0, down: 0, free: 2 }, missingCount };
-    expect(budgetWith(slots, { nodes, driver } as unknown as RolloutContext)).toMatchObject({
+    expect(
+      countUnavailableNodes(slots, { nodes, driver } as unknown as RolloutContext),
+    ).toMatchObject({
       ...counts,
     });
   });

@@ -150,7 +150,7 @@ export function draining(facts: DrainFacts): { rollout: RolloutContext; member: 
     }),
     isMeltdown: false,
     silenceOn: () => (facts.hasExpiredLease ? { code: 'KUBELET_SILENT' } : undefined),
-    unplaced: () => facts.unplacedPods ?? [],
+    unscheduledPods: () => facts.unplacedPods ?? [],
     canceledDrains: () => [],
     record: { progress: { trial: facts.trial } },
     starts: () => ({ drains: { fixes: [], ...facts.orders } }),

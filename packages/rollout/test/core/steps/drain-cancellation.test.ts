@@ -9,7 +9,7 @@ type Row<Expected> = DrainFacts & { readonly rule: string; readonly expected: Ex
 
 const cancelingHold = { [holdAnnotation]: '{"cancelDrain":true}' };
 const openAttempt = { target: 'v2', started: at(-60), bootID: 'boot-1' };
-const selectedByUser = { selection: 'by-person' } as const;
+const selectedByUser = { selection: 'by-user' } as const;
 const stop = { cancelReason: 'the version is stopped' };
 const workloadTrial = { node: 'node-1', givesBack: true };
 
@@ -108,7 +108,7 @@ describe('a drained node', () => {
       rule: 'waits while it tries the canaries',
       policy: { canary: 1 },
       trial: { node: 'node-1' },
-      orders: { trial },
+      orders: { trialBlocker: trial },
       expected: 'pods are starting',
     },
     {
@@ -127,21 +127,21 @@ describe('a drained node', () => {
       rule: "does not wait for another node's trial",
       policy: { canary: 1 },
       trial: { node: 'node-2' },
-      orders: { trial },
+      orders: { trialBlocker: trial },
       expected: undefined,
     },
     {
       rule: 'does not wait if the policy has no canary any more',
       policy: { canary: 0 },
       trial: { node: 'node-1' },
-      orders: { trial },
+      orders: { trialBlocker: trial },
       expected: undefined,
     },
     {
       rule: 'waits while it tries a workload, even without a canary',
       policy: { canary: 0 },
       trial: workloadTrial,
-      orders: { trial },
+      orders: { trialBlocker: trial },
       expected: 'pods are starting',
     },
     {

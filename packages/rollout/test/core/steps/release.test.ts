@@ -60,7 +60,7 @@ describe('a node', () => {
     },
     {
       rule: 'stays cordoned while it is being deleted',
-      member: { isGoing: true },
+      member: { isBeingDeleted: true },
       isReleased: false,
     },
     {

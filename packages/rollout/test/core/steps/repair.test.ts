@@ -131,7 +131,7 @@ describe('no repair is planned for', () => {
     { what: 'a node that we drain and have excluded', node: changed(draining, ourExclusion) },
     { what: 'a current ready mark', node: changed(ready, { reason: 'ReadyForUpdate' }) },
     { what: 'a selected label without a machine controller', node: { labels: selected } },
-    { what: "a user's selection", node: labeledDrain, member: { selection: 'by-person' } },
+    { what: "a user's selection", node: labeledDrain, member: { selection: 'by-user' } },
     {
       what: 'the selected label in a drain that a machine controller has begun',
       node: changed(labeledDrain, { reason: 'SelectedForUpdate' }),

@@ -39,7 +39,7 @@ function outcomeOf(traits: PoolTraits): Outcome {
 
 const checkOutcome = ({ outcome, ...traits }: Case) => expect(outcomeOf(traits)).toBe(outcome);
 
-const byUser: MemberTraits = { labels: selected, facts: { selection: 'by-person' } };
+const byUser: MemberTraits = { labels: selected, facts: { selection: 'by-user' } };
 const byGardenlet = { [marks.gardenletNeedsDrain]: 'true' };
 const drainedByGardener: MemberTraits = { labels: selected, reason: 'SelectedForUpdate' };
 const readyByGardener: MemberTraits = { labels: selected, reason: 'ReadyForUpdate' };
@@ -55,7 +55,7 @@ describe('a node with a stored slot', () => {
     { rule: 'is not claimed twice', member: { annotations: claimFor('v2') }, outcome: 'kept' },
     {
       rule: 'is not claimed during its deletion',
-      member: { facts: { isGoing: true } },
+      member: { facts: { isBeingDeleted: true } },
       outcome: 'kept',
     },
     {
@@ -142,7 +142,7 @@ describe('an update that another orchestrator began', () => {
     },
     {
       rule: 'is left alone if the node is being deleted',
-      member: { ...readyByGardener, facts: { isGoing: true } },
+      member: { ...readyByGardener, facts: { isBeingDeleted: true } },
       outcome: 'no slot',
     },
   ])('$rule', (row) => checkOutcome({ ...row, slot: undefined }));
@@ -209,7 +209,9 @@ describe('an unused slot', () => {
   const rack = { labels: { ...candidate, rack: '1' } };
   const fullRack: PoolTraits = {
     policy: { maxUnavailablePer: { rack: 1 } },
-    context: { away: () => new Map(['a', 'b'].map((name) => [name, member(rack, name).node])) },
+    context: {
+      unavailableNodes: () => new Map(['a', 'b'].map((name) => [name, member(rack, name).node])),
+    },
   };
   const unhealthy = progress({ ill: { b: now } });
   const fault = { node: 'b', seenAt: now, detail: 'it was not ready' };

@@ -112,7 +112,7 @@ export function pool(traits: PoolTraits = {}): UpdateContext {
     podsOn: () => traits.pods ?? [],
     rules: () => resolveRules(policy),
     starts: () => starts,
-    away: () => new Map(),
+    unavailableNodes: () => new Map(),
     silenceOn: () => undefined,
     controlPlane: () => undefined,
     ...traits.context,

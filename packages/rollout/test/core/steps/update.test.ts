@@ -85,7 +85,7 @@ describe('a draining node', () => {
     {
       rule: 'is left alone while it is being deleted',
       node: draining,
-      member: { isGoing: true },
+      member: { isBeingDeleted: true },
       expected: nothing,
     },
     { rule: 'is left alone without our claim', node: drainOfGardener, expected: nothing },
@@ -308,7 +308,7 @@ describe('giving back a draining node', () => {
       {
         rule: 'skips a node that is being deleted',
         node: held,
-        member: { isGoing: true },
+        member: { isBeingDeleted: true },
         expected: nothing,
       },
       {
@@ -345,7 +345,7 @@ describe('giving back a draining node', () => {
     {
       rule: "keeps a user's selection at the timeout",
       ...timedOut,
-      member: { selection: 'by-person' },
+      member: { selection: 'by-user' },
       expected: { ...uncordoned, labels: undefined },
     },
     {
@@ -570,7 +570,7 @@ describe('a failure', () => {
     {
       rule: 'is not retried for a new target in a manual pool',
       node: failed,
-      member: { target: 'v3', selection: 'by-person' },
+      member: { target: 'v3', selection: 'by-user' },
       expected: losesReadyMark,
     },
     {

@@ -3,7 +3,7 @@ import { nameOf } from '../../../objects/helpers.js';
 import { refusesWrites } from '../../../objects/reasons.js';
 import { decide, decideEach, type Decision, type Write } from '../../../objects/write.js';
 import { formatRecord } from '../../../core/record/record.js';
-import { type Stall, withClock } from '../../../core/record/stall.js';
+import { formatWithStallClock, type Stall } from '../../../core/record/stall.js';
 import { planClosings } from '../../../core/steps/closing.js';
 import { type Grant, selectNodes } from '../../../core/steps/select.js';
 import type { MachineNode, StepContext } from '../context.js';
@@ -43,7 +43,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
     text ===
     (stored ?? formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected: {} }));
   const starting = grants.map(({ member }) => member.name);
-  const text = withClock(
+  const text = formatWithStallClock(
     judgeMachines(context, starting).clock,
     view.record?.stall,
     format,
