@@ -15,6 +15,7 @@ it('outside core/proof, only the descriptions of the format name the stored fiel
       storedField.test(readFileSync(new URL(file, source), 'utf8')),
   );
   expect(naming.sort()).toEqual([
+    'core/record/progress-format.ts',
     'core/record/progress.ts',
     'core/record/trial.ts',
     'drivers/conductor/record-additions.ts',
