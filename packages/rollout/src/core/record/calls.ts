@@ -81,15 +81,21 @@ export interface CheckResult {
  */
 export interface HookedNode {
   readonly node: string;
-  /** The version that the node is to run. A conductor does not know it. */
+  /** The target that the update began with. A conductor does not know it. */
   readonly target?: string | undefined;
-  /** The latest thing that has happened to the node. */
+  /** The node's latest event. `before`: its update is about to start, or is running. */
   readonly event: 'before' | CallOutcome;
   /** When that event became due, RFC 3339. */
   readonly since: string;
-  /** The hooks that have yet to succeed for that event, in order. Each is removed when it has. */
+  /**
+   * The hooks that have yet to succeed for that event, in order. Each is removed when it has, or
+   * has left the policy. Any answer removes a notification.
+   */
   readonly due: readonly string[];
-  /** Why the first of them failed last. Removed when it succeeds, and with the next event. */
+  /**
+   * Why the first of them failed last. Removed when that hook is no longer due, and with the next
+   * event.
+   */
   readonly failure?: string | undefined;
 }
 

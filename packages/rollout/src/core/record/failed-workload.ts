@@ -1,5 +1,6 @@
 // A workload that has failed on updated nodes, as the record stores it. The entry begins as a clock
-// that adds up the failures, becomes a stop after five minutes, and may lapse into a warning.
+// that adds up the failures, and becomes a stop after five minutes of them, or when one pod counts
+// as failed. A stop blocks the version, and may lapse into a warning.
 import { amount, flag, list, moment, object, text } from '@gardener-inplace/node-state/internal';
 import { enumShape, recent } from './shapes.js';
 
@@ -8,7 +9,9 @@ import { enumShape, recent } from './shapes.js';
  * docs/control/health.md describes the rules. Times are RFC 3339 unless a field says otherwise.
  *
  * `observe/failed-workloads.ts` creates the entry, and `observe/workload-failure.ts` brings it up
- * to date in every plan. A field names any other file that writes it.
+ * to date in every plan, unless a user has accepted the workload or its stop has lapsed.
+ * `observe/failed-workloads.ts` also makes the changes for a new target, and `observe/lapse.ts`
+ * those for a lapse. A field names any other file that writes it.
  */
 export interface FailedWorkload {
   // What has failed. These fields stay for as long as the entry.
@@ -37,13 +40,13 @@ export interface FailedWorkload {
   // How it is doing.
 
   /**
-   * Up to ten nodes on which it has failed. They need not exist any more. A node is removed when a
-   * user accepts it.
+   * Up to ten nodes on which it has failed. They need not exist any more.
+   * `observe/failed-workloads.ts` adds them, and removes a node when a user accepts it.
    */
   readonly nodes: readonly string[];
   /** Since when it fails now. Removed while no pod fails, and when the entry becomes a stop. */
   readonly failingSince?: string | undefined;
-  /** For how many milliseconds it has failed before that. Removed when it becomes a stop. */
+  /** The milliseconds of its earlier failures, added up. Removed when it becomes a stop. */
   readonly failedFor?: number | undefined;
   /** Since when it runs on an updated node, and fails on none. Removed when that is not so. */
   readonly wellSince?: string | undefined;
@@ -52,7 +55,9 @@ export interface FailedWorkload {
 
   // The stop. An entry has none of these fields before it becomes one.
 
-  /** The stop is active: the workload blocks the version. Removed when the stop lapses. */
+  /**
+   * The workload blocks the version, unless a user has accepted it. Removed when the stop lapses.
+   */
   readonly stands?: boolean | undefined;
   /** The versions on which it has failed. `observe/later-versions.ts` writes them. */
   readonly accused?: FailedVersions | undefined;
@@ -72,8 +77,8 @@ export interface FailedWorkload {
    */
   readonly notified?: readonly string[] | undefined;
   /**
-   * Hashes of the pods that have failed. `observe/unaffected-pods.ts` writes them. Removed by a new
-   * target.
+   * Hashes of up to ten pods that have failed. `observe/unaffected-pods.ts` writes them. Removed by
+   * a new target.
    */
   readonly failedPods?: readonly string[] | undefined;
   /**

@@ -22,7 +22,9 @@ export function formatProgress(progress: RolloutProgress): string {
   return JSON.stringify(knownProgress(progress));
 }
 
-/** Returns the known fields in a fixed order, so that equal progress always gives equal JSON. */
+/**
+ * Returns the known fields in a fixed order. Inside them, only the keys of `running` are ordered.
+ */
 export function knownProgress(progress: RolloutProgress): object {
   const known: Record<string, unknown> = {};
   for (const key of fieldNames) {

@@ -1,11 +1,13 @@
 // The progress of a rollout: everything that one plan has to tell the next, apart from the slots.
 // It is the largest part of the record, which record.ts describes as a whole.
 //
-// Each field says what it means, which file writes it, and when it is removed. Paths are relative
-// to `core/`. Three rules remove fields beyond that:
+// Each field says what it means, which file writes it, and when it is removed. Three rules remove
+// fields beyond that:
 //
 // - When a rollout ends, the whole progress is removed (`gates/starts.ts`). A recurring pool keeps
-//   its `PoolMemory` until the next round (`gates/pool-memory.ts`).
+//   its `PoolMemory` for a day after the last update, and while it has a problem or pauses between
+//   waves. After that it keeps only the lapsed stops and the faults that need a new canary
+//   (`gates/pool-memory.ts`).
 // - When a new rollout begins before the old one has ended, a field is removed unless it says that
 //   it outlasts a new target (`observe/rollout-change.ts`).
 // - If the policy needs no history, as the default policy does not, only a few fields are stored at
@@ -27,9 +29,12 @@ export interface RolloutProgress {
   // Running and finished updates.
 
   /**
-   * The nodes that are being updated or have failed, sorted by name.
+   * The nodes that are being updated or have failed, sorted by name. That includes a degraded or
+   * lost node that keeps its slot.
    *
-   * Written by `observe/running-nodes.ts`. An entry is removed when its node is in neither state.
+   * Written by `observe/running-nodes.ts`. An entry is removed when its node is in neither state. A
+   * conductor also removes one that has lost its slot before its update finished
+   * (`drivers/conductor/driver.ts`).
    */
   readonly running: readonly RunningNode[];
   /**
@@ -42,12 +47,13 @@ export interface RolloutProgress {
   /**
    * When the last update ended. `pauseBetweenWaves` counts from then.
    *
-   * Written by `observe/running-nodes.ts`. Removed with the rollout. In a recurring pool, it
-   * outlasts a new target.
+   * Written by `observe/running-nodes.ts`. Removed with the rollout. In a recurring pool, it is
+   * part of the `PoolMemory` and outlasts a new target.
    */
   readonly lastEndedAt?: string | undefined;
   /**
-   * How many milliseconds each of the last five updates took. It outlasts a new target.
+   * How many milliseconds each of the last five updates took. Those that have failed, were
+   * requested or were started by someone else do not count. It outlasts a new target.
    *
    * Written by `observe/running-nodes.ts`. The numbers are removed when `expected` changes.
    */
@@ -56,7 +62,8 @@ export interface RolloutProgress {
    * `durations` without the time for long grace periods, which a window adds for each node anew. It
    * outlasts a new target.
    *
-   * Written by `observe/running-nodes.ts`. Removed while it equals `durations`.
+   * Written by `observe/running-nodes.ts`. Removed together with `durations`, and while it equals
+   * them.
    */
   readonly netDurations?: readonly number[] | undefined;
   /**
@@ -69,14 +76,14 @@ export interface RolloutProgress {
    * The nodes whose updates the rollout has to account for, sorted by name. They outlast a new
    * target, unless the node is gone and was not a control plane node.
    *
-   * Written by `observe/tracks.ts`, which adds a track, and `observe/follow-node.ts`, which changes
-   * it. A track is removed when its node has left the rollout, or is back and no longer watched:
-   * see also `observe/kept-tracks.ts`.
+   * Written by `observe/tracks.ts` and the other files that `Track` names. `observe/follow-node.ts`
+   * removes a track when its node has left the rollout, or was given back and is not degraded.
+   * `observe/kept-tracks.ts` removes it when the node is back and no longer watched.
    */
   readonly tracked?: readonly StoredTrack[] | undefined;
   /**
    * What the tracked nodes were like before their updates. Nodes of one pool are mostly alike, so
-   * equal baselines are stored once.
+   * equal baselines are stored once. They outlast a new target together with their tracks.
    *
    * Written by `record/track.ts`, from the tracks. A baseline is removed with its last track.
    */
@@ -87,7 +94,8 @@ export interface RolloutProgress {
   /**
    * The zone that is being updated, under the order `zone-by-zone`.
    *
-   * Written by `gates/stages.ts`. Removed under another order, or when no node is left.
+   * Written by `gates/stages.ts`. Removed under another order, or when no node is being updated or
+   * is in line.
    */
   readonly zone?: string | undefined;
   /**
@@ -101,15 +109,18 @@ export interface RolloutProgress {
    * Since when only nodes with do-not-disturb pods have been left to start. It begins anew in each
    * zone.
    *
-   * Written by `gates/stages.ts`. Removed when no node that could start has such a pod.
+   * Written by `gates/stages.ts`, as `gates/pod-marks.ts` decides. Removed when no node in line has
+   * such a pod.
    */
   readonly podHoldSince?: string | undefined;
   /**
-   * The nodes that have their turn, but may finish their marked jobs first. They are sorted by
-   * name, and each uses a slot.
+   * The nodes that have their turn, but may finish their do-not-disturb jobs first. Each uses a
+   * slot, unless the node is to be removed instead of updated.
    *
-   * Written by `gates/closing.ts`. An entry is removed when its node has started or loses its turn.
-   * A conductor that exits removes all of them (`drivers/conductor/closing.ts`).
+   * Written by `gates/closing.ts` and `gates/closing-turns.ts`. An entry is removed when its node
+   * has started or loses its turn. `drivers/nodes/plan.ts` keeps that of a node which has left the
+   * pool until its taint is gone. A conductor that exits removes all of them
+   * (`drivers/conductor/closing.ts`).
    */
   readonly closed?: readonly ClosedNode[] | undefined;
 
@@ -120,7 +131,8 @@ export interface RolloutProgress {
    * UID, and its number of ready pods before that wave. It outlasts a new target.
    *
    * Written by `observe/evicted-workloads.ts`. The entries are removed when the next nodes start,
-   * unless their pods are still missing then.
+   * unless the pool is still waiting for pods then, as when a fix starts. In that case all of them
+   * stay.
    */
   readonly workloads: readonly (readonly [uid: string, ready: number])[];
   /**
@@ -141,17 +153,20 @@ export interface RolloutProgress {
   /**
    * Since when every node is done, while a pod that a drain has moved has no node yet.
    *
-   * Written by `observation.ts`. Removed when there is no such pod.
+   * Written by `observation.ts`. Removed when there is no such pod, or a node is no longer done.
    */
   readonly unplacedSince?: string | undefined;
 
-  // The health of workloads and nodes. These fields outlast a new target.
+  // The health of workloads and nodes. These fields outlast a new target, except as `harms` says. A
+  // template key is a hash that identifies a workload's pod template. A stop is the entry of a
+  // workload that blocks the version.
 
   /**
    * By template key: how many ready pods a workload had when a drain disturbed it.
    *
    * Written by `observe/workload-memory.ts` when nodes start. The oldest entries are removed beyond
-   * 1,000.
+   * 1,000. An InPlacePool without a record restores some from its nodes
+   * (`drivers/nodes/memory.ts`).
    */
   readonly wasReady?: Readonly<Record<string, number>> | undefined;
   /**
@@ -160,7 +175,8 @@ export interface RolloutProgress {
    * healthy then.
    *
    * Written by `observe/workload-memory.ts` when nodes start. An entry is removed if its problem
-   * has ended when a node with one of its pods starts. The oldest go when the record is full.
+   * has ended when a node with one of its pods starts, unless it is about a single standby pod. The
+   * oldest are removed when the list is full.
    */
   readonly broken?: readonly string[] | undefined;
   /**
@@ -172,60 +188,69 @@ export interface RolloutProgress {
    */
   readonly proven?: Readonly<Record<string, number>> | undefined;
   /**
-   * The unhealthy nodes among the updated ones, as keys. The values have no meaning.
+   * Up to 100 unhealthy nodes among the updated ones, as keys. The values have no meaning.
    *
    * Written by `observe/unhealthy-nodes.ts`. A node is removed when it is healthy again, or is no
-   * longer judged.
+   * longer judged. An InPlacePool without a record restores the names from its nodes
+   * (`drivers/nodes/memory.ts`).
    */
   readonly ill?: Readonly<Record<string, string>> | undefined;
   /**
    * The workloads that have failed on updated nodes, including the stops.
    *
-   * Written by `observe/failed-workloads.ts`. An entry is removed for a reason that
-   * `observe/stop-ends.ts` lists, or if the workload fails on old nodes too before it becomes a
-   * stop. A lapsed stop is removed a week later at the earliest, and an accepted one with the next
-   * target.
+   * Written by `observe/failed-workloads.ts` and the other files that `FailedWorkload` names. An
+   * entry is removed when the workload runs on the version or is allowed to fail
+   * (`observe/stop-ends.ts`), if it fails on old nodes too before it becomes a stop, and beyond 20
+   * entries. A lapsed stop is also removed after a week, once no rollout or canary is due. The
+   * entry of a workload that a user has accepted stays until the next rollout.
    */
   readonly failedWorkloads?: readonly FailedWorkload[] | undefined;
   /**
    * The affected nodes, as hashes of their names. They have the version on which the
    * `failedWorkloads` failed, or a later one.
    *
-   * Written by `observe/affected-nodes.ts`. Removed when no workload is failing or has a stop.
+   * Written by `observe/affected-nodes.ts`. Removed when no workload is failing or has an active
+   * stop.
    */
   readonly exposed?: readonly string[] | undefined;
   /**
    * The past faults of updated nodes. They are remembered after the nodes have recovered.
    *
-   * Written by `observe/past-faults.ts`. A fault is removed when a user allows it, or when its
-   * workload fails on old nodes too. A new target removes all of them, except in a recurring pool:
-   * there it removes those that are older than a day and need no canary.
+   * Written by `observe/past-faults.ts`, and by `proof/canaries.ts`, which sets `isAnswered`. A
+   * fault is removed when a user allows it, or when its workload fails on old nodes too before it
+   * has a stop. A new target removes all of them. In a recurring pool, or if the driver has
+   * reported no new target, a new rollout removes only those that are older than a day and need no
+   * canary.
    */
   readonly harms?: readonly PastFault[] | undefined;
 
-  // What the canaries have proved. `beginAgain` in `proof/state.ts` discards the soak and the
-  // trial, for example after a fault.
+  // What the canaries have proved. The proof begins again after a fault, when a canary that it
+  // needs is lost, when workers follow control plane canaries, and when a MachineDeployment joins
+  // after the soak (`drivers/machines/targets.ts`). `beginAgain` in `proof/state.ts` then replaces
+  // `canaries` and `restartedBy`, and removes the other fields. It keeps only `successor`, a
+  // running trial and the trial of a workload.
 
   /**
    * The nodes that go first, and on which the soak and the trial take place.
    *
    * Written by `proof/canaries.ts`. A node is removed when it can no longer serve as a canary, or
-   * when the proof begins again with another one. A conductor also removes one that has lost its
-   * slot before its update finished (`drivers/conductor/driver.ts`).
+   * when the proof begins again without it. A conductor also removes one that has lost its slot
+   * before its update finished (`drivers/conductor/driver.ts`).
    */
   readonly canaries: readonly string[];
   /**
    * The next canary: the node that has started alone after a fault.
    *
-   * Written by `proof/canaries.ts`. Removed when no fault needs a new canary any more, or when the
-   * node is gone or was given back.
+   * Written by `proof/canaries.ts`. Removed when no fault needs a new canary any more, when the
+   * node is gone or was given back, and while a node is unhealthy or a stop is active.
    */
   readonly successor?: string | undefined;
   /**
    * Since when all canaries have been updated and healthy.
    *
-   * Written by `proof/soak.ts`. Removed when a canary has a problem before the soak has passed, or
-   * when the canaries change.
+   * Written by `proof/soak.ts`. Until the soak has passed, it is removed while a canary has a
+   * problem, is not back or has yet to start. It moves forward after a problem that no plan has
+   * seen, and after five minutes in which the checks have not passed.
    */
   readonly soakingSince?: string | undefined;
   /**
@@ -242,7 +267,8 @@ export interface RolloutProgress {
    */
   readonly traces?: readonly (readonly number[])[] | undefined;
   /**
-   * When the checks of the soaking canaries last passed, exact to a minute.
+   * When the checks of the soaking canaries last passed, exact to a minute, or when the soak
+   * restarted for lack of a pass.
    *
    * Written by `proof/soak.ts`. Removed together with `soakingSince`, and if there are no checks.
    */
@@ -250,7 +276,8 @@ export interface RolloutProgress {
   /**
    * What last made the soak start again, as a phrase for messages.
    *
-   * Written by `proof/soak.ts`. Removed when the proof begins again without such a reason.
+   * Written by `proof/soak.ts` and `drivers/machines/targets.ts`. Removed when the next canary or
+   * the first workers begin a proof of their own.
    */
   readonly restartedBy?: string | undefined;
   /**
@@ -258,7 +285,8 @@ export interface RolloutProgress {
    *
    * Written by `proof/canaries.ts`, which begins it, and `proof/follow-trial.ts`, which follows it.
    * Removed when its node is given back or needs another update, or if the node fails or disappears
-   * before there is an outcome.
+   * before there is an outcome. The trial of the canaries is also removed if the policy has no
+   * canaries any more.
    */
   readonly trial?: Trial | undefined;
   /**
@@ -283,32 +311,37 @@ export interface RolloutProgress {
   // The policy's checks and hooks.
 
   /**
-   * The last result of each check.
+   * The last result of each check. It outlasts a new target.
    *
    * Written by `calls/checks.ts`. An entry is removed when its check has left the policy.
    */
   readonly checks?: readonly CheckResult[] | undefined;
   /**
-   * The nodes that the hooks have been told about, or have yet to be.
+   * The nodes that the hooks have been told about, or have yet to be. They outlast a new target.
    *
    * Written by `calls/hooks.ts`. An entry is removed when its node is updated or its update is
-   * canceled, and no hook is due for it any more.
+   * canceled, and no hook is due for it any more. All are removed when the policy has no hooks.
    */
   readonly hooks?: readonly HookedNode[] | undefined;
 
-  // The target. Only pools with Machines store these fields.
+  // The target. Pools with Machines store these fields. An InPlacePool stores them only while its
+  // canaries finish their soak after an edit.
 
   /**
    * By MachineDeployment: the template hash that the progress is about. It lists the deployments
-   * that take part in the rollout.
+   * that take part in the rollout. An InPlacePool stores the target of that soak under its own
+   * name.
    *
-   * Written by `drivers/machines/targets.ts` in every plan. Removed with the rollout.
+   * Written by `drivers/machines/targets.ts` and `drivers/nodes/pool.ts`. Removed with the rollout,
+   * or in an InPlacePool when that soak is over.
    */
   readonly targets?: Readonly<Record<string, string>> | undefined;
   /**
-   * Since when some of these deployments have had a new template, while others have not.
+   * Since when some of these deployments have had a new template, while others have not. In an
+   * InPlacePool, it is when the edit was first seen.
    *
-   * Written by `drivers/machines/targets.ts`. Removed when the pool no longer waits for the others.
+   * Written by `drivers/machines/targets.ts` and `drivers/nodes/pool.ts`. Removed when the pool no
+   * longer waits for the other deployments, or for the soak.
    */
   readonly changingSince?: string | undefined;
 
@@ -319,7 +352,7 @@ export interface RolloutProgress {
    *
    * Written by earlier releases only. Removed by the next plan.
    *
-   * @deprecated It is read as one of `failedWorkloads`.
+   * @deprecated It is read as one of `failedWorkloads`, if the workload still has a pod.
    */
   readonly unproven?:
     | {
@@ -350,8 +383,8 @@ export type PoolMemory = Pick<
 interface RunningNode {
   readonly name: string;
   /**
-   * When the update began. Absent if we have not started it. Removed when it fails, because its
-   * duration then says nothing about other nodes.
+   * When the update began. Absent if we have not started it. Removed by a new target, and when the
+   * update fails, because its duration then says nothing about other nodes.
    */
   readonly since?: string;
   /** The milliseconds that its window allowed for long grace periods. Removed with `since`. */
@@ -368,7 +401,7 @@ export interface ClosedNode {
   readonly since: string;
   /**
    * Since when something other than its jobs has kept it from starting. Removed when it waits only
-   * for its jobs, for another update or for a known time.
+   * for its jobs, for another update or for a known time. After an hour, the node loses its turn.
    */
   readonly stuckSince?: string | undefined;
 }

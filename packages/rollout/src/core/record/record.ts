@@ -12,7 +12,8 @@
 //
 // Each driver stores it in its own place. `machines` writes it as it is, into an annotation of a
 // MachineDeployment. `nodes` adds the fields of `NodesRecord`. A conductor has slots of its own in
-// `ConductorRecord`, and stores the same progress and stall clock beside them.
+// `ConductorRecord`, and stores the same progress and stall clock beside them. The paths in this
+// folder's comments are relative to `core/`, except those that begin with `drivers/`.
 import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { nameOf } from '../../objects/helpers.js';
@@ -23,23 +24,27 @@ import { readStall, type Stall } from './stall.js';
 /** The stored state of a pool's rollout. */
 export interface PoolRecord {
   /**
-   * The pool's target when the record was written. Another target shows that a new rollout begins.
+   * The pool's target when the record was written. Another target shows that a new rollout begins,
+   * unless the progress has `targets`, which then decide. With Machines, it is the template hash of
+   * the first MachineDeployment.
    *
-   * Written by the driver in every plan, and never removed.
+   * Written by `drivers/machines/steps/select.ts` and `drivers/nodes/plan.ts`, and never removed. A
+   * conductor does not store it.
    */
   readonly templateHash: string;
   /**
    * The slots of the selected nodes, by node name.
    *
-   * Written by `steps/select.ts`. A slot is removed when its update has ended, or once it has been
-   * closed unused: see `steps/slot-review.ts`.
+   * Written by `steps/select.ts`. A slot is removed when its update has ended, its Node is gone, or
+   * another pool has taken it over. An unused slot is removed only after a write to its node has
+   * ruled out a late claim (`steps/slot-review.ts`). The driver keeps it until then.
    */
   readonly selected: Readonly<Record<string, Slot>>;
   /**
    * The canaries, the soak, the health of updated nodes and the measured times.
    *
-   * Written by `gates/plan-starts.ts`. Removed when the rollout ends, and while there is nothing to
-   * remember.
+   * Written by `gates/plan-starts.ts`, from the files that its fields name. Removed when the
+   * rollout ends, and while there is nothing to remember.
    */
   readonly progress?: RolloutProgress;
   /**
@@ -57,14 +62,14 @@ export interface Slot {
   readonly uid: string;
   /** The template hash or other target that the node is to reach. */
   readonly target: string;
-  /** When the slot was granted, RFC 3339. */
+  /** When the slot was granted, RFC 3339. Empty if someone else has selected the node. */
   readonly since: string;
 }
 
 /** The value of the node's `last-update` annotation once this slot has ended. */
 export const slotId = ({ target, since }: Slot): string => `${target}@${since}`;
 
-/** Serializes a record. Equal records give equal strings. */
+/** Serializes a record. The slots and the fields of the progress are put in a fixed order. */
 export function formatRecord({ templateHash, selected, progress, stall }: PoolRecord): string {
   const slots = Object.entries(selected)
     .sort(([a], [b]) => (a < b ? -1 : 1))

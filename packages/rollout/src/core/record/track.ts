@@ -15,13 +15,18 @@ const trackStates = [
 
 /**
  * `observe/tracks.ts` creates a track, and `observe/follow-node.ts` brings its fields up to date in
- * every plan. A field stays for as long as the track, unless it says otherwise.
+ * every plan, except while the node is set aside for a repair. `observe/unreleased-slots.ts` marks
+ * it as `worse`, and `observe/rollout-change.ts` as `waiting` for a new target. A field stays for
+ * as long as the track, unless it says otherwise.
  */
 export interface Track {
   readonly name: string;
   /** The UID of the Node that was last seen with this name. */
   readonly uid: string;
-  /** When the node got its slot, or when we first saw an update that we have not started. */
+  /**
+   * When the node got its slot, or when we began to track a node that we have not started. It is
+   * set anew if the Node registers again during its update.
+   */
   readonly startedAt: string;
   /**
    * How the node was last seen.
@@ -34,17 +39,21 @@ export interface Track {
    *   being in the progress's `ill`.
    * - `lost`: it has disappeared during its update.
    * - `lost-later`: it has disappeared afterwards.
-   * - `waiting`: it has a version that the pool has left, and needs another update.
+   * - `waiting`: it needs another update, because the pool has a new target or the node is still
+   *   degraded from an earlier update.
    */
   readonly state: (typeof trackStates)[number];
   /** Since when the node has been `worse` or lost. Removed when it is neither. */
   readonly since?: string | undefined;
   /**
    * Its update has failed, or it has been `worse` or lost for too long. Removed when it recovers,
-   * and by a new target.
+   * and by a new target unless the Node is gone.
    */
   readonly hasFailed?: boolean | undefined;
-  /** It has failed only because of a check. Removed when that is no longer so. */
+  /**
+   * It has failed only because of a check. Removed with `hasFailed`, and when the node is degraded
+   * or its update fails.
+   */
   readonly hasFailedCheck?: boolean | undefined;
   /** It is a control plane node. This is stored because it still matters when the Node is gone. */
   readonly isControlPlane?: boolean | undefined;
@@ -61,7 +70,10 @@ export interface StoredTrack extends Omit<Track, 'baseline'> {
   readonly baseline?: number | undefined;
 }
 
-/** What a node was like before its update. `observe/baseline.ts` writes it once. */
+/**
+ * What a node was like before its update. `observe/baseline.ts` writes it once. A node that is
+ * still tracked keeps it for its next update.
+ */
 export interface Baseline {
   /** Absent if the policy has turned the comparison off. */
   readonly node?: {

@@ -14,7 +14,9 @@ export interface Trial {
    * back whatever happens.
    */
   readonly givesBack?: boolean | undefined;
-  /** Since when the node has been empty. Removed when it is not, and when the trial ends. */
+  /**
+   * Since when the node has been empty. Removed when it is not, and when the trial ends or fails.
+   */
   readonly drainedAt?: string | undefined;
   /**
    * Since when the pods have been stable: none has been starting or failing on an updated node.
@@ -23,12 +25,13 @@ export interface Trial {
   readonly calmSince?: string | undefined;
   /**
    * The time ran out while `awaitsFirstPod` held, so the node is being given back. The whole trial
-   * is removed once it has been.
+   * is removed after that. Only this field is removed if the drain can no longer be canceled.
    */
   readonly hasFailed?: boolean | undefined;
   /**
    * The trial has ended. `ran`: a workload that a drain has disturbed is ready on an updated node.
-   * `idle`: none is.
+   * `idle`: none is, or the trial of a workload was cut short because its pods must stay or the
+   * drain took too long.
    */
   readonly outcome?: 'ran' | 'idle' | undefined;
 }
