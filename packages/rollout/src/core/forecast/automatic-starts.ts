@@ -3,7 +3,7 @@
 // and the limits of groups and disruption budgets.
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
-import { decideStarts } from '../gates/starts.js';
+import { decideStarts, noNodeMayStart } from '../gates/starts.js';
 import type { Starts } from '../outcome.js';
 import type { UnavailableNodes } from '../types.js';
 import type { GroupRoom } from './capacity.js';
@@ -26,9 +26,6 @@ interface Selection {
 
 /** The nodes that `decideStarts` sees. Its callbacks identify them by their Node object. */
 type OfferedNodes = ReadonlyMap<Node, SimulatedNode>;
-
-/** A negative number of free slots stops even the nodes that need no slot. See `StartInput`. */
-const noNodeMayStart = -1;
 
 /**
  * @param surplus the outdated nodes that are to be removed instead of updated

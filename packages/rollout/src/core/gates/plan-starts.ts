@@ -20,7 +20,7 @@ import { admitNodes, findSurplusNodes, hasRoomInGroup } from './group-limits.js'
 import { isAlreadyCounted, listSlotHolders } from './limit.js';
 import { minReadyWaits } from './min-ready.js';
 import { isEmptyMemory } from './pool-memory.js';
-import { decideStarts, startContext } from './starts.js';
+import { decideStarts, noNodeMayStart, startContext } from './starts.js';
 
 /** What the state of the pool and its limits allow, before the policy is asked. */
 interface Capacity {
@@ -73,12 +73,6 @@ function measureCapacity(rollout: RolloutContext): Capacity {
 
 const collectNodes = (members: readonly RolloutNode[]): ReadonlySet<Node> =>
   new Set(members.map(({ node }) => node));
-
-/**
- * With no free slot, a node that is unavailable already may still start. A negative number stops
- * that node too: see `StartInput.freeSlots`.
- */
-const noNodeMayStart = -1;
 
 function countFreeSlots(rollout: RolloutContext): number {
   const blocker = rollout.selectionBlocker();

@@ -59,6 +59,12 @@ export function decideStarts(pool: StartContext): Starts {
   return continueRollout(pool, observation, queue, callGate);
 }
 
+/**
+ * The `freeSlots` of a pool in which no node may start. With zero free slots, a node that is
+ * unavailable already still could.
+ */
+export const noNodeMayStart = -1;
+
 /** Completes an input with the indexes that the gates need. */
 export function startContext(
   input: StartInput,

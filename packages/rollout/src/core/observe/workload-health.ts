@@ -25,7 +25,7 @@ import {
 } from './workload-peers.js';
 import {
   compareWithPeers,
-  findRegressions,
+  findPodRegressions,
   type PodRegression,
   versionRunsApplications,
 } from './workload-regressions.js';
@@ -76,7 +76,7 @@ export function createWorkloadHealth(
     failsOnOldNodes: (key, kind) => failsOnOldNodes(health, key, kind),
     isMissed: (pod) => isMissed(health, pod),
     compareWithPeers: (pod, kind, track) => compareWithPeers(health, pod, kind, track),
-    regressionsOn: (node, track) => findRegressions(health, node, track),
+    regressionsOn: (node, track) => findPodRegressions(health, node, track),
     podsToJudge: (node, track) => podsToJudge(health, node, track),
     remember: (nodes) => rememberWorkloads(health, nodes),
   };

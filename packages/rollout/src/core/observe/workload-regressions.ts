@@ -51,7 +51,7 @@ interface NodeStartup {
 const stageOrder = { failed: 0, slow: 1, starting: 2 } as const;
 
 /** Returns the regressions of a node's pods, the most serious first. */
-export function findRegressions(
+export function findPodRegressions(
   health: HealthContext,
   node: string,
   track: Track | undefined,
