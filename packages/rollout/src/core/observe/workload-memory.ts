@@ -83,8 +83,10 @@ function forgetEndedProblems(
   pod: Pod,
   problems: Problems,
 ): void {
-  const { pods } = findPeers(pod);
+  // Most pools have no problem to forget, and need no look at the peers.
+  if (problems.size === 0) return;
 
+  const { pods } = findPeers(pod);
   for (const kind of problemKinds) {
     const persists = pods.some(
       (peer) => showsProblem(context, peer, kind) || showsProblem(context, peer, 'fails'),

@@ -137,6 +137,9 @@ export function showsProblem(context: StartContext, pod: Pod, kind: ProblemKind)
 
 /** Diagnoses a pod together with its node, if that belongs to the pool. */
 export function diagnoseOnNode(context: StartContext, pod: Pod): PodProblem | undefined {
+  // Nearly all pods are Ready. They have no problem, so their nodes need not be looked up.
+  if (isReady(pod)) return undefined;
+
   return diagnosePod(pod, context.time, context.nodeNamed(nodeNameOf(pod))?.node);
 }
 
