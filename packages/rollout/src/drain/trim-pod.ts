@@ -9,6 +9,7 @@ import {
   isRejected,
   landedAt,
   lastRepeatedCrashTime,
+  rebootExitCode,
   rejectionPrefix,
 } from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
@@ -162,9 +163,6 @@ function trimContainerStatus({ ready, state, restartCount, lastState }: Containe
     },
   };
 }
-
-/** A container that a reboot has ended has this exit code, but so can a container that crashed. */
-const rebootExitCode = 255;
 
 /** Keeps the exit code, and the reason only where `wasEndedByReboot` needs it. */
 function trimExit({ exitCode, reason }: Exit) {

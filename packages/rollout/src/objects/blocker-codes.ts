@@ -1,3 +1,6 @@
+// Lists the codes of blockers, each with its meaning and its default help. The manual's table of
+// codes is generated from this file.
+
 /**
  * How rollouts treat a code.
  *
@@ -41,6 +44,7 @@ const nothingPending = (meaning: string): BlockerCodeEntry => ({
   help: 'nothing to do',
 });
 
+/** Adds traits to an entry. */
 const is = (traits: readonly Trait[], entry: BlockerCodeEntry): BlockerCodeEntry => ({
   ...entry,
   traits,

@@ -1,3 +1,4 @@
+// Defines the blocker, which says why a pool or a node waits, and the functions that build one.
 import { type BlockerCodeEntry, blockerCodes, type Trait } from './blocker-codes.js';
 import { own } from './helpers.js';
 
@@ -69,64 +70,92 @@ export interface Cause<Code extends string = BlockerCode> {
   readonly action?: BlockerAction | undefined;
 }
 
-export const createBlocker = <Code extends string>({
+/** Completes a blocker with the default help of its code. */
+export function createBlocker<Code extends string>({
   code,
   shownAs,
   cause,
   help,
   until,
   action,
-}: Cause<Code>): Blocker<Code> => ({
-  code,
-  ...(shownAs !== undefined && { shownAs }),
-  cause,
-  help:
-    help ?? own<BlockerCodeEntry>(blockerCodes, shownAs ?? code)?.help ?? blockerCodes.BLOCKED.help,
-  ...(until !== undefined && { until }),
-  ...(action !== undefined && { action }),
-  detail: help === undefined ? cause : `${cause}; ${help}`,
-});
+}: Cause<Code>): Blocker<Code> {
+  return {
+    code,
+    ...(shownAs !== undefined && { shownAs }),
+    cause,
+    help: help ?? defaultHelp(shownAs ?? code),
+    ...(until !== undefined && { until }),
+    ...(action !== undefined && { action }),
+    detail: help === undefined ? cause : `${cause}; ${help}`,
+  };
+}
 
-/** The blocker with one of our codes. */
-export const blocked = <Code extends BlockerCode>(
+function defaultHelp(code: string): string {
+  return findCodeEntry(code)?.help ?? blockerCodes.BLOCKED.help;
+}
+
+/** Looks up a code. A caller's own gate may return one that has no entry. */
+function findCodeEntry(code: string): BlockerCodeEntry | undefined {
+  return own<BlockerCodeEntry>(blockerCodes, code);
+}
+
+/** Creates a blocker with one of our codes. */
+export function blocked<Code extends BlockerCode>(
   code: Code,
   cause: string,
   more?: Omit<Cause, 'code' | 'cause'>,
-): Blocker<Code> => createBlocker({ ...more, code, cause });
+): Blocker<Code> {
+  return createBlocker({ ...more, code, cause });
+}
 
-/** A blocker that follows from another one, and keeps its advice. */
-export const because = <Code extends BlockerCode>(
+/** Creates a blocker that follows from another one, and keeps that one's own advice. */
+export function because<Code extends BlockerCode>(
   code: Code,
   cause: string,
-  { shownAs, cause: originalCause, help, detail, action }: Blocker,
-): Blocker<Code> =>
-  createBlocker({
+  original: Blocker,
+): Blocker<Code> {
+  // `detail` repeats the help unless that is the default of the code.
+  const hasDefaultHelp = original.detail === original.cause;
+  return createBlocker({
     code,
-    shownAs,
+    shownAs: original.shownAs,
     cause,
-    help: detail === originalCause ? undefined : help,
-    action,
+    help: hasDefaultHelp ? undefined : original.help,
+    action: original.action,
   });
+}
 
-/** The blocker with more to say about its cause. */
+/** Appends facts to the cause of a blocker. */
 export function withFacts<Code extends string>(
   blocker: Blocker<Code>,
   facts: readonly string[],
 ): Blocker<Code> {
   if (facts.length === 0) return blocker;
+
   const cause = [blocker.cause, ...facts].join('; ');
-  return { ...blocker, cause, detail: cause + blocker.detail.slice(blocker.cause.length) };
+  const detailAfterCause = blocker.detail.slice(blocker.cause.length);
+  return { ...blocker, cause, detail: cause + detailAfterCause };
 }
 
-/** Cause and help in one sentence. */
-export const formatCauseAndHelp = ({ cause, help }: Blocker): string => `${cause}; ${help}`;
+/** Joins the cause and the help of a blocker, even if the help is the default. */
+export function formatCauseAndHelp({ cause, help }: Blocker): string {
+  return `${cause}; ${help}`;
+}
 
-export const needsManualAction = ({ code }: Blocker): boolean =>
-  own<BlockerCodeEntry>(blockerCodes, code)?.needs === 'person';
+/** Returns whether a blocker lasts until a user acts. */
+export function needsManualAction({ code }: Blocker): boolean {
+  return findCodeEntry(code)?.needs === 'person';
+}
 
-export const hasTrait = (blocker: Blocker | undefined, trait: Trait): boolean =>
-  blocker !== undefined &&
-  own<BlockerCodeEntry>(blockerCodes, blocker.code)?.traits?.includes(trait) === true;
+export function hasTrait(blocker: Blocker | undefined, trait: Trait): boolean {
+  return blocker !== undefined && findCodeEntry(blocker.code)?.traits?.includes(trait) === true;
+}
+
+/** An action, and the help that asks a user for it. */
+interface Advice {
+  readonly help: string;
+  readonly action: BlockerAction;
+}
 
 const actionPhrases: Readonly<Record<BlockerAction['type'], string>> = {
   retry: 'retry the update',
@@ -141,18 +170,16 @@ const actionPhrases: Readonly<Record<BlockerAction['type'], string>> = {
   'check-drain': 'check its pods',
 };
 
-/** An action, and the help that asks for it. */
-export function advice(action: BlockerAction): {
-  readonly help: string;
-  readonly action: BlockerAction;
-} {
+/** Words the help for an action. */
+export function advice(action: BlockerAction): Advice {
+  const { type, workload, intro } = action;
   const request =
-    action.workload === undefined
-      ? actionPhrases[action.type]
-      : `set ${action.workload} aside as accepted`;
-  return { help: action.intro === undefined ? request : `${action.intro} ${request}`, action };
+    workload === undefined ? actionPhrases[type] : `set ${workload} aside as accepted`;
+  return { help: intro === undefined ? request : `${intro} ${request}`, action };
 }
 
-/** The advice for an update that failed. */
-export const retryAdvice = (node?: string) =>
-  advice({ type: 'retry', ...(node !== undefined && { node }), intro: 'fix the cause, then' });
+/** Returns the advice for a failed update. Leave out the node if several have failed. */
+export function retryAdvice(node?: string): Advice {
+  const intro = 'fix the cause, then';
+  return advice({ type: 'retry', ...(node !== undefined && { node }), intro });
+}

@@ -1,3 +1,4 @@
+// Small helpers for Kubernetes objects, lists and messages. Many of them run for every node or pod.
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
 import { fnv32a, groupBy as groupByKey, nameOf } from '@gardener-inplace/api/helpers';
 
@@ -11,28 +12,32 @@ export {
   parseJson,
 } from '@gardener-inplace/api/helpers';
 
-/** As `namespace/name`. */
+/** Returns the name of a pod as `namespace/name`. */
 export const podName = (pod: Pod): string => `${pod.metadata?.namespace ?? ''}/${nameOf(pod)}`;
 
+const maxLabelValueLength = 63;
+
 /**
- * Empty if the node has no zone label. It goes into the records, so it is cut to the length that a
- * label may have.
+ * Returns the zone of a node, or an empty string if it has no zone label. Records store the zone,
+ * so it is cut to the length that a label may have.
  */
 export const zoneOf = (node: Node): string =>
-  node.metadata?.labels?.[marks.zone]?.slice(0, 63) ?? '';
+  node.metadata?.labels?.[marks.zone]?.slice(0, maxLabelValueLength) ?? '';
 
 export const isTerminating = (object: { readonly metadata?: ObjectMeta }): boolean =>
   object.metadata?.deletionTimestamp !== undefined;
 
+/** Compares two items by name. It never returns 0, so it is meant for names that are unique. */
 export const byName = (a: { readonly name: string }, b: { readonly name: string }): number =>
   a.name < b.name ? -1 : 1;
 
-/** Orders by code unit, so the locale has no effect. */
+/** Compares strings by code unit, so the locale has no effect. */
 export function compareStrings(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }
 
+/** Returns a phrase such as `1 node` or `3 nodes`. */
 export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
@@ -59,12 +64,12 @@ export function itemsThatFit<T>(items: readonly T[], room: number): readonly T[]
   });
 }
 
-/** A short stand-in for a name or a version, which keeps the record small. */
+/** Returns a short stand-in for a name or a version, which keeps the record small. */
 export function shortHash(name: string): string {
   return fnv32a(name).toString(36);
 }
 
-/** Items whose key is missing or empty are left out. */
+/** Groups items by a key, and leaves out those whose key is missing or empty. */
 export const groupBy = <T>(
   items: readonly T[],
   keyOf: (item: T) => string | undefined,
@@ -73,6 +78,7 @@ export const groupBy = <T>(
 
 /** Returns a function that computes its value when it is first called. */
 export function lazy<T>(compute: () => T): () => T {
+  // The value is wrapped in an array, because it may itself be undefined.
   let result: readonly [T] | undefined;
   return () => {
     result ??= [compute()];

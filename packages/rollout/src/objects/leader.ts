@@ -1,3 +1,4 @@
+// Finds out from their Leases which of a Shoot's machine controllers are running.
 import { type Input, requireTimestamp } from '@gardener-inplace/api';
 import type { Leader } from '@gardener-inplace/node-state';
 import { readAs } from '@gardener-inplace/node-state/internal';
@@ -20,6 +21,13 @@ export const leaderLeases = [
   'machine-controller',
 ] as const;
 
+type LeaseName = (typeof leaderLeases)[number];
+
+/** The controllers that can manage a pool. Each has a Lease of the same name. */
+const poolControllers = ['machine-controller-manager', 'gardener-inplace-controller'] as const;
+
+const defaultLeaseDurationSeconds = 15;
+
 /** Allows for clock skew between a user's computer and the cluster. */
 const toleranceMilliseconds = 60_000;
 
@@ -40,35 +48,49 @@ export function leadersOf(
   /** Whether the provider's machine controller is running. */
   readonly isMachineControllerRunning?: boolean;
 } {
-  const now = requireTimestamp(time, 'leadersOf: now');
+  const now = Date.parse(requireTimestamp(time, 'leadersOf: now'));
   const leases = leaseInputs.flatMap(
     (lease) => readAs<LeaseFacts>(lease, shapes.Lease).value ?? [],
   );
-  const isHeld = (name: (typeof leaderLeases)[number]): boolean =>
-    leases.some(({ metadata, spec }) => {
-      const { holderIdentity, renewTime = '', leaseDurationSeconds = 15 } = spec ?? {};
-      const age = Date.parse(now) - Date.parse(renewTime);
-      return (
-        metadata?.name === name &&
-        !!holderIdentity &&
-        age <= leaseDurationSeconds * 1000 + toleranceMilliseconds
-      );
-    });
-  const leaders = ['machine-controller-manager', 'gardener-inplace-controller'] as const;
-  if (!leases.some(({ metadata }) => leaders.some((name) => name === metadata?.name))) return {};
-  // A killed controller does not release its Lease. If both seem held, the one that was renewed
-  // last wins.
-  const renewedAt = (name: string): number =>
-    Date.parse(leases.find(({ metadata }) => metadata?.name === name)?.spec?.renewTime ?? '');
-  const [held] = leaders.filter(isHeld).sort((one, other) => renewedAt(other) - renewedAt(one));
-  // Without leader election our controller has no Lease. So only an expired Lease shows that it is
-  // down, not a missing one.
-  const isOursKnown = leases.some(
-    ({ metadata }) => metadata?.name === 'gardener-inplace-controller',
-  );
-  const leader = held ?? (isOursKnown ? 'nobody' : undefined);
+  if (poolControllers.every((name) => findLease(leases, name) === undefined)) return {};
+
+  const leader = findLeader(leases, now);
   return {
-    ...(leader === undefined ? {} : { leader }),
-    isMachineControllerRunning: isHeld('machine-controller'),
+    ...(leader !== undefined && { leader }),
+    isMachineControllerRunning: isRunning(leases, 'machine-controller', now),
   };
+}
+
+/** Returns which controller manages the pool, or undefined if the Leases do not show that. */
+function findLeader(leases: readonly LeaseFacts[], now: number): Leader | undefined {
+  // A killed controller does not release its Lease. If both seem to run, the one that has renewed
+  // its Lease last wins.
+  const [running] = poolControllers
+    .filter((name) => isRunning(leases, name, now))
+    .sort((a, b) => renewedAt(findLease(leases, b)) - renewedAt(findLease(leases, a)));
+  if (running !== undefined) return running;
+
+  // Without leader election, our controller has no Lease. So only an expired Lease shows that it is
+  // down, and a missing one does not.
+  const hasOurLease = findLease(leases, 'gardener-inplace-controller') !== undefined;
+  return hasOurLease ? 'nobody' : undefined;
+}
+
+function findLease(leases: readonly LeaseFacts[], name: LeaseName): LeaseFacts | undefined {
+  return leases.find(({ metadata }) => metadata?.name === name);
+}
+
+function isRunning(leases: readonly LeaseFacts[], name: LeaseName, now: number): boolean {
+  return leases.some((lease) => lease.metadata?.name === name && isHeld(lease, now));
+}
+
+function isHeld(lease: LeaseFacts, now: number): boolean {
+  const { holderIdentity, leaseDurationSeconds = defaultLeaseDurationSeconds } = lease.spec ?? {};
+  if (!holderIdentity) return false;
+  return now - renewedAt(lease) <= leaseDurationSeconds * 1000 + toleranceMilliseconds;
+}
+
+/** Returns when a Lease was last renewed, or `NaN` if that is not known. */
+function renewedAt(lease: LeaseFacts | undefined): number {
+  return Date.parse(lease?.spec?.renewTime ?? '');
 }

@@ -1,14 +1,17 @@
+// Reads the status of a pod and of its containers.
 import type { Pod } from '@gardener-inplace/api';
 import { minute, parseTime } from './time.js';
 
 type ApiStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 
+/** How a container has ended. */
 export interface Exit {
   readonly exitCode?: number;
   readonly reason?: string;
   readonly finishedAt?: string;
 }
 
+/** The fields of a container's status that plans read. */
 export interface ContainerStatus extends Omit<ApiStatus, 'state'> {
   readonly ready?: boolean;
   readonly restartCount?: number;
@@ -16,16 +19,20 @@ export interface ContainerStatus extends Omit<ApiStatus, 'state'> {
   readonly lastState?: { readonly terminated?: Exit };
 }
 
-/**
- * containerd gives such a container the exit code 255 and the reason `Unknown`. `klog.Fatal` exits
- * with 255 too.
- */
-export const wasEndedByReboot = ({ exitCode, reason = 'Unknown' }: Exit = {}): boolean =>
-  exitCode === 255 && reason === 'Unknown';
+/** containerd gives this exit code to a container that a reboot has ended. */
+export const rebootExitCode = 255;
 
 /**
- * When the pod got its node, in milliseconds. Most get one at once, so a cache need not keep their
- * `startTime`.
+ * Returns whether a reboot has ended a container. The exit code alone does not show that, because
+ * `klog.Fatal` exits with the same code. After a reboot, containerd gives the reason `Unknown`.
+ */
+export function wasEndedByReboot({ exitCode, reason = 'Unknown' }: Exit = {}): boolean {
+  return exitCode === rebootExitCode && reason === 'Unknown';
+}
+
+/**
+ * Returns when a pod got its node, in milliseconds since the epoch. Most pods get one at once. For
+ * those, the time of their creation is used, so that a cache need not keep their `startTime`.
  */
 export function landedAt({ metadata, status }: Pod): number | undefined {
   const created = parseTime(metadata?.creationTimestamp);
@@ -35,38 +42,49 @@ export function landedAt({ metadata, status }: Pod): number | undefined {
 }
 
 /**
- * When a container last crashed, if it has been restarted repeatedly. The kubelet backs off from
- * the second restart on.
+ * Returns when a container last crashed, if it has been restarted repeatedly. The kubelet backs off
+ * from the second restart on.
  */
-export const lastRepeatedCrashTime = ({
+export function lastRepeatedCrashTime({
   restartCount = 0,
   lastState,
-}: ContainerStatus): string | undefined =>
-  restartCount > 1 && lastState?.terminated?.exitCode !== 0
-    ? lastState?.terminated?.finishedAt
-    : undefined;
+}: ContainerStatus): string | undefined {
+  const lastExit = lastState?.terminated;
+  return restartCount > 1 && lastExit?.exitCode !== 0 ? lastExit?.finishedAt : undefined;
+}
 
-export const isBackedOff = ({ state }: ContainerStatus): boolean =>
-  state?.waiting?.reason === 'CrashLoopBackOff';
-
-/**
- * Runners and workflow steps exit with 0 by design. The kubelet backs off from restarting them too.
- */
-export const hasExitedCleanly = (status: ContainerStatus): boolean =>
-  (isBackedOff(status) ? status.lastState : status.state)?.terminated?.exitCode === 0;
-
-export const isDown = ({ ready, state }: ContainerStatus): boolean =>
-  ready === false || (state?.waiting ?? state?.terminated) !== undefined;
+/** Returns whether the kubelet is waiting before it restarts a container. */
+export function isBackedOff({ state }: ContainerStatus): boolean {
+  return state?.waiting?.reason === 'CrashLoopBackOff';
+}
 
 /**
- * The reasons of a kubelet's admission (pkg/kubelet/lifecycle). A node that shuts down rejects pods
- * too, which is no fault.
+ * Returns whether a container has exited with 0, as runners and workflow steps do by design. The
+ * kubelet backs off from restarting those too, and the exit is then in `lastState`.
  */
-const rejections =
+export function hasExitedCleanly(status: ContainerStatus): boolean {
+  const state = isBackedOff(status) ? status.lastState : status.state;
+  return state?.terminated?.exitCode === 0;
+}
+
+/** Returns whether a container is unready, is waiting or has ended. */
+export function isDown({ ready, state }: ContainerStatus): boolean {
+  return ready === false || (state?.waiting ?? state?.terminated) !== undefined;
+}
+
+/** The reasons with which a kubelet refuses to admit a pod. See pkg/kubelet/lifecycle. */
+const rejectionReasons =
   /^(UnexpectedAdmissionError|OutOf.+|NodeAffinity|TopologyAffinityError|SMTAlignmentError|PodFeatureUnsupported)$/;
+
+/** How the message of a rejected pod begins. */
 export const rejectionPrefix = 'Pod was rejected';
 
-export const isRejected = ({ status }: Pod): boolean =>
-  status?.phase === 'Failed' &&
-  status.reason !== 'NodeShutdown' &&
-  (rejections.test(status.reason ?? '') || status.message?.startsWith(rejectionPrefix) === true);
+/** Returns whether the kubelet has refused to admit a pod. */
+export function isRejected({ status }: Pod): boolean {
+  if (status?.phase !== 'Failed') return false;
+  // A node that is shutting down rejects pods too, which is not a fault.
+  if (status.reason === 'NodeShutdown') return false;
+
+  if (rejectionReasons.test(status.reason ?? '')) return true;
+  return status.message?.startsWith(rejectionPrefix) === true;
+}

@@ -1,3 +1,5 @@
+// Turns the objects that a caller passes into those that plans read: checked against their shapes,
+// without the parts of a wrong type, and in a fixed order.
 import {
   type Input,
   type Machine,
@@ -65,18 +67,9 @@ export function readObject<Kind extends keyof Kinds>(
 }
 
 /**
- * Warns of a promise, text or a Kubernetes list in place of an array. It would read as "there are
- * none".
- */
-function isListOrWarn<T>(input: readonly T[] | undefined): input is readonly T[] {
-  if (Array.isArray(input)) return true;
-  warnOfKind(input, 'array');
-  return false;
-}
-
-/**
- * The readable objects of a list, and what was left out. `name` is how a message refers to the
- * list.
+ * Returns the readable objects of a list, and what was left out.
+ *
+ * @param name how a message refers to the list
  */
 export function readList<Kind extends keyof Kinds>(
   kind: Kind,
@@ -86,12 +79,14 @@ export function readList<Kind extends keyof Kinds>(
   if (!isListOrWarn(inputs)) {
     return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
   }
+
   const objects: Kinds[Kind][] = [];
   const unreadable: Unreadable[] = [];
   for (let index = 0; index < inputs.length; index += 1) {
     const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], inputs[index]);
     if (value !== undefined) objects.push(value);
     if (problems.length === 0) continue;
+
     const object = `${kind}/${readableMetadata(inputs[index]).name ?? index}`;
     for (const problem of problems) unreadable.push({ object, ...problem });
   }
@@ -99,64 +94,94 @@ export function readList<Kind extends keyof Kinds>(
 }
 
 /**
- * For exported functions that take single objects: an object that cannot be read at all counts as
- * an empty one.
+ * Returns whether an input is an array, and warns if it is not. A promise, a string or a Kubernetes
+ * list would otherwise be taken for an empty list without notice.
  */
-const readableOr =
-  <Kind extends keyof Kinds>(kind: Kind, empty: Kinds[Kind]) =>
-  (input: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
-    readingOf<Kinds[Kind]>(kind, shapes[kind], input).value ?? {
-      ...empty,
-      metadata: readableMetadata(input),
-    };
+function isListOrWarn<T>(input: readonly T[] | undefined): input is readonly T[] {
+  if (Array.isArray(input)) return true;
+  warnOfKind(input, 'array');
+  return false;
+}
 
-/**
- * For functions that read a node's declared features. Call it with the caller's own object: a
- * checked copy has lost its class.
- */
-export const warnOfDroppedFeatures = (node: ObjectInput<Node>): void =>
-  warnOfDroppedFields(node, [['status', 'declaredFeatures']]);
+// The functions below are for the public functions that take a single object. If such an object
+// cannot be read at all, it counts as an empty one.
 
 const emptyTemplate: MachineTemplate = { spec: { class: {} } };
+const emptyMachine: Machine = { spec: { class: {} } };
+const emptySet: MachineSet = { spec: {} };
+const emptyDeployment: MachineDeployment = { spec: { template: emptyTemplate } };
+const emptyObject = {};
 
-export const readablePod = readableOr('Pod', {});
-export const readableBudget = readableOr('PodDisruptionBudget', {});
-export const readableMachine = readableOr('Machine', { spec: { class: {} } });
-export const readableSet = readableOr('MachineSet', { spec: {} });
-export const readableDeployment = readableOr('MachineDeployment', {
-  spec: { template: emptyTemplate },
-});
-export const readableTemplate = (input: Input<MachineTemplate>): MachineTemplate =>
-  readAs<MachineTemplate>(input, template).value ?? emptyTemplate;
+export function readablePod(input: ObjectInput<Pod>): Pod {
+  return readOrEmpty('Pod', input, emptyObject);
+}
+
+export function readableBudget(input: ObjectInput<PodDisruptionBudget>): PodDisruptionBudget {
+  return readOrEmpty('PodDisruptionBudget', input, emptyObject);
+}
+
+export function readableMachine(input: ObjectInput<Machine>): Machine {
+  return readOrEmpty('Machine', input, emptyMachine);
+}
+
+export function readableSet(input: ObjectInput<MachineSet>): MachineSet {
+  return readOrEmpty('MachineSet', input, emptySet);
+}
+
+export function readableDeployment(input: ObjectInput<MachineDeployment>): MachineDeployment {
+  return readOrEmpty('MachineDeployment', input, emptyDeployment);
+}
+
+export function readableTemplate(input: Input<MachineTemplate>): MachineTemplate {
+  return readAs<MachineTemplate>(input, template).value ?? emptyTemplate;
+}
+
+function readOrEmpty<Kind extends keyof Kinds>(
+  kind: Kind,
+  input: ObjectInput<Kinds[Kind]>,
+  empty: Kinds[Kind],
+): Kinds[Kind] {
+  const { value } = readingOf<Kinds[Kind]>(kind, shapes[kind], input);
+  return value ?? { ...empty, metadata: readableMetadata(input) };
+}
 
 /**
- * Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that
- * a later plan reports them.
+ * Warns if a client has dropped the declared features of a node. Call this with the caller's own
+ * object, because a checked copy has lost its class.
  */
-export const plainList = <T>(
+export function warnOfDroppedFeatures(node: ObjectInput<Node>): void {
+  warnOfDroppedFields(node, [['status', 'declaredFeatures']]);
+}
+
+/**
+ * Converts objects that are returned to the caller into plain data, in which Dates are strings.
+ * Unreadable parts stay, so that a later plan reports them.
+ */
+export function plainList<T>(
   kind: keyof Kinds,
   objects: readonly Input<T>[] | undefined,
-): readonly T[] =>
-  isListOrWarn(objects)
-    ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each)))
-    : [];
+): readonly T[] {
+  if (!isListOrWarn(objects)) return [];
+  return objects.map((object: Input<T>) =>
+    shapes[kind].fits(object) ? (object as T) : toPlain<T>(object),
+  );
+}
 
 type Named = { readonly metadata?: ObjectMeta };
 
-const compareOptionalStrings = (a = '', b = ''): number => compareStrings(a, b);
-const byNamespaceAndName = (a: ObjectMeta | undefined, b: ObjectMeta | undefined): number =>
-  compareOptionalStrings(a?.namespace, b?.namespace) || compareOptionalStrings(a?.name, b?.name);
-
 /**
- * Sorted as the API server lists them. A cache has another order, and that must not change a plan.
+ * Sorts objects as the API server lists them. A cache has another order, and that must not change a
+ * plan.
  */
 export function inOrder<T extends Named>(objects: readonly T[]): readonly T[] {
   const isSorted = objects.every(
-    (each, index) =>
-      index === 0 || byNamespaceAndName(objects[index - 1]!.metadata, each.metadata) <= 0,
+    (object, index) =>
+      index === 0 || byNamespaceAndName(objects[index - 1]!.metadata, object.metadata) <= 0,
   );
   if (isSorted) return objects;
-  // The keys are copied, because thousands of objects lie too far apart for the processor's cache.
+
+  // Sorting copies of the keys is faster, because thousands of objects lie too far apart in memory
+  // for the processor's cache.
   return objects
     .map((object) => ({
       object,
@@ -165,4 +190,14 @@ export function inOrder<T extends Named>(objects: readonly T[]): readonly T[] {
     }))
     .sort(byNamespaceAndName)
     .map(({ object }) => object);
+}
+
+function byNamespaceAndName(a: ObjectMeta | undefined, b: ObjectMeta | undefined): number {
+  return (
+    compareOptionalStrings(a?.namespace, b?.namespace) || compareOptionalStrings(a?.name, b?.name)
+  );
+}
+
+function compareOptionalStrings(a = '', b = ''): number {
+  return compareStrings(a, b);
 }

@@ -1,5 +1,5 @@
-// The blockers that read the same for every kind of pool, and whether a node refuses writes.
-import { advice, blocked } from './blocker.js';
+// Defines the blockers that have the same wording in every kind of pool.
+import { advice, blocked, type Blocker } from './blocker.js';
 import { own } from './helpers.js';
 
 const nothingToDo = { help: 'nothing to do' };
@@ -22,27 +22,34 @@ export const reasons = {
   move: blocked('MOVE', 'updated, and about to return to service'),
 };
 
-/** Whether writes to the node keep failing. `unwritable` holds the causes by node name. */
+/** Why writes to a node keep failing, by the name of the node. */
+type WriteFailures = Readonly<Record<string, string>>;
+
+/** Returns whether writes to a node keep failing. */
 export function refusesWrites(
-  { unwritable }: { readonly unwritable?: Readonly<Record<string, string>> | undefined },
+  { unwritable }: { readonly unwritable?: WriteFailures | undefined },
   name: string,
 ): boolean {
   return own(unwritable, name) !== undefined;
 }
 
-/** @param unwritable the cause by node name */
+/** Returns the blocker of a node if writes to it keep failing. */
 export function refusedWrites(
-  unwritable: Readonly<Record<string, string>> | undefined,
+  unwritable: WriteFailures | undefined,
   name: string,
-) {
+): Blocker<'NODES_SKIPPED'> | undefined {
   const cause = own(unwritable, name);
-  return cause === undefined
-    ? undefined
-    : blocked('NODES_SKIPPED', cause, { help: 'the write is tried again until it succeeds' });
+  if (cause === undefined) return undefined;
+  return blocked('NODES_SKIPPED', cause, { help: 'the write is tried again until it succeeds' });
 }
 
-/** @param place where the record is stored, such as "the annotation x of the Lease y" */
-export const recordUnreadable = (place: string) =>
-  blocked('RECORD_UNREADABLE', `${place} is damaged or was written by a newer version`, {
+/**
+ * Returns the blocker of a pool whose record cannot be read.
+ *
+ * @param place where the record is stored, such as "the annotation x of the Lease y"
+ */
+export function recordUnreadable(place: string): Blocker<'RECORD_UNREADABLE'> {
+  return blocked('RECORD_UNREADABLE', `${place} is damaged or was written by a newer version`, {
     help: 'upgrade, or remove it; the pool then forgets its canaries, and which nodes are degraded or lost',
   });
+}

@@ -1,3 +1,4 @@
+// Lists the fields that plans read from each kind of object, with the type that each must have.
 import {
   conditions,
   count,
@@ -70,8 +71,8 @@ export const shapes = {
       metadata,
       spec: object(
         {
-          // The API server has no schema that refuses a negative number, and as 0 it would delete
-          // every machine.
+          // The API server's schema accepts a negative number. Reading that as 0 would delete every
+          // machine, so the shape refuses it.
           replicas: count,
           selector,
           template,
@@ -168,7 +169,7 @@ export const shapes = {
 
 const device = object({ taints: list(object({ key: text, effect: text })) });
 
-/** What a caller has found out beside the objects. */
+/** The shapes of the other facts that a caller passes along with the objects. */
 export const factShapes = {
   evictions: map(
     object({ outcome: text, retryAt: text, detail: text, attempts: integer }, [

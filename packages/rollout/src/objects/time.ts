@@ -1,7 +1,6 @@
+// Reads and formats times and durations. Times are milliseconds since the epoch. A local time is
+// the reading of a wall clock, counted as if that clock showed UTC.
 import { durationMilliseconds } from '@gardener-inplace/api';
-
-// Times are milliseconds since the epoch. A local time is the reading of a wall clock, counted as
-// if that clock showed UTC.
 
 export const minute = 60_000;
 
@@ -19,36 +18,37 @@ export interface Interval {
   readonly to: string;
 }
 
-/** RFC 3339. Milliseconds are left out if they are 0. */
+/** Formats a time as RFC 3339. Milliseconds are left out if they are 0. */
 export const timestamp = (time: number): string =>
   new Date(time).toISOString().replace('.000Z', 'Z');
 
-/** Milliseconds. Undefined if the time is absent or malformed. */
+/** Returns a time in milliseconds since the epoch, or undefined if it is absent or malformed. */
 export function parseTime(text: string | undefined): number | undefined {
   const time = Date.parse(text ?? '');
   return Number.isNaN(time) ? undefined : time;
 }
 
-/** A time as messages show it: in UTC, without milliseconds. A malformed time is shown as it is. */
+/** Formats a time for a message: in UTC, without milliseconds. A malformed time stays as it is. */
 export function shownTime(time: string | number): string {
   const date = new Date(time);
   return Number.isNaN(date.getTime()) ? String(time) : date.toISOString().replace(/\.\d+/, '');
 }
 
-const lastTime = 8.64e15;
+/** The latest time that a Date can hold. */
+const maxDateMilliseconds = 8.64e15;
 
 /**
- * RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp
- * may not fit into a Date.
+ * Formats a time as RFC 3339 with milliseconds. The time is capped, because a deadline that is
+ * counted from an absurd timestamp may not fit into a Date.
  */
 export const isoTime = (milliseconds: number): string =>
-  new Date(Math.min(milliseconds, lastTime)).toISOString();
+  new Date(Math.min(milliseconds, maxDateMilliseconds)).toISOString();
 
-/** Whether a duration is set and valid. */
+/** Returns whether a duration is set and valid. */
 export const isTimeoutConfigured = (configured: string | undefined): boolean =>
   configured !== undefined && durationMilliseconds(configured).ok;
 
-/** A duration in milliseconds, or the fallback if it is missing or malformed. */
+/** Returns a duration in milliseconds, or the fallback if it is missing or malformed. */
 export const parseTimeout = (configured: string | undefined, fallback: number): number => {
   const parsed = configured === undefined ? undefined : durationMilliseconds(configured);
   return parsed?.ok ? parsed.value : fallback;

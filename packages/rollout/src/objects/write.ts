@@ -1,3 +1,4 @@
+// Defines the output of a plan: decisions, and the API requests that carry them out.
 import type { Condition, Node } from '@gardener-inplace/api';
 import type { PatchWrite } from '@gardener-inplace/node-state';
 import { type Addressed, nodePatch } from '@gardener-inplace/node-state/internal';
@@ -94,7 +95,7 @@ export function decideEach<T>(
   return decisions;
 }
 
-/** Sets or removes annotations, if the node is still what was decided on. */
+/** Returns a patch that sets or removes annotations. It fails if the node has changed meanwhile. */
 export function annotateNode(
   node: Node,
   annotations: Readonly<Record<string, string | null>>,
