@@ -1,21 +1,28 @@
-import { day, timestamp } from '../objects/time.js';
+// Calculates with spans of time, for maintenance windows and excluded days.
+import { day, parseTime, timestamp } from '../objects/time.js';
 
-/** From, and up to but not including. */
+/** A period in milliseconds since the epoch. The end is exclusive. */
 export type Span = readonly [from: number, to: number];
 
 /**
- * The local span of `2026-12-24` or `2026-12-24/2027-01-01`; undefined if there is no such span.
+ * Returns the span of `2026-12-24` or `2026-12-24/2027-01-01` in local time, with its last day. The
+ * result is undefined if a date does not exist, or if the later date comes first.
  */
 export function dayRange(text: string): Span | undefined {
-  const [first = Number.NaN, last = first] = text.split('/', 2).map((date) => {
-    const time = Date.parse(`${date}T00:00:00Z`);
-    // Date.parse turns 30 February into a day in March.
-    return !Number.isNaN(time) && timestamp(time).startsWith(date) ? time : Number.NaN;
-  });
+  const [firstDate = '', lastDate] = text.split('/', 2);
+  const first = parseMidnight(firstDate);
+  const last = lastDate === undefined ? first : parseMidnight(lastDate);
+  if (first === undefined || last === undefined) return undefined;
   return first <= last ? [first, last + day] : undefined;
 }
 
-/** Sorted, with spans that touch or overlap joined. */
+function parseMidnight(date: string): number | undefined {
+  const time = parseTime(`${date}T00:00:00Z`);
+  // `Date.parse` turns 30 February into a day in March.
+  return time !== undefined && timestamp(time).startsWith(date) ? time : undefined;
+}
+
+/** Sorts spans, joins those that touch or overlap, and drops the empty ones. */
 export function joinSpans(spans: readonly Span[]): readonly Span[] {
   const joined: [number, number][] = [];
   for (const [from, to] of spans.toSorted(([a], [b]) => a - b)) {
@@ -26,11 +33,16 @@ export function joinSpans(spans: readonly Span[]): readonly Span[] {
   return joined;
 }
 
-/** What is left of a span without the gaps, which must be joined. */
+/** Returns what is left of a span without the gaps. The gaps must come from `joinSpans`. */
 export function subtractSpans([from, to]: Span, gaps: readonly Span[]): readonly Span[] {
-  const inside = gaps.filter(([start, end]) => start < to && end > from);
-  const starts = [from, ...inside.map(([, end]) => end)];
-  return starts
-    .map((start, index): Span => [start, inside[index]?.[0] ?? to])
-    .filter(([start, end]) => start < end);
+  const gapsInside = gaps.filter(([gapStart, gapEnd]) => gapStart < to && gapEnd > from);
+
+  const remaining: Span[] = [];
+  let start = from;
+  for (const [gapStart, gapEnd] of gapsInside) {
+    if (start < gapStart) remaining.push([start, gapStart]);
+    start = gapEnd;
+  }
+  if (start < to) remaining.push([start, to]);
+  return remaining;
 }

@@ -1,17 +1,18 @@
+// Checks the names of time zones, and converts between local times and UTC with the help of `Intl`.
 import { nearestName, requireTime } from '@gardener-inplace/api';
 import { own } from '@gardener-inplace/api/helpers';
 import { day, minute, shownTime, timestamp } from '../objects/time.js';
 
-/** Turns a local time into the moment at which the wall clock shows it. */
+/** Turns a local time into the moment at which the zone's wall clocks show it. */
 export type TimeZone = (local: number) => number;
 
 /**
- * Whether `Intl` takes the name. From Node.js 22 on it also takes offsets, which are left out so
- * that all releases agree.
+ * Returns whether `Intl` knows a zone of that name. From Node.js 22 on, `Intl` also accepts offsets
+ * such as `+01:00`. Those are refused here, so that all releases agree.
  */
 export function isKnownZone(name: string): boolean {
   try {
-    offsetsIn(name);
+    createOffsetLookup(name);
     return /^[a-z]/i.test(name);
   } catch {
     return false;
@@ -19,14 +20,18 @@ export function isKnownZone(name: string): boolean {
 }
 
 /**
- * ICU keeps the three-letter names of Java 1.1, in which BST is Bangladesh and AST is Alaska. The
- * exceptions are names of the tz database, and CAT, EAT and JST, which have only one meaning.
+ * Returns whether a name is an abbreviation that may not mean what a user expects. ICU keeps the
+ * three-letter names of Java 1.1, in which BST is Bangladesh and AST is Alaska. The exceptions are
+ * names of the tz database, and CAT, EAT and JST, which have only one meaning.
  */
-export const isAmbiguousZone = (name: string): boolean =>
-  /^(?!CAT|CET|EAT|EET|EST|GMT|HST|JST|MET|MST|PRC|ROC|ROK|UCT|UTC|WET)[a-z]{3}$/i.test(name);
+export function isAmbiguousZone(name: string): boolean {
+  return /^(?!CAT|CET|EAT|EET|EST|GMT|HST|JST|MET|MST|PRC|ROC|ROK|UCT|UTC|WET)[a-z]{3}$/i.test(
+    name,
+  );
+}
 
 /** Common abbreviations, with the zones that users mean by them. */
-const meanings: Readonly<Record<string, string>> = Object.fromEntries(
+const zonesByAbbreviation: Readonly<Record<string, string>> = Object.fromEntries(
   Object.entries({
     'ACT ACST ACDT': 'Australia/Adelaide or Australia/Darwin',
     'AET AEST AEDT': 'Australia/Sydney or Australia/Brisbane',
@@ -73,60 +78,77 @@ const regions = [
   'Indian',
 ];
 
-/** What to write instead of a name that is refused. */
+/** Returns what to write instead of a name that is refused. */
 export function zoneAdvice(name: string): string {
-  const [, sign, hours, minutes] = /^(?:UTC|GMT)? ?([+-])(\d\d?):?(\d\d)?$/i.exec(name) ?? [];
-  const fixed = `Etc/GMT${sign === '+' ? '-' : '+'}${Number(hours)}`;
-  if (!Number(minutes) && isKnownZone(fixed)) {
-    return `name a city, or write ${fixed} (the sign is inverted) for an offset that ignores daylight saving time`;
+  const fixedZone = findFixedOffsetZone(name);
+  if (fixedZone !== undefined) {
+    return `name a city, or write ${fixedZone} (the sign is inverted) for an offset that ignores daylight saving time`;
   }
-  const city = name.replace(/.*\//, '').trim().replaceAll(' ', '_');
-  const meant =
-    own(meanings, name.toUpperCase()) ??
-    regions.map((region) => `${region}/${city}`).find(isKnownZone) ??
+
+  const suggestion =
+    own(zonesByAbbreviation, name.toUpperCase()) ??
+    findZoneOfCity(name) ??
     nearestName(name, Intl.supportedValuesOf('timeZone'));
-  return meant === undefined
-    ? 'name a region and a city of the tz database'
-    : `did you mean ${meant}?`;
+  if (suggestion === undefined) return 'name a region and a city of the tz database';
+  return `did you mean ${suggestion}?`;
 }
 
-/** How far the clocks of a zone are ahead of UTC at a time. */
-function offsetsIn(timeZone: string): (time: number) => number {
+/** Returns `Etc/GMT-2` for an offset such as `UTC+2`. Only whole hours have such a zone. */
+function findFixedOffsetZone(name: string): string | undefined {
+  const [, sign, hours, minutes = 0] = /^(?:UTC|GMT)? ?([+-])(\d\d?):?(\d\d)?$/i.exec(name) ?? [];
+  if (sign === undefined || Number(minutes) > 0) return undefined;
+
+  const invertedSign = sign === '+' ? '-' : '+';
+  const zone = `Etc/GMT${invertedSign}${Number(hours)}`;
+  return isKnownZone(zone) ? zone : undefined;
+}
+
+/** Returns `America/New_York` for a city without its region, or with a wrong one. */
+function findZoneOfCity(name: string): string | undefined {
+  const city = name.replace(/.*\//, '').trim().replaceAll(' ', '_');
+  return regions.map((region) => `${region}/${city}`).find(isKnownZone);
+}
+
+/**
+ * Returns the zone of that name. As in RFC 5545, a local time that daylight saving repeats means
+ * its first occurrence, and one that it skips moves forward by the gap.
+ */
+export function timeZoneNamed(name: string): TimeZone {
+  const offsetAt = createOffsetLookup(name);
+  return (local) => {
+    const earlierOffset = offsetAt(local - day);
+    if (offsetAt(local - earlierOffset) === earlierOffset) return local - earlierOffset;
+
+    const laterOffset = offsetAt(local + day);
+    if (offsetAt(local - laterOffset) === laterOffset) return local - laterOffset;
+
+    // Neither offset fits, so the clocks have skipped this time.
+    return local - earlierOffset;
+  };
+}
+
+/**
+ * Returns a function that says how many milliseconds a zone is ahead of UTC at a given time.
+ *
+ * @throws RangeError if `Intl` does not know the zone
+ */
+function createOffsetLookup(timeZone: string): (time: number) => number {
   if (timeZone === 'UTC') return () => 0;
   const format = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
   return (time) => parseOffset(format.format(time));
 }
 
-/** The offset in a string that ends like `GMT+01:00` or `220000+0100`. */
+/** Returns the offset in a string such as `GMT+01:00` or `220000+0100`, or 0 if it has none. */
 export function parseOffset(text: string): number {
   const [, sign, hours = 0, minutes = 0] = /([+-])(\d\d):?(\d\d)/.exec(text) ?? [];
-  return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minute;
+  const milliseconds = (Number(hours) * 60 + Number(minutes)) * minute;
+  return sign === '-' ? -milliseconds : milliseconds;
 }
 
 /**
- * As in RFC 5545, a time that daylight saving repeats is its first occurrence, and one that it
- * skips moves forward by the gap.
- */
-export function timeZoneNamed(name: string): TimeZone {
-  const offsetAt = offsetsIn(name);
-  return (local) => {
-    const before = offsetAt(local - day);
-    if (offsetAt(local - before) === before) return local - before;
-    const after = offsetAt(local + day);
-    return local - (offsetAt(local - after) === after ? after : before);
-  };
-}
-
-/** RFC 3339 with an offset, without milliseconds. */
-export const timestampAt = (time: number, offset: number): string => {
-  if (offset === 0) return shownTime(time);
-  const sign = offset < 0 ? '-' : '+';
-  return shownTime(time + offset).replace('Z', sign + timestamp(Math.abs(offset)).slice(11, 16));
-};
-
-/**
- * A time for users to read: RFC 3339 with the offset of a zone, followed by the zone's name. It is
- * in UTC if there is no zone, or if `checkPolicy` would refuse the zone. Milliseconds are left out.
+ * Formats a time for users to read: RFC 3339 with the offset of a zone, followed by the zone's
+ * name. The time is in UTC if there is no zone, or if `checkPolicy` would refuse the zone.
+ * Milliseconds are left out.
  *
  * @throws TypeError if `time` is not a time
  * @example
@@ -137,5 +159,16 @@ export function timeText(time: string | Date, timeZone = 'UTC'): string {
   if (timeZone === 'UTC' || isAmbiguousZone(timeZone) || !isKnownZone(timeZone)) {
     return shownTime(at);
   }
-  return `${timestampAt(at, offsetsIn(timeZone)(at))} (${timeZone})`;
+
+  const offsetAt = createOffsetLookup(timeZone);
+  return `${formatWithOffset(at, offsetAt(at))} (${timeZone})`;
+}
+
+/** Formats a time as RFC 3339 with the given offset, without milliseconds. */
+export function formatWithOffset(time: number, offset: number): string {
+  if (offset === 0) return shownTime(time);
+
+  const sign = offset < 0 ? '-' : '+';
+  const hoursAndMinutes = timestamp(Math.abs(offset)).slice(11, 16);
+  return shownTime(time + offset).replace('Z', sign + hoursAndMinutes);
 }

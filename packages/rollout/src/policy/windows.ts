@@ -1,46 +1,130 @@
+// Answers questions about the maintenance windows of a policy: when they are open, and whether a
+// node's update fits into the current one.
 import { requireTime } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { blocked, type Blocker } from '../objects/blocker.js';
-import { day, type Interval, minute, timestamp } from '../objects/time.js';
-import { dayRange, joinSpans, type Span, subtractSpans } from './calendar.js';
+import { day, type Interval, timestamp } from '../objects/time.js';
+import type { Span } from './calendar.js';
 import { type RolloutSchedule, settingOf } from './policy.js';
 import { type Rules, resolveRules } from './rules.js';
 import {
+  formatWithOffset,
   isAmbiguousZone,
   parseOffset,
-  timestampAt,
   timeText,
-  type TimeZone,
-  timeZoneNamed,
   zoneAdvice,
 } from './time-zones.js';
-import { type TimeWindow, weekdays } from './values.js';
+import { listOpenSpans, readTimetable, type ShootInfo, type Timetable } from './timetable.js';
 
-/** The `data` of the ConfigMap `kube-system/shoot-info`. */
-type ShootInfo = Readonly<Record<string, string>> | undefined;
-
-/** The spans of a range in which nodes may be unavailable for an update. */
-type OpenSpans = (range: Span) => readonly Span[];
-
-/** A window with its times in milliseconds after midnight. */
-interface Recurrence {
-  readonly days: TimeWindow['days'];
-  readonly start: number;
-  readonly end: number;
-  readonly zone: TimeZone;
+/** What is needed to say whether a window is open. */
+interface WindowCalendar {
+  readonly rules: Rules;
+  readonly shootInfo?: ShootInfo;
+  readonly now: string;
 }
 
-/** The next window is looked for this many days ahead. The short searches nearly always find it. */
+/**
+ * How many days ahead the next window is searched for, in turn. The short searches nearly always
+ * find it.
+ */
 const searchDays = [1, 15, 740];
 const longestRange = 3660 * day;
 
-export const isAlwaysOpen = (schedule: RolloutSchedule): boolean =>
-  schedule.window === undefined && (schedule.excludedDays ?? []).length === 0;
+/** Returns why a node whose update takes `needed` milliseconds may not start now. */
+export function windowBlocker(
+  calendar: WindowCalendar,
+  needed: number,
+): Blocker<'WINDOW_CLOSED' | 'WINDOW_TOO_SHORT' | 'WINDOW_UNKNOWN'> | undefined {
+  const { policy } = calendar.rules;
+  if (isAlwaysOpen(policy)) return undefined;
+
+  const timetable = readTimetable(policy, calendar.shootInfo);
+  if (timetable === undefined) return unknownWindowBlocker(policy);
+
+  const now = Date.parse(calendar.now);
+  for (const days of searchDays) {
+    const spans = listOpenSpans(timetable, [now, now + searchLength(needed, days)]);
+    const fitting = spans.find((span) => isLongEnough(span, needed));
+    if (fitting === undefined) continue;
+
+    const [opensAt] = fitting;
+    if (opensAt === now) return undefined;
+
+    const cause = describeClosedWindow(calendar, spans[0] ?? fitting, needed);
+    const help = `the next node can start at ${windowTime(calendar, opensAt)}`;
+    return blocked('WINDOW_CLOSED', cause, { help, until: timestamp(opensAt) });
+  }
+  return shortWindowBlocker(timetable, now, needed);
+}
+
+/** Returns whether a policy has neither windows nor excluded days. */
+export function isAlwaysOpen(schedule: RolloutSchedule): boolean {
+  return schedule.window === undefined && (schedule.excludedDays ?? []).length === 0;
+}
+
+function unknownWindowBlocker(policy: RolloutSchedule): Blocker<'WINDOW_UNKNOWN'> {
+  const zone = settingOf(policy, 'timeZone');
+  if (isAmbiguousZone(zone)) {
+    const help = `change the policy's timeZone: ${zoneAdvice(zone)}`;
+    return blocked('WINDOW_UNKNOWN', `the time zone ${zone} is ambiguous`, { help });
+  }
+
+  const cause = 'no maintenance window could be read from the ConfigMap kube-system/shoot-info';
+  const help = 'provide it, or write the window into the policy';
+  return blocked('WINDOW_UNKNOWN', cause, { help });
+}
+
+/** Returns how far to look ahead, so that an update that starts within `days` days can end. */
+function searchLength(needed: number, days: number): number {
+  return Math.min(needed + days * day, longestRange);
+}
+
+/** No node starts in a window's very first millisecond, so the exact length is not enough. */
+function isLongEnough([from, to]: Span, needed: number): boolean {
+  return to - from > needed;
+}
+
+function describeClosedWindow(calendar: WindowCalendar, firstSpan: Span, needed: number): string {
+  const [from, to] = firstSpan;
+  const isOpenNow = from === Date.parse(calendar.now);
+  if (!isOpenNow) return 'the window is closed';
+  return `the window closes at ${windowTime(calendar, to)} and ${describeEstimate(needed)}`;
+}
+
+function describeEstimate(needed: number): string {
+  return `a node is expected to take ${durationText(needed)}`;
+}
+
+/** Says whether the excluded days or the windows themselves leave no time for an update. */
+function shortWindowBlocker(
+  timetable: Timetable,
+  now: number,
+  needed: number,
+): Blocker<'WINDOW_TOO_SHORT'> {
+  const withoutExcludedDays = { ...timetable, excludedDays: [] };
+  const spans = listOpenSpans(withoutExcludedDays, [now, now + searchLength(needed, 15)]);
+  if (spans.some((span) => isLongEnough(span, needed))) {
+    const cause = 'excludedDays leaves no time for an update in the next two years';
+    return blocked('WINDOW_TOO_SHORT', cause, { help: 'exclude fewer days' });
+  }
+
+  const cause = `${describeEstimate(needed)}, and no window in the next two years is long enough`;
+  const help = 'widen the window or change expectedNodeDuration';
+  return blocked('WINDOW_TOO_SHORT', cause, { help });
+}
+
+/** Formats a time for a message, in the zone of the policy or else of the Shoot's window. */
+export function windowTime({ rules: { policy }, shootInfo }: WindowCalendar, time: number): string {
+  if (policy.window === 'shoot' && policy.timeZone === undefined) {
+    return formatWithOffset(time, parseOffset(shootInfo?.['maintenanceBegin'] ?? ''));
+  }
+  return timeText(new Date(time), settingOf(policy, 'timeZone'));
+}
 
 /**
- * When the policy's windows are open within a range of at most ten years, without the excluded
- * days. Empty if the policy has neither windows nor excluded days, or if `window: shoot` cannot be
- * resolved.
+ * Returns when the policy's windows are open within a range of at most ten years, without the
+ * excluded days. The result is empty if the policy has neither windows nor excluded days, or if
+ * `window: shoot` cannot be resolved.
  *
  * @param shootInfo the `data` of the ConfigMap `kube-system/shoot-info`
  * @throws TypeError if the policy or the range is invalid
@@ -61,203 +145,82 @@ export function windowIntervals(
   return openIntervals(resolveRules(policy), range, shootInfo);
 }
 
-/** The same for a policy that is in use. Empty if its time zone is ambiguous. */
+/**
+ * Does the same as `windowIntervals` for a policy that is in use. An ambiguous time zone gives an
+ * empty list here, and no error.
+ */
 export function openIntervals(
   { policy }: Rules,
   range: Parameters<typeof windowIntervals>[1],
   shootInfo: ShootInfo,
 ): readonly Interval[] {
+  // A caller in JavaScript may leave out the range.
   const start = requireTime(range?.from, 'windowIntervals: from');
   const end = Math.min(requireTime(range.to, 'windowIntervals: to'), start + longestRange);
-  if (isAlwaysOpen(policy) || isAmbiguousZone(settingOf(policy, 'timeZone'))) return [];
-  return (openSpans(policy, shootInfo)?.([start, end]) ?? []).map(([from, to]) => ({
-    from: timestamp(from),
-    to: timestamp(to),
-  }));
-}
+  if (isAlwaysOpen(policy)) return [];
 
-interface WindowCalendar {
-  readonly rules: Rules;
-  readonly shootInfo?: ShootInfo;
-  readonly now: string;
-}
+  const timetable = readTimetable(policy, shootInfo);
+  if (timetable === undefined) return [];
 
-/** A time as messages about windows give it. */
-export const windowTime = ({ rules: { policy }, shootInfo }: WindowCalendar, at: number): string =>
-  policy.window === 'shoot' && policy.timeZone === undefined
-    ? timestampAt(at, parseOffset(shootInfo?.['maintenanceBegin'] ?? ''))
-    : timeText(new Date(at), settingOf(policy, 'timeZone'));
-
-/** The open spans between two offsets from now. Undefined if the windows are unknown. */
-function spansAround(
-  { rules, shootInfo, now }: WindowCalendar,
-  [from, to]: Span,
-  policy = rules.policy,
-): readonly Span[] | undefined {
-  const time = Date.parse(now);
-  return isAmbiguousZone(settingOf(policy, 'timeZone'))
-    ? undefined
-    : openSpans(policy, shootInfo)?.([time + from, time + to]);
+  const spans = listOpenSpans(timetable, [start, end]);
+  return spans.map(([from, to]) => ({ from: timestamp(from), to: timestamp(to) }));
 }
 
 /**
- * The length of the longest window of an ordinary week, or `Infinity` if the windows are unknown.
- * It must occur in two fortnights: the extra hour at the end of daylight saving time is not worth a
- * year's wait.
+ * Returns the length of the longest window of an ordinary week, or `Infinity` if the windows are
+ * unknown. The length must occur in each of the next two fortnights, because the extra hour at the
+ * end of daylight saving time is not worth a year's wait.
  */
-export function longestWindow(calendar: WindowCalendar): number {
-  const weekly = { ...calendar.rules.policy, excludedDays: [] };
-  const longestIn = (range: Span): number =>
-    Math.max(
-      ...(spansAround(calendar, range, weekly)?.map(([from, to]) => to - from) ?? [Infinity]),
-    );
-  return Math.min(longestIn([0, 14 * day]), longestIn([14 * day, 28 * day]));
+export function longestWindow({ rules, shootInfo, now }: WindowCalendar): number {
+  const timetable = readTimetable({ ...rules.policy, excludedDays: [] }, shootInfo);
+  if (timetable === undefined) return Infinity;
+
+  const start = Date.parse(now);
+  const fortnight = 14 * day;
+  return Math.min(
+    longestSpanIn(timetable, [start, start + fortnight]),
+    longestSpanIn(timetable, [start + fortnight, start + 2 * fortnight]),
+  );
 }
 
-/** When the current window opened, but at most a week ago. Undefined if none is open. */
-export const windowOpenSince = (calendar: WindowCalendar): number | undefined =>
-  spansAround(calendar, [-7 * day, 1])?.find(([, to]) => to > Date.parse(calendar.now))?.[0];
+function longestSpanIn(timetable: Timetable, range: Span): number {
+  return Math.max(...listOpenSpans(timetable, range).map(([from, to]) => to - from));
+}
 
-/** When the last window since that time closed. Undefined if one is open now, or none has been. */
+/** Returns when the current window opened, but at most a week ago, or undefined if none is open. */
+export function windowOpenSince(calendar: WindowCalendar): number | undefined {
+  const now = Date.parse(calendar.now);
+  const spans = listKnownSpans(calendar, [now - 7 * day, now + 1]);
+  const [openedAt] = spans.find(([, to]) => to > now) ?? [];
+  return openedAt;
+}
+
+/**
+ * Returns when the last window closed. The result is undefined if a window is open now, or if none
+ * has been open since the given time or within the last year.
+ */
 export function closedSince(calendar: WindowCalendar, since: number): number | undefined {
-  const time = Date.parse(calendar.now);
-  const end = isAlwaysOpen(calendar.rules.policy)
-    ? undefined
-    : spansAround(calendar, [Math.max(since - time, -366 * day), 1])?.at(-1)?.[1];
-  return end !== undefined && end <= time ? end : undefined;
+  if (isAlwaysOpen(calendar.rules.policy)) return undefined;
+
+  const now = Date.parse(calendar.now);
+  const spans = listKnownSpans(calendar, [Math.max(since, now - 366 * day), now + 1]);
+  const [, closesAt] = spans.at(-1) ?? [];
+  return closesAt !== undefined && closesAt <= now ? closesAt : undefined;
 }
 
-/** When the next window that is longer than `needed` opens, RFC 3339. */
+/** Returns when the next window opens that is longer than `needed` milliseconds, in RFC 3339. */
 export function nextOpening(calendar: WindowCalendar, needed: number): string | undefined {
+  const now = Date.parse(calendar.now);
   for (const days of searchDays) {
-    const spans = spansAround(calendar, [0, Math.min(needed + days * day, longestRange)]);
-    const next = spans?.find(([from, to]) => from > Date.parse(calendar.now) && to - from > needed);
-    if (next !== undefined) return timestamp(next[0]);
+    const spans = listKnownSpans(calendar, [now, now + searchLength(needed, days)]);
+    const [opensAt] = spans.find((span) => span[0] > now && isLongEnough(span, needed)) ?? [];
+    if (opensAt !== undefined) return timestamp(opensAt);
   }
   return undefined;
 }
 
-/** Why a node that takes `needed` milliseconds may not start now. */
-export function windowBlocker(
-  calendar: WindowCalendar,
-  needed: number,
-): Blocker<'WINDOW_CLOSED' | 'WINDOW_TOO_SHORT' | 'WINDOW_UNKNOWN'> | undefined {
-  const {
-    rules: { policy },
-    shootInfo,
-    now,
-  } = calendar;
-  if (isAlwaysOpen(policy)) return undefined;
-  const zone = settingOf(policy, 'timeZone');
-  if (isAmbiguousZone(zone)) {
-    return blocked('WINDOW_UNKNOWN', `the time zone ${zone} is ambiguous`, {
-      help: `change the policy's timeZone: ${zoneAdvice(zone)}`,
-    });
-  }
-  const within = openSpans(policy, shootInfo);
-  if (within === undefined) {
-    return blocked(
-      'WINDOW_UNKNOWN',
-      'no maintenance window could be read from the ConfigMap kube-system/shoot-info',
-      {
-        help: 'provide it, or write the window into the policy',
-      },
-    );
-  }
-  const time = Date.parse(now);
-  const shown = (at: number): string => windowTime(calendar, at);
-  const estimate = `a node is expected to take ${durationText(needed)}`;
-  for (const days of searchDays) {
-    const spans = within([time, time + Math.min(needed + days * day, longestRange)]);
-    // Nothing starts in the very first millisecond, so a window that is exactly long enough is too
-    // short.
-    const next = spans.find(([from, to]) => to - from > needed);
-    if (next === undefined) continue;
-    if (next[0] === time) return undefined;
-    const [from, to] = spans[0] ?? next;
-    const cause =
-      from === time ? `the window closes at ${shown(to)} and ${estimate}` : 'the window is closed';
-    return blocked('WINDOW_CLOSED', cause, {
-      help: `the next node can start at ${shown(next[0])}`,
-      until: timestamp(next[0]),
-    });
-  }
-  const withoutExclusions = openSpans(
-    { ...policy, excludedDays: [] },
-    shootInfo,
-  )?.([time, time + Math.min(needed + 15 * day, longestRange)]);
-  if (withoutExclusions?.some(([from, to]) => to - from > needed)) {
-    return blocked(
-      'WINDOW_TOO_SHORT',
-      'excludedDays leaves no time for an update in the next two years',
-      { help: 'exclude fewer days' },
-    );
-  }
-  return blocked(
-    'WINDOW_TOO_SHORT',
-    `${estimate}, and no window in the next two years is long enough`,
-    {
-      help: 'widen the window or change expectedNodeDuration',
-    },
-  );
-}
-
-function openSpans(schedule: Rules['policy'], shootInfo: ShootInfo): OpenSpans | undefined {
-  const zone = timeZoneNamed(settingOf(schedule, 'timeZone'));
-  const recurrences =
-    schedule.window === 'shoot'
-      ? maintenanceWindow(shootInfo)
-      : [schedule.window ?? []].flat().map(({ days, start, end }) => ({
-          days,
-          start: parseTimeOfDay(start),
-          end: parseTimeOfDay(end),
-          zone,
-        }));
-  if (recurrences === undefined) return undefined;
-  const excluded = (schedule.excludedDays ?? []).map(dayRange).filter((span) => span !== undefined);
-  return (range) => {
-    const nearby = excluded.filter(([from, to]) => from < range[1] + day && to > range[0] - day);
-    const gaps = joinSpans(nearby.map(([from, to]) => [zone(from), zone(to)]));
-    const open =
-      recurrences.length === 0
-        ? [range]
-        : joinSpans(recurrences.flatMap((each) => occurrences(each, range)));
-    return open.flatMap(([from, to]) =>
-      subtractSpans([Math.max(from, range[0]), Math.min(to, range[1])], gaps),
-    );
-  };
-}
-
-function occurrences({ days, start, end, zone }: Recurrence, [from, to]: Span): readonly Span[] {
-  const spans: Span[] = [];
-  // Two days back: one for a window that runs past midnight, one for the time zone.
-  for (let midnight = (Math.floor(from / day) - 2) * day; midnight < to + day; midnight += day) {
-    const weekday = weekdays.at(new Date(midnight).getUTCDay() - 1);
-    if (days === undefined || days.some((each) => each === weekday)) {
-      spans.push([zone(midnight + start), zone(midnight + end + (end > start ? 0 : day))]);
-    }
-  }
-  return spans;
-}
-
-function parseTimeOfDay(text: string): number {
-  const [hours = 0, minutes = 0] = text.split(':').map(Number);
-  return (hours * 60 + minutes) * minute;
-}
-
-/**
- * gardenlet copies the Shoot's `spec.maintenance.timeWindow` into these keys, in the form
- * `220000+0100`.
- */
-function maintenanceWindow(shootInfo: ShootInfo): readonly Recurrence[] | undefined {
-  const [start = Number.NaN, end = Number.NaN] = [
-    shootInfo?.['maintenanceBegin'],
-    shootInfo?.['maintenanceEnd'],
-  ].map((text) => {
-    const parts = typeof text === 'string' ? /^(\d\d)(\d\d)(\d\d[+-]\d\d)(\d\d)$/.exec(text) : null;
-    return parts === null ? Number.NaN : Date.parse(`2000-01-01T${parts.slice(1).join(':')}`) % day;
-  });
-  return Number.isNaN(start + end)
-    ? undefined
-    : [{ days: undefined, start, end, zone: timeZoneNamed('UTC') }];
+/** Lists the open spans within a range. The list is empty if the windows are unknown. */
+function listKnownSpans({ rules, shootInfo }: WindowCalendar, range: Span): readonly Span[] {
+  const timetable = readTimetable(rules.policy, shootInfo);
+  return timetable === undefined ? [] : listOpenSpans(timetable, range);
 }
