@@ -1,30 +1,21 @@
-import { isRecord, nearestName } from '@gardener-inplace/api';
-import { readDuration } from '@gardener-inplace/api/helpers';
-import { parsePodSelector } from './pod-selector.js';
-import { actionErrors } from './actions.js';
-import { dayRange } from './calendar.js';
-import { type KeyName, keyRows, policyKeys } from './keys.js';
-import { type CanonicalPolicy, type PoolPolicy, twoSpellings } from './policy.js';
+// Checks a policy. A user's policy gets a list of errors, and a planner's caller gets a TypeError.
+import { isRecord } from '@gardener-inplace/api';
+import { actionErrors } from './action-errors.js';
+import {
+  invalid,
+  maximumErrors,
+  type PolicyError,
+  type PolicySource,
+  schemaErrors,
+  type Unchecked,
+} from './errors.js';
+import { mapErrors, meaningErrors, timeZoneErrors } from './key-errors.js';
+import { type CanonicalPolicy, millisecondKeys, type PoolPolicy } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
-import { isAmbiguousZone, isKnownZone, zoneAdvice } from './time-zones.js';
-import { validate } from './validate.generated.js';
 
-/** One thing that is wrong with a policy. */
-export interface PolicyError {
-  readonly code: 'POLICY_INVALID';
-  /** Path inside the policy, such as `window[0].start`. Empty for the policy itself. */
-  readonly field: string;
-  /** What is wrong and what to write instead, as a sentence without its subject. */
-  readonly detail: string;
-}
+export type { PolicyError } from './errors.js'; // TEMPORARY
 
-interface SchemaError {
-  readonly instancePath: string;
-  readonly params: { readonly additionalProperty?: string; readonly missingProperty?: string };
-  readonly parentSchema: { readonly title: string; readonly properties?: object };
-}
-
-const maximumErrors = 100;
+type CheckResult = ReturnType<typeof checkPolicy>;
 
 /**
  * Checks a policy from a file or a form, and reports all errors at once (at most 100). Unknown keys
@@ -52,159 +43,81 @@ export function checkPolicy(value: unknown):
       /** At most one for each field. */
       readonly errors: readonly PolicyError[];
     } {
-  return check(value, false);
+  return check(value, 'new');
 }
 
 /**
- * For a policy that is already in use. Earlier releases took a zone such as BST, and may have
- * stored it. Such a policy is kept whole, but its window stays closed with `WINDOW_UNKNOWN`. A
- * stored policy also has only the names of its checks and hooks.
+ * Checks a policy that is already in use, and allows two things that `checkPolicy` refuses:
+ *
+ * - An ambiguous time zone such as BST, which earlier releases accepted and may have stored. Such a
+ *   policy is kept whole, but its window stays closed with `WINDOW_UNKNOWN`.
+ * - Checks and hooks without a definition, because a stored policy has only their names.
  */
-export const checkPolicyInUse: typeof checkPolicy = (value) => check(value, true);
+export function checkPolicyInUse(value: unknown): CheckResult {
+  return check(value, 'in-use');
+}
 
-function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolicy> {
-  const isZone = (name: string): boolean =>
-    isKnownZone(name) && (isInUse || !isAmbiguousZone(name));
-  const misspelt: PolicyError[] = [];
-  const value = canonicalPolicy(written, (field, detail) => {
-    if (misspelt.length < maximumErrors) misspelt.push(invalid(field, detail));
+function check(written: unknown, source: PolicySource): CheckResult {
+  const spellingErrors: PolicyError[] = [];
+  const policy = canonicalPolicy(written, (field, detail) => {
+    if (spellingErrors.length < maximumErrors) spellingErrors.push(invalid(field, detail));
   });
-  const zone = isRecord(value) ? value['timeZone'] : undefined;
-  if (typeof zone === 'string' && zone.length <= 64 && !isZone(zone)) {
-    misspelt.push(
-      invalid(
-        'timeZone',
-        `must be ${policyKeys.timeZone.value.schema.title}, not ${JSON.stringify(zone)}; ${zoneAdvice(zone)}`,
-      ),
-    );
-  }
-  // It has no keys, so it would pass for no limit.
-  if (isRecord(written) && written['maxUnavailablePer'] instanceof Map) {
-    misspelt.push(invalid('maxUnavailablePer', 'must be a plain object'));
-  }
-  const matchesSchema: { (value: unknown): boolean; errors?: readonly SchemaError[] } = validate;
-  const structural = matchesSchema(value)
-    ? []
-    : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describeSchemaError);
-  const allErrors = [
-    ...misspelt,
-    ...structural,
-    ...(isRecord(value) ? errorsOfMeaning(value, isInUse) : []),
-  ];
-  const errors = allErrors
+
+  // The schema reports a policy that is not an object.
+  const writtenFields: Unchecked = isRecord(written) ? written : {};
+  const fields: Unchecked = isRecord(policy) ? policy : {};
+
+  // Only the first error of a field is reported, so the order matters.
+  const errors = keepFirstOfEachField([
+    ...spellingErrors,
+    ...timeZoneErrors(fields, source),
+    ...mapErrors(writtenFields),
+    ...schemaErrors(policy),
+    ...actionErrors(fields, source),
+    ...meaningErrors(fields),
+  ]);
+  if (errors.length > 0) return { ok: false, errors };
+  return { ok: true, value: policy as CanonicalPolicy };
+}
+
+function keepFirstOfEachField(errors: readonly PolicyError[]): readonly PolicyError[] {
+  return errors
     .slice(0, maximumErrors)
-    .filter(({ field }, index) => allErrors.findIndex((first) => first.field === field) === index);
-  return errors.length === 0
-    ? { ok: true, value: value as CanonicalPolicy }
-    : { ok: false, errors };
+    .filter(({ field }, index) => errors.findIndex((first) => first.field === field) === index);
 }
 
 /**
- * For planners: a misspelt key would drop a window or a soak without notice. A comparator and the
- * result of `resolvePolicy` are accepted. The timeouts that have two spellings are left to
- * `resolvePolicy`.
+ * Throws a TypeError if a planner is given an invalid policy. Otherwise a misspelt key would drop a
+ * window or a soak without notice.
  */
 export function requireValidPolicy(caller: string, policy: PoolPolicy): void {
-  const isChecked = ([key, value]: readonly [string, unknown]): boolean =>
-    key !== 'isDrainTimeoutStated' &&
-    !twoSpellings.has(key as KeyName) &&
-    !(key === 'order' && typeof value === 'function');
-  const checked = checkPolicyInUse(Object.fromEntries(Object.entries(policy).filter(isChecked)));
-  if (!checked.ok) {
-    throw new TypeError(
-      `${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`,
-    );
-  }
+  const entries = Object.entries(policy).filter(([key, value]) => !isExemptFromCheck(key, value));
+  const checked = checkPolicyInUse(Object.fromEntries(entries));
+  if (!checked.ok) throw new TypeError(`${caller}: ${formatErrors(checked.errors)}`);
 }
 
-/** For the planners of Gardener's pools. */
+const durationsWithMillisecondKey: ReadonlySet<string> = new Set(millisecondKeys.keys());
+
+/**
+ * Returns whether a planner accepts an entry unchecked. A caller may pass a comparator, or the
+ * result of `resolvePolicy`, which has a key of its own and may have a timeout in both forms.
+ * `resolvePolicy` checks those durations itself.
+ */
+function isExemptFromCheck(key: string, value: unknown): boolean {
+  if (key === 'order') return typeof value === 'function';
+  return key === 'isDrainTimeoutStated' || durationsWithMillisecondKey.has(key);
+}
+
+/** Joins errors into the message of a TypeError. */
+export function formatErrors(errors: readonly PolicyError[]): string {
+  return errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ');
+}
+
+/** Throws a TypeError if the policy of a Gardener pool lets pods stay during an update. */
 export function refuseStayingPods({ drainPodSelector }: PoolPolicy): void {
   if (drainPodSelector !== undefined) {
     throw new TypeError(
       "policy.drainPodSelector is not allowed for Gardener's pools: GEP-0031 updates only drained nodes. Remove it.",
     );
-  }
-}
-
-const isRecommended = (name: string): boolean =>
-  !keyRows.some(([each, { deprecated }]) => each === name && deprecated !== undefined);
-
-const invalid = (field: string, detail: string): PolicyError => ({
-  code: 'POLICY_INVALID',
-  field,
-  detail,
-});
-
-function describeSchemaError({
-  instancePath,
-  params: { additionalProperty, missingProperty },
-  parentSchema,
-}: SchemaError): PolicyError {
-  const path = instancePath
-    .replace(/\/(\d+)/g, '[$1]')
-    .replaceAll('/', '.')
-    .replaceAll('~1', '/');
-  if (missingProperty !== undefined) {
-    return invalid(`${path}.${missingProperty}`.slice(1), 'is required');
-  }
-  if (additionalProperty === undefined) {
-    return invalid(path.slice(1), `must be ${parentSchema.title}`);
-  }
-  const written = additionalProperty.slice(0, 100);
-  const known = Object.keys(parentSchema.properties ?? {});
-  const meant = nearestName(written, known);
-  const advice =
-    meant === undefined
-      ? `the keys are ${known.filter(isRecommended).join(', ')}`
-      : `did you mean ${meant}?`;
-  return invalid(`${path}.${written}`.slice(1), `is not a known key; ${advice}`);
-}
-
-/** What a schema cannot express. */
-function* errorsOfMeaning(
-  policy: Partial<Record<keyof PoolPolicy, unknown>>,
-  isInUse: boolean,
-): Generator<PolicyError> {
-  for (const [field, detail] of actionErrors(policy, isInUse)) yield invalid(field, detail);
-  const { excludedDays, canary, soak, drainPodSelector, maxUnavailablePer } = policy;
-  // These would select no pod that anyone has, which is the opposite of what they say.
-  if (
-    typeof drainPodSelector === 'string' &&
-    (!parsePodSelector(drainPodSelector) || /^\s*(all|true)\s*$/i.test(drainPodSelector))
-  ) {
-    yield invalid(
-      'drainPodSelector',
-      `must be ${policyKeys.drainPodSelector.value.schema.title}; to drain all pods, remove it`,
-    );
-  }
-  for (const label of Object.keys(isRecord(maxUnavailablePer) ? maxUnavailablePer : {}).slice(
-    0,
-    10,
-  )) {
-    if (!/^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9][\w.-]{0,62}$/.test(label)) {
-      yield invalid(
-        'maxUnavailablePer',
-        `must have label keys such as example.com/rack, not ${JSON.stringify(label.slice(0, 100))}`,
-      );
-    }
-  }
-  for (const [index, days] of (Array.isArray(excludedDays)
-    ? (excludedDays as unknown[])
-    : []
-  ).entries()) {
-    if (typeof days === 'string' && dayRange(days) === undefined) {
-      yield invalid(
-        `excludedDays[${index}]`,
-        'must be a date that exists, or two of them with the earlier one first',
-      );
-    }
-  }
-  if (canary === 0 && typeof soak === 'string' && readDuration(soak)) {
-    yield invalid('soak', 'needs a canary; raise canary or set soak to 0s');
-  }
-  for (const [key, other] of twoSpellings) {
-    if (policy[key] !== undefined && policy[other] !== undefined) {
-      yield invalid(key, `is also given as ${other}; remove one of the two`);
-    }
   }
 }

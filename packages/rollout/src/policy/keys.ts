@@ -1,19 +1,18 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from
 // it. To add a key: add a row with its `agentLevel`, run `npm run generate`, and read the key with
 // `settingOf` or `millisecondsOf`.
+import { checkList, hookList } from './action-values.js';
 import type { KeyRow } from './key-row.js';
 import {
   byLabel,
-  checkList,
   count,
   dayList,
   duration,
+  enumValue,
   flag,
   flagOr,
-  hookList,
   listValue,
   matching,
-  enumValue,
   orComparator,
   share,
   windowsValue,
@@ -21,6 +20,7 @@ import {
 
 export type { DriverName, KeyRow } from './key-row.js';
 
+// The reasons why a driver ignores a key, where several rows share them.
 const managerReleases =
   'machine-controller-manager releases the nodes that kubectl inplace roll selects';
 const userChooses = { 'by-hand': 'you choose the nodes and when they are updated' };
@@ -29,6 +29,7 @@ const noMachines = {
   nodes: 'these nodes have no machines',
 };
 
+/** Returns the row of the deprecated key that gives a timeout in milliseconds. */
 const inMilliseconds = (key: string): KeyRow => ({
   value: count(),
   help: `\`${key}\` in milliseconds.`,

@@ -1,6 +1,6 @@
-/**
- * Whether a name matches an entry of `mayChange` or `workloadNamespaces`. An entry that ends with
- * `*` is a prefix.
- */
-export const matchesEntry = (entry: string, name: string): boolean =>
-  entry.endsWith('*') ? name.startsWith(entry.slice(0, -1)) : name === entry;
+// Matches names against the entries of `mayChange` and `workloadNamespaces`.
+
+/** Returns whether a name matches an entry. An entry that ends with `*` is a prefix. */
+export function matchesEntry(entry: string, name: string): boolean {
+  return entry.endsWith('*') ? name.startsWith(entry.slice(0, -1)) : name === entry;
+}

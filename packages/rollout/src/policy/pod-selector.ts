@@ -1,46 +1,65 @@
+// Reads and applies `drainPodSelector`, which limits a drain to some of a node's pods.
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
 
+type Requirement = NonNullable<LabelSelector['matchExpressions']>[number];
+
+const maxSelectorLength = 2000;
+
 const word = String.raw`[A-Za-z\d](?:[\w.-]{0,61}[A-Za-z\d])?`;
-const key = String.raw`(?:[a-z\d.-]{1,253}/)?${word}`;
-const termPattern = new RegExp(
-  String.raw`^(?:! *(${key})|(${key})(?: *(!=|==?) *(${word})?| +(in|notin) *\( *(${word}(?: *, *${word})*) *\))?)$`,
+const labelKey = String.raw`(?:[a-z\d.-]{1,253}/)?${word}`;
+
+/** Matches `app` and `!app`. */
+const existenceTerm = new RegExp(`^(! *)?(${labelKey})$`);
+/** Matches `app=web`, `app==web` and `app!=web`. The value may be empty. */
+const equalityTerm = new RegExp(`^(${labelKey}) *(!=|==?) *(${word})?$`);
+/** Matches `app in (web,api)` and `app notin (web,api)`. */
+const setTerm = new RegExp(
+  String.raw`^(${labelKey}) +(in|notin) *\( *(${word}(?: *, *${word})*) *\)$`,
 );
+const commaOutsideParentheses = /,(?![^()]*\))/;
+
+/** Returns the pods that a drain moves under a `drainPodSelector`. Without one, it moves all. */
+export function selectedPods(pods: readonly Pod[], text: string | undefined): readonly Pod[] {
+  if (text === undefined) return pods;
+  if (text === 'none') return [];
+
+  const selector = parsePodSelector(text);
+  if (selector === undefined) throw new TypeError(`${JSON.stringify(text)} is not a pod selector.`);
+  return pods.filter(({ metadata }) => matches(selector, metadata?.labels ?? {}));
+}
 
 /**
  * Reads a selector as kubectl does, such as `app!=etcd,tier in (web,api)`, but without `<` and `>`.
- * Undefined if it is malformed.
+ * The result is undefined if the selector is malformed.
  */
 export function parsePodSelector(text: string): LabelSelector | undefined {
-  const terms =
-    text.length > 2000
-      ? [null]
-      : text.split(/,(?![^()]*\))/).map((each) => termPattern.exec(each.trim()));
-  if (!terms.every((each) => each !== null)) return undefined;
-  return {
-    matchExpressions: terms.map(
-      ([, absent, name = '', sign, value = '', operator = sign, values = value]) => {
-        if (operator === undefined) {
-          return absent === undefined
-            ? { key: name, operator: 'Exists' }
-            : { key: absent, operator: 'DoesNotExist' };
-        }
-        return {
-          key: name,
-          operator: operator === '!=' || operator === 'notin' ? 'NotIn' : 'In',
-          values: values.split(/ *, */),
-        };
-      },
-    ),
-  };
+  if (text.length > maxSelectorLength) return undefined;
+
+  const matchExpressions: Requirement[] = [];
+  for (const untrimmed of text.split(commaOutsideParentheses)) {
+    const term = untrimmed.trim();
+    const requirement = parseEquality(term) ?? parseSet(term) ?? parseExistence(term);
+    if (requirement === undefined) return undefined;
+    matchExpressions.push(requirement);
+  }
+  return { matchExpressions };
 }
 
-/** The pods that `drainPodSelector` leaves to a drain. */
-export function selectedPods(pods: readonly Pod[], text: string | undefined): readonly Pod[] {
-  if (text === undefined) return pods;
-  const selector = parsePodSelector(text);
-  if (selector === undefined) throw new TypeError(`${JSON.stringify(text)} is not a pod selector.`);
-  return text === 'none'
-    ? []
-    : pods.filter(({ metadata }) => matches(selector, metadata?.labels ?? {}));
+function parseEquality(term: string): Requirement | undefined {
+  const [, key, sign, value = ''] = equalityTerm.exec(term) ?? [];
+  if (key === undefined) return undefined;
+  return { key, operator: sign === '!=' ? 'NotIn' : 'In', values: [value] };
+}
+
+function parseSet(term: string): Requirement | undefined {
+  const [, key, keyword, values = ''] = setTerm.exec(term) ?? [];
+  if (key === undefined) return undefined;
+  return { key, operator: keyword === 'notin' ? 'NotIn' : 'In', values: values.split(/ *, */) };
+}
+
+function parseExistence(term: string): Requirement | undefined {
+  const [, negation, key] = existenceTerm.exec(term) ?? [];
+  if (key === undefined) return undefined;
+  return { key, operator: negation === undefined ? 'Exists' : 'DoesNotExist' };
 }

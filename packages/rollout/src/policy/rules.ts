@@ -1,77 +1,62 @@
+// Turns the schedule of a policy into the numbers and predicates that the gates read.
 import { minute } from '../objects/time.js';
-import { checkPolicyInUse } from './check.js';
+import { checkPolicyInUse, formatErrors } from './check.js';
 import { type KeyName, scheduleKeys } from './keys.js';
 import { matchesEntry } from './patterns.js';
-import { millisecondsOf, type CanonicalPolicy, type PoolPolicy, settingOf } from './policy.js';
+import { type CanonicalPolicy, millisecondsOf, type PoolPolicy, settingOf } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
 
-/** A checked schedule with its defaults. Durations are milliseconds. */
+/** A checked schedule with its defaults. Durations are whole milliseconds. */
 export interface Rules {
-  /** In its canonical form. */
+  /** The policy in its canonical form. */
   readonly policy: CanonicalPolicy;
+  /** The number of canaries. */
   readonly canary: number;
   readonly soak: number;
+  /** The value of `pauseBetweenWaves`. */
   readonly pause: number;
+  /** The value of `podHoldTimeout`. */
   readonly podHold: number;
-  /** The time of one node, with `loadBalancerDelay`. */
+  /** How long one node is expected to take: `expectedNodeDuration` plus `loadBalancerDelay`. */
   readonly expected: number;
   readonly loadBalancerDelay: number;
   /** Whether nodes start only when no other is being updated. */
   readonly hasWaves: boolean;
+  /** The value of `compareWithBaseline`. */
   readonly isCompared: boolean;
+  /** The value of `recoveryTimeout`. */
   readonly recovery: number;
+  /** Whether an update may change the resource, taint, condition or workload of that name. */
   readonly mayChange: (name: string) => boolean;
   /** Whether the workloads of a namespace can stop the rollout. */
   readonly countsWorkloadsIn: (namespace: string | undefined) => boolean;
-  /** Whether it has checks or hooks. */
+  /** Whether the policy has checks or hooks. */
   readonly hasCalls: boolean;
 }
 
 /**
- * Conductors and InPlacePools respect the autoscalers' marks on pods by default. The other kinds
- * did not in their first release.
+ * The soak of a policy that has canaries and sets no `soak`. A kubelet renews its Lease for half a
+ * minute after its container runtime has died, and only then reports the failure.
  */
-export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({
-  ...policy,
-  podHoldTimeout: settingOf(policy, 'podHoldTimeout'),
-});
+const defaultCanarySoak = minute;
 
-/**
- * A kubelet renews its Lease for half a minute after its container runtime has died, and only then
- * reports that.
- */
-const shortestSoak = minute;
-
-const scheduleNames = [
+const checkedKeys = [
   ...Object.keys(scheduleKeys),
   'maxUnavailablePer',
   'loadBalancerDelay',
 ] as readonly KeyName[];
 
-function createNameMatcher(patterns: readonly string[]) {
-  return (name = ''): boolean => patterns.some((each) => matchesEntry(each, name));
-}
-
 /**
+ * Checks the schedule of a policy, and fills in its defaults.
+ *
  * @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at
  *   the wrong time.
  */
 export function resolveRules(written: PoolPolicy): Rules {
-  const configured = scheduleNames.filter((key) => written[key] !== undefined);
-  const checked =
-    configured.length === 0
-      ? undefined
-      : checkPolicyInUse(Object.fromEntries(configured.map((key) => [key, written[key]])));
-  if (checked?.ok === false) {
-    throw new TypeError(
-      checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '),
-    );
-  }
+  requireValidSchedule(written);
+
   const policy = canonicalPolicy(written) as CanonicalPolicy;
-  const soak =
-    policy.soak === undefined && policy.canary
-      ? shortestSoak
-      : Math.ceil(millisecondsOf(policy, 'soak'));
+  const soak = resolveSoak(policy);
   const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
   const loadBalancerDelay = Math.ceil(millisecondsOf(policy, 'loadBalancerDelay'));
   return {
@@ -91,11 +76,36 @@ export function resolveRules(written: PoolPolicy): Rules {
   };
 }
 
-/** Whether the policy depends on what happened earlier in the rollout. */
-export const needsHistory = ({ policy, canary, hasWaves, hasCalls }: Rules): boolean =>
-  canary > 0 ||
-  hasWaves ||
-  hasCalls ||
-  policy.order === 'zone-by-zone' ||
-  policy.window !== undefined ||
-  policy.excludedDays !== undefined;
+function requireValidSchedule(policy: PoolPolicy): void {
+  const configuredKeys = checkedKeys.filter((key) => policy[key] !== undefined);
+  if (configuredKeys.length === 0) return;
+
+  const schedule = Object.fromEntries(configuredKeys.map((key) => [key, policy[key]]));
+  const checked = checkPolicyInUse(schedule);
+  if (!checked.ok) throw new TypeError(formatErrors(checked.errors));
+}
+
+function resolveSoak(policy: CanonicalPolicy): number {
+  if (policy.soak === undefined && policy.canary) return defaultCanarySoak;
+  return Math.ceil(millisecondsOf(policy, 'soak'));
+}
+
+function createNameMatcher(entries: readonly string[]): (name: string | undefined) => boolean {
+  return (name = '') => entries.some((entry) => matchesEntry(entry, name));
+}
+
+/**
+ * Sets `podHoldTimeout` to its default, which makes a pool respect the autoscalers' do-not-disturb
+ * annotations. Conductors and InPlacePools respect them by default. The other kinds of pool did not
+ * in their first release, so their users have to set the key.
+ */
+export function withPodHold(policy: PoolPolicy): PoolPolicy {
+  return { ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') };
+}
+
+/** Returns whether the policy depends on what happened earlier in the rollout. */
+export function needsHistory({ policy, canary, hasWaves, hasCalls }: Rules): boolean {
+  const hasStages = canary > 0 || hasWaves || policy.order === 'zone-by-zone';
+  const hasCalendar = policy.window !== undefined || policy.excludedDays !== undefined;
+  return hasStages || hasCalls || hasCalendar;
+}

@@ -1,22 +1,5 @@
+// Builds the JSON Schema of a policy from the table of its keys.
 import { type KeyRow, type KeyName, keyRows } from './keys.js';
-
-/** A key's default as the manual writes it. */
-const defaultText = (key: KeyRow): string | undefined =>
-  key.otherwise ?? (key.default === undefined ? undefined : `\`${key.default}\``);
-
-/** A key's meaning and default. */
-export const helpText = (key: KeyRow): string =>
-  defaultText(key) === undefined ? key.help : `${key.help} Default: ${defaultText(key)}.`;
-
-const buildPropertySchema = (key: KeyRow): object => ({
-  ...key.value.schema,
-  ...key.value.spelled,
-  description: helpText(key),
-  ...(key.deprecated !== undefined && {
-    description: `${helpText(key)} Deprecated. ${key.deprecated}`,
-    deprecated: true,
-  }),
-});
 
 type Properties = Readonly<
   Record<
@@ -39,6 +22,21 @@ export const policySchema: {
   title: 'an object',
   additionalProperties: false,
   properties: Object.fromEntries(
-    keyRows.map(([name, key]) => [name, buildPropertySchema(key)]),
+    keyRows.map(([name, row]) => [name, buildPropertySchema(row)]),
   ) as Properties,
 };
+
+function buildPropertySchema(row: KeyRow): object {
+  const schema = { ...row.value.schema, ...row.value.spelled, description: helpText(row) };
+  if (row.deprecated === undefined) return schema;
+
+  const description = `${schema.description} Deprecated. ${row.deprecated}`;
+  return { ...schema, description, deprecated: true };
+}
+
+/** Returns the meaning and the default of a key, as the manual words them. */
+export function helpText(row: KeyRow): string {
+  if (row.otherwise !== undefined) return `${row.help} Default: ${row.otherwise}.`;
+  if (row.default !== undefined) return `${row.help} Default: \`${row.default}\`.`;
+  return row.help;
+}

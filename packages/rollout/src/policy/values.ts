@@ -1,5 +1,5 @@
-// The kinds of values that policy keys take. `npm run generate` loads this file, so it imports only
-// types.
+// Defines the kinds of values that policy keys take, each with its type and its schema.
+// `npm run generate` loads this file, so it imports only types.
 import type { Node } from '@gardener-inplace/api';
 
 /** A recurring period in which nodes may be updated. */
@@ -81,7 +81,10 @@ export interface Value {
    * The JSON Schema of its canonical form. The `title` completes the error message "must be ...".
    */
   readonly schema: { readonly title: string; readonly [keyword: string]: unknown };
-  /** The keywords that differ for editors, which must also accept what spellings.ts reads. */
+  /**
+   * The keywords that differ in the schema for editors. That schema must also accept the other
+   * spellings of a value, which spellings.ts reads.
+   */
   readonly spelled?: object;
   /** The type that callers may pass, if it is wider than `type`. */
   readonly spelledType?: string;
@@ -104,6 +107,7 @@ export const count = (minimum = 0, maximum?: number): Value => ({
   },
 });
 
+/** A number of nodes, or a percentage of a pool. */
 export const share: Value = {
   type: 'IntOrString',
   schema: {
@@ -114,6 +118,7 @@ export const share: Value = {
   },
 };
 
+/** Describes a string that matches a regular expression. */
 export const matching = (pattern: string, title: string): Value => ({
   type: 'string',
   schema: { type: 'string', pattern, title },
@@ -147,6 +152,7 @@ export const listValue = (maxItems: number, noun: string, item: Value): Value =>
   },
 });
 
+/** Describes a map from label keys to the given kind of value. */
 export const byLabel = (maxProperties: number, noun: string, { type, schema }: Value): Value => ({
   type: `Readonly<Record<string, ${type}>>`,
   schema: {
@@ -157,110 +163,30 @@ export const byLabel = (maxProperties: number, noun: string, { type, schema }: V
   },
 });
 
+/** Describes a value that may also be `true` or `false`. */
 export const flagOr = ({ type, schema }: Value): Value => ({
   type: `boolean | ${type}`,
   schema: { ...schema, type: ['boolean', schema['type']], title: `true, false or ${schema.title}` },
 });
 
-/** In code, a function may stand in for the value. */
+/** Describes a value that a caller in JavaScript may replace with a comparator function. */
 export const orComparator = ({ type, schema }: Value): Value => ({
   type: `${type} | ((a: CandidateView, b: CandidateView) => number)`,
   schema,
 });
 
-export const maximumActions = 10;
-
-const field = ({ schema }: Value, description: string): object => ({ ...schema, description });
-
-const hookFields = {
-  name: field(
-    matching('^[A-Za-z0-9][\\w.-]{0,62}$', 'a name of up to 63 letters, digits, dots and dashes'),
-    'The name that is shown in reports.',
-  ),
-  when: field(
-    enumValue('before', 'after', 'both'),
-    'Whether it runs before the update of a node, after it, or both. Default: `both`.',
-  ),
-  url: field(
-    matching(
-      '^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,2000})?$',
-      'an http or https address without user and password',
-    ),
-    'The address to request. Variables such as `$(NODE_NAME)` are replaced. Default: the key `url` of the Secret.',
-  ),
-  headers: {
-    type: 'object',
-    maxProperties: 20,
-    additionalProperties: matching('^[ -~]{0,1000}$', 'a string of printable ASCII').schema,
-    title: 'a map of at most 20 headers',
-    description: 'More headers of the request. Credentials belong in `secret`.',
-  },
-  command: {
-    ...listValue(100, 'strings', matching('^[^\\0]{1,10000}$', 'a non-empty string')).schema,
-    minItems: 1,
-    title: 'a program and its arguments as a list, such as [ceph, health]',
-    description:
-      'Runs instead of a request, without a shell, and only under `kubectl inplace roll`.',
-  },
-  secret: field(
-    matching('^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$', 'a Secret as namespace/name'),
-    "The Secret with the request's credentials.",
-  ),
-  secretDirectory: field(
-    matching('^[^\\0]{1,1000}$', 'a path'),
-    'A directory with one file for each key of such a Secret.',
-  ),
-  timeout: field(
-    duration,
-    'How long it may take: at most `2m` for a check and `30m` for a hook. Default: `10s`.',
-  ),
-};
-
-const actionList = (type: string, properties: object): Value =>
-  listValue(maximumActions, `${type.toLowerCase()}s`, {
-    type,
-    schema: {
-      type: 'object',
-      title: 'an object with a name, and a url or a command',
-      additionalProperties: false,
-      required: ['name'],
-      properties,
-    },
-  });
-
-export const hookList = actionList('Hook', {
-  ...hookFields,
-  notification: field(
-    flag,
-    'If true, the rollout does not wait for the hook. The hook is tried at least four times, and a failure is reported as an Event.',
-  ),
-  body: {
-    type: 'object',
-    title: 'an object such as { text: $(TEXT) }',
-    description: 'The JSON to send. Variables are replaced in its strings.',
-  },
-});
-
-export const checkList = actionList('Check', {
-  ...hookFields,
-  query: field(
-    matching('^\\s{0,100}\\S[^]{0,4000}$', 'a PromQL query'),
-    'The check passes if the result is empty. `url` is then the address of Prometheus.',
-  ),
-});
-
 const date = '\\d{4}-\\d\\d-\\d\\d';
 
-export const days = matching(
+export const dateRange = matching(
   `^${date}(/${date})?$`,
   'a date such as 2026-12-24, or a range such as 2026-12-24/2027-01-01',
 );
 
 export const dayList: Value = {
-  ...listValue(1000, 'dates', days),
+  ...listValue(1000, 'dates', dateRange),
   spelled: {
     type: ['array', 'string'],
-    items: { ...days.schema, pattern: `^${date}(.+${date})?$` },
+    items: { ...dateRange.schema, pattern: `^${date}(.+${date})?$` },
   },
 };
 
@@ -269,6 +195,7 @@ export const timeOfDay = matching(
   'a time of day such as "22:00"',
 );
 
+/** The schema of one window in its canonical form. */
 const timeWindow = {
   type: 'object',
   title: 'a window such as "Mon-Fri 22:00-04:00", or an object with start and end',
@@ -296,6 +223,7 @@ const startSchema = timeWindow.properties.start;
 const endSchema = timeWindow.properties.end;
 const spelledTime = { pattern: '^\\s*(([01]?\\d|2[0-3]):[0-5]\\d|24:00)(:00)?\\s*$' };
 
+/** The schema of one window as users may write it. */
 const spelledWindow = {
   ...timeWindow,
   type: ['string', 'object'],

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, explainNodePool, nodePools, type PoolPolicy } from '../../src/index.js';
 import { policySchema, policyWarnings, resolvePolicy } from '../../src/policy.js';
 import { type DriverName, keyRows } from '../../src/policy/keys.js';
-import { ignoredKeys } from '../../src/policy/policy.js';
+import { ignoredKeys } from '../../src/policy/warnings.js';
 
 const ignored = (policy: PoolPolicy, driver: DriverName): readonly string[] =>
   ignoredKeys(policy, driver).map(({ key }) => key);
@@ -101,6 +101,17 @@ describe('keys without effect', () => {
         help: 'remove it from the policy',
       },
     ]);
+  });
+
+  it.each([
+    { type: 'Auto', detail: 'manualMaximumParallel has no effect: the pool is automatic' },
+    {
+      type: 'Manual',
+      detail: 'canary has no effect: you choose the nodes and when they are updated',
+    },
+  ] as const)('differ in a pool of type $type', ({ type, detail }) => {
+    const warnings = policyWarnings({ canary: 1, manualMaximumParallel: 2 }, 'nodes', type);
+    expect(warnings).toMatchObject([{ detail }]);
   });
 
   it('are not looked up for a misspelt driver', () => {

@@ -1,0 +1,137 @@
+// Warns of keys in a valid policy that do not do what a user may expect.
+import { type DriverName, type KeyName, keyRows } from './keys.js';
+import { matchesEntry } from './patterns.js';
+import { millisecondKeys, type PoolPolicy, resolvedDefaults, resolvePolicy } from './policy.js';
+
+type PolicyWarning = ReturnType<typeof policyWarnings>[number];
+
+/** A key of a policy that has no effect under a driver. */
+interface IgnoredKey {
+  readonly key: KeyName;
+  readonly why: string;
+}
+
+const drivers: readonly DriverName[] = ['machines', 'manual', 'nodes', 'by-hand'];
+
+/**
+ * Returns one warning for each key of a valid policy that deletes protected pods without
+ * `onDrainTimeout`, or has no effect under a driver. A key at its default gives no warning.
+ * `explain`, `explainNodePool` and `planNodes` include these warnings.
+ *
+ * @param driver `machines` is `planPool`, `manual` is `planConductor`, and `nodes` is `planNodes`.
+ *   `by-hand` gives only the keys that a pool also skips if users select its nodes.
+ * @param orchestrationType `Manual` if users select the nodes, which adds the warnings of
+ *   `by-hand`. Default: `Auto`.
+ * @param podNamespaces every namespace that has a pod, in any pool. Adds a warning for each entry
+ *   of `workloadNamespaces` that matches none of them. The planners leave that out, because they
+ *   may be given only some pods. Default: not checked.
+ * @example
+ * policyWarnings({ taintAfterUpdate: true }, 'manual');
+ * // [{ code: 'KEY_IGNORED', detail: 'taintAfterUpdate has no effect: …' }]
+ */
+export function policyWarnings(
+  policy: PoolPolicy,
+  driver: 'machines' | 'manual' | 'nodes' | 'by-hand',
+  orchestrationType: 'Auto' | 'Manual' = 'Auto',
+  podNamespaces?: readonly string[],
+): readonly {
+  readonly code: 'DELETES_PROTECTED_PODS' | 'KEY_IGNORED' | 'NAMESPACE_UNMATCHED';
+  readonly detail: string;
+  readonly help: string;
+}[] {
+  if (!drivers.includes(driver)) {
+    throw new TypeError(`policyWarnings: driver must be one of ${drivers.join(', ')}`);
+  }
+  if (driver === 'by-hand') return ignoredKeys(policy, driver).map(describeIgnoredKey);
+
+  const ignored =
+    orchestrationType === 'Manual'
+      ? ignoredKeysInManualPool(policy, driver)
+      : ignoredKeys(policy, driver);
+  return [
+    ...deletionWarnings(policy),
+    ...ignored.map(describeIgnoredKey),
+    ...(podNamespaces === undefined ? [] : namespaceWarnings(policy, podNamespaces)),
+  ];
+}
+
+/**
+ * Lists the keys that a driver cannot honor. A key at its default is not listed, so a resolved
+ * policy gives the same result.
+ */
+export function ignoredKeys(policy: PoolPolicy, driver: DriverName): readonly IgnoredKey[] {
+  const resolved = resolvePolicy(policy);
+  const ignored: IgnoredKey[] = [];
+  for (const [name, row] of keyRows) {
+    const why = row.ignoredBy?.[driver];
+    if (why === undefined) continue;
+
+    // A timeout is compared in milliseconds, but reported under the key that the user wrote.
+    const comparedKey = millisecondKeys.get(name) ?? name;
+    const defaultValue = resolvedDefaults[comparedKey] ?? row.default;
+    const value = resolved[comparedKey] ?? defaultValue;
+    if (value === defaultValue) continue;
+
+    ignored.push({ key: policy[name] === undefined ? comparedKey : name, why });
+  }
+  return ignored;
+}
+
+/** Lists the ignored keys if users select the nodes. `manualMaximumParallel` then applies. */
+function ignoredKeysInManualPool(policy: PoolPolicy, driver: DriverName): readonly IgnoredKey[] {
+  return [
+    ...ignoredKeys(policy, driver).filter(({ key }) => key !== 'manualMaximumParallel'),
+    ...ignoredKeys(policy, 'by-hand'),
+  ];
+}
+
+function describeIgnoredKey({ key, why }: IgnoredKey): PolicyWarning {
+  return {
+    code: 'KEY_IGNORED',
+    detail: `${key} has no effect: ${why}`,
+    help: 'remove it from the policy',
+  };
+}
+
+/**
+ * Warns of the keys that make a drain delete pods although their names do not say so. The texts are
+ * short, because an API server shows only 120 characters of a warning.
+ */
+function deletionWarnings(policy: PoolPolicy): readonly PolicyWarning[] {
+  if (policy.onDrainTimeout !== undefined || policy.drainPodSelector === 'none') return [];
+
+  const { isDrainTimeoutStated, drainDespiteImpossibleBudgets } = resolvePolicy(policy);
+  const overridesBudgets = [drainDespiteImpossibleBudgets].flat().some(Boolean);
+  const deletes = 'lets a drain delete protected pods';
+
+  const details: string[] = [];
+  if (isDrainTimeoutStated) {
+    details.push(
+      policy.drainTimeout === undefined
+        ? `drainTimeoutMilliseconds ${deletes}`
+        : `drainTimeout ${deletes} (deprecated)`,
+    );
+  }
+  if (overridesBudgets) details.push(`drainDespiteImpossibleBudgets ${deletes}`);
+
+  return details.map((detail) => ({
+    code: 'DELETES_PROTECTED_PODS',
+    detail,
+    help: 'set onDrainTimeout to give-back or force',
+  }));
+}
+
+/** Warns of namespaces without pods, because a mistyped entry would let a bad version pass. */
+function namespaceWarnings(
+  { workloadNamespaces = [] }: PoolPolicy,
+  podNamespaces: readonly string[],
+): readonly PolicyWarning[] {
+  const unmatched = [...new Set(workloadNamespaces)].filter(
+    (entry) => !podNamespaces.some((name) => matchesEntry(entry, name)),
+  );
+  return unmatched.map((entry) => ({
+    code: 'NAMESPACE_UNMATCHED',
+    detail: `workloadNamespaces has "${entry}", which matches no pod`,
+    help: 'correct it, since only workloads in the listed namespaces can stop the rollout',
+  }));
+}
