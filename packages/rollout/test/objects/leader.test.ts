@@ -16,6 +16,7 @@ const lease = (name: string, secondsAgo: number, holderIdentity = 'pod') => ({
 describe('who leads, told by Leases', () => {
   it.each([
     ['the one that renews', [lease(manager, 2)], manager],
+    ['one whose Lease expired no more than a minute ago', [lease(ours, 75)], ours],
     ['ours, after the other was killed', [lease(manager, 30), lease(ours, 2)], ours],
     ['the other, after ours was killed', [lease(ours, 30), lease(manager, 2)], manager],
     [

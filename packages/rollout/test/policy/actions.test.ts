@@ -1,5 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy } from '../../src/index.js';
+import { withoutDefinitions, withRecorded } from '../../src/policy/actions.js';
+import { checkPolicyInUse } from '../../src/policy/check.js';
 
 const url = 'https://prometheus.example';
 const errorsOf = (policy: object): readonly string[] => {
@@ -107,5 +109,50 @@ describe('checks and hooks', () => {
     ],
   ])('refuse %j', (policy, error) => {
     expect(errorsOf(policy)).toEqual([error]);
+  });
+});
+
+describe('the body of a hook', () => {
+  const nested = (levels: number): object => ({ a: levels === 1 ? 1 : nested(levels - 1) });
+  const cycle: Record<string, unknown> = {};
+  cycle['self'] = cycle;
+
+  it.each([
+    { rule: 'may have 20 levels', body: nested(20), isValid: true },
+    { rule: 'must not have 21 levels', body: nested(21), isValid: false },
+    { rule: 'may have 20,000 characters', body: { a: 'x'.repeat(19_993) }, isValid: true },
+    { rule: 'must not have one more', body: { a: 'x'.repeat(19_994) }, isValid: false },
+    { rule: 'must not contain itself', body: cycle, isValid: false },
+  ])('$rule', ({ body, isValid }) => {
+    expect(checkPolicy({ hooks: [{ name: 'a', url, body }] }).ok).toBe(isValid);
+  });
+});
+
+describe('a record', () => {
+  it('may have the name of a hook without its definition', () => {
+    expect(checkPolicyInUse({ hooks: [{ name: 'a' }] }).ok).toBe(true);
+  });
+
+  it.each([
+    {
+      rule: 'stores only the name of a hook and when it runs',
+      hook: { name: 'a', when: 'after', url } as const,
+      stored: [{ name: 'a', when: 'after' }],
+    },
+    { rule: 'stores no notification', hook: { name: 'a', url, notification: true }, stored: [] },
+  ])('$rule', ({ hook, stored }) => {
+    expect(withoutDefinitions({ hooks: [hook] })).toEqual({ hooks: stored });
+  });
+
+  it.each([
+    { rule: 'leaves a defined hook as it is', recorded: 'a', hooks: [{ name: 'a', url }] },
+    {
+      rule: 'puts a hook that the policy lacks first',
+      recorded: 'b',
+      hooks: [{ name: 'b' }, { name: 'a', url }],
+    },
+  ])('$rule', ({ recorded, hooks }) => {
+    const policy = { hooks: [{ name: 'a', url }] };
+    expect(withRecorded(policy, { hooks: [{ name: recorded }] })).toEqual({ hooks });
   });
 });

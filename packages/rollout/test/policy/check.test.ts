@@ -2,6 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, holdOf, holdPatch } from '../../src/index.js';
 import { planRollout } from '../../src/machines.js';
 import { resolvePolicy } from '../../src/policy.js';
+import { configuredEntries } from '../../src/policy/policy.js';
+import { resolveRules } from '../../src/policy/rules.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 
 const now = '2026-11-30T12:00:00Z';
@@ -42,6 +44,8 @@ describe('checkPolicy', () => {
       'window.day is not a known key; did you mean days?',
     ],
     [{ limit: 1 }, 'order, maxUnavailable, maxUnavailablePer'],
+    // The deprecated `failureBudget` is not suggested.
+    [{ limit: 1 }, 'maxUnavailablePer, manualMaximumParallel'],
     [
       { maxUnavailablePer: { 'example.com/rack': 0 } },
       'maxUnavailablePer.example.com/rack must be',
@@ -96,5 +100,36 @@ describe('a hold', () => {
 
   it('is not written with an end that is not a time', () => {
     expect(() => holdPatch({ until: 'Friday' })).toThrow('holdPatch: until is not a time');
+  });
+});
+
+describe('the configured keys of a resolved policy', () => {
+  it.each([
+    { rule: 'omit the default drain timeout', policy: {}, timeouts: {} },
+    {
+      rule: 'omit the milliseconds of a duration',
+      policy: { drainTimeout: '1s' },
+      timeouts: { drainTimeout: '1s' },
+    },
+    {
+      rule: 'include milliseconds that a user has set',
+      policy: { drainTimeoutMilliseconds: 5 },
+      timeouts: { drainTimeoutMilliseconds: 5 },
+    },
+  ])('$rule', ({ policy, timeouts }) => {
+    const entries = configuredEntries(resolvePolicy(policy));
+    const aboutDrainTimeout = entries.filter(([key]) => /drainTimeout/i.test(key));
+    expect(Object.fromEntries(aboutDrainTimeout)).toEqual(timeouts);
+  });
+});
+
+describe('the canaries and the soak of a policy', () => {
+  it.each([
+    { rule: 'are off by default', policy: {}, canary: 0, soak: 0 },
+    { rule: 'are off with zero canaries', policy: { canary: 0 }, canary: 0, soak: 0 },
+    { rule: 'give canaries a minute', policy: { canary: 2 }, canary: 2, soak: 60_000 },
+    { rule: 'give a soak one canary', policy: { soak: '1s' }, canary: 1, soak: 1000 },
+  ])('$rule', ({ policy, canary, soak }) => {
+    expect(resolveRules(policy)).toMatchObject({ canary, soak });
   });
 });

@@ -4,6 +4,7 @@ import { resolvePolicy, windowIntervals } from '../../src/policy.js';
 import { runningPolicyWrites } from '../../src/conductor.js';
 import { keyRows } from '../../src/policy/keys.js';
 import { validate } from '../../src/policy/validate.generated.js';
+import { parsePodSelector } from '../../src/policy/pod-selector.js';
 import { duration } from '../../src/policy/values.js';
 import { Conducted } from '../core/health/rollouts.js';
 
@@ -148,5 +149,32 @@ describe('the Lease', () => {
         written,
       ),
     ).toEqual([]);
+  });
+});
+
+describe('a pod selector', () => {
+  it.each([
+    { text: 'app', operator: 'Exists' },
+    { text: '! app', operator: 'DoesNotExist' },
+    { text: 'app=web', operator: 'In', values: ['web'] },
+    { text: 'app == web', operator: 'In', values: ['web'] },
+    { text: 'app=', operator: 'In', values: [''] },
+    { text: 'app!=web', operator: 'NotIn', values: ['web'] },
+    { text: 'app in (web, api)', operator: 'In', values: ['web', 'api'] },
+    { text: 'app notin (web)', operator: 'NotIn', values: ['web'] },
+  ])('reads $text as $operator', ({ text, operator, values }) => {
+    expect(parsePodSelector(text)).toEqual({
+      matchExpressions: [{ key: 'app', operator, values }],
+    });
+  });
+
+  it.each([
+    { rule: 'is empty', text: '' },
+    { rule: 'has an empty term', text: 'app,' },
+    { rule: 'negates a comparison', text: '!app=web' },
+    { rule: 'compares numbers', text: 'replicas>1' },
+    { rule: 'has an empty set', text: 'app in ()' },
+  ])('is malformed if it $rule', ({ text }) => {
+    expect(parsePodSelector(text)).toBeUndefined();
   });
 });
