@@ -114,7 +114,7 @@ export function because<Code extends BlockerCode>(
   cause: string,
   original: Blocker,
 ): Blocker<Code> {
-  // `detail` repeats the help unless that is the default of the code.
+  // `createBlocker` appends the help to `detail` only if it is given one.
   const hasDefaultHelp = original.detail === original.cause;
   return createBlocker({
     code,

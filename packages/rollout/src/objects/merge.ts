@@ -5,8 +5,8 @@ import { mergePatch, own } from '@gardener-inplace/api/helpers';
 export { mergePatch };
 
 /**
- * Compares two values of a field. It is called if the new value is not an object, unless both
- * values are lists.
+ * Compares the old and the new value of a field. It is not called if the new value is an object, if
+ * both values are lists, or if both are empty.
  *
  * @param parentName the name of the object that has the field
  */

@@ -103,8 +103,8 @@ function isListOrWarn<T>(input: readonly T[] | undefined): input is readonly T[]
   return false;
 }
 
-// The functions below are for the public functions that take a single object. If such an object
-// cannot be read at all, it counts as an empty one.
+// The `readable...` functions are for the public functions that take a single object. If such an
+// object cannot be read at all, it counts as an empty one.
 
 const emptyTemplate: MachineTemplate = { spec: { class: {} } };
 const emptyMachine: Machine = { spec: { class: {} } };

@@ -1,12 +1,12 @@
 // Calculates with spans of time, for maintenance windows and excluded days.
 import { day, parseTime, timestamp } from '../objects/time.js';
 
-/** A period in milliseconds since the epoch. The end is exclusive. */
+/** A period in milliseconds since the epoch, or in local time. The end is exclusive. */
 export type Span = readonly [from: number, to: number];
 
 /**
- * Returns the span of `2026-12-24` or `2026-12-24/2027-01-01` in local time, with its last day. The
- * result is undefined if a date does not exist, or if the later date comes first.
+ * Returns the span of `2026-12-24` or `2026-12-24/2027-01-01` in local time, including the last
+ * day. The result is undefined if a date does not exist, or if the later date comes first.
  */
 export function dayRange(text: string): Span | undefined {
   const [firstDate = '', lastDate] = text.split('/', 2);

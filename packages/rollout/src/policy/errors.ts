@@ -18,7 +18,7 @@ export type Unchecked = Readonly<Record<string, unknown>>;
 /** Whether a user has just written a policy, or a rollout already uses it. */
 export type PolicySource = 'new' | 'in-use';
 
-/** A check reports at most this many errors. */
+/** `checkPolicy` reports at most this many errors. */
 export const maximumErrors = 100;
 
 /** A message quotes at most this many characters of a key. */

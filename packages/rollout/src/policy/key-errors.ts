@@ -15,7 +15,7 @@ import { parsePodSelector } from './pod-selector.js';
 import { millisecondKeys } from './policy.js';
 import { isAmbiguousZone, isKnownZone, zoneAdvice } from './time-zones.js';
 
-// The schema refuses a longer name and more labels anyway, so those are not inspected.
+// The schema refuses a longer zone name and more labels anyway, so those are not inspected.
 const maxZoneLength = 64;
 const maxInspectedLabels = 10;
 

@@ -95,9 +95,9 @@ function createNameMatcher(entries: readonly string[]): (name: string | undefine
 }
 
 /**
- * Sets `podHoldTimeout` to its default, which makes a pool respect the autoscalers' do-not-disturb
- * annotations. Conductors and InPlacePools respect them by default. The other kinds of pool did not
- * in their first release, so their users have to set the key.
+ * Fills in the default of `podHoldTimeout`. A pool respects the autoscalers' do-not-disturb
+ * annotations only if that key is set. Conductors and InPlacePools respect them by default. The
+ * other kinds of pool did not in their first release, so their users have to set the key.
  */
 export function withPodHold(policy: PoolPolicy): PoolPolicy {
   return { ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') };
@@ -105,7 +105,7 @@ export function withPodHold(policy: PoolPolicy): PoolPolicy {
 
 /** Returns whether the policy depends on what happened earlier in the rollout. */
 export function needsHistory({ policy, canary, hasWaves, hasCalls }: Rules): boolean {
-  const hasStages = canary > 0 || hasWaves || policy.order === 'zone-by-zone';
+  const updatesInGroups = canary > 0 || hasWaves || policy.order === 'zone-by-zone';
   const hasCalendar = policy.window !== undefined || policy.excludedDays !== undefined;
-  return hasStages || hasCalls || hasCalendar;
+  return updatesInGroups || hasCalls || hasCalendar;
 }

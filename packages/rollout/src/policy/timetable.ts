@@ -77,7 +77,7 @@ function parseTimeOfDay(text: string): number {
   return (hours * 60 + minutes) * minute;
 }
 
-/** Lists the open spans within a range, in order. A span is cut off where the range ends. */
+/** Lists the open spans within a range, in order. Spans are cut off at both ends of the range. */
 export function listOpenSpans(timetable: Timetable, range: Span): readonly Span[] {
   const [rangeStart, rangeEnd] = range;
   const excluded = listExcludedSpans(timetable, range);
@@ -100,14 +100,15 @@ function listWindowSpans({ windows }: Timetable, range: Span): readonly Span[] {
 /** Lists each time that a window is open in or near a range. */
 function listOccurrences(window: RecurringWindow, [from, to]: Span): readonly Span[] {
   const { start, end, zone } = window;
-  const endAfterMidnight = end > start ? end : end + day;
+  const endsOnSameDay = end > start;
+  const endOffset = endsOnSameDay ? end : end + day;
   // Begin two days early: one for a window that runs past midnight, and one for the time zone.
   const firstMidnight = (Math.floor(from / day) - 2) * day;
 
   const spans: Span[] = [];
   for (let midnight = firstMidnight; midnight < to + day; midnight += day) {
     if (opensOn(window, midnight)) {
-      spans.push([zone(midnight + start), zone(midnight + endAfterMidnight)]);
+      spans.push([zone(midnight + start), zone(midnight + endOffset)]);
     }
   }
   return spans;

@@ -169,7 +169,7 @@ export const flagOr = ({ type, schema }: Value): Value => ({
   schema: { ...schema, type: ['boolean', schema['type']], title: `true, false or ${schema.title}` },
 });
 
-/** Describes a value that a caller in JavaScript may replace with a comparator function. */
+/** Describes a value that a caller of the library may replace with a comparator function. */
 export const orComparator = ({ type, schema }: Value): Value => ({
   type: `${type} | ((a: CandidateView, b: CandidateView) => number)`,
   schema,

@@ -101,6 +101,7 @@ function shortWindowBlocker(
   now: number,
   needed: number,
 ): Blocker<'WINDOW_TOO_SHORT'> {
+  // Without excluded days the windows repeat every week, so a short search is enough.
   const withoutExcludedDays = { ...timetable, excludedDays: [] };
   const spans = listOpenSpans(withoutExcludedDays, [now, now + searchLength(needed, 15)]);
   if (spans.some((span) => isLongEnough(span, needed))) {
