@@ -1,3 +1,4 @@
+// The types of a timeline, which shows the past or expected rollout of one pool.
 import type { Interval } from '../objects/time.js';
 import type { RolloutForecast } from '../core/forecast/types.js';
 import type { PoolVersions } from '../core/status/versions.js';
