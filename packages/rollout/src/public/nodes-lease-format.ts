@@ -1,0 +1,80 @@
+// The description of a pool that is stored as JSON in the pool's Lease, and the check of a stored
+// description. nodes-lease.ts writes and reads it.
+import { isRecord } from '@gardener-inplace/api';
+import { isMoment } from '@gardener-inplace/api/helpers';
+import type { Gate } from '../core/gate.js';
+import { setAsideKinds } from '../core/record/set-aside.js';
+import type { NodesSnapshot } from '../drivers/nodes/types.js';
+import { parseJson } from '../objects/helpers.js';
+
+export type GateRefusal = NonNullable<ReturnType<Gate>>;
+
+/** A refusal of the program's gates, with the names of all nodes that got it. */
+export type StoredRefusal = GateRefusal & { readonly nodes: readonly string[] };
+
+/** The stored description of a pool. Later versions only add fields. */
+export interface PoolDescription {
+  /** A node with all of these labels belongs to the pool. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly target: string;
+  /** Whether the program passes the Lease's annotations as `steering`. */
+  readonly isSteered?: boolean | undefined;
+  readonly isManual?: boolean | undefined;
+
+  // The remaining fields are left out if the description would not fit beside the record.
+
+  readonly policy?: object | undefined;
+  readonly setAside?: NodesSnapshot['setAside'];
+  /** A hash of the names of the nodes that `isUpdated` was asked about, if the program has one. */
+  readonly asked?: number | undefined;
+  /** Those of these nodes that `isUpdated` calls outdated, although their marks look updated. */
+  readonly outdated?: readonly string[] | undefined;
+  readonly refusals?: readonly StoredRefusal[] | undefined;
+}
+
+/** Returns undefined if nothing is stored, or if the stored string is damaged. */
+export function parseDescription(stored: string | undefined): PoolDescription | undefined {
+  const value = parseJson(stored ?? '');
+  return isDescription(value) ? value : undefined;
+}
+
+function isDescription(value: unknown): value is PoolDescription {
+  if (!isRecord(value)) return false;
+
+  const { labels, target, setAside = {}, outdated = [], refusals = [] } = value;
+  return (
+    isMapOf(setAside, isSetAside) &&
+    isListOf(outdated, isString) &&
+    isListOf(refusals, isRefusal) &&
+    isMapOf(labels, isString) &&
+    Object.keys(labels).length > 0 &&
+    isTarget(target)
+  );
+}
+
+function isSetAside(value: unknown): boolean {
+  if (!isRecord(value)) return false;
+
+  const { as, reason } = value;
+  return Object.hasOwn(setAsideKinds, String(as)) && isString(reason ?? '');
+}
+
+function isRefusal(value: unknown): boolean {
+  if (!isRecord(value)) return false;
+
+  const { code, cause, help = '', until, nodes } = value;
+  const isUntilValid = until === undefined || (isString(until) && isMoment(until));
+  return [code, cause, help].every(isString) && isListOf(nodes, isString) && isUntilValid;
+}
+
+/** Returns whether `planNodes` accepts the target: 1 to 200 ASCII characters without spaces. */
+export const isTarget = (value: unknown): value is string =>
+  isString(value) && /^[!-~]{1,200}$/.test(value);
+
+const isString = (value: unknown): value is string => typeof value === 'string';
+
+const isListOf = (value: unknown, isItem: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && value.every(isItem);
+
+const isMapOf = (value: unknown, isEntry: (entry: unknown) => boolean): value is object =>
+  isRecord(value) && Object.values(value).every(isEntry);
