@@ -1,3 +1,5 @@
+// Splits the objects of a cluster into one snapshot for each pool with Machines. A snapshot has the
+// pool's own objects, and those of other pools that its plans depend on.
 import {
   type Input,
   type Machine,
@@ -5,25 +7,23 @@ import {
   type MachineSet,
   marks,
   type Node,
-  type ObjectMeta,
   type Pod,
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
-import { controllerUidOf, mayAdopt } from '../drivers/machines/ownership.js';
-import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
-import { indexTwins } from '../node/twins.js';
-import {
-  plainList,
-  readableDeployment,
-  readableMachine,
-  readablePod,
-  readableSet,
-} from '../objects/read.js';
 import { namespacesWithStops } from '../core/record/failed-workload.js';
-import { workloadOf } from '../core/observe/pods.js';
-import { isAwayForUpdate, poolNameOf, poolRecordOf, recordedNodes } from './machines.js';
+import { mayAdopt } from '../drivers/machines/ownership.js';
+import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
+import { compareStrings } from '../objects/helpers.js';
+import { plainList, readableDeployment, readableMachine, readableSet } from '../objects/read.js';
+import {
+  type ClusterIndex,
+  indexCluster,
+  type IndexedPod,
+  readMachineNodeName,
+  readName,
+} from './cluster-index.js';
+import { poolRecordOf, recordedNodes } from './machines.js';
 
 /** The objects of any number of pools. */
 export interface PoolObjects {
@@ -57,6 +57,20 @@ export interface NamedPool {
   readonly snapshot: PoolSnapshot;
 }
 
+/** The objects that belong to a pool through their owners, their labels or the pool's record. */
+interface OwnObjects {
+  readonly deployments: readonly MachineDeployment[];
+  readonly sets: readonly MachineSet[];
+  readonly machines: readonly Machine[];
+  /** Includes the names of nodes that do not exist. */
+  readonly nodeNames: ReadonlySet<string>;
+  readonly nodes: readonly Node[];
+  readonly pods: readonly IndexedPod[];
+}
+
+/** The data that every pool gets as the caller has passed it. */
+type SharedData = Pick<PoolObjects, 'shootInfo' | 'volumes'>;
+
 /**
  * Groups objects into in-place pools, by namespace and name. Sets and machines are assigned by
  * owner, or by selector if they have none, and nodes by their machine's label.
@@ -66,170 +80,146 @@ export interface NamedPool {
  */
 export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[] {
   requireLists(objects);
-  const deployments = plainList<MachineDeployment>('MachineDeployment', objects.deployments);
-  const machines = plainList<Machine>('Machine', objects.machines);
-  const nodes = plainList<Node>('Node', objects.nodes);
-  const budgets = plainList<PodDisruptionBudget>('PodDisruptionBudget', objects.budgets);
-  const machineSets = plainList<MachineSet>('MachineSet', objects.machineSets);
-  const setsByOwner = byKeys(machineSets, ownersOf);
-  const unownedSets = machineSets.filter(isUnowned);
-  const unownedMachines = machines.filter(isUnowned);
-  const machinesByOwner = byKeys(machines, ownersOf);
-  const nodesByName = byKeys(nodes, (node) => [nameOf(node)]);
-  const pods = plainList<Pod>('Pod', objects.pods).map((pod) => {
-    const read = readablePod(pod);
-    return {
-      pod,
-      node: read.spec?.nodeName ?? '',
-      namespace: read.metadata?.namespace ?? '',
-      workload: workloadOf(read),
-    };
+  const cluster = indexCluster({
+    deployments: plainList<MachineDeployment>('MachineDeployment', objects.deployments),
+    machines: plainList<Machine>('Machine', objects.machines),
+    nodes: plainList<Node>('Node', objects.nodes),
+    budgets: plainList<PodDisruptionBudget>('PodDisruptionBudget', objects.budgets),
+    machineSets: plainList<MachineSet>('MachineSet', objects.machineSets),
+    pods: plainList<Pod>('Pod', objects.pods),
   });
-  const podsByNode = byKeys(pods, ({ node }) => node);
-  const podsByWorkload = byKeys(pods, ({ workload }) => workload ?? []);
-  const shootInfo = objects.shootInfo as PoolObjects['shootInfo'];
-  const volumes = objects.volumes as PoolObjects['volumes'];
-  const named = new Set(machines.map(readMachineNodeName));
-  const machinesByNode = byKeys(machines, readMachineNodeName);
-  const updatingNodes = nodes
-    .filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0]))
-    .map(nameOf);
-  const orphansByPool = byKeys(
-    nodes.filter((node) => !named.has(nameOf(node))),
-    (node) => readableMetadata(node).labels?.[marks.pool] ?? [],
-  );
-  const controlPlane = nodes.filter((node) =>
-    isControlPlaneNode({ metadata: readableMetadata(node) }),
-  );
-  const namespacesWithBudgets = new Set(
-    budgets.map((budget) => readableMetadata(budget).namespace),
-  );
-  const findTwin = indexTwins(nodes.map(readableNode));
-  const pools = byKeys(
-    deployments.filter((deployment) => deployment?.spec?.strategy?.type === 'InPlaceUpdate'),
-    (deployment) => [`${readableMetadata(deployment).namespace ?? ''}/${poolNameOf(deployment)}`],
-  );
-  return [...pools.entries()]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, own]) => {
-      const [namespace = '', name = ''] = key.split('/');
-      const ownSets = own.flatMap(
-        (deployment) => setsByOwner.get(readableMetadata(deployment).uid ?? '') ?? [],
-      );
-      const ownMachines = ownSets.flatMap(
-        (set) => machinesByOwner.get(readableMetadata(set).uid ?? '') ?? [],
-      );
-      const names = new Set([
-        ...ownMachines.map(readMachineNodeName),
-        ...recordedNodes(own),
-        ...(orphansByPool.get(name) ?? []).map(nameOf),
-      ]);
-      const ownNodes = [...names].flatMap((node) => nodesByName.get(node) ?? []);
-      // A machine that comes back under another name may lack the pool's label. `explain` names
-      // that node.
-      const twins = ownMachines.flatMap((machine) => {
-        const name = readMachineNodeName(machine);
-        const { providerID = '' } = readableMachine(machine).spec;
-        const twin = findTwin(
-          readableNode(nodesByName.get(name)?.[0] ?? { metadata: { name }, spec: { providerID } }),
-        );
-        const other = twin && nameOf(twin.node);
-        return other === undefined || named.has(other) ? [] : (nodesByName.get(other) ?? []);
-      });
-      const ownPods = ownNodes.flatMap((node) => podsByNode.get(nameOf(node)) ?? []);
-      const progress = poolRecordOf(own)?.progress;
-      const evicted = progress?.workloads.map(([uid]) => uid) ?? [];
-      const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
-      const awayElsewhere = updatingNodes.filter((node) => !names.has(node));
-      const awaited = namespacesWithStops(progress?.failedWorkloads).flatMap((each) =>
-        pods.filter((pod) => pod.namespace === each),
-      );
-      const related = [
-        ...[...workloads].flatMap((uid) => podsByWorkload.get(uid) ?? []),
-        ...awaited,
-      ];
-      const siblings = related.filter(({ node }) => node === '' || !names.has(node));
-      const hasControlPlane = controlPlane.some((node) => names.has(nameOf(node)));
-      const peers = hasControlPlane ? controlPlane.filter((node) => !names.has(nameOf(node))) : [];
-      // Pods need another node only for the sake of a budget.
-      const isCovered = ownPods.some(({ pod }) =>
-        namespacesWithBudgets.has(readableMetadata(pod).namespace),
-      );
-      // A drain also asks whether another node takes traffic.
-      const isClaimed = ownNodes.some(
-        (node) => readableMetadata(node).annotations?.[marks.target] !== undefined,
-      );
-      const otherRecords = (
-        hasControlPlane ? [...pools.values()].filter((each) => each !== own).flat() : []
-      ).flatMap((deployment) => readableMetadata(deployment).annotations?.[marks.poolRecord] ?? []);
-      const otherPods = [
-        ...new Set([
-          ...siblings,
-          ...[...awayElsewhere, ...peers.map(nameOf)].flatMap((node) => podsByNode.get(node) ?? []),
-        ]),
-      ];
-      return {
-        namespace,
-        name,
-        snapshot: {
-          deployments: own,
-          machineSets: [
-            ...new Set([
-              ...ownSets,
-              ...unownedSets.filter((set) =>
-                own.some((deployment) =>
-                  mayAdopt(readableDeployment(deployment), readableSet(set)),
-                ),
-              ),
-            ]),
-          ],
-          machines: [
-            ...new Set([
-              ...ownMachines,
-              ...unownedMachines.filter((machine) =>
-                ownSets.some((set) => mayAdopt(readableSet(set), readableMachine(machine))),
-              ),
-            ]),
-          ],
-          nodes: [...new Set([...ownNodes, ...twins])],
-          pods: ownPods.map(({ pod }) => pod),
-          ...(otherPods.length > 0 && { otherPods: otherPods.map(({ pod }) => pod) }),
-          ...(shootInfo && { shootInfo }),
-          budgets,
-          ...(volumes !== undefined && volumes.length > 0 && { volumes }),
-          ...(awayElsewhere.length === 0 ? {} : { awayElsewhere }),
-          ...(hasControlPlane && { otherNodes: peers, otherRecords }),
-          ...((isCovered || isClaimed) && {
-            otherNodes: nodes.filter((node) => !names.has(nameOf(node))),
-          }),
-        },
-      };
-    });
+
+  const pools = [...cluster.deploymentsByPool].sort(([a], [b]) => compareStrings(a, b));
+  return pools.map(([key, deployments]) => {
+    const [namespace = '', name = ''] = key.split('/');
+    const own = findOwnObjects(cluster, name, deployments);
+    return { namespace, name, snapshot: buildSnapshot(cluster, own, objects as SharedData) };
+  });
 }
 
-const ownersOf = (object: Machine | MachineSet): readonly string[] =>
-  (readableMetadata(object).ownerReferences ?? []).flatMap(({ uid }) => uid ?? []);
-
-const isUnowned = (object: Machine | MachineSet): boolean =>
-  controllerUidOf({ metadata: readableMetadata(object) }) === undefined;
-
-const nameOf = (object: { readonly metadata?: ObjectMeta }): string =>
-  readableMetadata(object).name ?? '';
-
-const readMachineNodeName = (machine: Machine): string =>
-  readableMetadata(machine).labels?.[marks.machineNode] ?? '';
-
-function byKeys<T>(
-  items: readonly T[],
-  keys: (item: T) => string | readonly string[],
-): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    for (const key of [keys(item)].flat()) {
-      const group = groups.get(key);
-      if (group === undefined) groups.set(key, [item]);
-      else group.push(item);
-    }
-  }
-  return groups;
+function findOwnObjects(
+  cluster: ClusterIndex,
+  poolName: string,
+  deployments: readonly MachineDeployment[],
+): OwnObjects {
+  const sets = deployments.flatMap((owner) => cluster.setsByOwner.get(readUid(owner)) ?? []);
+  const machines = sets.flatMap((owner) => cluster.machinesByOwner.get(readUid(owner)) ?? []);
+  const nodeNames = new Set([
+    ...machines.map(readMachineNodeName),
+    ...recordedNodes(deployments),
+    ...(cluster.orphanedNodesByPool.get(poolName) ?? []).map(readName),
+  ]);
+  const nodes = [...nodeNames].flatMap((name) => cluster.nodesByName.get(name) ?? []);
+  const pods = findPodsOn(cluster, nodes.map(readName));
+  return { deployments, sets, machines, nodeNames, nodes, pods };
 }
+
+const readUid = (owner: MachineDeployment | MachineSet): string =>
+  readableMetadata(owner).uid ?? '';
+
+const findPodsOn = (cluster: ClusterIndex, nodeNames: readonly string[]): readonly IndexedPod[] =>
+  nodeNames.flatMap((name) => cluster.podsByNode.get(name) ?? []);
+
+function buildSnapshot(
+  cluster: ClusterIndex,
+  own: OwnObjects,
+  { shootInfo, volumes }: SharedData,
+): PoolSnapshot {
+  const isOwn = (node: Node): boolean => own.nodeNames.has(readName(node));
+  const renamedNodes = own.machines.flatMap((machine) => findRenamedNode(cluster, machine));
+  const awayElsewhere = cluster.updatingNodes.filter((name) => !own.nodeNames.has(name));
+  const hasControlPlane = cluster.controlPlaneNodes.some(isOwn);
+  const peers = hasControlPlane ? cluster.controlPlaneNodes.filter((node) => !isOwn(node)) : [];
+  const otherPods = unique([
+    ...findRelatedPods(cluster, own),
+    ...findPodsOn(cluster, [...awayElsewhere, ...peers.map(readName)]),
+  ]);
+
+  return {
+    deployments: own.deployments,
+    machineSets: unique([...own.sets, ...findAdoptableSets(cluster, own)]),
+    machines: unique([...own.machines, ...findAdoptableMachines(cluster, own)]),
+    nodes: unique([...own.nodes, ...renamedNodes]),
+    pods: own.pods.map(({ pod }) => pod),
+    ...(otherPods.length > 0 && { otherPods: otherPods.map(({ pod }) => pod) }),
+    ...(shootInfo && { shootInfo }),
+    budgets: cluster.budgets,
+    ...(volumes !== undefined && volumes.length > 0 && { volumes }),
+    ...(awayElsewhere.length > 0 && { awayElsewhere }),
+    ...(hasControlPlane && { otherNodes: peers, otherRecords: findOtherRecords(cluster, own) }),
+    // This list includes the control plane peers, and replaces them.
+    ...(needsAllOtherNodes(cluster, own) && {
+      otherNodes: cluster.nodes.filter((node) => !isOwn(node)),
+    }),
+  };
+}
+
+/**
+ * Finds the Node as which a machine has come back under another name. That Node may lack the pool's
+ * label, but the snapshot needs it so that `explain` can name it.
+ */
+function findRenamedNode(cluster: ClusterIndex, machine: Machine): readonly Node[] {
+  const name = readMachineNodeName(machine);
+  const { providerID = '' } = readableMachine(machine).spec;
+  const node = cluster.nodesByName.get(name)?.[0] ?? { metadata: { name }, spec: { providerID } };
+  const twin = cluster.findTwin(readableNode(node));
+  if (twin === undefined) return [];
+
+  const newName = readName(twin.node);
+  return cluster.machinesByNode.has(newName) ? [] : (cluster.nodesByName.get(newName) ?? []);
+}
+
+/**
+ * Finds the pods that are not on the pool's nodes, but belong to a workload that runs there or was
+ * evicted from there, or are in the namespace of a workload that has stopped the rollout.
+ */
+function findRelatedPods(cluster: ClusterIndex, own: OwnObjects): readonly IndexedPod[] {
+  const progress = poolRecordOf(own.deployments)?.progress;
+  const evicted = progress?.workloads.map(([uid]) => uid) ?? [];
+  const running = own.pods.flatMap(({ workload }) => workload ?? []);
+  const ofWorkloads = unique([...evicted, ...running]).flatMap(
+    (uid) => cluster.podsByWorkload.get(uid) ?? [],
+  );
+  const ofNamespaces = namespacesWithStops(progress?.failedWorkloads).flatMap((namespace) =>
+    cluster.pods.filter((pod) => pod.namespace === namespace),
+  );
+
+  // A machine without a node adds the empty name, which unscheduled pods have too.
+  const isElsewhere = ({ nodeName }: IndexedPod): boolean =>
+    nodeName === '' || !own.nodeNames.has(nodeName);
+  return [...ofWorkloads, ...ofNamespaces].filter(isElsewhere);
+}
+
+const findAdoptableSets = (cluster: ClusterIndex, own: OwnObjects): readonly MachineSet[] =>
+  cluster.unownedSets.filter((set) =>
+    own.deployments.some((owner) => mayAdopt(readableDeployment(owner), readableSet(set))),
+  );
+
+const findAdoptableMachines = (cluster: ClusterIndex, own: OwnObjects): readonly Machine[] =>
+  cluster.unownedMachines.filter((machine) =>
+    own.sets.some((owner) => mayAdopt(readableSet(owner), readableMachine(machine))),
+  );
+
+function findOtherRecords(cluster: ClusterIndex, own: OwnObjects): readonly string[] {
+  const otherPools = [...cluster.deploymentsByPool.values()].filter(
+    (deployments) => deployments !== own.deployments,
+  );
+  return otherPools
+    .flat()
+    .flatMap((deployment) => readableMetadata(deployment).annotations?.[marks.poolRecord] ?? []);
+}
+
+/**
+ * Returns whether the snapshot needs every node outside the pool. The planner asks whether a pod
+ * fits on another node only if a disruption budget may cover that pod. The drain of a claimed node
+ * also asks whether another node takes traffic.
+ */
+function needsAllOtherNodes(cluster: ClusterIndex, own: OwnObjects): boolean {
+  const mayHaveBudget = ({ pod }: IndexedPod): boolean =>
+    cluster.namespacesWithBudgets.has(readableMetadata(pod).namespace);
+  const isClaimed = (node: Node): boolean =>
+    readableMetadata(node).annotations?.[marks.target] !== undefined;
+  return own.pods.some(mayHaveBudget) || own.nodes.some(isClaimed);
+}
+
+const unique = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
