@@ -1,4 +1,16 @@
-import { marks, type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+// Forecasts the rollout of any kind of pool: it chooses the driver and the policy to simulate, and
+// lists the caveats of the result.
+import {
+  marks,
+  type Node,
+  type Pod,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api';
+import type { RolloutAssumptions } from '../core/forecast/assumptions.js';
+import { forecastInput } from '../core/forecast/input.js';
+import { simulate } from '../core/forecast/simulate.js';
+import type { RolloutForecast } from '../core/forecast/types.js';
 import { withEstimatedStatus } from '../drain/budget-status.js';
 import { type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { isBudgetRaised } from '../drivers/machines/budget.js';
@@ -21,10 +33,6 @@ import {
   resolvePolicy,
   withParsedWindow,
 } from '../policy/policy.js';
-import type { RolloutAssumptions } from '../core/forecast/assumptions.js';
-import { forecastInput } from '../core/forecast/input.js';
-import { simulate } from '../core/forecast/simulate.js';
-import type { RolloutForecast } from '../core/forecast/types.js';
 import type { NamedPool } from './pool-snapshots.js';
 
 /** Options of `forecastPool`. */
@@ -57,7 +65,7 @@ export interface PoolForecast {
   readonly isConducted: boolean;
   /** The policy that was simulated, with `changes` applied. */
   readonly policy: CanonicalPolicy;
-  /** Undefined if neither machines nor the policy show it. */
+  /** The drain timeout. Undefined if neither the machines nor the policy show it. */
   readonly drainTimeoutMilliseconds: number | undefined;
   /** Why the rollout may differ from the forecast, or from what was asked for. */
   readonly caveats: readonly (
@@ -80,8 +88,8 @@ interface NodesPool extends NodesSnapshot {
 /**
  * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes,
  * otherwise with `planRollout`. Use it to tell when a rollout will end, or to try a policy. An
- * InPlacePool has its own policy by default, and its nodes that have not reported on its target are
- * taken to need the update (`NOT_REPORTED`).
+ * InPlacePool has its own policy by default. If some of its nodes have not reported on its target,
+ * the forecast assumes that they need the update (`NOT_REPORTED`).
  *
  * @example
  * nodePools({ nodes, pods, budgets }).map(
@@ -94,51 +102,11 @@ export function forecastPool(
 ): PoolForecast {
   requireOptions('forecastPool', options, ['now']);
   const now = requireTimestamp(options.now, 'forecastPool: now');
+
   if ('review' in pool) return buildInPlacePoolForecast(pool, now, options);
   if ('target' in pool) return buildNodesForecast(pool, now, options);
-  if (!('snapshot' in pool)) {
-    return conducted(pool.name, { ...pool.cluster, otherNodes: [] }, options);
-  }
-  const view = viewPool(pool.snapshot);
-  const { pods } = readNodeObjects('forecastPool', {
-    nodes: [],
-    pods: options.pods ?? view.snapshot.pods ?? [],
-  });
-  const budgets = (view.snapshot.budgets ?? []).map((budget) => withEstimatedStatus(budget, pods));
-  const drainTimeout = (policy: PoolPolicy): number =>
-    parseTimeout(
-      view.members[0]?.machine.spec.drainTimeout,
-      resolvePolicy(policy).drainTimeoutMilliseconds,
-    );
-
-  if (
-    (options.assumeConductor || options.lease !== undefined) &&
-    !view.isAuto &&
-    !view.isPaused &&
-    !view.isUnclear
-  ) {
-    const forecast = conducted(
-      pool.name,
-      {
-        nodes: labelledNodes(pool.name, view),
-        otherNodes: view.snapshot.otherNodes,
-        pods,
-        budgets,
-        volumes: view.snapshot.volumes ?? [],
-      },
-      options,
-    );
-    return { ...forecast, drainTimeoutMilliseconds: drainTimeout(forecast.policy) };
-  }
-  const policy = withParsedWindow({ ...options.policy, ...options.changes });
-  const rollout = planRollout({ ...pool.snapshot, budgets }, policy, { ...options, now });
-  return {
-    rollout,
-    isConducted: false,
-    policy,
-    drainTimeoutMilliseconds: drainTimeout(policy),
-    caveats: listCaveats(view, policy, options),
-  };
+  if ('snapshot' in pool) return buildMachinesForecast(pool, now, options);
+  return buildConductorForecast(pool.name, { ...pool.cluster, otherNodes: [] }, options);
 }
 
 function buildInPlacePoolForecast(
@@ -146,22 +114,15 @@ function buildInPlacePoolForecast(
   now: string,
   options: ForecastPoolOptions,
 ): PoolForecast {
-  const { pods } = readNodeObjects('forecastPool', {
-    nodes: [],
-    pods: options.pods ?? snapshot.pods,
-  });
-  const budgets = snapshot.budgets.map((budget) =>
-    withEstimatedStatus(readableBudget(budget), pods),
-  );
+  const { pods, budgets } = readPodsAndBudgets(snapshot, options);
   const afterEndsAt =
     options.afterEndsAt === undefined
       ? undefined
       : requireTimestamp(options.afterEndsAt, 'forecastPool: afterEndsAt');
   const { spec } = snapshot.pool;
-  const pool = {
-    ...snapshot.pool,
-    spec: { ...spec, policy: { ...(options.policy ?? spec.policy), ...options.changes } },
-  };
+  const policy = { ...(options.policy ?? spec.policy), ...options.changes };
+  const pool = { ...snapshot.pool, spec: { ...spec, policy } };
+
   const { isAssumed, ...forecast } = forecastInPlacePool(
     { ...snapshot, pool, pods, budgets },
     { ...options, now },
@@ -171,32 +132,95 @@ function buildInPlacePoolForecast(
 }
 
 function buildNodesForecast(
-  { policy: own, options: asked = {}, ...snapshot }: NodesPool,
+  { policy: poolPolicy, options: poolOptions = {}, ...snapshot }: NodesPool,
   now: string,
   options: ForecastPoolOptions,
 ): PoolForecast {
-  const { pods } = readNodeObjects('forecastPool', {
-    nodes: [],
-    pods: options.pods ?? snapshot.pods,
-  });
+  const objects = { ...snapshot, ...readPodsAndBudgets(snapshot, options) };
+  const policy = withParsedWindow({ ...(options.policy ?? poolPolicy), ...options.changes });
+  const { rollout } = createNodesRollout(objects, resolvePolicy(policy), now, poolOptions);
+
+  return {
+    rollout: simulate('forecastPool', forecastInput(rollout), { ...options, now }),
+    isConducted: false,
+    policy,
+    drainTimeoutMilliseconds: rollout.policy.drainTimeoutMilliseconds,
+    caveats: [],
+  };
+}
+
+function readPodsAndBudgets(
+  snapshot: Pick<NodesSnapshot, 'pods' | 'budgets'>,
+  options: ForecastPoolOptions,
+): Required<Pick<NodeObjects, 'pods' | 'budgets'>> {
+  const pods = readPods(options.pods ?? snapshot.pods);
   const budgets = snapshot.budgets.map((budget) =>
     withEstimatedStatus(readableBudget(budget), pods),
   );
-  const policy = withParsedWindow({ ...(options.policy ?? own), ...options.changes });
-  const context = createNodesRollout(
-    { ...snapshot, pods, budgets },
-    resolvePolicy(policy),
-    now,
-    asked,
-  ).rollout;
-  const rollout = simulate('forecastPool', forecastInput(context), { ...options, now });
+  return { pods, budgets };
+}
+
+const readPods = (pods: NodesSnapshot['pods']): readonly Pod[] =>
+  readNodeObjects('forecastPool', { nodes: [], pods }).pods;
+
+function buildMachinesForecast(
+  pool: NamedPool,
+  now: string,
+  options: ForecastPoolOptions,
+): PoolForecast {
+  const view = viewPool(pool.snapshot);
+  const pods = readPods(options.pods ?? view.snapshot.pods ?? []);
+  const budgets = (view.snapshot.budgets ?? []).map((budget) => withEstimatedStatus(budget, pods));
+
+  if (assumesConductor(view, options)) {
+    const objects = {
+      nodes: labelNodes(pool.name, view),
+      otherNodes: view.snapshot.otherNodes,
+      pods,
+      budgets,
+      volumes: view.snapshot.volumes ?? [],
+    };
+    const forecast = buildConductorForecast(pool.name, objects, options);
+    return { ...forecast, drainTimeoutMilliseconds: findDrainTimeout(view, forecast.policy) };
+  }
+
+  const policy = withParsedWindow({ ...options.policy, ...options.changes });
   return {
-    rollout,
+    rollout: planRollout({ ...pool.snapshot, budgets }, policy, { ...options, now }),
     isConducted: false,
     policy,
-    drainTimeoutMilliseconds: context.policy.drainTimeoutMilliseconds,
-    caveats: [],
+    drainTimeoutMilliseconds: findDrainTimeout(view, policy),
+    caveats: listCaveats(view, policy, options),
   };
+}
+
+function assumesConductor(view: PoolView, options: ForecastPoolOptions): boolean {
+  if (view.isAuto) return false;
+  if (view.isPaused || view.isUnclear) return false;
+  return options.assumeConductor || options.lease !== undefined;
+}
+
+/**
+ * Returns the pool's nodes with the labels that a conductor goes by. The machines show which nodes
+ * are about to become candidates.
+ */
+function labelNodes(poolName: string, { members }: PoolView): readonly Node[] {
+  return members.flatMap(({ node, isUpdated }) => {
+    if (node === undefined) return [];
+
+    const labels = {
+      ...node.metadata?.labels,
+      [marks.pool]: poolName,
+      ...(!isUpdated && { [marks.candidate]: 'true' }),
+    };
+    return [{ ...node, metadata: { ...node.metadata, labels } }];
+  });
+}
+
+/** Returns the drain timeout of the pool's first machine, or else that of the policy. */
+function findDrainTimeout({ members }: PoolView, policy: PoolPolicy): number {
+  const fallback = resolvePolicy(policy).drainTimeoutMilliseconds;
+  return parseTimeout(members[0]?.machine.spec.drainTimeout, fallback);
 }
 
 function listCaveats(
@@ -204,46 +228,45 @@ function listCaveats(
   policy: PoolPolicy,
   options: ForecastPoolOptions,
 ): PoolForecast['caveats'] {
-  const raised =
-    view.isAuto && isBudgetRaised(view, resolvePolicy(policy)) ? ['BUDGET_RAISED' as const] : [];
+  const caveats: PoolForecast['caveats'][number][] = [];
+
+  // The plans of our controller store this value of their policy in the record.
+  const hasRunUnderPolicy = view.record?.progress?.expected !== undefined;
   if (view.isAuto && view.snapshot.leader === 'machine-controller-manager') {
-    return ['POLICY_IGNORED', ...raised];
+    caveats.push('POLICY_IGNORED');
+  } else if (hasRunUnderPolicy && options.policy === undefined) {
+    caveats.push('POLICY_UNKNOWN');
   }
-  return view.record?.progress?.expected !== undefined && options.policy === undefined
-    ? ['POLICY_UNKNOWN', ...raised]
-    : raised;
+
+  if (view.isAuto && isBudgetRaised(view, resolvePolicy(policy))) caveats.push('BUDGET_RAISED');
+  return caveats;
 }
 
-/** The machines show which nodes are about to become candidates. */
-const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
-  members.flatMap(({ node, isUpdated }) => {
-    const labels = {
-      ...node?.metadata?.labels,
-      [marks.pool]: pool,
-      ...(!isUpdated && { [marks.candidate]: 'true' }),
-    };
-    return node === undefined ? [] : [{ ...node, metadata: { ...node.metadata, labels } }];
-  });
-
-function conducted(
-  pool: string,
+function buildConductorForecast(
+  poolName: string,
   objects: Omit<ConductorSnapshot, 'pool' | 'lease'>,
   options: ForecastPoolOptions,
 ): PoolForecast {
   const { lease, shootInfo, changes } = options;
-  const stored = readConductorRecord(lease);
-  const isReadable =
-    stored.ok && (stored.value?.policyError === undefined || stored.value.endedAt !== undefined);
+  const isReadable = isLeaseReadable(lease);
   const policy =
     options.policy === undefined && isReadable
       ? runningPolicy(lease, changes)
       : withParsedWindow({ ...options.policy, ...changes });
   const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
+
   return {
-    rollout: forecastConductor({ ...objects, pool, lease, shootInfo }, policy, options),
+    rollout: forecastConductor({ ...objects, pool: poolName, lease, shootInfo }, policy, options),
     isConducted: true,
     policy,
     drainTimeoutMilliseconds: isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined,
     caveats: isReadable ? [] : ['RECORD_UNREADABLE'],
   };
+}
+
+/** Returns whether the record can be read, and its policy too unless its rollout has ended. */
+function isLeaseReadable(lease: ConductorSnapshot['lease']): boolean {
+  const stored = readConductorRecord(lease);
+  if (!stored.ok) return false;
+  return stored.value?.policyError === undefined || stored.value.endedAt !== undefined;
 }

@@ -1,4 +1,4 @@
-// What a user decides about one node: to select it, or to retry its update.
+// Builds the writes with which a user selects one node, or retries its failed update.
 import {
   marks,
   nearMisses,
@@ -13,6 +13,7 @@ import {
   type ObjectInput,
   type PatchWrite,
   type Phase,
+  type Transition,
   transitionFor,
 } from '@gardener-inplace/node-state';
 import { encodeEffects, nodePatch, readableNode } from '@gardener-inplace/node-state/internal';
@@ -53,39 +54,20 @@ interface RetryOptions extends SteeringOptions {
   readonly leader?: Leader | undefined;
 }
 
-function readArguments(caller: string, given: ObjectInput<Node>, options: SteeringOptions) {
-  requireOptions(caller, options, ['now']);
-  const [mistake] = [
-    ...nearMisses(options, ['updateStrategy', 'phase', 'pool', 'target', 'leader'], 'option'),
-    ...strategyMistakes(options.updateStrategy),
-  ];
-  if (mistake !== undefined) throw new TypeError(`${caller}: ${mistake}`);
-  const { node, name, phase, marks: nodeMarks } = readPoolNode(readableNode(given));
-  if (name === '') throw new TypeError(`${caller}: the first argument must be a Node with a name`);
-  const isAuto = options.updateStrategy === 'AutoInPlaceUpdate';
-  return {
-    node,
-    nodeMarks,
-    isAuto,
-    phase: options.phase ?? phase,
-    now: requireTimestamp(options.now, `${caller}: now`),
-  };
+/** The checked arguments that both functions have in common. */
+interface SteeredNode {
+  readonly node: Node;
+  readonly nodeMarks: NodeMarks;
+  readonly phase: Phase;
+  /** Whether the node's pool is known to be automatic. */
+  readonly isAuto: boolean;
+  readonly now: string;
 }
 
-const refusal = (node: Node, code: string, detail: string): Result<never> => ({
-  ok: false,
-  error: { code, value: nameOf(node), detail },
-});
-
-const toWriteResult = (node: Node, patch?: NodePatch): Result<PatchWrite | undefined> => ({
-  ok: true,
-  value: patch && nodePatch(node, patch),
-});
-
 /**
- * The write that selects a node of a manual pool, as `kubectl inplace select` does. The value is
- * undefined if the node is selected already, or being updated. The write conflicts if the node has
- * changed since it was read.
+ * Returns the write that selects a node of a manual pool, as `kubectl inplace select` does. The
+ * value is undefined if the node is selected already, or being updated. The write conflicts if the
+ * node has changed since it was read.
  *
  * @returns the error `NOT_MANUAL`, `FAILED`, `NO_CANDIDATE` or `HELD`
  * @example selectWrite(node, { now: new Date() })
@@ -94,45 +76,64 @@ export function selectWrite(
   given: ObjectInput<Node>,
   options: SelectOptions,
 ): Result<PatchWrite | undefined> {
-  const { node, nodeMarks, isAuto, phase, now } = readArguments('selectWrite', given, options);
-  const { pool } = options;
-  if (isAuto) return refusal(node, 'NOT_MANUAL', 'the pool selects its nodes automatically');
-  if (phase === 'Failed') return refusal(node, 'FAILED', 'its update failed');
-  const isLeftToGardenlet =
-    (phase === 'Candidate' || phase === 'Draining') && isGardenlets(node, nodeMarks);
-  if (phase === 'Idle' || isLeftToGardenlet) {
-    return refusal(node, 'NO_CANDIDATE', 'the node is not a candidate');
+  const steered = readArguments('selectWrite', given, options);
+  const { node, phase, isAuto, now } = steered;
+  if (isAuto) return refuse(node, 'NOT_MANUAL', 'the pool selects its nodes automatically');
+  if (phase === 'Failed') return refuse(node, 'FAILED', 'its update failed');
+  if (phase === 'Idle' || isLeftToGardenlet(steered)) {
+    return refuse(node, 'NO_CANDIDATE', 'the node is not a candidate');
   }
-  const { labels = {}, annotations = {}, resourceVersion } = node.metadata ?? {};
-  const isRedirected =
-    pool !== undefined && phase === 'Selected' && annotations[marks.selectedFor] !== pool;
-  // A conductor drains a node before it selects it.
-  const isWaiting =
-    phase === 'Candidate' || (phase === 'Draining' && labels[marks.selected] === undefined);
-  if (!isRedirected && !isWaiting) return toWriteResult(node);
+  if (!needsSelection(steered, options.pool)) return toWriteResult(node, undefined);
+
   // machine-controller-manager knows nothing of holds, and would drain the node.
   const hold = holdOf(node, now);
   if (hold !== undefined) {
-    return refusal(node, 'HELD', `the node is held${hold.reason ? `: ${hold.reason}` : ''}`);
+    const remark = hold.reason ? `: ${hold.reason}` : '';
+    return refuse(node, 'HELD', `the node is held${remark}`);
   }
+  return toWriteResult(node, buildSelectPatch(steered, options.pool));
+}
+
+const isLeftToGardenlet = (steered: SteeredNode): boolean =>
+  (steered.phase === 'Candidate' || steered.phase === 'Draining') && isGardenletNode(steered);
+
+/** Returns whether the node is not selected yet, or not for the InPlacePool that the user names. */
+function needsSelection({ node, phase }: SteeredNode, pool: string | undefined): boolean {
+  const { labels = {}, annotations = {} } = node.metadata ?? {};
+  switch (phase) {
+    case 'Candidate':
+      return true;
+    case 'Selected':
+      return pool !== undefined && annotations[marks.selectedFor] !== pool;
+    case 'Draining':
+      // A conductor drains a node before it selects it.
+      return labels[marks.selected] === undefined;
+    default:
+      return false;
+  }
+}
+
+function buildSelectPatch(
+  { node, nodeMarks, now }: SteeredNode,
+  pool: string | undefined,
+): NodePatch | undefined {
   if (pool === undefined) {
-    return toWriteResult(
-      node,
-      encodeEffects(node, nodeMarks, ['add selected'], { vocabulary: 'shipped', now, owner: '' }),
-    );
+    const context = { vocabulary: 'shipped', now, owner: '' } as const;
+    return encodeEffects(node, nodeMarks, ['add selected'], context);
   }
+
   const metadata = {
-    resourceVersion,
+    resourceVersion: node.metadata?.resourceVersion,
     labels: { [marks.selected]: 'true' },
     annotations: { [marks.selectedFor]: pool },
   };
-  return toWriteResult(node, { subresource: undefined, body: { metadata } });
+  return { subresource: undefined, body: { metadata } };
 }
 
 /**
- * The write that retries a failed update in any kind of pool, as `kubectl inplace retry` does.
- * Under our controller it renews the claim, so that a late result of the failed attempt is ignored.
- * The write conflicts if the node has changed since it was read.
+ * Returns the write that retries a failed update in any kind of pool, as `kubectl inplace retry`
+ * does. Under our controller the write renews the claim, so that a late result of the failed
+ * attempt is ignored. The write conflicts if the node has changed since it was read.
  *
  * @returns the error `NOT_FAILED`. The value is undefined if nothing changes.
  * @example retryWrite(node, { now: new Date() })
@@ -141,71 +142,119 @@ export function retryWrite(
   given: ObjectInput<Node>,
   options: RetryOptions,
 ): Result<PatchWrite | undefined> {
-  const { node, nodeMarks, isAuto, phase, now } = readArguments('retryWrite', given, options);
-  if (options.target === '' || typeof (options.target ?? '') !== 'string') {
+  const steered = readArguments('retryWrite', given, options);
+  const { node, nodeMarks, phase } = steered;
+  const target = chooseRetryTarget(nodeMarks, options);
+
+  const event = target === undefined ? 'drain-requested' : 'retry-requested';
+  const transition = transitionFor(phase, event, 'user');
+  if (transition === undefined) {
+    return refuse(node, 'NOT_FAILED', `its update did not fail: it is ${phase}`);
+  }
+
+  const patch = buildRetryPatch(steered, transition, target);
+  const needsDrainRequest = patch !== undefined && isGardenletNode(steered);
+  return toWriteResult(node, needsDrainRequest ? withDrainRequest(patch, steered) : patch);
+}
+
+/** Returns the target of the new claim, or undefined if Gardener's components drain the node. */
+function chooseRetryTarget(
+  { claim }: NodeMarks,
+  { target, leader }: RetryOptions,
+): string | undefined {
+  if (target === '' || typeof (target ?? '') !== 'string') {
     throw new TypeError('retryWrite: "target" must be a non-empty string');
   }
-  const target =
-    options.leader === 'machine-controller-manager'
-      ? undefined
-      : (options.target ?? nodeMarks.claim?.target);
-  const isManaged = target === undefined;
-  const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
-  if (row === undefined) {
-    return refusal(node, 'NOT_FAILED', `its update did not fail: it is ${phase}`);
-  }
+  return leader === 'machine-controller-manager' ? undefined : (target ?? claim?.target);
+}
+
+function buildRetryPatch(
+  { node, nodeMarks, isAuto, now }: SteeredNode,
+  transition: Transition,
+  target: string | undefined,
+): NodePatch | undefined {
+  const isDrainedByGardener = target === undefined;
   // machine-controller-manager drains only a selected node, and the label may have been removed
   // since the failure.
-  const patch = encodeEffects(
-    node,
-    nodeMarks,
-    isManaged && nodeMarks.candidate ? [...row.then, 'add selected'] : row.then,
-    {
-      // This vocabulary resets the condition as well as the labels of GEP-0031.
-      vocabulary: 'shipped',
-      now,
-      owner: '',
-      ...(target !== undefined && { claim: { target, since: now } }),
-      keepsSelection: isManaged || !isAuto || nodeMarks.claim === undefined,
-    },
-  );
-  return toWriteResult(
-    node,
-    patch && isGardenlets(node, nodeMarks) ? withDrainRequest(patch, nodeMarks, now) : patch,
-  );
+  const mustSelect = isDrainedByGardener && nodeMarks.candidate;
+  const effects = mustSelect ? [...transition.then, 'add selected' as const] : transition.then;
+  // The label starts the drain, unless we have claimed the node in an automatic pool.
+  const keepsSelection = isDrainedByGardener || !isAuto || nodeMarks.claim === undefined;
+
+  return encodeEffects(node, nodeMarks, effects, {
+    // This vocabulary resets the condition as well as the labels of GEP-0031.
+    vocabulary: 'shipped',
+    now,
+    owner: '',
+    ...(target !== undefined && { claim: { target, since: now } }),
+    keepsSelection,
+  });
 }
 
 /**
- * In a self-hosted Shoot, gardenlet updates the control plane nodes that have no Machine. It uses
- * neither candidates nor claims.
- */
-function isGardenlets({ metadata }: Node, { candidate, claim }: NodeMarks): boolean {
-  const has = (label: string): boolean => metadata?.labels?.[label] !== undefined;
-  return (
-    has(marks.pool) &&
-    has(marks.controlPlane) &&
-    !has(marks.nodeMachineName) &&
-    !candidate &&
-    claim === undefined
-  );
-}
-
-/**
- * gardenlet drains a node whose agent asks for it, but takes one that is cordoned already for one
- * in progress. It drains that only if the node has a start time, and then tells the agent to begin.
+ * Adds the request for gardenlet to drain the node. gardenlet drains a node whose agent asks for
+ * that, but assumes that a cordoned node is in progress already. It drains such a node only if the
+ * node has a start time, and then tells the agent to begin.
  *
  * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate/reconciler.go
  */
 function withDrainRequest(
   { subresource, body }: NodePatch,
-  { cordoned }: NodeMarks,
-  now: string,
+  { nodeMarks, now }: SteeredNode,
 ): NodePatch {
   const { metadata } = body as Node;
   const annotations = {
     ...metadata?.annotations,
     [marks.gardenletNeedsDrain]: 'true',
-    ...(cordoned && { [marks.gardenletDrainStart]: now }),
+    ...(nodeMarks.cordoned && { [marks.gardenletDrainStart]: now }),
   };
   return { subresource, body: { ...body, metadata: { ...metadata, annotations } } };
 }
+
+/**
+ * Returns whether gardenlet updates the node. In a self-hosted Shoot, it updates the control plane
+ * nodes that have no Machine, and uses neither candidates nor claims.
+ */
+function isGardenletNode({ node, nodeMarks }: SteeredNode): boolean {
+  const hasLabel = (label: string): boolean => node.metadata?.labels?.[label] !== undefined;
+  const isShootControlPlane = hasLabel(marks.pool) && hasLabel(marks.controlPlane);
+  const isCandidateOrClaimed = nodeMarks.candidate || nodeMarks.claim !== undefined;
+  return isShootControlPlane && !hasLabel(marks.nodeMachineName) && !isCandidateOrClaimed;
+}
+
+function readArguments(
+  caller: string,
+  given: ObjectInput<Node>,
+  options: SteeringOptions,
+): SteeredNode {
+  requireOptions(caller, options, ['now']);
+  const [mistake] = [
+    ...nearMisses(options, ['updateStrategy', 'phase', 'pool', 'target', 'leader'], 'option'),
+    ...strategyMistakes(options.updateStrategy),
+  ];
+  if (mistake !== undefined) throw new TypeError(`${caller}: ${mistake}`);
+
+  const { node, name, phase, marks: nodeMarks } = readPoolNode(readableNode(given));
+  if (name === '') throw new TypeError(`${caller}: the first argument must be a Node with a name`);
+
+  return {
+    node,
+    nodeMarks,
+    phase: options.phase ?? phase,
+    isAuto: options.updateStrategy === 'AutoInPlaceUpdate',
+    now: requireTimestamp(options.now, `${caller}: now`),
+  };
+}
+
+const refuse = (node: Node, code: string, detail: string): Result<never> => ({
+  ok: false,
+  error: { code, value: nameOf(node), detail },
+});
+
+const toWriteResult = (
+  node: Node,
+  patch: NodePatch | undefined,
+): Result<PatchWrite | undefined> => ({
+  ok: true,
+  value: patch && nodePatch(node, patch),
+});
