@@ -1,5 +1,5 @@
-// The exported forms of functions that the planner also uses: they check the caller's objects,
-// which the planner does not repeat.
+// The public forms of the functions in `drain/`. Each one checks the caller's objects and then
+// calls the function of the same name, which the planner uses without that check.
 import {
   type Input,
   type InputOptions,
@@ -19,22 +19,23 @@ import * as budgetRules from '../drain/budgets.js';
 import * as force from '../drain/force.js';
 import type { DrainInput, DrainPlan } from '../drain/plan-types.js';
 import * as plan from '../drain/plan.js';
-import { selectedPods } from '../policy/pod-selector.js';
 import * as podRules from '../drain/pods.js';
 import * as volumes from '../drain/volumes.js';
 import { isDrainForced } from '../drivers/machines/context.js';
 import { readableBudget, readableMachine, readablePod } from '../objects/read.js';
+import { selectedPods } from '../policy/pod-selector.js';
 
 type Pods = readonly ObjectInput<Pod>[];
 type BudgetInput = ObjectInput<PodDisruptionBudget>;
 
+/** Returns a Date as a string, and undefined for anything that is neither a Date nor a string. */
 function toTimestamp(time: string | Date | undefined): string | undefined {
   const plain = toPlain<unknown>(time);
   return typeof plain === 'string' ? plain : undefined;
 }
 
 /**
- * Why a pod may stay on its node during the update. Undefined if it must leave.
+ * Returns why a pod may stay on its node during the update, or undefined if it must leave.
  *
  * @param cordonedSince if given, pods that tolerate the cordon and were created after it may stay.
  */
@@ -45,8 +46,8 @@ export const staysBecause = (
   podRules.staysBecause(readablePod(pod), toTimestamp(cordonedSince));
 
 /**
- * The pods that must leave a node before its update, including terminating ones. Highest priority
- * first, then by namespace and name.
+ * Returns the pods that must leave a node before its update, including terminating ones. They are
+ * sorted by priority, highest first, and then by namespace and name.
  *
  * @param cordonedSince if given, pods that tolerate the cordon and were created after it are left
  *   out.
@@ -63,22 +64,22 @@ export const podsToDrain = (
   );
 
 /**
- * Whether a disruption budget selects a pod. An absent selector selects nothing, an empty one the
- * whole namespace.
+ * Returns whether a disruption budget selects a pod. An absent selector selects nothing, and an
+ * empty one selects the whole namespace.
  */
 export const covers = (budget: BudgetInput, pod: ObjectInput<Pod>): boolean =>
   budgetCoverage.covers(readableBudget(budget), readablePod(pod));
 
 /**
- * Whether a disruption budget allows no eviction even though all its pods are healthy, so that
- * waiting does not help.
+ * Returns whether a disruption budget allows no eviction even though all its pods are healthy, so
+ * that waiting does not help.
  */
 export const isImpossible = (budget: BudgetInput): boolean =>
   budgetStatus.isImpossible(readableBudget(budget));
 
 /**
- * The pods that cannot be evicted until their disruption budgets are changed. `checkDrain` reports
- * these too, with a remedy.
+ * Returns the pods that cannot be evicted until their disruption budgets are changed. `checkDrain`
+ * reports these too, with a remedy.
  */
 export const drainBlockers = (
   pods: Pods,
@@ -92,9 +93,9 @@ export interface ForceInput extends Omit<force.ForceFacts, 'isRequested'> {
 }
 
 /**
- * Why a drain deletes pods instead of evicting them: a user asked for it, the drain timed out, or
- * the node has been unhealthy for five minutes. An unreachable node is forced only on request.
- * Undefined if the drain is not forced.
+ * Returns why a drain deletes pods instead of evicting them: a user asked for it, the drain timed
+ * out, or the node has been unhealthy for five minutes. An unreachable node is forced only on
+ * request. The result is undefined if the drain is not forced.
  */
 export function forceReason(input: Input<ForceInput>): force.ForceReason | undefined {
   requireOptions(
@@ -115,8 +116,8 @@ export function forceReason(input: Input<ForceInput>): force.ForceReason | undef
 }
 
 /**
- * The next step of a drain: which pods to evict, which to delete and which to wait for. `planPool`
- * calls this for you. To see what a drain would do before it starts, use `checkDrain`.
+ * Plans the next step of a drain: which pods to evict, which to delete and which to wait for.
+ * `planPool` calls this for you. To see what a drain would do before it starts, use `checkDrain`.
  */
 export function planDrain(
   options: InputOptions<DrainInput, 'pods' | 'evictions' | 'now' | 'time'>,
@@ -132,8 +133,8 @@ export function planDrain(
 }
 
 /**
- * By pod, the PersistentVolumeClaims that no other pod in the list uses. A shared volume is not
- * detached when one pod leaves.
+ * Returns, for each pod, the PersistentVolumeClaims that no other pod in the list uses. A shared
+ * volume is not detached when one pod leaves.
  *
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
  */
@@ -141,10 +142,10 @@ export const exclusiveClaims = (pods: Pods): ReadonlyMap<string, readonly string
   volumes.exclusiveClaims(pods.map(readablePod));
 
 /**
- * Volumes that are still attached to a node although none of its pods uses them.
+ * Returns the volumes that are still attached to a node although none of its pods uses them.
  *
- * @param attachedNames by claim (`namespace/name`), the volume's name in the node's
- *   `status.volumesAttached`.
+ * @param attachedNames maps each volume claim (`namespace/name`) to the name of its volume in the
+ *   node's `status.volumesAttached`.
  */
 export const leftAttached = (
   node: ObjectInput<Node>,

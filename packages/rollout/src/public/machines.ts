@@ -1,5 +1,5 @@
-// The exported forms of functions that the planner also uses: they check the caller's objects,
-// which the planner does not repeat.
+// The public forms of the functions in `drivers/machines/`. Each one checks the caller's objects
+// and then calls the function of the same name, which the planner uses without that check.
 import {
   type Input,
   type Machine,
@@ -12,11 +12,13 @@ import {
 } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
+import type { PoolRecord } from '../core/record/record.js';
 import * as deletion from '../drivers/machines/deletion-order.js';
 import * as health from '../drivers/machines/health.js';
 import * as preserved from '../drivers/machines/preserved.js';
 import * as record from '../drivers/machines/record.js';
 import * as template from '../drivers/machines/template.js';
+import * as view from '../drivers/machines/view.js';
 import {
   plainList,
   readableDeployment,
@@ -24,13 +26,12 @@ import {
   readableSet,
   readableTemplate,
 } from '../objects/read.js';
-import * as view from '../drivers/machines/view.js';
-import type { PoolRecord } from '../core/record/record.js';
 
 type Deployment = ObjectInput<MachineDeployment>;
 
 /**
- * Whether a node is ready and has none of the conditions listed in its machine's `nodeConditions`.
+ * Returns whether a node is ready and has none of the conditions that are listed in its machine's
+ * `nodeConditions`.
  */
 export const isHealthy = (
   machine: ObjectInput<Machine>,
@@ -38,9 +39,10 @@ export const isHealthy = (
 ): boolean => health.isHealthy(readableMachine(machine), readableNode(node ?? {}));
 
 /**
- * What happens to a machine whose health timeout has expired; undefined until then. A machine that
- * was updated but never became healthy turns `Unknown`. One whose update failed, or that stayed
- * `Unknown`, turns `Failed` and is replaced: one at a time, and none during a meltdown.
+ * Decides what happens to a machine whose health timeout has expired. The result is undefined until
+ * then. A machine that was updated but never became healthy turns `Unknown`. One whose update
+ * failed, or that stayed `Unknown`, turns `Failed` and is replaced. Machines are replaced one at a
+ * time, and not at all during a meltdown.
  */
 export function judgeHealth(input: Input<health.HealthInput>): health.HealthVerdict | undefined {
   requireOptions(
@@ -58,7 +60,7 @@ export function judgeHealth(input: Input<health.HealthInput>): health.HealthVerd
   });
 }
 
-/** Whether a machine is kept for inspection: its `preserveExpiryTime` has not passed yet. */
+/** Returns whether a machine is kept for inspection, which lasts until its `preserveExpiryTime`. */
 export const isPreserved = (machine: Input<Machine>, now: string | Date): boolean =>
   preserved.isPreserved(
     readableMachine({ spec: { class: {} }, status: machine?.status }),
@@ -79,6 +81,7 @@ export function deletionOrder(
   deployment?: Deployment,
 ): readonly Machine[] {
   const now = requireTimestamp(time, 'deletionOrder: now');
+  // The checked copies are sorted, but the caller gets its own objects back.
   const originals = new Map(
     plainList<Machine>('Machine', machines).map((machine) => [readableMachine(machine), machine]),
   );
@@ -89,8 +92,8 @@ export function deletionOrder(
 }
 
 /**
- * The name of a deployment's worker pool: the pool label of the deployment or its template, or else
- * its own name.
+ * Returns the name of a deployment's worker pool. That is the pool label of the deployment or its
+ * template, or else the deployment's own name.
  */
 export function poolNameOf(deployment: Input<MachineDeployment>): string {
   // Only the labels are read, so that a deployment with an unreadable spec still belongs to its
@@ -102,34 +105,34 @@ export function poolNameOf(deployment: Input<MachineDeployment>): string {
 }
 
 /**
- * Whether two templates differ only in fields that are copied to existing machines and start no
- * update.
+ * Returns whether two templates differ only in fields that are copied to existing machines and
+ * start no update.
  */
 export const isSameTemplate = (a: Input<MachineTemplate>, b: Input<MachineTemplate>): boolean =>
   template.isSameTemplate(readableTemplate(a), readableTemplate(b));
 
-/** The hash of a deployment's current template. */
+/** Returns the hash of a deployment's current template. */
 export const templateHashOf = (deployment: Deployment): string =>
   template.templateHashOf(readableDeployment(deployment));
 
-/** The name of the MachineSet for a deployment's current template. */
+/** Returns the name of the MachineSet for a deployment's current template. */
 export const setNameOf = (deployment: Deployment): string =>
   template.setNameOf(readableDeployment(deployment));
 
 /**
- * The name of a set's nth machine. It is deterministic, so a repeated create fails instead of
- * making a second machine.
+ * Returns the name of a set's nth machine. The name is deterministic, so a repeated create fails
+ * instead of making a second machine.
  */
 export const machineNameOf = (set: ObjectInput<MachineSet>, ordinal: number): string =>
   template.machineNameOf(readableSet(set), ordinal);
 
-/** The template hash of a MachineSet. */
+/** Returns the template hash of a MachineSet. */
 export const hashOfSet = (set: ObjectInput<MachineSet>): string =>
   template.hashOfSet(readableSet(set));
 
 /**
- * The deployment that holds the pool record: the first by name among those that are not being
- * deleted.
+ * Returns the deployment that holds the pool record: the first by name among those that are not
+ * being deleted.
  */
 export function recordHolder(
   deployments: readonly Input<MachineDeployment>[],
@@ -141,8 +144,8 @@ export function recordHolder(
 }
 
 /**
- * Reads the pool record of one deployment. Undefined if it is missing or malformed. For a pool, use
- * `poolRecordOf`.
+ * Reads the pool record of one deployment. The result is undefined if the record is missing or
+ * malformed. For a whole pool, use `poolRecordOf`.
  */
 export const readRecord = (deployment: Deployment): PoolRecord | undefined =>
   record.readRecord(readableDeployment(deployment));
@@ -155,15 +158,15 @@ export const poolRecordOf = (deployments: readonly Deployment[]): PoolRecord | u
   record.poolRecordOf(deployments.map(readableDeployment));
 
 /**
- * The nodes named in a pool's records. Include them in its snapshot even if their machines have
- * left the pool.
+ * Returns the nodes that a pool's records name. Include them in the pool's snapshot even if their
+ * machines have left the pool.
  */
 export const recordedNodes = (deployments: readonly Deployment[]): readonly string[] =>
   record.recordedNodes(deployments.map(readableDeployment));
 
 /**
- * Whether a node is unavailable for an update and will return without help, so that other drains
- * may wait for it. A failed node will not. Use it to fill `awayElsewhere` of a snapshot.
+ * Returns whether a node is unavailable for an update and will return without help, so that other
+ * drains may wait for it. A failed node will not. Use this to fill `awayElsewhere` of a snapshot.
  *
  * @example nodes.filter((node) => isAwayForUpdate(node, machineOf(node)))
  */
