@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Machine, MachinePhase, Node } from '@gardener-inplace/api';
+import { type Machine, type MachinePhase, marks, type Node } from '@gardener-inplace/api';
 import { formatRecord, poolNameOf } from '../../../src/machines.js';
 import { poolSnapshots, type PoolObjects, type PoolSnapshot } from '../../../src/index.js';
+import { ownedBy } from '../../support/builders.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 
 /** Objects of several pools as one list each. */
@@ -142,6 +143,74 @@ describe('objects sorted into pools', () => {
       spec: { ...deployment.spec, strategy: { type: 'RollingUpdate' as const } },
     }));
     expect(poolSnapshots({ ...rest, deployments: rolled })).toEqual([]);
+  });
+});
+
+describe('the objects outside a pool in its snapshot', () => {
+  interface Case {
+    readonly title: string;
+    /** The metadata of the pool's only node, `node-01`, whose pod is a replica of `web`. */
+    readonly metadata?: Node['metadata'];
+    readonly budgetNamespace?: string;
+    readonly expected: { readonly nodes: readonly string[]; readonly pods: readonly string[] };
+  }
+
+  const labels = { [marks.controlPlane]: '' };
+  const ofWeb = { metadata: ownedBy('ReplicaSet', 'web') };
+  const pods = [
+    pod('web-1', 'node-01', ofWeb),
+    pod('web-2', 'worker', ofWeb),
+    pod('batch', 'worker'),
+    pod('etcd', 'master'),
+  ];
+
+  it.each<Case>([
+    { title: 'are only the pods of its workloads', expected: { nodes: [], pods: ['web-2'] } },
+    {
+      title: 'include the other control plane nodes and their pods, if the pool has one',
+      metadata: { labels },
+      expected: { nodes: ['master'], pods: ['web-2', 'etcd'] },
+    },
+    {
+      title: 'include all nodes if a disruption budget may cover one of its pods',
+      budgetNamespace: 'default',
+      expected: { nodes: ['worker', 'master'], pods: ['web-2'] },
+    },
+    {
+      title: 'include all nodes while one of its own is claimed',
+      metadata: { annotations: { [marks.target]: 'v2' } },
+      expected: { nodes: ['worker', 'master'], pods: ['web-2'] },
+    },
+  ])('$title', ({ metadata, budgetNamespace = 'elsewhere', expected }) => {
+    const nodes = [
+      { metadata: { name: 'node-01', ...metadata } },
+      { metadata: { name: 'worker' } },
+      { metadata: { name: 'master', labels } },
+    ];
+    const budgets = [{ metadata: { name: 'web', namespace: budgetNamespace } }];
+
+    const [pool] = poolSnapshots({ ...poolBeforeUpdate({ nodes: 1 }), nodes, pods, budgets });
+
+    expect({
+      nodes: namesOf(pool?.snapshot.otherNodes),
+      pods: namesOf(pool?.snapshot.otherPods),
+    }).toEqual(expected);
+  });
+
+  it("include the other pools' records, if the pool has a control plane node", () => {
+    const objects = poolBeforeUpdate({ nodes: 2, zones: 2 });
+    const deployments = objects.deployments.map((deployment, index) => ({
+      ...deployment,
+      metadata: { ...deployment.metadata, annotations: { [marks.poolRecord]: `record ${index}` } },
+    }));
+    const nodes = [{ metadata: { name: 'node-01', labels } }];
+
+    const [first, second] = poolSnapshots({ ...objects, deployments, nodes });
+
+    expect({
+      first: first?.snapshot.otherRecords,
+      second: second?.snapshot.otherRecords,
+    }).toEqual({ first: ['record 1'], second: undefined });
   });
 });
 
