@@ -1,6 +1,6 @@
 // Indexes the objects of a whole cluster once, so that `poolSnapshots` can look up those of each
-// pool. The index holds the caller's own objects, which may be damaged, so every field is read
-// through a check.
+// pool. The index holds the caller's own objects, which may be damaged, so their fields are read
+// defensively.
 import {
   type Machine,
   type MachineDeployment,

@@ -230,7 +230,7 @@ function listCaveats(
 ): PoolForecast['caveats'] {
   const caveats: PoolForecast['caveats'][number][] = [];
 
-  // The plans of our controller store this value of their policy in the record.
+  // Our controller stores `expected`, the duration of a node's update according to its policy.
   const hasRunUnderPolicy = view.record?.progress?.expected !== undefined;
   if (view.isAuto && view.snapshot.leader === 'machine-controller-manager') {
     caveats.push('POLICY_IGNORED');

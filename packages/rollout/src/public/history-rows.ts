@@ -126,8 +126,8 @@ function listFinishedPhases(
 }
 
 /**
- * Lets each phase last until the next one starts. The times come from different clocks, so a time
- * that precedes an earlier one is moved forward.
+ * Lets each phase last until the next one starts. The times come from different clocks, so a phase
+ * may seem to start before the previous one. It then starts together with that one.
  */
 function chainPhases(starts: readonly PhaseStart[], end: string): readonly TimelinePhase[] {
   const known = starts

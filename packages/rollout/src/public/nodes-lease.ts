@@ -54,8 +54,8 @@ interface LeaseMarks {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
-/** A stored description, and what the cluster shows now. */
-interface Reading {
+/** A stored description, with what the reader has concluded about it. */
+interface CheckedDescription {
   readonly description: PoolDescription;
   readonly policy: ReturnType<typeof checkPolicyInUse>;
   /** The target of the record, which may be newer than that of the description. */
@@ -174,7 +174,7 @@ export function readNodesLease(
   const policy = checkPolicyInUse(description.policy ?? {});
   const hasCurrentResults =
     description.asked === hashNodeNames(nodes) && description.target === target;
-  const reading = { description, policy, target, hasCurrentResults };
+  const checked = { description, policy, target, hasCurrentResults };
 
   const pool = {
     labels,
@@ -184,8 +184,8 @@ export function readNodesLease(
     setAside,
     nodes,
     policy: policy.ok ? policy.value : {},
-    options: replayOptions(reading),
-    doubt: findDoubt(reading),
+    options: replayOptions(checked),
+    doubt: findDoubt(checked),
   };
   return { ok: true, value: pool };
 }
@@ -195,7 +195,8 @@ const isMember = (node: Node, labels: LeasedPool['labels']): boolean =>
   Object.entries(labels).every(([key, value]) => node.metadata?.labels?.[key] === value);
 
 /** Builds options whose gate and `isUpdated` repeat the results of the program's last plan. */
-function replayOptions({ description, target, hasCurrentResults }: Reading): NodesOptions {
+function replayOptions(checked: CheckedDescription): NodesOptions {
+  const { description, target, hasCurrentResults } = checked;
   const { isManual, outdated = [], refusals = [] } = description;
   const refusalsByNode = new Map(
     refusals.flatMap(({ nodes, ...refusal }) => nodes.map((name) => [name, refusal] as const)),
@@ -211,12 +212,8 @@ function replayOptions({ description, target, hasCurrentResults }: Reading): Nod
 }
 
 /** Returns the first reason why the reader's plan may differ from the program's. */
-function findDoubt({
-  description,
-  policy,
-  target,
-  hasCurrentResults,
-}: Reading): string | undefined {
+function findDoubt(checked: CheckedDescription): string | undefined {
+  const { description, policy, target, hasCurrentResults } = checked;
   if (description.policy === undefined) {
     return "the program's policy and answers are too large for its Lease";
   }

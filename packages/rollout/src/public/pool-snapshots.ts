@@ -1,5 +1,5 @@
 // Splits the objects of a cluster into one snapshot for each pool with Machines. A snapshot has the
-// pool's own objects, and those of other pools that its plans depend on.
+// pool's own objects, and those outside the pool that its plans depend on.
 import {
   type Input,
   type Machine,
@@ -155,8 +155,8 @@ function buildSnapshot(
 }
 
 /**
- * Finds the Node as which a machine has come back under another name. That Node may lack the pool's
- * label, but the snapshot needs it so that `explain` can name it.
+ * Finds the new Node of a machine that has registered again under another name. That Node may lack
+ * the pool's label, but the snapshot needs it so that `explain` can name it.
  */
 function findRenamedNode(cluster: ClusterIndex, machine: Machine): readonly Node[] {
   const name = readMachineNodeName(machine);

@@ -27,6 +27,13 @@ const maxReasonLength = 200;
 
 const runningPhases: readonly Phase[] = ['Selected', 'Draining', 'Ready', 'Updating'];
 
+/**
+ * If a pool has two stores, the caller gets the result with the lower rank, or the first of two
+ * equal ones. So a refusal by either store prevents the write, but a name is unknown only if
+ * neither store knows it.
+ */
+const ranks = { refusal: 0, write: 1, unchanged: 2, unknownName: 3 };
+
 /** The value is undefined if nothing changes. */
 type WriteResult = Result<Write | undefined>;
 
@@ -184,11 +191,7 @@ const refuse = (code: string, name: string, detail: string): Result<never> => ({
   error: { code, value: name, detail },
 });
 
-/**
- * Ranks the results of a pool's stores, and the lowest rank is returned to the caller. So a refusal
- * by either store prevents the write, but a name is unknown only if no store knows it.
- */
 function rankResult(result: WriteResult): number {
-  if (result.ok) return result.value === undefined ? 2 : 1;
-  return result.error.code === 'NODE_UNKNOWN' ? 3 : 0;
+  if (result.ok) return result.value === undefined ? ranks.unchanged : ranks.write;
+  return result.error.code === 'NODE_UNKNOWN' ? ranks.unknownName : ranks.refusal;
 }

@@ -1,5 +1,5 @@
 // Reads from a pool's record which workloads, namespaces and nodes the next snapshot has to cover.
-// A caller that reads only part of a large cluster asks these functions, for any kind of pool.
+// A caller that reads only part of a large cluster uses these functions to choose that part.
 import type { MachineDeployment } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { type AwaitedWorkload, workloadsToRead } from '../core/observe/evicted-workloads.js';

@@ -97,7 +97,7 @@ export function selectWrite(
 const isLeftToGardenlet = (steered: SteeredNode): boolean =>
   (steered.phase === 'Candidate' || steered.phase === 'Draining') && isGardenletNode(steered);
 
-/** Returns whether the node is not selected yet, or not for the InPlacePool that the user names. */
+/** Returns whether the node still has to be selected, for `pool` if the user has named one. */
 function needsSelection({ node, phase }: SteeredNode, pool: string | undefined): boolean {
   const { labels = {}, annotations = {} } = node.metadata ?? {};
   switch (phase) {
@@ -178,7 +178,8 @@ function buildRetryPatch(
   // since the failure.
   const mustSelect = isDrainedByGardener && nodeMarks.candidate;
   const effects = mustSelect ? [...transition.then, 'add selected' as const] : transition.then;
-  // The label starts the drain, unless we have claimed the node in an automatic pool.
+  // The label `selected-for-update` stays, because it starts the drain. The exception is a node
+  // that we have claimed in an automatic pool, since we drain that node without the label.
   const keepsSelection = isDrainedByGardener || !isAuto || nodeMarks.claim === undefined;
 
   return encodeEffects(node, nodeMarks, effects, {
