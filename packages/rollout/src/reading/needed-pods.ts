@@ -1,40 +1,44 @@
+// Reads only the pods that a report needs. It begins with the pods of some nodes, and each later
+// step adds the pods that those have turned out to depend on.
 import {
-  type Node,
   type Pod,
   type PodDisruptionBudget,
   requireOptions,
   requireTimestamp,
 } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { formatOwner } from '../core/observe/evicted-workloads.js';
-import { diagnosePod } from '../core/observe/pod-problems.js';
+import { diagnosePod, nothingStarts } from '../core/observe/pod-problems.js';
+import { crashedWithin } from '../core/observe/pods.js';
 import { untriedCanaries } from '../core/proof/state.js';
 import { namespacesWithStops } from '../core/record/failed-workload.js';
-import { followedNodes } from '../core/record/record.js';
-import { indexBudgets } from '../drain/budget-coverage.js';
-import { evictionBlocker } from '../drain/budgets.js';
-import { findDoNotDisturbAnnotation } from '../drain/do-not-disturb.js';
+import type { RolloutProgress } from '../core/record/progress.js';
 import { indexPods, staysBecause } from '../drain/pods.js';
-import { lastUpdateTimes, parseDrainRefusal } from '../node/history.js';
-import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { plainList, readableBudget } from '../objects/read.js';
-import { day } from '../objects/time.js';
-import { crashedWithin } from '../core/observe/pods.js';
-import { PodLists, type PodSourceInput, selected } from './pod-lists.js';
-import { type Objects, type PoolOutline, listPools } from './pools.js';
+import { readBudgetPods, readUnevictablePods } from './budget-pods.js';
+import { PodLists, type PodSourceInput } from './pod-lists.js';
+import { buildPodQuery } from './pod-query.js';
+import { listPools, type ObjectsWithoutPods } from './pools.js';
 import {
-  readBudgetPods,
-  readEvicted,
-  readFailing,
+  findScope,
+  hasMovedPods,
+  listFirstNodes,
+  listJudgedNodes,
+  listUpdatedNodes,
+  nodeNames,
+  type Scope,
+} from './scope.js';
+import { readUntilOneCanStart } from './waiting-nodes.js';
+import {
+  readEvictedWorkloads,
   readReplicasElsewhere,
-  readUnevictable,
-  readUnplaced,
+  readUnplacedPods,
   readWorkloads,
-} from './related-pods.js';
+} from './workload-pods.js';
 
-export type { PodQuery, PodSource } from './pod-lists.js';
+export type { PodSource } from './pod-lists.js';
+export type { PodQuery } from './pod-query.js';
 
 /** What pods are needed for. */
 export interface PodQuestion {
@@ -64,7 +68,7 @@ export interface PodQuestion {
  * );
  */
 export async function readNeededPods(
-  objects: Objects,
+  objects: ObjectsWithoutPods,
   question: PodQuestion,
   source: PodSourceInput,
 ): Promise<readonly Pod[]> {
@@ -79,163 +83,122 @@ export async function readNeededPods(
   const { about, subject } = question;
   const now = requireTimestamp(question.now, 'readNeededPods: now');
   if (about === 'drains') return plainList<Pod>('Pod', await source.list({}));
+
   const nodes = objects.nodes.map((node) => readPoolNode(readableNode(node)));
   const budgets = (objects.budgets ?? []).map(readableBudget);
+  const scope = findScope(listPools(objects, nodes, now), nodes, { about, subject, now });
+
   const lists = new PodLists(source, nodes.length);
-  const pools = listPools(objects, nodes, now);
-  const named = pools.filter(({ name }) => name === (subject ?? name));
-  const node = named.length > 0 ? undefined : nodes.find(({ name }) => name === subject);
-  const shown =
-    node === undefined
-      ? named
-      : pools.filter(({ members }) => members.some(({ name }) => name === subject));
-  const members = node === undefined ? shown.flatMap((pool) => pool.members) : [node];
-  const podsOn = (some: readonly PoolNode[]): readonly Pod[] =>
-    lists.isComplete ? [] : nodeNames(some).flatMap(indexPods(lists.pods));
-
-  const needsReplicas = about === 'reports' && shown.some(({ isDriven }) => !isDriven);
-  if (needsReplicas) await lists.expectListsFor(members.length);
-
-  const rolling = shown.filter(({ pending, progress }) => pending.length + progress.length > 0);
-  const progress = rolling.flatMap((pool) => pool.progress);
-  // Drains in other pools use the same budgets.
-  const updating =
-    rolling.length === 0
-      ? []
-      : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
-  const described =
-    about === 'reports' || node !== undefined
-      ? members
-      : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
-  const proving = rolling.flatMap((pool) => [...updatedWithin(pool, day, now), ...upToDate(pool)]);
-  // A control plane node waits for the etcd and kube-apiserver pods of the others.
-  const isPeer = (poolNode: PoolNode): boolean => isControlPlaneNode(poolNode.node);
-  const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
-  // Whether the obstacle of a node that was given back has changed depends on the pods of the whole
-  // pool.
-  const inPoolsWithCanceledDrains = rolling.flatMap((pool) =>
-    pool.members.some((each) => parseDrainRefusal(each.node)) ? pool.members : [],
-  );
-  await lists.readNodes([
-    ...nodeNames([...described, ...updating, ...proving, ...peers, ...inPoolsWithCanceledDrains]),
-    ...progress.flatMap(followedNodes),
-  ]);
-  // A pod with a problem is compared with the others of its workload in the pool, and a canary gets
-  // its trial from the first node that has pods.
-  const isCompared = (pod: Pod): boolean =>
-    diagnosePod(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
-  const judged = new Set([...nodeNames(proving), ...progress.flatMap(followedNodes)]);
-  const isTrialDue = progress.some(
-    (each) => each.failedWorkloads !== undefined || untriedCanaries(each).length > 0,
-  );
-  if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared)) {
-    await lists.readNodes(nodeNames(rolling.flatMap((pool) => pool.members)));
-  }
-  await readWorkloads(
-    lists,
-    podsOn(nodes.filter(({ name }) => judged.has(name)))
-      .filter((pod) => isCompared(pod) && !staysBecause(pod))
-      .map(formatOwner),
-  );
-  for (const poolProgress of progress) await readEvicted(lists, poolProgress);
-  // A rollout does not end while a pod that it has moved waits for the scheduler.
-  if (rolling.some((pool) => hasMovedPods(pool) && pool.pending.length === 0)) {
-    await readUnplaced(lists);
-  }
-  const awaited = namespacesWithStops(
-    progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads),
-  );
-  await lists.read(
-    awaited.map((namespace) => selected(namespace, {})),
-    0,
-  );
-  if (node !== undefined) {
-    for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
-  }
-  // A node that needs no update is warned about its next drain. Without machines, that is left out
-  // during a rollout.
-  const unseen = members.filter(({ name }) => !lists.hasNode(name));
-  if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0)) {
-    await readUnevictable(lists, unseen.map(nodeObjectOf), budgets);
-  }
-  await readBudgetPods(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets);
-  if (needsReplicas) await readReplicasElsewhere(lists, podsOn(members));
-  await readFailing(
-    lists,
-    nodeNames(
-      (node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined),
-    ),
-  );
+  await readScope(lists, scope, budgets);
   return lists.pods;
 }
 
-const nodeNames = (nodes: readonly { readonly name: string }[]): readonly string[] =>
-  nodes.map(({ name }) => name);
-const nodeObjectOf = ({ node }: PoolNode): Node => node;
+/** Runs the steps. Their order matters, because each one looks at the pods read so far. */
+async function readScope(
+  lists: PodLists,
+  scope: Scope,
+  budgets: readonly PodDisruptionBudget[],
+): Promise<void> {
+  const needsReplicas = scope.about === 'reports' && scope.pools.some(({ isDriven }) => !isDriven);
+  if (needsReplicas) await lists.expectListPerPod(scope.subjectNodes.length);
 
-const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
-  updatedAt === undefined
-    ? lastUpdateTimes(marks)?.ended
-    : Math.max(Date.parse(updatedAt), lastUpdateTimes(marks)?.ended ?? 0);
+  await lists.readNodes(listFirstNodes(scope));
+  await readHealthComparisons(lists, scope);
+  await readAwaitedPods(lists, scope);
+  await readNodesAheadOfSubject(lists, scope, budgets);
+  await readNextDrainObstacles(lists, scope, budgets);
 
-const updatedWithin = (
-  { members }: PoolOutline,
-  milliseconds: number,
-  now: string,
-): readonly PoolNode[] =>
-  members.filter((each) => (updateEnd(each) ?? -Infinity) + milliseconds > Date.parse(now));
+  const readNodes = scope.allNodes.filter(({ name }) => lists.hasNode(name));
+  await readBudgetPods(lists, podsToFollow(lists, readNodes), budgets);
+  if (needsReplicas) await readReplicasElsewhere(lists, podsToFollow(lists, scope.subjectNodes));
+  await readNodesWhereNothingStarts(lists, listUpdatedNodes(scope));
+}
 
-const hasMovedPods = ({ progress }: PoolOutline): boolean =>
-  progress.some(({ wasReady }) => wasReady !== undefined);
+/** Returns the known pods of these nodes, or none if no further list could add a pod. */
+function podsToFollow(lists: PodLists, nodes: readonly PoolNode[]): readonly Pod[] {
+  if (lists.isComplete) return [];
+  return nodeNames(nodes).flatMap(indexPods(lists.pods));
+}
 
-/** The updated nodes. Once drains have moved pods, those count on nodes that have joined too. */
-const upToDate = (pool: PoolOutline): readonly PoolNode[] =>
-  pool.members.filter(
-    ({ phase, marks, updatedAt }) =>
-      phase === 'Idle' && (hasMovedPods(pool) || (updatedAt ?? marks.lastUpdate)),
+/** Reads the pods that are needed to judge the health of the updated nodes. */
+async function readHealthComparisons(lists: PodLists, scope: Scope): Promise<void> {
+  const judgedNodes = listJudgedNodes(scope);
+
+  // A canary gets its trial from the first node that has pods, and a pod with a problem is compared
+  // with the others of its workload in the pool. Both need the pods of the whole pool.
+  if (scope.progress.some(mayNeedTrial) || podsToFollow(lists, judgedNodes).some(hasHadProblem)) {
+    await lists.readNodes(nodeNames(scope.rollingPools.flatMap(({ members }) => members)));
+  }
+
+  const failingPods = podsToFollow(lists, judgedNodes).filter(
+    (pod) => hasHadProblem(pod) && !staysBecause(pod),
   );
+  await readWorkloads(lists, failingPods.map(formatOwner));
+}
 
-/** The nodes of a rollout, and for a day those of the last one. */
-const eventful = (pool: PoolOutline, isRolling: boolean, now: string): readonly PoolNode[] => [
-  ...pool.pending,
-  ...updatedWithin(pool, isRolling ? Infinity : day, now),
-];
+function mayNeedTrial(progress: RolloutProgress): boolean {
+  return progress.failedWorkloads !== undefined || untriedCanaries(progress).length > 0;
+}
+
+/** Whether the pod has a problem now, or has crashed repeatedly at any time. */
+function hasHadProblem(pod: Pod): boolean {
+  const anyTime = 0;
+  return (
+    diagnosePod(pod, anyTime, undefined) !== undefined || crashedWithin(pod, Infinity, anyTime)
+  );
+}
+
+/** Reads the pods that a rollout waits for: those that it has evicted, and those behind a stop. */
+async function readAwaitedPods(lists: PodLists, { rollingPools, progress }: Scope): Promise<void> {
+  for (const poolProgress of progress) await readEvictedWorkloads(lists, poolProgress);
+
+  // A rollout does not end while a pod that it has moved waits for the scheduler.
+  const mayEnd = rollingPools.some((pool) => hasMovedPods(pool) && pool.pending.length === 0);
+  if (mayEnd) await readUnplacedPods(lists);
+
+  const failedWorkloads = progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads);
+  const queries = namespacesWithStops(failedWorkloads).map((namespace) => buildPodQuery(namespace));
+  await lists.read(queries, 0);
+}
+
+/** For a question about one node, reads the waiting nodes that may start before it. */
+async function readNodesAheadOfSubject(
+  lists: PodLists,
+  { soleNode, rollingPools, now }: Scope,
+  budgets: readonly PodDisruptionBudget[],
+): Promise<void> {
+  if (soleNode === undefined) return;
+  for (const pool of rollingPools) await readUntilOneCanStart(lists, pool, soleNode, budgets, now);
+}
 
 /**
- * A node whose pods resist gets its turn only when no other node can go. An unread node would pass
- * for one that can, so nodes are read until one is found of which that is true.
+ * Reads the pods that would block the next drain of a node that needs no update now, because a
+ * report warns of them. For a pool without visible Machines, it does so only outside a rollout.
  */
-async function readUntilOneIsFree(
+async function readNextDrainObstacles(
   lists: PodLists,
-  { pending }: PoolOutline,
-  subject: PoolNode,
+  { subjectNodes, pools }: Scope,
   budgets: readonly PodDisruptionBudget[],
-  now: string,
-) {
-  const budgetsOf = indexBudgets(budgets);
-  const resists = (pod: Pod): boolean =>
-    findDoNotDisturbAnnotation(pod) !== undefined ||
-    evictionBlocker(pod, budgetsOf(pod)) !== undefined;
-  const isAlike = ({ zone, phase, away, node }: PoolNode): boolean =>
-    zone === subject.zone &&
-    phase === subject.phase &&
-    away === subject.away &&
-    holdBlocker(node, now) === undefined;
-  const waiting = pending.filter(
-    ({ phase }) => phase === 'Idle' || phase === 'Candidate' || phase === 'Selected',
-  );
-  if (!nodeNames(waiting).includes(subject.name)) return;
-  const ordered = [
-    subject,
-    ...waiting.filter(isAlike),
-    ...waiting.filter((each) => !isAlike(each)),
-  ];
-  for (let count = 1; !lists.isComplete && count < 2 * ordered.length; count = 2 * count + 1) {
-    const some = ordered.slice(0, count);
-    await lists.readNodes(nodeNames(some));
-    const on = indexPods(lists.pods);
-    if (some.some((each) => (each === subject || isAlike(each)) && !on(each.name).some(resists))) {
-      return;
-    }
+): Promise<void> {
+  const unread = subjectNodes.filter(({ name }) => !lists.hasNode(name)).map(({ node }) => node);
+  const warnsOfNextDrain = pools.some(({ isDriven, pending }) => isDriven || pending.length === 0);
+  if (unread.length > 0 && warnsOfNextDrain) await readUnevictablePods(lists, unread, budgets);
+}
+
+/**
+ * Reads all pods of each updated node of which only failing pods are known so far. Either nothing
+ * starts on such a node, or a report would wrongly say so.
+ */
+async function readNodesWhereNothingStarts(
+  lists: PodLists,
+  updatedNodes: readonly string[],
+): Promise<void> {
+  // Among the nodes that have not been read at all, pending pods point to the suspects.
+  if (!updatedNodes.every((name) => lists.hasNode(name))) {
+    await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName!=' }]);
   }
+  if (lists.isComplete) return;
+
+  const podsOn = indexPods(lists.pods);
+  await lists.readNodes(updatedNodes.filter((name) => nothingStarts(podsOn(name), 1)));
 }

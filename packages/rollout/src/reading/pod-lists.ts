@@ -1,20 +1,9 @@
+// Sends the requests for pods, and estimates their cost, so that many short lists never cost much
+// more than one list of all pods.
 import type { Input, LabelSelector, Pod, ResourceType } from '@gardener-inplace/api';
 import { podName } from '../objects/helpers.js';
 import { plainList, readablePod } from '../objects/read.js';
-
-/**
- * One list of pods, in the terms of the Kubernetes API. An empty one asks for all pods of the
- * cluster.
- */
-export interface PodQuery {
-  readonly namespace?: string;
-  readonly labelSelector?: string;
-  readonly fieldSelector?: string;
-  /** `0` for the lists of many nodes, which an API server can afford only from its cache. */
-  readonly resourceVersion?: string;
-  /** If set, only the first page of this size is wanted. */
-  readonly limit?: number;
-}
+import type { PodQuery } from './pod-query.js';
 
 /**
  * How `readNeededPods` reaches a cluster. It starts many calls at once, so limit how many are sent
@@ -43,25 +32,28 @@ export interface PodSourceInput extends Omit<PodSource, 'list'> {
  * a short list as in a long one.
  */
 const costInShortList = 10;
-/** This many pods of the usual 8 kB fill such a response. */
-export const longList = 16;
-/** Assumed until a node has been read. */
+/** This many pods of the usual 8 kB make a list long enough to be compressed. */
+export const podsInLongList = 16;
+/** How many pods a node is assumed to have until one with pods has been read. */
 const usualPodsPerNode = 30;
+/** How many pods a workload or a disruption budget is assumed to have. */
+export const usualReplicas = 3;
 /**
- * Up to this many nodes are read in the way of `kubectl drain`, which before Kubernetes 1.31 scans
- * all pods in etcd.
+ * Up to this many nodes are read without the server's cache, as `kubectl drain` does. Before
+ * Kubernetes 1.31, each such request scans all pods in etcd.
  */
 const fewNodes = 5;
 
-/**
- * Collects pods from many lists, and changes to one list of all pods as soon as that is cheaper.
- */
+/** Collects pods from many lists, and switches to one list of all pods once that is cheaper. */
 export class PodLists {
-  private all: readonly Pod[] | undefined;
+  private allPods: readonly Pod[] | undefined;
   private readonly podsByName = new Map<string, Pod>();
-  private readonly asked = new Set<string>();
-  private readonly nodes = new Set<string>();
+  /** The queries that `read` has sent, as JSON. */
+  private readonly sentQueries = new Set<string>();
+  private readonly readNodeNames = new Set<string>();
+  /** How many pods the lists of single nodes have returned. */
   private podsOnNodes = 0;
+  /** How many of those came in lists that were too short to be compressed. */
   private podsInShortLists = 0;
 
   constructor(
@@ -69,101 +61,90 @@ export class PodLists {
     private readonly nodeCount: number,
   ) {}
 
+  /** The pods that have been read so far. */
   get pods(): readonly Pod[] {
-    return this.all ?? [...this.podsByName.values()];
+    return this.allPods ?? [...this.podsByName.values()];
   }
 
-  /** Every pod of the cluster has been read, so nothing more is asked for. */
+  /** Every pod of the cluster has been read, so no more requests are sent. */
   get isComplete(): boolean {
-    return this.all !== undefined;
+    return this.allPods !== undefined;
   }
 
+  /** Whether all pods of the node have been read. */
   hasNode(name: string): boolean {
-    return this.isComplete || this.nodes.has(name);
+    return this.isComplete || this.readNodeNames.has(name);
   }
 
   async readAll(): Promise<void> {
-    this.all ??= plainList<Pod>('Pod', await this.source.list({}));
+    this.allPods ??= plainList<Pod>('Pod', await this.source.list({}));
   }
 
+  /** Reads the pods of those nodes that have not been read yet. */
   async readNodes(names: readonly string[]): Promise<void> {
     const unread = [...new Set(names)].filter((name) => !this.hasNode(name));
+
     // For more than a third of the nodes, one list of all pods replaces a request for each node.
     if (unread.length > 1 && unread.length > this.nodeCount / 3) return this.readAll();
-    const version = unread.length > fewNodes && { resourceVersion: '0' };
-    // The first few show whether the lists are long enough to be compressed.
-    for (const some of [unread.slice(0, fewNodes), unread.slice(fewNodes)]) {
-      if (
-        some.length > fewNodes &&
-        (await this.prefersAll((some.length * this.podsInShortLists) / this.nodes.size))
-      ) {
-        return;
-      }
-      for (const name of some) this.nodes.add(name);
-      for (const count of await this.send(
-        some.map((name) => ({ fieldSelector: `spec.nodeName=${name}`, ...version })),
-      )) {
-        this.podsOnNodes += count;
-        this.podsInShortLists += count < longList ? count : 0;
-      }
+
+    // The first few nodes show whether the lists are long enough to be compressed.
+    const options = unread.length > fewNodes ? { resourceVersion: '0' } : {};
+    await this.readEachNode(unread.slice(0, fewNodes), options);
+
+    const rest = unread.slice(fewNodes);
+    if (rest.length > fewNodes) {
+      await this.readAllIfCheaper((rest.length * this.podsInShortLists) / this.readNodeNames.size);
+      if (this.isComplete) return;
+    }
+    await this.readEachNode(rest, options);
+  }
+
+  /**
+   * Sends those queries that have not been sent yet.
+   *
+   * @param podsPerList how many pods each list is expected to hold. With 0, the queries never cause
+   *   a switch to one list of all pods.
+   */
+  async read(queries: readonly PodQuery[], podsPerList = 1): Promise<void> {
+    const queriesByKey = new Map(queries.map((query) => [JSON.stringify(query), query]));
+    const unsent = [...queriesByKey].filter(([key]) => !this.sentQueries.has(key));
+
+    await this.readAllIfCheaper(unsent.length * podsPerList);
+    if (this.isComplete) return;
+
+    for (const [key] of unsent) this.sentQueries.add(key);
+    await this.send(unsent.map(([, query]) => query));
+  }
+
+  /** Reads all pods if that costs less than reading this many in short lists. */
+  async readAllIfCheaper(podCount: number): Promise<void> {
+    const podsPerNode =
+      this.podsOnNodes === 0 ? usualPodsPerNode : this.podsOnNodes / this.readNodeNames.size;
+    if (podCount * costInShortList > podsPerNode * this.nodeCount) await this.readAll();
+  }
+
+  /** Announces a short list for each pod of this many nodes. Reads all pods if that is cheaper. */
+  async expectListPerPod(nodeCount: number): Promise<void> {
+    if (nodeCount * costInShortList >= this.nodeCount) await this.readAll();
+  }
+
+  private async readEachNode(
+    names: readonly string[],
+    options: Pick<PodQuery, 'resourceVersion'>,
+  ): Promise<void> {
+    for (const name of names) this.readNodeNames.add(name);
+
+    const queries = names.map((name) => ({ fieldSelector: `spec.nodeName=${name}`, ...options }));
+    for (const length of await this.send(queries)) {
+      this.podsOnNodes += length;
+      if (length < podsInLongList) this.podsInShortLists += length;
     }
   }
 
-  /** @param podsEach how many pods each list is expected to hold */
-  async read(queries: readonly PodQuery[], podsEach = 1): Promise<void> {
-    const fresh = [...new Map(queries.map((query) => [JSON.stringify(query), query]))].filter(
-      ([key]) => !this.asked.has(key),
-    );
-    if (this.isComplete || (await this.prefersAll(fresh.length * podsEach))) return;
-    for (const [key] of fresh) this.asked.add(key);
-    await this.send(fresh.map(([, query]) => query));
-  }
-
-  /** Reads all pods if that costs less than this many in short lists. */
-  async prefersAll(pods: number): Promise<boolean> {
-    const perNode = this.podsOnNodes === 0 ? usualPodsPerNode : this.podsOnNodes / this.nodes.size;
-    if (pods * costInShortList > perNode * this.nodeCount) await this.readAll();
-    return this.isComplete;
-  }
-
-  /** Reads all pods if a short list for each pod of so many nodes would follow anyway. */
-  async expectListsFor(nodes: number): Promise<void> {
-    if (nodes * costInShortList >= this.nodeCount) await this.readAll();
-  }
-
-  /** Returns the length of each list. */
+  /** Sends the queries together, keeps their pods, and returns the length of each list. */
   private async send(queries: readonly PodQuery[]): Promise<readonly number[]> {
-    const answers = await Promise.all(queries.map((query) => this.source.list(query)));
-    for (const pod of answers.flat().map(readablePod)) this.podsByName.set(podName(pod), pod);
-    return answers.map(({ length }) => length);
+    const lists = await Promise.all(queries.map((query) => this.source.list(query)));
+    for (const pod of lists.flat().map(readablePod)) this.podsByName.set(podName(pod), pod);
+    return lists.map(({ length }) => length);
   }
-}
-
-const isLabelValue = (value: string): boolean =>
-  /^(?:[a-z\d](?:[\w.-]{0,61}[a-z\d])?)?$/i.test(value);
-
-/** The pods that match all these selectors, in one namespace or in all. */
-export function selected(
-  namespace: string | undefined,
-  ...selectors: readonly LabelSelector[]
-): PodQuery {
-  // An older API server stored budgets with values that it refuses in a list. Asking for less would
-  // lose pods; asking for more does not.
-  const terms = selectors.flatMap(({ matchLabels = {}, matchExpressions = [] }) => [
-    ...Object.entries(matchLabels).flatMap(([key, value]) =>
-      isLabelValue(value) ? `${key}=${value}` : [],
-    ),
-    ...matchExpressions.flatMap(({ key, operator, values = [] }) => {
-      if (operator === 'Exists' || operator === 'DoesNotExist') {
-        return `${operator === 'Exists' ? '' : '!'}${key}`;
-      }
-      return values.every(isLabelValue)
-        ? `${key} ${operator.toLowerCase()} (${[...new Set(values)].join()})`
-        : [];
-    }),
-  ]);
-  return {
-    ...(namespace !== undefined && { namespace }),
-    ...(terms.length > 0 && { labelSelector: [...new Set(terms)].join() }),
-  };
 }

@@ -1,0 +1,59 @@
+// Reads enough of a pool's waiting nodes to tell whether it is the turn of one of them.
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { indexBudgets } from '../drain/budget-coverage.js';
+import { evictionBlocker } from '../drain/budgets.js';
+import { findDoNotDisturbAnnotation } from '../drain/do-not-disturb.js';
+import { indexPods } from '../drain/pods.js';
+import { holdBlocker } from '../node/hold.js';
+import type { PoolNode } from '../node/pool-node.js';
+import type { PodLists } from './pod-lists.js';
+import type { PoolOutline } from './pools.js';
+import { nodeNames } from './scope.js';
+
+/**
+ * Reads waiting nodes, beginning with the subject, until one turns out to have no pod that delays
+ * its drain. A node with such a pod gets its turn only when no other node can start, and an unread
+ * node would be mistaken for one that can.
+ */
+export async function readUntilOneCanStart(
+  lists: PodLists,
+  pool: PoolOutline,
+  subject: PoolNode,
+  budgets: readonly PodDisruptionBudget[],
+  now: string,
+): Promise<void> {
+  const waiting = pool.pending.filter(isWaiting);
+  if (!waiting.some(({ name }) => name === subject.name)) return;
+
+  const peers = waiting.filter((member) => isPeer(member, subject, now));
+  const others = waiting.filter((member) => !isPeer(member, subject, now));
+  const comparable = [subject, ...peers];
+  const readingOrder = [...comparable, ...others];
+  const budgetsOf = indexBudgets(budgets);
+
+  // Each round about doubles the number of nodes, and the last one covers all of them.
+  for (let count = 1; count < 2 * readingOrder.length; count = 2 * count + 1) {
+    await lists.readNodes(nodeNames(readingOrder.slice(0, count)));
+    if (lists.isComplete) return;
+
+    const podsOn = indexPods(lists.pods);
+    const canStart = ({ name }: PoolNode): boolean =>
+      !podsOn(name).some((pod) => delaysDrain(pod, budgetsOf));
+    if (comparable.slice(0, count).some(canStart)) return;
+  }
+}
+
+function isWaiting({ phase }: PoolNode): boolean {
+  return phase === 'Idle' || phase === 'Candidate' || phase === 'Selected';
+}
+
+/** Whether the node is in the same zone and state as the subject, and is not held. */
+function isPeer({ zone, phase, away, node }: PoolNode, subject: PoolNode, now: string): boolean {
+  const isInSameState = phase === subject.phase && away === subject.away;
+  return zone === subject.zone && isInSameState && holdBlocker(node, now) === undefined;
+}
+
+function delaysDrain(pod: Pod, budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[]): boolean {
+  if (findDoNotDisturbAnnotation(pod) !== undefined) return true;
+  return evictionBlocker(pod, budgetsOf(pod)) !== undefined;
+}
