@@ -1,4 +1,13 @@
-import { marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+// Reports on a Shoot's pool from its nodes alone. The report comes from the plan that a conductor
+// would make now, without what would only be true after that plan's writes.
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { isAskedToStage } from '../../core/gates/staging.js';
+import type { CheckResult } from '../../core/record/calls.js';
+import { parseProgress } from '../../core/record/progress-format.js';
+import { type SetAsideNodes, takesNoSlot } from '../../core/record/set-aside.js';
+import type { NodeReport } from '../../core/status/report.js';
+import type { PoolStatus } from '../../core/status/status.js';
+import type { PoolVersions } from '../../core/status/versions.js';
 import {
   closedWarnings,
   isRolloutUnderWay,
@@ -6,37 +15,19 @@ import {
   type PoolWarning,
   setAsideWarnings,
 } from '../../core/status/warnings.js';
-import { findPodRisks, summarizeRisks } from '../../drain/check.js';
-import { podsToDrain } from '../../drain/pods.js';
 import { closedBy } from '../../node/closed.js';
-import type { PoolNode } from '../../node/pool-node.js';
 import { policyWarnings, type PoolPolicy } from '../../policy/policy.js';
-import type { CheckResult } from '../../core/record/calls.js';
-import { isAskedToStage } from '../../core/gates/staging.js';
-import { parseProgress } from '../../core/record/progress-format.js';
-import { takesNoSlot } from '../../core/record/set-aside.js';
-import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
-import { absentNodeReport, type NodeReport, nodeReport } from '../../core/status/report.js';
-import type { PoolStatus } from '../../core/status/status.js';
-import {
-  areAhead,
-  hasBegunUpdate,
-  poolVersions,
-  type PoolVersions,
-} from '../../core/status/versions.js';
+import type { ConductorRollout } from './driver.js';
+import { reportNodes } from './explain-nodes.js';
+import { reportVersions } from './explain-versions.js';
 import type { NodePool } from './node-pools.js';
+import { keepsSlot, type UnreleasedNode } from './node-reasons.js';
 import { decideConductor } from './plan.js';
-import {
-  explainNodeWait,
-  isOutdated,
-  isTimedOut,
-  judgeConducted,
-  keepsSlot,
-  type ReasonContext,
-  reasonContext,
-} from './reasons.js';
+import { judgeConductedPool } from './pool-status.js';
+import { createReasonContext } from './reason-context.js';
 import { type ConductorRecord, readConductorRecord } from './record.js';
-import type { ConductorPlan, ConductorSnapshot, DrainingPlan } from './types.js';
+import { findRunningRecord } from './running-policy.js';
+import type { BlockerOfConductor, ConductorSnapshot, DrainingPlan } from './types.js';
 
 /** Options of `explainNodePool`. */
 export interface ExplainNodePoolOptions extends Partial<
@@ -79,6 +70,25 @@ export interface NodePoolReport {
   readonly nodes: readonly NodeReport[];
 }
 
+/** What a report is built from. */
+interface PoolFacts {
+  readonly pool: NodePool;
+  readonly rollout: ConductorRollout;
+  /** Undefined unless the Lease has a rollout that has not ended. */
+  readonly record: ConductorRecord | undefined;
+  readonly policy: PoolPolicy;
+  /** Why the recorded policy cannot be read. Undefined if the caller has passed a policy. */
+  readonly policyError: string | undefined;
+  /** What a conductor would do now. If there is no rollout, it is planned without the policy. */
+  readonly plan: DrainingPlan;
+  /** The same plan, or undefined if there is no rollout. */
+  readonly rolloutPlan: DrainingPlan | undefined;
+  readonly isRolling: boolean;
+  readonly limit: number | undefined;
+  /** Why no node starts now. */
+  readonly blocker: BlockerOfConductor | undefined;
+}
+
 /**
  * Like `explain`, for a pool whose machines are not visible. Every node gets one sentence with the
  * cause and what to do.
@@ -89,166 +99,146 @@ export interface NodePoolReport {
 export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions): NodePoolReport {
   requireOptions('explainNodePool', options, ['now']);
   const now = requireTimestamp(options.now, 'explainNodePool: now');
-  const { members, cluster } = pool;
-  const stored = readConductorRecord(options.lease);
-  const record = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
-  const policy = {
-    ...(record && { maxUnavailable: record.maxUnavailable }),
-    ...(options.policy ?? record?.policy),
-  };
-  const { lease, shootInfo, replicas, resourceSlices } = options;
-  // Without a request no conductor may be running, and then a node waits for its selection.
-  const stages = members.some(({ node }) => isAskedToStage(node));
-  const snapshot = {
-    ...cluster,
-    otherNodes: [],
-    pool: pool.name,
-    lease,
-    shootInfo,
-    replicas,
-    resourceSlices,
-  };
-  const isPlanned = pool.isRolling || record !== undefined || !stored.ok;
-  const { plan: conductorPlan, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, {
-    stages,
-  });
-  const plan = isPlanned ? conductorPlan : undefined;
-  const policyError = options.policy === undefined ? record?.policyError : undefined;
-  const isRolling =
-    pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
-  const progress = parseProgress(record?.progress);
-  const { setAside } = rollout;
-  const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
-  const blocker = plan && currentBlocker(plan, limit);
-  const context = { ...reasonContext(rollout, plan?.nodes ?? [], blocker), isRolling };
-  const isInPlace = isRolling || members.some(({ updatedAt }) => updatedAt !== undefined);
-  const names = members.map(({ name }) => name);
-  const judged = plan?.nodes.filter(keepsSlot) ?? [];
-  const evidence = createBlockerEvidence(cluster);
-  const nodes = [
-    ...members.map((member) => conductedNodeReport(member, isInPlace, context, evidence)),
-    ...judged
-      .filter(({ name }) => !names.includes(name))
-      .map(({ name, blocker }) => absentNodeReport(name, blocker!)),
-  ];
-  const counted = (nodeNames: readonly string[]): number =>
-    new Set(nodeNames.filter((name) => !takesNoSlot(setAside, name))).size;
-  const failed = nodes
-    .filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE')
-    .map(({ node }) => node);
-  const poolStatus = judgeConducted(rollout, conductorPlan.nodes, blocker).status();
-  // Without a conductor, Gardener goes on whatever becomes of the pods.
-  const canBeStopped = record === undefined ? isRolling : isRolloutUnderWay(poolStatus);
+
+  const facts = observePool(pool, options, now);
+  const { rollout, record, plan, rolloutPlan, isRolling, limit, blocker } = facts;
+  const plannedNodes = rolloutPlan?.nodes ?? [];
+  const unreleased = plannedNodes.filter(keepsSlot);
+  const context = { ...createReasonContext(rollout, plannedNodes, blocker), isRolling };
+
+  const nodes = reportNodes(pool, unreleased, context);
+  const poolStatus = judgeConductedPool(rollout, plan.nodes, blocker).status();
+  const checks = parseProgress(record?.progress)?.checks;
+
   return {
     updated: nodes.filter(({ isUpdated }) => isUpdated).length,
-    failed: counted([
-      ...failed,
-      ...judged.filter(({ state }) => state === 'failed').map(({ name }) => name),
-    ]),
-    away: counted(
-      [
-        ...members.filter(({ away, node }) => (away ?? closedBy(node)) !== undefined),
-        ...judged,
-      ].map(({ name }) => name),
-    ),
+    failed: countAgainstLimit(listFailedNodes(nodes, unreleased), rollout.setAside),
+    away: countAgainstLimit(listUnavailableNodes(pool, unreleased), rollout.setAside),
     isRolling,
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
     poolStatus,
-    ...conductedPoolVersions(members, record),
-    ...(progress?.checks && { checks: progress.checks }),
+    ...reportVersions(pool.members, record),
+    ...(checks && { checks }),
     limit,
-    unknown: [
-      'strategy',
-      ...(limit === undefined ? ['limit' as const] : []),
-      'targetVersion',
-      'timeouts',
-    ],
-    warnings: [
-      ...members.flatMap((member) =>
-        member.updatedAt === undefined
-          ? []
-          : nothingStartsOnNodeWarnings(member, member.pods, now, canBeStopped),
-      ),
-      ...(plan?.warnings ?? []),
-      ...closedWarnings(members),
-      ...setAsideWarnings(setAside, names),
-      ...(policyError === undefined ? [] : [storedPolicyUnreadable(policyError)]),
-      ...policyWarnings(policy, 'manual'),
-    ],
+    unknown: listUnknownSettings(limit),
+    warnings: listWarnings(facts, poolStatus),
     nodes,
   };
 }
 
-/**
- * A node without marks may not have been labelled yet. Such nodes show the target if they were
- * updated in this rollout, or if each of them is ahead of every waiting node.
- */
-function conductedPoolVersions(
-  members: readonly PoolNode[],
-  record: ConductorRecord | undefined,
-): Pick<NodePoolReport, 'versions'> {
-  const isPending = (member: PoolNode): boolean => member.phase !== 'Idle' || isOutdated(member);
-  const outdated = members.filter(isPending);
-  const readReasonTimes = (some: readonly PoolNode[]): readonly number[] =>
-    some
-      .map(({ marks: nodeMarks }) => Date.parse(nodeMarks.reasonSince ?? ''))
-      .filter((time) => !Number.isNaN(time));
-  // An earlier candidate, and the record, may be left from the previous rollout.
-  const labelled = readReasonTimes(outdated.filter(({ phase }) => phase === 'Candidate'));
-  const findEarliestTime = (): number =>
-    Math.min(
-      ...readReasonTimes(outdated),
-      record === undefined ? Infinity : Date.parse(record.startedAt),
-    );
-  const began = labelled.length > 0 ? Math.max(...labelled) : findEarliestTime();
-  const idle = members.filter((member) => !isPending(member));
-  const recent = idle.filter(({ updatedAt = '' }) => Date.parse(updatedAt) > began);
-  const waiting = outdated.filter((member) => !hasBegunUpdate(member));
-  const updated = recent.length === 0 && areAhead(idle, waiting) ? idle : recent;
-  return poolVersions(
-    outdated,
-    updated.map(({ node }) => node),
-  );
-}
+function observePool(pool: NodePool, options: ExplainNodePoolOptions, now: string): PoolFacts {
+  const stored = readConductorRecord(options.lease);
+  const record = findRunningRecord(stored);
+  const policyError = options.policy === undefined ? record?.policyError : undefined;
+  const policy = {
+    ...(record && { maxUnavailable: record.maxUnavailable }),
+    ...(options.policy ?? record?.policy),
+  };
 
-/**
- * A plan describes the pool after its writes, under a default limit of 1. Neither may be reported
- * as a fact.
- */
-function currentBlocker(
-  { blocker, writes }: DrainingPlan,
-  limit: number | undefined,
-): ConductorPlan['blocker'] {
-  const isAboutLimit = blocker?.code === 'NO_FREE_SLOT' || blocker?.code === 'NODES_FAILED';
-  return writes.some(({ purpose }) => purpose === 'select' || purpose === 'cordon') ||
-    (isAboutLimit && limit === undefined)
-    ? undefined
-    : blocker;
-}
+  // Only a request to stage shows that a conductor is running. Without one, a node waits for its
+  // selection and not for its staging.
+  const abilities = { stages: pool.members.some(({ node }) => isAskedToStage(node)) };
+  const mayHaveRollout = pool.isRolling || record !== undefined || !stored.ok;
+  const snapshot = buildSnapshot(pool, options);
+  const { plan, rollout } = decideConductor(snapshot, mayHaveRollout ? policy : {}, now, abilities);
+  const rolloutPlan = mayHaveRollout ? plan : undefined;
 
-function conductedNodeReport(
-  member: PoolNode,
-  isInPlace: boolean,
-  context: ReasonContext,
-  evidence: BlockerEvidence,
-): NodeReport {
-  const { node, pods, phase } = member;
-  const blocker = explainNodeWait(member, context);
-  const isUpdated =
-    isInPlace &&
-    phase === 'Idle' &&
-    !isOutdated(member) &&
-    blocker.code !== 'NODE_WORSE' &&
-    blocker.code !== 'NODE_LOST';
-  const machine = node.metadata?.labels?.[marks.nodeMachineName] ?? '';
-  const notes = isUpdated ? [] : summarizeRisks(findPodRisks(podsToDrain(pods), context.facts()));
+  const isUnfinished = rolloutPlan !== undefined && rolloutPlan.state !== 'done';
+  const isRolling = pool.isRolling || policyError !== undefined || isUnfinished;
+  const limit = policy.maxUnavailable === undefined ? undefined : rolloutPlan?.maxUnavailable;
+  const blocker = rolloutPlan && findCurrentBlocker(rolloutPlan, limit);
+
   return {
-    ...nodeReport(node, { machine, phase, isUpdated, blocker, notes, pods }, evidence),
-    ...(isTimedOut(member, context) && { isTimedOut: true }),
+    pool,
+    rollout,
+    record,
+    policy,
+    policyError,
+    plan,
+    rolloutPlan,
+    isRolling,
+    limit,
+    blocker,
   };
 }
 
-const storedPolicyUnreadable = (error: string): PoolWarning => ({
+function buildSnapshot(
+  { name, cluster }: NodePool,
+  { lease, shootInfo, replicas, resourceSlices }: ExplainNodePoolOptions,
+): ConductorSnapshot {
+  return { ...cluster, otherNodes: [], pool: name, lease, shootInfo, replicas, resourceSlices };
+}
+
+/** Returns the plan's blocker if it is a fact about the pool as it is now. */
+function findCurrentBlocker(
+  { blocker, writes }: DrainingPlan,
+  limit: number | undefined,
+): BlockerOfConductor | undefined {
+  // A plan describes the pool as it will be after its writes.
+  const startsNode = writes.some(({ purpose }) => purpose === 'select' || purpose === 'cordon');
+  if (startsNode) return undefined;
+
+  // If no limit is known, the plan has assumed a limit of 1.
+  const isAboutLimit = blocker?.code === 'NO_FREE_SLOT' || blocker?.code === 'NODES_FAILED';
+  return isAboutLimit && limit === undefined ? undefined : blocker;
+}
+
+/** Counts each node once, without those that take no slot because they were set aside. */
+function countAgainstLimit(names: readonly string[], setAside: SetAsideNodes): number {
+  return new Set(names.filter((name) => !takesNoSlot(setAside, name))).size;
+}
+
+function listFailedNodes(
+  reports: readonly NodeReport[],
+  unreleased: readonly UnreleasedNode[],
+): readonly string[] {
+  const duringUpdate = reports
+    .filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE')
+    .map(({ node }) => node);
+  const degradedOrLost = unreleased
+    .filter(({ state }) => state === 'failed')
+    .map(({ name }) => name);
+  return [...duringUpdate, ...degradedOrLost];
+}
+
+function listUnavailableNodes(
+  { members }: NodePool,
+  unreleased: readonly UnreleasedNode[],
+): readonly string[] {
+  const awayOrClosed = members.filter(({ away, node }) => (away ?? closedBy(node)) !== undefined);
+  return [...awayOrClosed, ...unreleased].map(({ name }) => name);
+}
+
+function listUnknownSettings(limit: number | undefined): NodePoolReport['unknown'] {
+  return limit === undefined
+    ? ['strategy', 'limit', 'targetVersion', 'timeouts']
+    : ['strategy', 'targetVersion', 'timeouts'];
+}
+
+function listWarnings(facts: PoolFacts, poolStatus: PoolStatus): readonly PoolWarning[] {
+  const { pool, rollout, record, policy, policyError, rolloutPlan, isRolling } = facts;
+  const { members } = pool;
+  const names = members.map(({ name }) => name);
+
+  // Without a conductor, Gardener continues no matter what happens to the pods.
+  const canBeStopped = record === undefined ? isRolling : isRolloutUnderWay(poolStatus);
+  const aboutUpdatedNodes = members
+    .filter(({ updatedAt }) => updatedAt !== undefined)
+    .flatMap((member) =>
+      nothingStartsOnNodeWarnings(member, member.pods, rollout.now, canBeStopped),
+    );
+
+  return [
+    ...aboutUpdatedNodes,
+    ...(rolloutPlan?.warnings ?? []),
+    ...closedWarnings(members),
+    ...setAsideWarnings(rollout.setAside, names),
+    ...(policyError === undefined ? [] : [unreadablePolicyWarning(policyError)]),
+    ...policyWarnings(policy, 'manual'),
+  ];
+}
+
+const unreadablePolicyWarning = (error: string): PoolWarning => ({
   code: 'POLICY_UNKNOWN',
   detail: `the policy of the running rollout cannot be read: ${error}`,
   help: 'upgrade, or pass a policy',

@@ -1,15 +1,25 @@
+// Forecasts a conducted rollout, by turning the conductor's view into the input of `simulate`.
 import { type Input, requireTimestamp } from '@gardener-inplace/api';
 import { sharedStartInput } from '../../core/gates/plan-starts.js';
 import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { recoveredBudget, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
 import { forecastGates } from '../../core/forecast/gates.js';
-import { hasRolloutBegun, permanentObstacle } from '../../core/forecast/input.js';
+import {
+  type ForecastNode,
+  hasRolloutBegun,
+  permanentObstacle,
+} from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
-import { asConducted, createConductorRollout } from './driver.js';
+import {
+  asConducted,
+  type ConductedNode,
+  type ConductorRollout,
+  createConductorRollout,
+} from './driver.js';
 import type { ConductorSnapshot } from './types.js';
-import { viewConductor } from './view.js';
+import { type ConductorView, viewConductor } from './view.js';
 
 /**
  * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node
@@ -25,26 +35,38 @@ export function forecastConductor(
 ): RolloutForecast {
   const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
   const view = viewConductor('forecastConductor', snapshot, policy, now);
-  const started = new Map(
-    [...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]),
-  );
-  const rollout = createConductorRollout({ ...view, started }, snapshot, policy, now);
-  const nodes = rollout.nodes.map((member) => {
-    const obstacle = member.state === 'waiting' ? permanentObstacle(rollout, member) : undefined;
-    const isDown =
-      member.state !== 'updating' &&
-      (!isReady(member.node) || member.node.spec?.unschedulable === true);
-    return { ...member, obstacle: obstacle && asConducted(obstacle, member), isDown };
-  });
-  const { pods, maxUnavailable } = view;
+  const rollout = createConductorRollout(withCurrentSlots(view), snapshot, policy, now);
+
   const input = {
     ...sharedStartInput(rollout),
-    nodes,
-    pods,
+    nodes: rollout.nodes.map((member) => toForecastNode(rollout, member)),
+    pods: view.pods,
     budgets: hasRolloutBegun(rollout) ? view.budgets.map(recoveredBudget) : view.budgets,
     drains: rollout.disruptions.facts,
-    maxUnavailable,
+    maxUnavailable: view.maxUnavailable,
     simulatedGates: forecastGates(rollout),
   };
   return simulate('forecastConductor', input, { ...assumptions, now });
+}
+
+/**
+ * Makes an update that began before the pool was changed again count as an ordinary running update.
+ * The driver would show its node as waiting.
+ */
+function withCurrentSlots(view: ConductorView): ConductorView {
+  const started = new Map(
+    [...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]),
+  );
+  return { ...view, started };
+}
+
+function toForecastNode(rollout: ConductorRollout, member: ConductedNode): ForecastNode {
+  const { node, state } = member;
+  const obstacle = state === 'waiting' ? permanentObstacle(rollout, member) : undefined;
+
+  // A node that is being updated is expected to return to service.
+  const isOutOfService = !isReady(node) || node.spec?.unschedulable === true;
+  const isDown = state !== 'updating' && isOutOfService;
+
+  return { ...member, obstacle: obstacle && asConducted(obstacle, member), isDown };
 }

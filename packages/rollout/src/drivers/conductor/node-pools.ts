@@ -1,3 +1,4 @@
+// Groups the nodes of a Shoot into pools, for callers that cannot see its Machines.
 import { type Input, marks } from '@gardener-inplace/api';
 import { type NodeObjects, readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/pods.js';
@@ -28,10 +29,12 @@ export interface NodePool {
 export function nodePools(objects: Input<NodeObjects>): readonly NodePool[] {
   const cluster = readNodeObjects('nodePools', objects);
   const podsOn = indexPods(cluster.pods);
-  return [...groupBy(cluster.nodes, ({ metadata }) => metadata?.labels?.[marks.pool])]
-    .map(([name, nodes]) => {
-      const members = nodes.map((node) => readPoolNode(node, podsOn(nameOf(node))));
-      return { name, members, isRolling: members.some(({ phase }) => phase !== 'Idle'), cluster };
-    })
-    .sort(byName);
+  const nodesByPool = groupBy(cluster.nodes, ({ metadata }) => metadata?.labels?.[marks.pool]);
+
+  const pools = [...nodesByPool].map(([name, nodes]): NodePool => {
+    const members = nodes.map((node) => readPoolNode(node, podsOn(nameOf(node))));
+    const isRolling = members.some(({ phase }) => phase !== 'Idle');
+    return { name, members, isRolling, cluster };
+  });
+  return pools.sort(byName);
 }

@@ -1,3 +1,5 @@
+// Reads the policy of a running rollout from the conductor's Lease, and stores a changed one.
+import type { Result } from '@gardener-inplace/api';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { withoutDefinitions } from '../../policy/actions.js';
 import { type CanonicalPolicy, type PoolPolicy, withParsedWindow } from '../../policy/policy.js';
@@ -8,10 +10,10 @@ import type { ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.j
 import { recordWrite } from './writes.js';
 
 /**
- * The policy of the rollout that a conductor's Lease records as running, with some keys changed.
- * Continuing without it would skip the rollout's soak and windows. If no rollout is running, the
- * result is `changes`. Of checks and hooks only the names are recorded, so a plan waits until
- * `changes` defines them.
+ * Returns the policy of the rollout that a conductor's Lease records as running, with some keys
+ * changed. Continuing without it would skip the rollout's soak and windows. If no rollout is
+ * running, the result is `changes`. Only the names of checks and hooks are recorded, so a plan
+ * waits until `changes` defines them.
  *
  * @throws TypeError if the policy of a running rollout cannot be read. `readConductorRecord`
  *   reports that as `policyError`.
@@ -22,29 +24,37 @@ export function runningPolicy(
   lease: ConductorSnapshot['lease'],
   changes: PoolPolicy = {},
 ): CanonicalPolicy {
-  const stored = readConductorRecord(lease);
-  const running = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
+  const running = findRunningRecord(readConductorRecord(lease));
   if (running?.policyError !== undefined) {
     throw new TypeError(
       `runningPolicy: the stored policy cannot be read: ${running.policyError}. Upgrade, or pass a whole policy.`,
     );
   }
+
   const { canary, ...recorded } = running?.policy ?? {};
-  // A new soak implies a canary even if there was none so far, and turning canaries off ends the
-  // soak.
   return {
+    // A recorded `canary: 0` is left out, so that a new soak implies a canary.
     ...(canary ? { canary } : {}),
     ...recorded,
+    // Turning canaries off ends the soak.
     ...(changes.canary === 0 && { soak: '0s' }),
     ...withParsedWindow(changes),
   };
 }
 
+/** Returns the stored record if it is readable and its rollout has not ended. */
+export function findRunningRecord(
+  stored: Result<ConductorRecord | undefined>,
+): ConductorRecord | undefined {
+  if (!stored.ok) return undefined;
+  return stored.value?.endedAt === undefined ? stored.value : undefined;
+}
+
 /**
- * The write that stores a changed policy in the Lease, if the plan does not. `planConductor` stores
- * it only along with other changes, so a soak that is raised while the rollout waits would be
- * unknown to the next caller. Send this once, at the start: conductors with different policies
- * would otherwise overwrite each other forever.
+ * Returns the write that stores a changed policy in the Lease, if the plan does not.
+ * `planConductor` stores it only along with other changes, so a soak that is raised while the
+ * rollout waits would be unknown to the next caller. Send this once, at the start: conductors with
+ * different policies would otherwise overwrite each other forever.
  *
  * @param plan what `planConductor` returned for this snapshot and policy
  */
@@ -55,27 +65,26 @@ export function runningPolicyWrites(
   policy: PoolPolicy,
 ): readonly ConductorWrite[] {
   const { record, maxUnavailable } = plan;
-  if (!snapshot.lease || record === undefined || record.endedAt !== undefined) return [];
+  const isRunning = record !== undefined && record.endedAt === undefined;
+  if (!snapshot.lease || !isRunning) return [];
   if (hasPolicy(record, policy)) return [];
-  return [
-    recordWrite(
-      snapshot.pool,
-      readableMetadata(snapshot.lease),
-      withSettings(record, policy, maxUnavailable),
-    ),
-  ];
+
+  const leaseMetadata = readableMetadata(snapshot.lease);
+  return [recordWrite(snapshot.pool, leaseMetadata, withSettings(record, policy, maxUnavailable))];
 }
 
-export const hasPolicy = (record: ConductorRecord, policy: PoolPolicy): boolean =>
-  record.policyError === undefined &&
-  isSame(record.policy ?? {}, withoutDefinitions(canonicalPolicy(policy)));
+/** Whether the record has this policy. Checks and hooks are compared by name only. */
+export function hasPolicy(record: ConductorRecord, policy: PoolPolicy): boolean {
+  if (record.policyError !== undefined) return false;
+  return isSamePolicy(record.policy ?? {}, withoutDefinitions(canonicalPolicy(policy)));
+}
 
-const isSame = (a: PoolPolicy, b: PoolPolicy): boolean =>
-  (Object.keys({ ...a, ...b }) as (keyof PoolPolicy)[]).every(
-    (key) => JSON.stringify(a[key]) === JSON.stringify(b[key]),
-  );
+function isSamePolicy(a: PoolPolicy, b: PoolPolicy): boolean {
+  const keys = Object.keys({ ...a, ...b }) as (keyof PoolPolicy)[];
+  return keys.every((key) => JSON.stringify(a[key]) === JSON.stringify(b[key]));
+}
 
-/** The record with the settings that `status` and later calls read from it. */
+/** Returns the record with the settings that `kubectl inplace status` and later calls read. */
 export function withSettings(
   record: Omit<ConductorRecord, 'maxUnavailable'>,
   policy: PoolPolicy,

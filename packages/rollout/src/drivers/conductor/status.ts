@@ -1,165 +1,65 @@
-import { unreleasedSlotBlocker } from '../../core/observe/unreleased-slots.js';
-import { readAgentProblems } from '../../node/agent-problems.js';
-import {
-  blocked,
-  hasTrait,
-  needsManualAction,
-  retryAdvice,
-  withFacts,
-} from '../../objects/blocker.js';
-import { byName, listed, quoted } from '../../objects/helpers.js';
+// Decides the `state` and the `blocker` of a conductor's plan, which tell the conductor whether to
+// keep running. Unlike in the `PoolStatus`, a wait without a failure never counts as a stop here.
 import { nodeBlocker } from '../../core/gates/candidates.js';
-import { listClosedNodes } from '../../core/gates/closing.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
-import { createBlockerEvidence } from '../../core/status/evidence.js';
-import { planDrainStep } from '../../core/steps/drain.js';
-import { asConducted, type ConductedNode, type ConductorRollout } from './driver.js';
-import { isWaiting, type ObservedNode } from './observe.js';
-import { findUpdateFailure } from './slots.js';
+import { blocked, hasTrait, needsManualAction, retryAdvice } from '../../objects/blocker.js';
+import { listed } from '../../objects/helpers.js';
+import type { ConductedNode, ConductorRollout } from './driver.js';
 import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
-import { type ConductorView, takesSlot } from './view.js';
+import type { ConductorView } from './view.js';
 
-/**
- * Every node as it will be once the plan is applied, and those that have disappeared with their
- * slot.
- */
-export function nodeStatuses(
-  view: ConductorView,
-  rollout: ConductorRollout,
-): readonly ConductorNode[] {
-  const gate = rollout.starts();
-  const { now } = rollout;
-  const nodes = new Map(
-    rollout.nodes.map((member) => {
-      const obstacle = isWaiting(member) ? nodeBlocker(rollout, member) : undefined;
-      const status = nodeStatus(
-        view,
-        member,
-        firstCause(gate.skipped.get(member.name), obstacle && asConducted(obstacle, member)),
-      );
-      const stuck = planDrainStep(rollout, member)?.stuck[0];
-      return [member.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
-    }),
-  );
-  for (const [name, { code, cause, isFailed }] of gate.unreleasedSlots) {
-    const activeState = code === 'NODE_WORSE' ? 'returning' : 'updating';
-    const state = isFailed ? 'failed' : activeState;
-    nodes.set(name, {
-      name,
-      zone: nodes.get(name)?.zone,
-      state,
-      isAway: true,
-      detail: `it ${cause}`,
-      blocker: unreleasedSlotBlocker(name, gate.unreleasedSlots.get(name)!),
-    });
-  }
-  for (const name of listClosedNodes(gate.progress, now)) {
-    nodes.set(name, { ...nodes.get(name)!, isAway: true });
-  }
-  for (const name of gate.start) {
-    nodes.set(name, {
-      name,
-      zone: nodes.get(name)?.zone,
-      state: rollout.disruptions.facts.canGiveBack ? 'draining' : 'selected',
-      isAway: true,
-    });
-  }
-  return [...nodes.values()].sort(byName);
+export { describeNodes as nodeStatuses, withEvidence } from './node-statuses.js'; // TEMPORARY
+
+type Outcome = Pick<ConductorPlan, 'state' | 'blocker'>;
+
+interface ConductorState extends Outcome {
+  /** No node of the pool can be selected until a user acts. */
+  readonly isSelectionStopped: boolean;
 }
 
-/**
- * Adds what is wrong with each unavailable node. The pods of a budget change too often for a plan;
- * `explainNodePool` lists them.
- */
-export function withEvidence(
-  view: ConductorView,
-  nodes: readonly ConductorNode[],
-): readonly ConductorNode[] {
-  const { describeNode } = createBlockerEvidence({
-    nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes],
-  });
-  return nodes.map((status) => {
-    const { name, state, isAway, detail, blocker } = status;
-    const node = isAway ? view.byName.get(name)?.node : undefined;
-    if (node === undefined) return status;
-    // The message of a failure is the agent's own.
-    const problems = state === 'failed' ? [] : readAgentProblems(node).slice(0, 1);
-    const facts = [
-      ...describeNode({ node }),
-      ...problems.map((problem) => `its agent reports: ${quoted(problem.detail)}`),
-    ];
-    if (facts.length === 0) return status;
-    return {
-      ...status,
-      detail: [detail ?? [], facts].flat().join('; '),
-      ...(blocker && { blocker: withFacts(blocker, facts) }),
-    };
-  });
-}
+/** The conductor has always reported the limit, and the failures that stop it, in its own words. */
+const codesInOwnWords: ReadonlySet<string> = new Set([
+  'NO_FREE_SLOT',
+  'NOTHING_TO_SELECT',
+  'FAILURE_BUDGET_SPENT',
+]);
 
-/**
- * A pod's mark expires and a window opens, which does not help a node that is blocked for another
- * reason too.
- */
-const firstCause = (
-  skipped: BlockerOfConductor | undefined,
-  obstacle: BlockerOfConductor | undefined,
-): BlockerOfConductor | undefined =>
-  skipped?.code === 'HELD_BY_POD' || skipped?.code === 'WINDOW_CLOSED'
-    ? (obstacle ?? skipped)
-    : (skipped ?? obstacle);
+const maxListedNodes = 3;
 
-function nodeStatus(
-  view: ConductorView,
-  observed: ObservedNode,
-  blocker: BlockerOfConductor | undefined,
-): ConductorNode {
-  const { name, zone, step, isCandidate, outOfService } = observed;
-  const slot = view.started.get(name);
-  const base = { name, zone, isAway: takesSlot(view, observed) };
-  if (blocker?.code === 'SET_ASIDE') return { ...base, state: 'waiting', blocker };
-  const failure = findUpdateFailure(slot, observed);
-  if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
-  if (step !== undefined) return { ...base, state: step };
-  if (slot !== undefined) {
-    return { ...base, state: isCandidate ? 'selected' : 'returning', detail: outOfService };
-  }
-  return isCandidate
-    ? { ...base, state: 'waiting', detail: outOfService, blocker }
-    : { ...base, state: 'done', detail: outOfService };
-}
-
-/**
- * Whether the conductor can go on, and why it starts no node. Unlike in the pool's status, a wait
- * without a failure never stops it.
- */
+/** Decides whether the conductor can continue, and why it starts no node. */
 export function judgeConductorState(
   { maxUnavailable }: ConductorView,
   rollout: ConductorRollout,
   nodes: readonly ConductorNode[],
-) {
-  const poolBlocker = rollout.selectionBlocker();
-  // The conductor has always named the limit, and the failures that stop it, in its own words.
-  const selectionBlocker = ['NO_FREE_SLOT', 'NOTHING_TO_SELECT', 'FAILURE_BUDGET_SPENT'].includes(
-    poolBlocker?.code ?? '',
-  )
-    ? undefined
-    : (poolBlocker as BlockerOfConductor | undefined);
-  if (selectionBlocker !== undefined && needsManualAction(selectionBlocker)) {
-    return { state: 'stopped', blocker: selectionBlocker, isSelectionStopped: true } as const;
+): ConductorState {
+  const selectionBlocker = findSelectionBlocker(rollout);
+  if (needsUser(selectionBlocker)) {
+    return { state: 'stopped', blocker: selectionBlocker, isSelectionStopped: true };
   }
-  const { blocker } = rollout.starts();
-  const byPolicy =
-    blocker !== undefined && needsManualAction(blocker) ? blocker : (selectionBlocker ?? blocker);
+
+  const starts = rollout.starts();
+  const poolBlocker = needsUser(starts.blocker)
+    ? starts.blocker
+    : (selectionBlocker ?? starts.blocker);
   if (isStoppedByWorkload(rollout, nodes)) {
-    return {
-      state: 'stopped',
-      blocker: byPolicy ?? (rollout.starts().alert as BlockerOfConductor),
-      isSelectionStopped: false,
-    } as const;
+    const blocker = poolBlocker ?? (starts.alert as BlockerOfConductor | undefined);
+    return { state: 'stopped', blocker, isSelectionStopped: false };
   }
-  return { ...sumUp(nodes, maxUnavailable, byPolicy), isSelectionStopped: false };
+
+  return { ...judgeByNodes(nodes, maxUnavailable, poolBlocker), isSelectionStopped: false };
+}
+
+function findSelectionBlocker(rollout: ConductorRollout): BlockerOfConductor | undefined {
+  const blocker = rollout.selectionBlocker();
+  if (blocker === undefined || codesInOwnWords.has(blocker.code)) return undefined;
+
+  // A further gate keeps its own code, although the type does not list it. See `asConducted`.
+  return blocker as BlockerOfConductor;
+}
+
+function needsUser(blocker: BlockerOfConductor | undefined): boolean {
+  return blocker !== undefined && needsManualAction(blocker);
 }
 
 /**
@@ -167,96 +67,130 @@ export function judgeConductorState(
  * finish or to wait for.
  */
 function isStoppedByWorkload(rollout: ConductorRollout, nodes: readonly ConductorNode[]): boolean {
-  const { recovery, calls, blocker, unreleasedSlots, skipped } = rollout.starts();
+  const { recovery, calls, blocker, unreleasedSlots } = rollout.starts();
   if (recovery === undefined || recovery.areWorkloadsRecovering) return false;
 
   const hasCallsLeft = hasTrait(blocker, 'call') || calls.some(({ kind }) => kind === 'hook');
-  const isUnderWay = ({ name, state }: ConductorNode): boolean =>
-    !['waiting', 'done', 'failed'].includes(state) && !unreleasedSlots.has(name);
-  if (hasCallsLeft || nodes.some(isUnderWay)) return false;
+  if (hasCallsLeft) return false;
+
+  const hasRunningUpdate = nodes.some(
+    (node) => isUnderWay(node) && !unreleasedSlots.has(node.name),
+  );
+  if (hasRunningUpdate) return false;
 
   const dueNodes = new Set(recovery.dueNodes);
-  const startsByItself = (member: ConductedNode): boolean => {
-    const obstacle = nodeBlocker(rollout, member) ?? skipped.get(member.name);
-    return obstacle === undefined || !needsManualAction(obstacle);
-  };
-  return !rollout.nodes.some((member) => dueNodes.has(member.name) && startsByItself(member));
+  return !rollout.nodes.some(
+    (member) => dueNodes.has(member.name) && startsByItself(rollout, member),
+  );
 }
 
-function sumUp(
+function isUnderWay({ state }: ConductorNode): boolean {
+  return state !== 'waiting' && state !== 'done' && state !== 'failed';
+}
+
+function startsByItself(rollout: ConductorRollout, member: ConductedNode): boolean {
+  const obstacle = nodeBlocker(rollout, member) ?? rollout.starts().skipped.get(member.name);
+  return obstacle === undefined || !needsManualAction(obstacle);
+}
+
+/**
+ * Derives the state of the plan from the states of its nodes.
+ *
+ * @param poolBlocker why the gates let no node of the pool start
+ */
+export function judgeByNodes(
   nodes: readonly ConductorNode[],
   limit: number,
-  byPolicy: BlockerOfConductor | undefined,
-): Pick<ConductorPlan, 'state' | 'blocker'> {
-  const open = nodes.filter(({ state }) => state !== 'done');
-  if (open.length === 0) {
-    return { state: byPolicy === undefined ? 'done' : 'waiting', blocker: byPolicy };
+  poolBlocker: BlockerOfConductor | undefined,
+): Outcome {
+  if (nodes.every(({ state }) => state === 'done')) {
+    return { state: poolBlocker === undefined ? 'done' : 'waiting', blocker: poolBlocker };
   }
-  const waiting = open.filter(({ state }) => state === 'waiting');
-  const failed = open.filter(({ state }) => state === 'failed');
-  const blocker =
-    byPolicy ??
-    (waiting.length === 0 ? undefined : (describeUsedUpLimit(nodes, limit) ?? skipped(waiting)));
-  if (open.length > waiting.length + failed.length) return { state: 'rolling', blocker };
-  // A conductor that ended now would leave a call unmade.
-  if (hasTrait(byPolicy, 'call')) return { state: 'waiting', blocker };
 
-  const areAllHeld = waiting.every(
-    (node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE',
-  );
+  const waiting = nodes.filter(({ state }) => state === 'waiting');
+  const failed = nodes.filter(({ state }) => state === 'failed');
+  const blocker = poolBlocker ?? explainWaitingNodes(waiting, nodes, limit);
+  if (nodes.some(isUnderWay)) return { state: 'rolling', blocker };
+
+  // If the conductor ended now, a check or hook would never be called.
+  if (hasTrait(poolBlocker, 'call')) return { state: 'waiting', blocker };
+
+  const areAllHeld = waiting.every(isHeld);
   if (areAllHeld && failed.length === 0) {
-    return isAboutHealth(byPolicy)
-      ? { state: 'waiting', blocker }
-      : { state: 'held', blocker: skipped(waiting) };
+    if (isAboutHealth(poolBlocker)) return { state: 'waiting', blocker };
+    return { state: 'held', blocker: skippedNodesBlocker(waiting) };
   }
-  if (blocker !== undefined && needsManualAction(blocker)) return { state: 'stopped', blocker };
-  if (!areAllHeld && failed.length < Math.max(1, limit)) return { state: 'waiting', blocker };
-  const judged = failed.every((node) => node.blocker !== undefined)
-    ? failed[0]?.blocker
-    : undefined;
-  return {
-    state: 'stopped',
-    blocker:
-      judged ??
-      blocked('NODES_FAILED', `the update failed on ${listWithCauses(failed)}`, {
-        action: retryAdvice().action,
-      }),
-  };
+
+  if (needsUser(blocker)) return { state: 'stopped', blocker };
+
+  const isSlotLeft = failed.length < Math.max(1, limit);
+  if (isSlotLeft && !areAllHeld) return { state: 'waiting', blocker };
+  return { state: 'stopped', blocker: failedNodesBlocker(failed) };
 }
 
-function describeUsedUpLimit(
+function isHeld({ blocker }: ConductorNode): boolean {
+  return blocker?.code === 'HELD' || blocker?.code === 'SET_ASIDE';
+}
+
+function explainWaitingNodes(
+  waiting: readonly ConductorNode[],
+  allNodes: readonly ConductorNode[],
+  limit: number,
+): BlockerOfConductor | undefined {
+  if (waiting.length === 0) return undefined;
+  return usedUpLimitBlocker(allNodes, limit) ?? skippedNodesBlocker(waiting);
+}
+
+/** Names the nodes that use up the limit. The result is undefined if a slot is free. */
+function usedUpLimitBlocker(
   nodes: readonly ConductorNode[],
   limit: number,
 ): BlockerOfConductor | undefined {
   // Under a limit of 0, no node is to blame.
-  const unavailable = nodes.filter(({ isAway }) => isAway && limit > 0);
+  const unavailable = limit > 0 ? nodes.filter(({ isAway }) => isAway) : [];
   if (unavailable.length < limit) return undefined;
-  const isDown = ({ state, detail }: ConductorNode): boolean =>
-    (state === 'waiting' || state === 'done') && detail !== undefined;
-  // A retry does not help a node that is lost or degraded.
+
+  const down = unavailable.filter(isDownWithoutUpdate).map(nameWithCause);
   const holders = unavailable
-    .filter((node) => !isDown(node))
+    .filter((node) => !isDownWithoutUpdate(node))
     .map(({ name, state, detail = state, blocker }) => ({
       name,
       detail,
+      // A failed node that has a blocker is degraded or lost, and a retry does not help it.
       needsRetry: state === 'failed' && blocker === undefined,
     }));
-  return limitUsedUp(
-    { maxUnavailable: limit, surge: 0 },
-    holders,
-    unavailable.filter(isDown).map(withCause),
-  );
+  return limitUsedUp({ maxUnavailable: limit, surge: 0 }, holders, down);
 }
 
-function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {
+/** Whether a node takes no pods although it is not being updated. Its `detail` then says why. */
+function isDownWithoutUpdate({ state, detail }: ConductorNode): boolean {
+  const hasNoUpdate = state === 'waiting' || state === 'done';
+  return hasNoUpdate && detail !== undefined;
+}
+
+/** Says why each waiting node is skipped. The result is undefined if one of them is not. */
+function skippedNodesBlocker(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {
   if (waiting.some(({ blocker }) => blocker === undefined)) return undefined;
-  const causes = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
-  return causes.length === 0
-    ? undefined
-    : blocked('NODES_SKIPPED', `no node can start: ${listWithCauses(causes)}`);
+
+  const withOwnCause = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
+  if (withOwnCause.length === 0) return undefined;
+  return blocked('NODES_SKIPPED', `no node can start: ${listWithCauses(withOwnCause)}`);
 }
 
-const withCause = ({ name, state, detail, blocker }: ConductorNode): string =>
-  `${name} (${detail ?? blocker?.detail ?? state})`;
+function failedNodesBlocker(failed: readonly ConductorNode[]): BlockerOfConductor {
+  // If all of them are degraded or lost, a retry would not help. Their blockers say what does.
+  const areAllDegradedOrLost = failed.every(({ blocker }) => blocker !== undefined);
+  const firstBlocker = failed[0]?.blocker;
+  if (areAllDegradedOrLost && firstBlocker !== undefined) return firstBlocker;
 
-const listWithCauses = (nodes: readonly ConductorNode[]): string => listed(nodes.map(withCause), 3);
+  const { action } = retryAdvice();
+  return blocked('NODES_FAILED', `the update failed on ${listWithCauses(failed)}`, { action });
+}
+
+function listWithCauses(nodes: readonly ConductorNode[]): string {
+  return listed(nodes.map(nameWithCause), maxListedNodes);
+}
+
+function nameWithCause({ name, state, detail, blocker }: ConductorNode): string {
+  return `${name} (${detail ?? blocker?.detail ?? state})`;
+}

@@ -1,3 +1,4 @@
+// The input and the result of `planConductor`.
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { PoolWarning } from '../../core/status/warnings.js';
 import type { EvictionAnswer } from '../../drain/plan-types.js';
@@ -159,6 +160,7 @@ export type DrainingSnapshot = ConductorSnapshot & {
   readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;
 };
 
+/** The plan of a conductor that drains. Its writes include evictions. */
 export type DrainingPlan = Omit<ConductorPlan, 'writes'> & {
   readonly writes: readonly DrainingWrite[];
 };
