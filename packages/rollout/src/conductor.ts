@@ -1,4 +1,5 @@
-// For a conductor: its Lease, its forecast, and what it writes when it stops.
+// The entry point `/conductor`. It exports what a conductor needs besides `planConductor`: its
+// Lease, its forecast, and the writes that it sends when it stops.
 
 export { withdrawalWrites } from './drivers/conductor/closing.js';
 export { forecastConductor } from './drivers/conductor/forecast.js';

@@ -1,4 +1,5 @@
-// The parts of one drain: which pods leave, what protects them, and when force is used.
+// The entry point `/drain`. It exports the parts of one drain: which pods leave, what protects
+// them, and when force is used.
 
 export type { DrainBlocker } from './drain/budgets.js';
 export {

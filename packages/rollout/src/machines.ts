@@ -1,5 +1,5 @@
-// For pools with Machines: the parts of `planPool`, and machine-controller-manager's names and
-// limits.
+// The entry point `/machines`, for pools with Machines. It exports the parts of `planPool`, and the
+// names and limits that machine-controller-manager uses.
 
 export { formatRecord, type PoolRecord, type Slot } from './core/record/record.js';
 export type { Budget } from './core/types.js';

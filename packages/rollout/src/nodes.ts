@@ -1,4 +1,5 @@
-// For pools without Machines: InPlacePools, and the Lease of `runNodeRollout`.
+// The entry point `/nodes`, for pools without Machines. It exports the planner of InPlacePools, and
+// the functions that read the Lease of `runNodeRollout`.
 
 export { planOrphanedNodes } from './drivers/nodes/orphans.js';
 export { planInPlacePool } from './drivers/nodes/plan-pool.js';

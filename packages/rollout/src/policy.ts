@@ -1,4 +1,4 @@
-// The defaults, the schema and the windows of a policy.
+// The entry point `/policy`. It exports the defaults, the schema and the windows of a policy.
 
 export type { Interval } from './objects/time.js';
 export {

@@ -1,5 +1,5 @@
-// For reading a large cluster: check each object once, keep little of a pod, and fetch only what a
-// plan needs.
+// The entry point `/reading`, for large clusters. Its functions check each object only once, keep
+// few fields of a pod, and fetch only what a plan or a report needs.
 
 export { createPodReader, type PodReaderOptions } from './drain/pod-reader.js';
 export { trimPod } from './drain/trim-pod.js';
