@@ -1,4 +1,10 @@
-import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import {
+  type LabelSelector,
+  marks,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+} from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { type PodQuery, type PodQuestion, readNeededPods } from '../../src/reading.js';
 import type { PoolPolicy } from '../../src/index.js';
@@ -68,6 +74,13 @@ const selecting = (
   metadata: { ...base.metadata, name: Object.values(matchLabels).join() },
   spec: { selector: { matchLabels } },
 });
+const withExpressions: LabelSelector = {
+  matchExpressions: [
+    { key: 'app', operator: 'Exists' },
+    { key: 'canary', operator: 'DoesNotExist' },
+    { key: 'tier', operator: 'NotIn', values: ['a', 'b'] },
+  ],
+};
 const waiting = { labels: candidate };
 const updated = { reason: 'UpdateSuccessful' };
 const unready = { conditions: [{ type: 'Ready', status: 'False' as const }] };
@@ -100,6 +113,16 @@ describe('the reasons of a pool need', () => {
       'one list for many such budgets',
       { budgets: apps.map((app) => selecting({ app }, budget(2, 0))) },
       [`app in (${apps.join()})`],
+    ],
+    [
+      'a list in one namespace for a single large budget',
+      { budgets: [{ ...selecting({ app: 'web' }), status: { expectedPods: 20 } }] },
+      ['shop app=web'],
+    ],
+    [
+      'the pods that the expressions of a budget select',
+      { budgets: [{ ...budget(2, 0), spec: { selector: withExpressions } }] },
+      ['shop app,!canary,tier notin (a,b)'],
     ],
     [
       'the pods under two budgets',
@@ -192,6 +215,18 @@ it('a node with a marked pod needs other waiting nodes until one can go first', 
     { nodes: many(50), pods: ['n9', 'n0', 'n1'].map(marked) },
   );
   expect(lists).toEqual([9, 0, 1, 10, 11, 12, 13].map((index) => `spec.nodeName=n${index}`));
+});
+
+it('a node with a marked pod needs the waiting nodes of its own zone first', async () => {
+  const inZone = { labels: { ...candidate, [marks.zone]: 'b' } };
+  const marked = pod('n9', {
+    metadata: { ownerReferences: [], annotations: { 'karpenter.sh/do-not-disrupt': 'true' } },
+  });
+  const lists = await listsFor(
+    { about: 'reasons', subject: 'n9' },
+    { nodes: { ...many(50), n8: inZone, n9: inZone }, pods: [marked] },
+  );
+  expect(lists).toEqual(['spec.nodeName=n9', 'spec.nodeName=n8']);
 });
 
 it.each(['reports', 'drains'] as const)(
