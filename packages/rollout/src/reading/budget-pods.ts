@@ -35,8 +35,8 @@ function needsItsPods(budget: PodDisruptionBudget): boolean {
 }
 
 /**
- * Reads the pods that no drain can evict: those under a budget that allows nothing, those under two
- * budgets, and those that a volume ties to one of these nodes.
+ * Reads the pods that no drain can evict, on any node. Those are under a budget that allows
+ * nothing, under two budgets, or both under a budget and tied to one of `nodes` by a volume.
  */
 export async function readUnevictablePods(
   lists: PodLists,

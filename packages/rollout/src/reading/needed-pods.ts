@@ -108,8 +108,8 @@ async function readScope(
   await readNodesAheadOfSubject(lists, scope, budgets);
   await readNextDrainObstacles(lists, scope, budgets);
 
-  const readNodes = scope.allNodes.filter(({ name }) => lists.hasNode(name));
-  await readBudgetPods(lists, podsToFollow(lists, readNodes), budgets);
+  const knownNodes = scope.allNodes.filter(({ name }) => lists.hasNode(name));
+  await readBudgetPods(lists, podsToFollow(lists, knownNodes), budgets);
   if (needsReplicas) await readReplicasElsewhere(lists, podsToFollow(lists, scope.subjectNodes));
   await readNodesWhereNothingStarts(lists, listUpdatedNodes(scope));
 }
@@ -142,6 +142,7 @@ function mayNeedTrial(progress: RolloutProgress): boolean {
 
 /** Whether the pod has a problem now, or has crashed repeatedly at any time. */
 function hasHadProblem(pod: Pod): boolean {
+  // The time decides only the stage of a problem, not whether there is one.
   const anyTime = 0;
   return (
     diagnosePod(pod, anyTime, undefined) !== undefined || crashedWithin(pod, Infinity, anyTime)
@@ -173,7 +174,8 @@ async function readNodesAheadOfSubject(
 
 /**
  * Reads the pods that would block the next drain of a node that needs no update now, because a
- * report warns of them. For a pool without visible Machines, it does so only outside a rollout.
+ * report warns of them. For a pool that is known by its label alone, it does so only while no node
+ * is pending.
  */
 async function readNextDrainObstacles(
   lists: PodLists,

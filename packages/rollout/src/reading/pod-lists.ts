@@ -1,5 +1,5 @@
-// Sends the requests for pods, and estimates their cost, so that many short lists never cost much
-// more than one list of all pods.
+// Sends the requests for pods, and estimates whether many short lists would cost more than one list
+// of all pods.
 import type { Input, LabelSelector, Pod, ResourceType } from '@gardener-inplace/api';
 import { podName } from '../objects/helpers.js';
 import { plainList, readablePod } from '../objects/read.js';
@@ -123,7 +123,7 @@ export class PodLists {
     if (podCount * costInShortList > podsPerNode * this.nodeCount) await this.readAll();
   }
 
-  /** Announces a short list for each pod of this many nodes. Reads all pods if that is cheaper. */
+  /** Reads all pods if that costs no more than a short list for each pod of this many nodes. */
   async expectListPerPod(nodeCount: number): Promise<void> {
     if (nodeCount * costInShortList >= this.nodeCount) await this.readAll();
   }

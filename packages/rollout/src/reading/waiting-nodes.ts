@@ -11,7 +11,7 @@ import type { PoolOutline } from './pools.js';
 import { nodeNames } from './scope.js';
 
 /**
- * Reads waiting nodes, beginning with the subject, until one turns out to have no pod that delays
+ * Reads waiting nodes until the subject or one of its peers turns out to have no pod that delays
  * its drain. A node with such a pod gets its turn only when no other node can start, and an unread
  * node would be mistaken for one that can.
  */

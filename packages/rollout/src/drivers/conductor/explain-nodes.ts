@@ -9,8 +9,8 @@ import type { NodePool } from './node-pools.js';
 import {
   explainNodeWait,
   isDegradedOrLost,
-  needsUpdate,
   isTimedOut,
+  needsUpdate,
   type UnreleasedNode,
 } from './node-reasons.js';
 import type { ReasonContext } from './reason-context.js';

@@ -21,7 +21,7 @@ export function reportVersions(
   return poolVersions(outdated, updatedNodes);
 }
 
-/** Estimates when the current rollout began, in milliseconds. Infinity means that none has. */
+/** Estimates when the current rollout began, in milliseconds. Infinity if nothing shows it. */
 function estimateRolloutStart(
   outdated: readonly PoolNode[],
   record: ConductorRecord | undefined,

@@ -135,7 +135,7 @@ function observePool(pool: NodePool, options: ExplainNodePoolOptions, now: strin
     ...(options.policy ?? record?.policy),
   };
 
-  // Only a request to stage shows that a conductor is running. Without one, a node waits for its
+  // If no node is asked to stage, perhaps no conductor is running. A node then waits for its
   // selection and not for its staging.
   const abilities = { stages: pool.members.some(({ node }) => isAskedToStage(node)) };
   const mayHaveRollout = pool.isRolling || record !== undefined || !stored.ok;

@@ -129,7 +129,7 @@ function withNodeEvidence(
 ): ConductorNode {
   const { state, detail, blocker } = status;
 
-  // The detail of a failed node already is the agent's message.
+  // If the agent has reported a failure, its message is in `detail` already.
   const agentProblems = state === 'failed' ? [] : readAgentProblems(node).slice(0, 1);
   const facts = [
     ...evidence.describeNode({ node }),

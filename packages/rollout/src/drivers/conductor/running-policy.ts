@@ -73,7 +73,7 @@ export function runningPolicyWrites(
   return [recordWrite(snapshot.pool, leaseMetadata, withSettings(record, policy, maxUnavailable))];
 }
 
-/** Whether the record has this policy. Checks and hooks are compared by name only. */
+/** Whether the record has this policy. The definitions of checks and hooks are not compared. */
 export function hasPolicy(record: ConductorRecord, policy: PoolPolicy): boolean {
   if (record.policyError !== undefined) return false;
   return isSamePolicy(record.policy ?? {}, withoutDefinitions(canonicalPolicy(policy)));

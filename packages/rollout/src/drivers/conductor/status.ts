@@ -18,8 +18,8 @@ interface ConductorState extends Outcome {
   readonly isSelectionStopped: boolean;
 }
 
-/** The conductor has always reported the limit, and the failures that stop it, in its own words. */
-const codesInOwnWords: ReadonlySet<string> = new Set([
+/** Blockers about the limit and failed nodes. The conductor reports those with its own messages. */
+const replacedCodes: ReadonlySet<string> = new Set([
   'NO_FREE_SLOT',
   'NOTHING_TO_SELECT',
   'FAILURE_BUDGET_SPENT',
@@ -52,9 +52,9 @@ export function judgeConductorState(
 
 function findSelectionBlocker(rollout: ConductorRollout): BlockerOfConductor | undefined {
   const blocker = rollout.selectionBlocker();
-  if (blocker === undefined || codesInOwnWords.has(blocker.code)) return undefined;
+  if (blocker === undefined || replacedCodes.has(blocker.code)) return undefined;
 
-  // A further gate keeps its own code, although the type does not list it. See `asConducted`.
+  // A gate that is added later keeps its code, even if the type lacks it. See `asConducted`.
   return blocker as BlockerOfConductor;
 }
 
