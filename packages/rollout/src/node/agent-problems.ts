@@ -1,3 +1,4 @@
+// Reads the problems that a node's agent reports on the Node.
 import { marks, type Node } from '@gardener-inplace/api';
 import { list, object, readAs, text } from '@gardener-inplace/node-state/internal';
 
@@ -14,55 +15,62 @@ export interface AgentProblem {
   readonly since?: string | undefined;
 }
 
-const shape = list(
+const reportShape = list(
   object({ code: text, place: text, detail: text, help: text, since: text }, ['code', 'detail']),
 );
 const maxProblems = 10;
-const maxLength = 1000;
-const checkLog = 'check the log of the node agent';
+const maxTextLength = 1000;
+const defaultHelp = 'check the log of the node agent';
+
+const unreadableReport: AgentProblem = {
+  code: 'REPORT_UNREADABLE',
+  detail: `the annotation ${marks.agentProblems} is malformed`,
+  help: defaultHelp,
+};
 
 /**
  * Reads the report of our agent. Without one, it reads the condition `SystemdUnitsReady`, which
  * Gardener's agent also writes.
  */
-export function readAgentProblems({ metadata, status }: Node): readonly AgentProblem[] {
-  const report = metadata?.annotations?.[marks.agentProblems];
-  if (report !== undefined) return parseReport(report).slice(0, maxProblems).map(truncateProblem);
-  const units = status?.conditions?.find(
+export function readAgentProblems(node: Node): readonly AgentProblem[] {
+  const report = node.metadata?.annotations?.[marks.agentProblems];
+  const problems = report === undefined ? readFailedUnits(node) : parseReport(report);
+  return problems.slice(0, maxProblems).map(truncateProblem);
+}
+
+function readFailedUnits({ status }: Node): readonly AgentProblem[] {
+  const failure = status?.conditions?.find(
     (condition) => condition.type === 'SystemdUnitsReady' && condition.status === 'False',
   );
-  if (units === undefined) return [];
-  const detail = units.message || 'systemd units are unhealthy';
+  if (failure === undefined) return [];
+
   return [
-    truncateProblem({
+    {
       code: 'UNIT_FAILED',
-      detail,
+      detail: failure.message || 'systemd units are unhealthy',
       help: 'check the units with systemctl status',
-      since: units.lastTransitionTime,
-    }),
+      since: failure.lastTransitionTime,
+    },
   ];
 }
 
+/** Returns the readable entries of a report, and adds a problem if any part is malformed. */
 function parseReport(report: string): readonly AgentProblem[] {
-  const unreadable = [
-    {
-      code: 'REPORT_UNREADABLE',
-      detail: `the annotation ${marks.agentProblems} is malformed`,
-      help: checkLog,
-    },
-  ];
   try {
-    const { value = [], problems } = readAs<readonly AgentProblem[]>(JSON.parse(report), shape);
-    return problems.length > 0 ? [...value, ...unreadable] : value;
+    const parsed = readAs<readonly AgentProblem[]>(JSON.parse(report), reportShape);
+    const { value: entries = [], problems: malformedParts } = parsed;
+    return malformedParts.length > 0 ? [...entries, unreadableReport] : entries;
   } catch {
-    return unreadable;
+    return [unreadableReport];
   }
 }
 
-const truncateProblem = ({ code, place, detail, help, since }: AgentProblem): AgentProblem => ({
-  code: code.slice(0, maxLength),
-  place: place?.slice(0, maxLength),
-  detail: detail.slice(0, maxLength),
-  help: (help || checkLog).slice(0, maxLength),
-  since: since?.slice(0, maxLength),
-});
+function truncateProblem({ code, place, detail, help, since }: AgentProblem): AgentProblem {
+  return {
+    code: code.slice(0, maxTextLength),
+    place: place?.slice(0, maxTextLength),
+    detail: detail.slice(0, maxTextLength),
+    help: (help || defaultHelp).slice(0, maxTextLength),
+    since: since?.slice(0, maxTextLength),
+  };
+}

@@ -3,52 +3,56 @@
 // operators move their pods hours before the drain.
 import { marks, type Node, type Taint } from '@gardener-inplace/api';
 
-const isClosing = ({ key, effect }: Taint): boolean =>
-  key === marks.closed && effect === 'NoSchedule';
-
-/** The value of a taint has the syntax of a label's value. */
-const formatTaintValue = (owner: string): string =>
-  owner
-    .replace(/[^\w.-]/g, '-')
-    .slice(0, 63)
-    .replace(/^[_.-]+|[_.-]+$/g, '');
-
-/** Who has closed the node to new pods. Undefined if it is open. */
+/** Returns who has closed the node to new pods, or undefined if the node is open. */
 export function closedBy({ spec }: Node): string | undefined {
-  const taint = spec?.taints?.find(isClosing);
+  const taint = spec?.taints?.find(isClosingTaint);
   return taint && (taint.value ?? '');
 }
 
-export const isClosedBy = (node: Node, owner: string): boolean => {
+export function isClosedBy(node: Node, owner: string): boolean {
   const taintValue = closedBy(node);
   return taintValue !== undefined && taintValue === formatTaintValue(owner);
-};
+}
 
 /**
- * The merge patch that closes a node to new pods. Undefined if it has the taint already: the taint
- * of another owner stays as it is.
+ * Returns the merge patch that closes a node to new pods, or undefined if the node has the taint
+ * already. The taint of another owner stays as it is.
  */
-export const closingPatch = (node: Node, owner: string): object | undefined =>
-  closedBy(node) === undefined
-    ? taintsPatch(node, [
-        ...(node.spec?.taints ?? []),
-        { key: marks.closed, value: formatTaintValue(owner), effect: 'NoSchedule' },
-      ])
-    : undefined;
+export function closingPatch(node: Node, owner: string): object | undefined {
+  if (closedBy(node) !== undefined) return undefined;
+
+  const taints = node.spec?.taints ?? [];
+  const taint: Taint = { key: marks.closed, value: formatTaintValue(owner), effect: 'NoSchedule' };
+  return taintsPatch(node, [...taints, taint]);
+}
+
+/** Returns the merge patch that opens a node again, or undefined unless this owner closed it. */
+export function openingPatch(node: Node, owner: string): object | undefined {
+  if (!isClosedBy(node, owner)) return undefined;
+
+  const otherTaints = node.spec?.taints?.filter((taint) => !isClosingTaint(taint)) ?? [];
+  return taintsPatch(node, otherTaints);
+}
+
+function isClosingTaint({ key, effect }: Taint): boolean {
+  return key === marks.closed && effect === 'NoSchedule';
+}
+
+/** Converts an owner to the value of a taint, which has the syntax of a label's value. */
+function formatTaintValue(owner: string): string {
+  return owner
+    .replace(/[^\w.-]/g, '-')
+    .slice(0, 63)
+    .replace(/^[_.-]+|[_.-]+$/g, '');
+}
 
 /**
- * The merge patch that opens a node to new pods again. Undefined unless the taint is this owner's.
+ * Returns a patch that replaces the whole list of taints, so it must never apply without a
+ * precondition. If the node's version is unknown, the patch fails: no stored object has version 1.
  */
-export const openingPatch = (node: Node, owner: string): object | undefined =>
-  isClosedBy(node, owner)
-    ? taintsPatch(node, node.spec?.taints?.filter((taint) => !isClosing(taint)) ?? [])
-    : undefined;
-
-/**
- * It replaces the whole list, so it must never apply without a version. No stored object has
- * version 1.
- */
-const taintsPatch = ({ metadata }: Node, taints: readonly Taint[]): object => ({
-  metadata: { resourceVersion: metadata?.resourceVersion || '1' },
-  spec: { taints: taints.length > 0 ? taints : null },
-});
+function taintsPatch({ metadata }: Node, taints: readonly Taint[]): object {
+  return {
+    metadata: { resourceVersion: metadata?.resourceVersion || '1' },
+    spec: { taints: taints.length > 0 ? taints : null },
+  };
+}

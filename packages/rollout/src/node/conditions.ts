@@ -15,7 +15,7 @@ export function isProblemCondition(
   return status === 'True' && namesProblem(type);
 }
 
-/** By convention, a true condition reports a problem. These report that something works. */
+/** Whether a condition is true while all is well. By convention, most are true for a problem. */
 export function reportsHealth(type: string): boolean {
   return /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
 }

@@ -1,3 +1,4 @@
+// Reads and writes a hold: the annotation with which a user leaves a node out of rollouts.
 import { type Input, type Node, requireTime, timeOf } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { advice, blocked, type Blocker } from '../objects/blocker.js';
@@ -27,26 +28,31 @@ export interface Hold {
 }
 
 /**
- * The hold on a node; undefined if there is none or it has expired. An annotation that cannot be
- * read holds the node until it is released, with its text as the reason: a typing error must not
- * restart a node that someone wanted to protect.
+ * Returns the hold on a node, or undefined if there is none or it has expired. An annotation that
+ * cannot be read holds the node until it is released, with its text as the reason: a typing error
+ * must not restart a node that someone wanted to protect.
  *
  * @example holdOf(node, new Date()) // { until: '2026-12-02T12:00:00Z', reason: 'exam' }
  */
 export function holdOf(node: Input<Node>, now: string | Date): Hold | undefined {
   const time = requireTime(now, 'holdOf: now');
   warnOfKind(node, 'Node');
+
   const text = node?.metadata?.annotations?.[holdAnnotation];
   if (typeof text !== 'string') return undefined;
+
   const hold = parseHold(text) ?? { reason: text.slice(0, maximumHoldReasonLength) };
-  return hold.until !== undefined && Date.parse(hold.until) <= time ? undefined : hold;
+  const hasExpired = hold.until !== undefined && Date.parse(hold.until) <= time;
+  return hasExpired ? undefined : hold;
 }
 
+/** Returns undefined if the text is not JSON, or its `until` is not a time. */
 function parseHold(text: string): Hold | undefined {
   try {
     const { until, reason, cancelDrain } = JSON.parse(text) as Record<string, unknown>;
     const end = typeof until === 'string' ? timeOf(until) : undefined;
     if (until !== undefined && end === undefined) return undefined;
+
     return {
       ...(end !== undefined && { until: timestamp(end) }),
       ...(typeof reason === 'string' && { reason: reason.slice(0, maximumHoldReasonLength) }),
@@ -58,7 +64,7 @@ function parseHold(text: string): Hold | undefined {
 }
 
 /**
- * The merge patch that holds a node, or releases it if `hold` is undefined.
+ * Returns the merge patch that holds a node, or releases it if `hold` is undefined.
  *
  * @example holdPatch({ until: '2026-12-02T12:00:00Z', reason: 'exam' })
  */
@@ -74,20 +80,27 @@ export function holdPatch(hold: Input<Hold> | undefined): {
   return { metadata: { annotations: { [holdAnnotation]: text } } };
 }
 
-/** Most nodes have no hold, and `holdOf` checks its arguments. */
-const holdOn = (node: Node, now: string): Hold | undefined =>
-  node.metadata?.annotations?.[holdAnnotation] === undefined ? undefined : holdOf(node, now);
+/** Whether the node has a hold that also cancels a running drain. */
+export function cancelsDrain(node: Node, now: string): boolean {
+  return findHold(node, now)?.cancelDrain === true;
+}
 
-export const cancelsDrain = (node: Node, now: string): boolean =>
-  holdOn(node, now)?.cancelDrain === true;
-
+/** Returns the blocker of a node that has a hold. */
 export function holdBlocker(node: Node, now: string): Blocker<'HELD'> | undefined {
-  const hold = holdOn(node, now);
+  const hold = findHold(node, now);
   if (hold === undefined) return undefined;
+
   const { until, reason } = hold;
-  const cause = `held until ${until === undefined ? 'it is released' : shownTime(until)}${reason ? ` (${reason})` : ''}`;
-  return blocked('HELD', cause, {
+  const end = until === undefined ? 'it is released' : shownTime(until);
+  const remark = reason ? ` (${reason})` : '';
+  return blocked('HELD', `held until ${end}${remark}`, {
     ...advice({ type: 'release', node: nameOf(node), intro: 'to end the hold,' }),
     until,
   });
+}
+
+/** Calls `holdOf` only for the few nodes with the annotation, because it checks its arguments. */
+function findHold(node: Node, now: string): Hold | undefined {
+  const hasAnnotation = node.metadata?.annotations?.[holdAnnotation] !== undefined;
+  return hasAnnotation ? holdOf(node, now) : undefined;
 }

@@ -1,3 +1,4 @@
+// Reads whether a node is in its load balancers, and how long its drain waits for it to leave them.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isMoment } from '@gardener-inplace/api/helpers';
 import { exclusionOf, hasExclusionMarks } from '@gardener-inplace/node-state/internal';
@@ -5,8 +6,8 @@ import { isReady } from '../objects/helpers.js';
 import { whyBeingRemoved } from './taints.js';
 
 /**
- * When the node's wait for its load balancers ends or ended, in milliseconds. Undefined if it has
- * had none.
+ * Returns when the node's wait for its load balancers ends or ended, in milliseconds. Returns
+ * undefined if the node has had no such wait.
  */
 export function endOfDelay(node: Node): number | undefined {
   const stored = annotationsOf(node)[marks.drainNotBefore];
@@ -21,8 +22,8 @@ export const takesTraffic = (node: Node): boolean =>
   whyBeingRemoved(node) === undefined;
 
 /**
- * What to add to the measured update of a node that is back. One that has somebody else's label did
- * not wait, but the next may.
+ * Returns the time to add to the measured duration of a node's finished update. A node that someone
+ * else has excluded from the load balancers did not wait for them, but the next node may have to.
  */
 export const skippedDelay = (node: Node, delay: number): number =>
   exclusionOf(node) === undefined ? 0 : delay;

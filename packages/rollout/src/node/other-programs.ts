@@ -9,37 +9,35 @@ import {
   isUpdatedByGardenlet,
 } from '@gardener-inplace/node-state/internal';
 
-/** When the node was marked ready for its agent. Undefined if that is unknown. */
+/** Returns when the node was marked ready for its agent, or undefined if that is unknown. */
 export const readyMarkSince = (nodeMarks: NodeMarks): string | undefined =>
   isMarkedReadyByGardener(nodeMarks) ? nodeMarks.reasonSince : nodeMarks.readySince;
 
 /**
- * How far gardenlet has come before it marks the node ready: the agent has asked for a drain, or
- * the drain has begun. Meanwhile the node has no labels, and its condition is still that of the
- * last update.
+ * Returns how far gardenlet has come before it marks the node ready: the agent has asked for a
+ * drain, or the drain has begun. Meanwhile the node has no labels, and its condition is still that
+ * of the last update.
  */
 export function phaseUnderGardenlet(node: Node): Phase | undefined {
   if (!isUpdatedByGardenlet(node)) return undefined;
-  return node.metadata?.annotations?.[marks.gardenletDrainStart] === undefined
-    ? 'Candidate'
-    : 'Draining';
+
+  const hasDrainBegun = node.metadata?.annotations?.[marks.gardenletDrainStart] !== undefined;
+  return hasDrainBegun ? 'Draining' : 'Candidate';
 }
 
 /**
- * Since when a conductor has been draining the node. It writes no claim, because the pool's
- * controller would take that for its own.
+ * Returns since when a conductor has been draining the node, if one is. A conductor writes no
+ * claim, because the pool's controller would take that for its own.
  */
 export function conductedSince(node: Node): string | undefined {
   const { spec, metadata: { labels, annotations } = {} } = node;
-  if (
-    spec?.unschedulable !== true ||
-    !annotations?.[marks.cordonOwner]?.startsWith(conductorPrefix)
-  ) {
-    return undefined;
-  }
+  if (spec?.unschedulable !== true) return undefined;
+
+  const isConductorsCordon = annotations?.[marks.cordonOwner]?.startsWith(conductorPrefix) === true;
+  if (!isConductorsCordon || labels?.[marks.candidate] === undefined) return undefined;
+
+  // The conductor's drain ends when it hands the node over to Gardener, by selecting it.
   const { since, handedOver } = drainNoteOf(node);
-  return labels?.[marks.candidate] !== undefined &&
-    (handedOver ?? labels[marks.selected]) === undefined
-    ? since
-    : undefined;
+  const isHandedOver = (handedOver ?? labels[marks.selected]) !== undefined;
+  return isHandedOver ? undefined : since;
 }

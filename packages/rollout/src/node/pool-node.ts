@@ -1,3 +1,4 @@
+// Reads the state of a node's update from the Node alone, whichever program updates it.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
@@ -37,17 +38,20 @@ export interface PoolNode {
   /** When its last successful update ended, RFC 3339. Undefined while another update is pending. */
   readonly updatedAt: string | undefined;
   /**
-   * It is labelled as selected but is not a candidate, so it will be drained as soon as the next
-   * rollout begins.
+   * The node is labelled as selected but is not a candidate, so it will be drained as soon as the
+   * next rollout begins.
    */
   readonly hasStraySelection: boolean;
 }
 
 export function readPoolNode(node: Node, pods: readonly Pod[] = []): PoolNode {
-  const { phase: labelled, marks: nodeMarks } = decodeNode(node);
-  const phase = holdsSlot(labelled) ? labelled : (phaseByOthers(node, nodeMarks) ?? labelled);
+  const { phase: labelledPhase, marks: nodeMarks } = decodeNode(node);
+  const phase = holdsSlot(labelledPhase)
+    ? labelledPhase
+    : (findUnlabelledPhase(node, nodeMarks) ?? labelledPhase);
   const unavailableReason = findUnavailableReason(node, phase, nodeMarks);
-  const updatedAt = phase === 'Idle' ? lastSuccess(nodeMarks) : undefined;
+  const updatedAt = phase === 'Idle' ? findLastSuccess(nodeMarks) : undefined;
+
   return {
     name: nameOf(node),
     zone: zoneOf(node),
@@ -64,31 +68,44 @@ export function readPoolNode(node: Node, pods: readonly Pod[] = []): PoolNode {
   };
 }
 
-/** The phase of an update that the labels do not show. */
-function phaseByOthers(node: Node, nodeMarks: NodeMarks): Phase | undefined {
-  const ofGardenlet = nodeMarks.candidate ? undefined : phaseUnderGardenlet(node);
-  const isDrainedAgain =
-    ofGardenlet === 'Draining' &&
-    nodeMarks.reason === 'UpdateFailed' &&
-    nodeMarks.results.length === 0;
-  if (isDrainedAgain) return 'Draining';
-  return (
-    phaseByCondition(nodeMarks) ?? (conductedSince(node) === undefined ? ofGardenlet : 'Draining')
-  );
+/** Returns the phase of an update that another program runs, and that the labels do not show. */
+function findUnlabelledPhase(node: Node, nodeMarks: NodeMarks): Phase | undefined {
+  const gardenletPhase = nodeMarks.candidate ? undefined : phaseUnderGardenlet(node);
+
+  // While gardenlet drains a node again, the condition still shows the failure of the last update.
+  const hasOldFailure = nodeMarks.reason === 'UpdateFailed' && nodeMarks.results.length === 0;
+  if (gardenletPhase === 'Draining' && hasOldFailure) return 'Draining';
+
+  const conditionPhase = phaseByCondition(nodeMarks);
+  if (conditionPhase !== undefined) return conditionPhase;
+
+  return conductedSince(node) === undefined ? gardenletPhase : 'Draining';
 }
 
 /**
- * Removing the labels does not stop an update: the machine controller and the agent go by the
- * condition (`inPlaceUpdate`, machine_util.go).
+ * Returns the phase that the condition `InPlaceUpdate` shows. Removing the labels does not stop an
+ * update: the machine controller and the agent go by the condition (`inPlaceUpdate`,
+ * machine_util.go).
  */
 function phaseByCondition({ reason, results, candidate }: NodeMarks): Phase | undefined {
-  if (reason === 'SelectedForUpdate' || reason === 'DrainSuccessful') return 'Draining';
-  if (reason === 'UpdateSuccessful') {
-    return candidate && results.includes('successful') ? 'Succeeded' : undefined;
+  switch (reason) {
+    case 'SelectedForUpdate':
+    case 'DrainSuccessful':
+      return 'Draining';
+    case 'ReadyForUpdate':
+      return phaseByResults(results) ?? 'Ready';
+    case 'UpdateFailed':
+      return phaseByResults(results) ?? 'Failed';
+    case 'UpdateSuccessful':
+      return candidate && results.includes('successful') ? 'Succeeded' : undefined;
+    default:
+      return undefined;
   }
-  if (reason !== 'ReadyForUpdate' && reason !== 'UpdateFailed') return undefined;
-  if (results.length > 0) return results.includes('failed') ? 'Failed' : 'Succeeded';
-  return reason === 'ReadyForUpdate' ? 'Ready' : 'Failed';
+}
+
+function phaseByResults(results: NodeMarks['results']): Phase | undefined {
+  if (results.length === 0) return undefined;
+  return results.includes('failed') ? 'Failed' : 'Succeeded';
 }
 
 function findUnavailableReason(
@@ -104,13 +121,13 @@ function findUnavailableReason(
   return startingTaint(node) === undefined ? undefined : 'starting';
 }
 
-/**
- * The GEP-0031 vocabulary has no condition; there, the annotations of our controller give the time.
- */
-function lastSuccess(nodeMarks: NodeMarks): string | undefined {
-  if (nodeMarks.reason !== undefined) {
-    return nodeMarks.reason === 'UpdateSuccessful' ? nodeMarks.reasonSince : undefined;
-  }
+/** Returns when the node's last update ended, RFC 3339, if it was successful. */
+function findLastSuccess(nodeMarks: NodeMarks): string | undefined {
+  const { reason, reasonSince, attempt } = nodeMarks;
+  if (reason !== undefined) return reason === 'UpdateSuccessful' ? reasonSince : undefined;
+
+  // The GEP-0031 vocabulary has no condition, so the annotations of our controller give the time.
   const times = lastUpdateTimes(nodeMarks);
-  return times !== undefined && times.ended > times.begun ? nodeMarks.attempt?.ended : undefined;
+  const hasEnded = times !== undefined && times.ended > times.begun;
+  return hasEnded ? attempt?.ended : undefined;
 }

@@ -1,49 +1,49 @@
+// Reads from a node's taints and conditions whether it can take pods, and why not: it is still
+// starting, its update has left a taint, it is being removed, or it is unhealthy.
 import { marks, type Node, type Taint } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { isHardTaint } from '@gardener-inplace/node-state/internal';
 import { findCondition, isReady, isTerminating } from '../objects/helpers.js';
+import { minute } from '../objects/time.js';
 import { updateTimes } from './history.js';
 
-/** Set by autoscalers on nodes that they are about to delete. */
+/** The taints that autoscalers set on nodes which they are about to delete. */
 export const removalTaints: readonly string[] = [
   'ToBeDeletedByClusterAutoscaler',
   'karpenter.sh/disrupted',
   'karpenter.sh/disruption',
 ];
 
-/** Kubernetes uses this prefix for the cordon, and for conditions such as `not-ready`. */
+/** Whether Kubernetes sets a taint with this key for a cordon, or a condition like `not-ready`. */
 export function isCordonOrConditionTaint(key: string | undefined): boolean {
   return key?.startsWith('node.kubernetes.io/') === true;
 }
 
 /**
- * Startup taints, which a component removes once it is running: those of Gardener's critical
- * components, Cilium, CSI drivers, cloud controllers and the cluster autoscaler.
+ * Returns the key of a startup taint that still keeps pods off the node. Such a node counts as
+ * unavailable.
  */
-const isStartupTaint = ({ key }: Taint): boolean =>
-  key === marks.criticalComponentsTaint ||
-  key.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/') ||
-  /(^|[./-])(not-ready|uninitialized|unregistered)$/.test(key);
+export function startingTaint(node: Node): string | undefined {
+  return node.spec?.taints?.find((taint) => isHardTaint(taint) && isStartupTaint(taint))?.key;
+}
 
 /**
- * The key of a startup taint that still keeps pods off the node. Such a node counts as unavailable.
+ * Whether a component removes this taint once it is running. Gardener's critical components,
+ * Cilium, CSI drivers, cloud controllers and the cluster autoscaler have such taints.
  */
-export const startingTaint = (node: Node): string | undefined =>
-  node.spec?.taints?.find((taint) => isHardTaint(taint) && isStartupTaint(taint))?.key;
+function isStartupTaint({ key }: Taint): boolean {
+  return (
+    key === marks.criticalComponentsTaint ||
+    key.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/') ||
+    /(^|[./-])(not-ready|uninitialized|unregistered)$/.test(key)
+  );
+}
 
 /**
- * How long a new taint holds up a release. It is limited because a user may have set the taint
- * during the update.
- */
-const timeoutMilliseconds = 60 * 60_000;
-
-/** When that wait ends, in milliseconds. NaN if the time of the update is not known. */
-export const taintWaitEnd = (nodeMarks: NodeMarks): number =>
-  (updateTimes(nodeMarks, nodeMarks.claim?.since)?.ended ?? NaN) + timeoutMilliseconds;
-
-/**
- * A taint that appeared during the node's update and is not among the `wanted`. No pod can run
- * there yet, so the next node has to wait, for an hour at most.
+ * Returns the key of a taint that appeared during the node's update. No pod can run on the node
+ * yet, so the next node has to wait, for an hour at most.
+ *
+ * @param wanted the taints that the node is meant to have. Their shape has not been checked.
  */
 export function taintOfUpdate(
   node: Node,
@@ -51,36 +51,62 @@ export function taintOfUpdate(
   wanted: unknown,
   now: string,
 ): string | undefined {
-  if (!(Date.parse(now) < taintWaitEnd(nodeMarks))) return undefined;
-  // Earlier releases did not record the taints. Then only startup taints count as new.
-  const before = node.metadata?.annotations?.[marks.taintsBefore];
-  const known = new Set([
-    ...(before ?? '').split(','),
-    ...(Array.isArray(wanted) ? wanted.map((taint: Partial<Taint> | null) => taint?.key) : []),
+  const isStillAwaited = Date.parse(now) < taintWaitEnd(nodeMarks);
+  if (!isStillAwaited) return undefined;
+
+  const keysBefore = node.metadata?.annotations?.[marks.taintsBefore];
+  const wantedTaints: readonly (Partial<Taint> | null)[] = Array.isArray(wanted) ? wanted : [];
+  const expectedKeys = new Set([
+    ...(keysBefore ?? '').split(','),
+    ...wantedTaints.map((taint) => taint?.key),
   ]);
-  return node.spec?.taints?.find(
-    (taint) =>
-      isHardTaint(taint) &&
-      !known.has(taint.key) &&
-      (before !== undefined || isStartupTaint(taint)),
-  )?.key;
+
+  const isNew = (taint: Taint): boolean => {
+    if (expectedKeys.has(taint.key)) return false;
+    // Earlier releases did not record the taints. Then only startup taints count as new.
+    return keysBefore !== undefined || isStartupTaint(taint);
+  };
+  return node.spec?.taints?.find((taint) => isHardTaint(taint) && isNew(taint))?.key;
 }
 
 /**
- * What shows that the node is being removed. machine-controller-manager sets the condition before
- * it drains a deleted machine.
+ * How long a new taint holds up a release. It is limited because a user may have set the taint
+ * during the update.
  */
+const taintWaitMilliseconds = 60 * minute;
+
+/** Returns when a new taint stops holding up the release, in milliseconds, or NaN if unknown. */
+export function taintWaitEnd(nodeMarks: NodeMarks): number {
+  const times = updateTimes(nodeMarks, nodeMarks.claim?.since);
+  return times === undefined ? NaN : times.ended + taintWaitMilliseconds;
+}
+
+/** Says what shows that the node is being removed, or returns undefined if nothing does. */
 export function whyBeingRemoved(node: Node): string | undefined {
   const taint = node.spec?.taints?.find(({ key }) => removalTaints.includes(key));
   if (taint !== undefined) return `its taint ${taint.key} says that the node is being removed`;
+
+  // machine-controller-manager sets this condition before it drains a deleted machine.
   const { status, reason } = findCondition(node, 'Terminating') ?? {};
-  return isTerminating(node) || (status === 'True' && reason !== 'Unhealthy')
-    ? 'the node is being deleted'
-    : undefined;
+  const isMachineDeleted = status === 'True' && reason !== 'Unhealthy';
+  return isTerminating(node) || isMachineDeleted ? 'the node is being deleted' : undefined;
+}
+
+/**
+ * Whether the node is Ready, is not being deleted, and has none of the problem conditions.
+ *
+ * @param problemConditions see `parseProblemConditions`
+ */
+export function isHealthyNode(node: Node, problemConditions: string | undefined): boolean {
+  if (isTerminating(node) || !isReady(node)) return false;
+
+  const isFalse = (type: string): boolean =>
+    (findCondition(node, type)?.status ?? 'False') === 'False';
+  return parseProblemConditions(problemConditions).every(isFalse);
 }
 
 /** @source machine-controller-manager, machine_util.go */
-const usualProblems: readonly string[] = [
+const defaultProblemConditions: readonly string[] = [
   'KernelDeadlock',
   'ReadonlyFilesystem',
   'DiskPressure',
@@ -88,20 +114,15 @@ const usualProblems: readonly string[] = [
 ];
 
 /**
- * The conditions that make a node unhealthy when they are true, from a list that is separated by
- * commas.
+ * Returns the types of the conditions that make a node unhealthy when they are true.
+ *
+ * @param configured a list that is separated by commas, or undefined for the default
  */
-export const parseProblemConditions = (configured: string | undefined): readonly string[] =>
-  configured?.split(',').map((type) => type.trim()) ?? usualProblems;
+export function parseProblemConditions(configured: string | undefined): readonly string[] {
+  return configured?.split(',').map((type) => type.trim()) ?? defaultProblemConditions;
+}
 
-export const isHealthyNode = (node: Node, problemConditions: string | undefined): boolean =>
-  !isTerminating(node) &&
-  isReady(node) &&
-  parseProblemConditions(problemConditions).every(
-    (type) => (findCondition(node, type)?.status ?? 'False') === 'False',
-  );
-
-/** Why a node that holds no slot takes no pods. */
+/** Says why a node that holds no slot takes no pods. */
 export function describeNodeOutage(node: Node): string {
   if (isTerminating(node)) return 'being deleted';
   if (!isReady(node)) return 'not ready';

@@ -32,9 +32,10 @@ export function indexTwins(nodes: readonly Node[]): (node: Node) => Twin | undef
   };
 }
 
-const providerIDOf = ({ spec }: Node) => spec?.providerID;
+const providerIDOf = ({ spec }: Node): string | undefined => spec?.providerID;
 
-const systemUUIDOf = ({ status }: Node) => status?.nodeInfo?.systemUUID?.toLowerCase();
+const systemUUIDOf = ({ status }: Node): string | undefined =>
+  status?.nodeInfo?.systemUUID?.toLowerCase();
 
 function findOthersWithKey(
   node: Node,
