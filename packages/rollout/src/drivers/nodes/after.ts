@@ -1,4 +1,4 @@
-// The pools that an InPlacePool names in `spec.after`.
+// Decides whether an InPlacePool still waits for the pools that it names in `spec.after`.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/helpers';
 import { poolView } from '@gardener-inplace/node-state/agent';
@@ -10,58 +10,98 @@ import { hostStateOf, patchesAhead } from './reports.js';
 import { readSetAsideNodes } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
-/**
- * The first pool of `after` that is not complete. Its status may not show yet that one of its nodes
- * needs an update. The wait is planned for as long as that pool can end it by itself.
- */
+/** The wait for a pool that goes first. */
+interface WaitForPool {
+  readonly blocker: Blocker;
+  /** Set for as long as the other pool can end the wait without manual action. */
+  readonly isPlanned?: true;
+}
+
+/** Returns the wait for the first pool of `spec.after` that is not done, if there is one. */
 export function awaitedPool(
   { pool, pools }: InPlacePoolSnapshot,
   nodes: readonly Node[],
-): { blocker: Blocker; isPlanned?: true } | undefined {
+): WaitForPool | undefined {
   for (const name of pool.spec.after ?? []) {
-    const wait = (but: string, help?: string) => ({
-      blocker: blocked('OTHER_POOL_FIRST', `pool ${name} goes first, ${but}`, { help }),
-    });
-    const other = pools.find((each) => nameOf(each) === name);
-    if (other === undefined) {
-      return wait('but does not exist', 'create it, or remove it from after');
+    const earlier = findPool(pools, name);
+    if (earlier === undefined) {
+      const help = 'create it, or remove it from after';
+      return { blocker: goesFirst(name, 'but does not exist', help) };
     }
-    const complete = findCondition(other, 'Complete');
-    const stuck = findCondition(other, 'Blocked');
-    const setAside = readSetAsideNodes(other, nodes);
-    const members = nodes.filter(
-      (node) => selectsNode(other, node) && !takesNoSlot(setAside, nameOf(node)),
-    );
-    const isDue = (node: Node) =>
-      hostStateOf(poolView(node, name).node) !== 'up-to-date' &&
-      patchesAhead(node, other.spec.kubernetesVersion) !== 1;
-    if (
-      complete?.status !== 'True' ||
-      complete.observedGeneration !== other.metadata?.generation ||
-      members.some(isDue)
-    ) {
-      return stuck?.status === 'True'
-        ? wait(`and needs manual action (${quoted(stuck.message ?? '')})`)
-        : { ...wait('and is not complete'), isPlanned: true };
-    }
-    const down = members.find((node) => !isReady(node));
-    // Another pool may be rebooting it.
-    if (down !== undefined && ['Updating', 'Succeeded'].includes(decodeNode(down).phase)) {
-      return { ...wait(`and its node ${nameOf(down)} is being updated`), isPlanned: true };
-    }
-    if (down !== undefined) {
-      return wait(`and its node ${nameOf(down)} is not ready`, 'repair that node, or set it aside');
-    }
+
+    const wait = findWaitForPool(earlier, nodes);
+    if (wait !== undefined) return wait;
   }
   return undefined;
 }
 
+function findWaitForPool(earlier: InPlacePool, nodes: readonly Node[]): WaitForPool | undefined {
+  const setAside = readSetAsideNodes(earlier, nodes);
+  const members = nodes.filter(
+    (node) => selectsNode(earlier, node) && !takesNoSlot(setAside, nameOf(node)),
+  );
+
+  // The pool's status may not show yet that one of its nodes needs an update.
+  const isComplete = reportsComplete(earlier) && members.every((node) => isUpToDate(earlier, node));
+  if (!isComplete) return waitForCompletion(earlier);
+
+  const downNode = members.find((node) => !isReady(node));
+  return downNode === undefined ? undefined : waitForNode(earlier, downNode);
+}
+
+/** Whether the pool's status says that its current spec is rolled out. */
+function reportsComplete(pool: InPlacePool): boolean {
+  const condition = findCondition(pool, 'Complete');
+  return condition?.status === 'True' && condition.observedGeneration === pool.metadata?.generation;
+}
+
+/** Whether the node's agent reports no update, or the node has a later patch than the pool. */
+function isUpToDate(pool: InPlacePool, node: Node): boolean {
+  if (hostStateOf(poolView(node, nameOf(pool)).node) === 'up-to-date') return true;
+  return patchesAhead(node, pool.spec.kubernetesVersion) === 1;
+}
+
+function waitForCompletion(earlier: InPlacePool): WaitForPool {
+  const name = nameOf(earlier);
+  const condition = findCondition(earlier, 'Blocked');
+  if (condition?.status === 'True') {
+    const message = quoted(condition.message ?? '');
+    return { blocker: goesFirst(name, `and needs manual action (${message})`) };
+  }
+  return { blocker: goesFirst(name, 'and is not complete'), isPlanned: true };
+}
+
+/** Describes the wait for a node of a complete pool that is not ready. */
+function waitForNode(earlier: InPlacePool, node: Node): WaitForPool {
+  const name = nameOf(earlier);
+
+  // Another pool may be rebooting the node.
+  const { phase } = decodeNode(node);
+  if (phase === 'Updating' || phase === 'Succeeded') {
+    const blocker = goesFirst(name, `and its node ${nameOf(node)} is being updated`);
+    return { blocker, isPlanned: true };
+  }
+
+  const help = 'repair that node, or set it aside';
+  return { blocker: goesFirst(name, `and its node ${nameOf(node)} is not ready`, help) };
+}
+
+function goesFirst(poolName: string, detail: string, help?: string): Blocker {
+  return blocked('OTHER_POOL_FIRST', `pool ${poolName} goes first, ${detail}`, { help });
+}
+
+/** Names the pools that go before this one, directly or through the `spec.after` of another. */
 export function poolsBefore(pool: InPlacePool, pools: readonly InPlacePool[]): ReadonlySet<string> {
   const names = new Set(pool.spec.after);
+
+  // The loop also visits the names that it adds.
   for (const name of names) {
-    for (const earlier of pools.find((each) => nameOf(each) === name)?.spec.after ?? []) {
-      names.add(earlier);
-    }
+    const earlierNames = findPool(pools, name)?.spec.after ?? [];
+    for (const earlierName of earlierNames) names.add(earlierName);
   }
   return names;
+}
+
+function findPool(pools: readonly InPlacePool[], name: string): InPlacePool | undefined {
+  return pools.find((pool) => nameOf(pool) === name);
 }

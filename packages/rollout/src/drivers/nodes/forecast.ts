@@ -1,24 +1,35 @@
+// Forecasts the rollout of an InPlacePool. It fills in what the agents have not reported yet, and
+// what the pools of `spec.after` will have done, and then runs the core's simulation.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, readableNode, revisionOf } from '@gardener-inplace/node-state/internal';
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
+import type { CanonicalPolicy } from '../../policy/policy.js';
 import type { RolloutAssumptions } from '../../core/forecast/assumptions.js';
 import { withPoolBlocker } from '../../core/forecast/gates.js';
-import { forecastInput } from '../../core/forecast/input.js';
+import { type ForecastInput, forecastInput } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { NodeForecast, RolloutForecast } from '../../core/forecast/types.js';
 import { withUpdateState } from '../../core/observe/nodes.js';
 import { planInPlacePool } from './plan-pool.js';
-import { createInPlacePoolRollout } from './pool.js';
+import { createInPlacePoolRollout, type PoolRollout } from './pool.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
+interface InPlacePoolForecast {
+  readonly rollout: RolloutForecast;
+  readonly policy: CanonicalPolicy;
+  readonly drainTimeoutMilliseconds: number;
+  /** Whether a node was assumed to need the update, because its agent has not reported yet. */
+  readonly isAssumed: boolean;
+}
+
 /**
- * Predicts what `planInPlacePool` does in the rest of a rollout. A node that has not been asked
- * about the pool's current target and commands is taken to need the update, so that a change can be
- * tried before it is applied.
+ * Predicts what `planInPlacePool` does in the rest of a rollout. A node whose agent has not
+ * reported on the pool's current target and commands is assumed to need the update. So a user can
+ * try a change before applying it.
  *
  * @param afterEndsAt when the pools of `after` are expected to be complete, RFC 3339; undefined if
  *   that is not in sight
@@ -27,91 +38,77 @@ export function forecastInPlacePool(
   given: InPlacePoolSnapshot,
   assumptions: RolloutAssumptions,
   afterEndsAt: string | undefined,
-) {
+): InPlacePoolForecast {
   const { now } = assumptions;
-  const revision = revisionOf(given.pool);
   const nodes = given.nodes.map(readableNode);
-  const unasked = new Set(
-    nodes.filter(
-      (node) =>
-        assignmentOf(node, given.pools).obeyed?.some((each) => revisionOf(each) === revision) &&
-        hostReportOf(poolView(node, nameOf(given.pool)).node)?.revision !== revision &&
-        !holdsSlot(decodeNode(node).phase),
-    ),
-  );
-  const answered = {
+
+  const unreported = findUnreportedNodes(given, nodes);
+  const reported = {
     ...given,
-    nodes: nodes.map((node) => (unasked.has(node) ? asOutdated(node, given.pool, now) : node)),
+    nodes: nodes.map((node) => (unreported.has(node) ? asOutdated(node, given.pool, now) : node)),
   };
-  const snapshot = afterEndsAt === undefined ? answered : afterOthers(answered, nodes);
-  const {
-    rollout,
-    policy = {},
-    invalid,
-    unknown,
-    leftAlone,
-  } = createInPlacePoolRollout(snapshot, now);
-  // A node whose agent has not said whether it needs the update is left out of the round, but the
-  // forecast has to name it.
-  const input = forecastInput(
-    {
-      ...rollout,
-      nodes: rollout.nodes.map((each) => withUpdateState(rollout, { ...each, isLeaving: false })),
-    },
-    ({ name, phase }) => {
-      const obstacle = holdsSlot(phase) ? undefined : unknown(name);
-      return obstacle === undefined ? {} : { state: 'waiting', obstacle };
-    },
-  );
-  const wait = blocked(
-    'OTHER_POOL_FIRST',
-    `${listed(given.pool.spec.after ?? [])} must be complete first`,
-    { until: afterEndsAt },
-  );
-  const stop = invalid ?? (afterEndsAt === undefined ? undefined : wait);
-  const forecast = simulate(
-    'forecastPool',
-    { ...input, simulatedGates: withPoolBlocker(input.simulatedGates, stop) },
-    assumptions,
-  );
+  const snapshot = afterEndsAt === undefined ? reported : afterEarlierPools(reported, nodes);
+
+  const poolRollout = createInPlacePoolRollout(snapshot, now);
+  const { rollout, policy = {}, invalid, leftAlone } = poolRollout;
+  const input = buildForecastInput(poolRollout, invalid ?? waitForPools(given.pool, afterEndsAt));
+  const forecast = simulate('forecastPool', input, assumptions);
+
   return {
-    rollout: leftAlone.length === 0 ? forecast : withLeftAlone(forecast, snapshot, now),
+    rollout: leftAlone.length === 0 ? forecast : withContestedNodes(forecast, snapshot, now),
     policy,
     drainTimeoutMilliseconds: rollout.policy.drainTimeoutMilliseconds,
-    isAssumed: unasked.size > 0,
+    isAssumed: unreported.size > 0,
   };
 }
 
-function asOutdated(node: Node, pool: InPlacePool, at: string): Node {
+/** Finds the nodes without a slot whose agents obey the pool, and have yet to report on it. */
+function findUnreportedNodes(
+  { pool, pools }: InPlacePoolSnapshot,
+  nodes: readonly Node[],
+): ReadonlySet<Node> {
   const revision = revisionOf(pool);
+
+  const unreported = nodes.filter((node) => {
+    const { obeyed } = assignmentOf(node, pools);
+    const obeysPool = obeyed?.some((each) => revisionOf(each) === revision);
+    if (!obeysPool) return false;
+
+    const report = hostReportOf(poolView(node, nameOf(pool)).node);
+    return report?.revision !== revision && !holdsSlot(decodeNode(node).phase);
+  });
+  return new Set(unreported);
+}
+
+/** Returns the node as if its agent had reported at this time that it needs the pool's update. */
+function asOutdated(node: Node, pool: InPlacePool, at: string): Node {
   const view = poolView(node, nameOf(pool));
-  // An agent that has never reported is taken to know every key.
+
+  // An agent that has never reported is assumed to know every key.
   const { agentLevel } = hostReportOf(view.node) ?? { agentLevel: Number.MAX_SAFE_INTEGER };
+  const report = { revision: revisionOf(pool), state: 'outdated', at, agentLevel };
+
   const annotations = {
     ...node.metadata?.annotations,
-    [view.keyOf(marks.hostReport)]: JSON.stringify({ revision, state: 'outdated', at, agentLevel }),
+    [view.keyOf(marks.hostReport)]: JSON.stringify(report),
   };
   return { ...node, metadata: { ...node.metadata, annotations } };
 }
 
-/**
- * The pool once those before it are complete. If they take the control plane to the same version,
- * no API server is behind any more.
- */
-function afterOthers(snapshot: InPlacePoolSnapshot, nodes: readonly Node[]): InPlacePoolSnapshot {
-  const { pool, pools, review } = snapshot;
-  const { after = [], ...spec } = pool.spec;
-  const leading = pools.filter(
-    (each) =>
-      after.includes(nameOf(each)) && each.spec.kubernetesVersion === spec.kubernetesVersion,
-  );
-  const controlPlane = nodes.filter(isControlPlaneNode);
-  const isLed =
-    controlPlane.length > 0 &&
-    controlPlane.every((node) => leading.some((each) => selectsNode(each, node)));
+/** Returns the snapshot as it will be once the pools of `spec.after` are complete. */
+function afterEarlierPools(
+  snapshot: InPlacePoolSnapshot,
+  nodes: readonly Node[],
+): InPlacePoolSnapshot {
+  const { pool, review } = snapshot;
+  const { after: _, ...spec } = pool.spec;
+
+  // Once the control plane has the pool's version, no API server is behind any more.
+  const isCaughtUp = isControlPlaneUpdatedFirst(snapshot, nodes);
   const refusals = Object.entries(review.refusals).filter(
-    ([, { code }]) => !isLed || code !== 'API_SERVER_BEHIND',
+    ([, { code }]) => !isCaughtUp || code !== 'API_SERVER_BEHIND',
   );
+
   return {
     ...snapshot,
     pool: { ...pool, spec },
@@ -119,25 +116,65 @@ function afterOthers(snapshot: InPlacePoolSnapshot, nodes: readonly Node[]): InP
   };
 }
 
-/** Adds the nodes that do not obey the pool. */
-function withLeftAlone(
+/** Whether the pools of `spec.after` take every control plane node to this pool's version. */
+function isControlPlaneUpdatedFirst(
+  { pool, pools }: InPlacePoolSnapshot,
+  nodes: readonly Node[],
+): boolean {
+  const { after = [], kubernetesVersion } = pool.spec;
+  const earlierPools = pools.filter(
+    (other) => after.includes(nameOf(other)) && other.spec.kubernetesVersion === kubernetesVersion,
+  );
+  const isInEarlierPool = (node: Node): boolean =>
+    earlierPools.some((other) => selectsNode(other, node));
+
+  const controlPlane = nodes.filter(isControlPlaneNode);
+  return controlPlane.length > 0 && controlPlane.every(isInEarlierPool);
+}
+
+/** Returns the blocker that delays the pool until the pools of `spec.after` are complete. */
+function waitForPools({ spec }: InPlacePool, until: string | undefined): Blocker | undefined {
+  if (until === undefined) return undefined;
+
+  const cause = `${listed(spec.after ?? [])} must be complete first`;
+  return blocked('OTHER_POOL_FIRST', cause, { until });
+}
+
+function buildForecastInput(
+  { rollout, unknown }: PoolRollout,
+  poolBlocker: Blocker | undefined,
+): ForecastInput {
+  // A node whose agent has not said whether it needs the update is left out of the round, but the
+  // forecast has to name it.
+  const nodes = rollout.nodes.map((member) =>
+    withUpdateState(rollout, { ...member, isLeaving: false }),
+  );
+
+  const input = forecastInput({ ...rollout, nodes }, ({ name, phase }) => {
+    const obstacle = holdsSlot(phase) ? undefined : unknown(name);
+    return obstacle === undefined ? {} : { state: 'waiting', obstacle };
+  });
+  return { ...input, simulatedGates: withPoolBlocker(input.simulatedGates, poolBlocker) };
+}
+
+/** Adds the nodes that the pool selects but leaves alone, because they do not obey it. */
+function withContestedNodes(
   forecast: RolloutForecast,
   snapshot: InPlacePoolSnapshot,
   now: string,
 ): RolloutForecast {
-  const alone = planInPlacePool(snapshot, now)
-    .nodes.filter(
-      ({ node, waitsFor }) =>
-        waitsFor === 'POOL_OVERLAP' && !forecast.nodes.some(({ name }) => name === node),
-    )
+  const isInForecast = (name: string): boolean => forecast.nodes.some((each) => each.name === name);
+
+  const contested = planInPlacePool(snapshot, now)
+    .nodes.filter(({ node, waitsFor }) => waitsFor === 'POOL_OVERLAP' && !isInForecast(node))
     .map(({ node: name, zone, detail: reason, blocker }): NodeForecast => {
       return { name, zone, outcome: 'left', reason, blocker, isCanary: false, phases: [] };
     });
-  const left = [...forecast.left, ...alone.map(({ name }) => name)].sort();
+
   return {
     ...forecast,
     isComplete: false,
-    left,
-    nodes: [...forecast.nodes, ...alone].sort(byName),
+    left: [...forecast.left, ...contested.map(({ name }) => name)].sort(),
+    nodes: [...forecast.nodes, ...contested].sort(byName),
   };
 }

@@ -1,20 +1,9 @@
+// Checks the snapshot and the options that a caller passes to `planNodes`.
 import { isRecord, nearMisses, requireOptions } from '@gardener-inplace/api';
 import type { Shape } from '@gardener-inplace/node-state/internal';
 import { factShapes } from '../../objects/shapes.js';
 import { setAsideKinds } from '../../core/record/set-aside.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
-
-/**
- * Throws for whatever would otherwise be left out without notice: a plan without a node, a gate or
- * a fact allows too much.
- */
-export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions): void {
-  requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
-  const [mistake] = [...snapshotMistakes(snapshot), ...optionMistakes(options)];
-  if (mistake !== undefined) {
-    throw new TypeError(`planNodes: ${mistake}${mistake.endsWith('?') ? '' : '.'}`);
-  }
-}
 
 const optionalFields: readonly (keyof NodesSnapshot)[] = [
   'otherNodes',
@@ -30,63 +19,105 @@ const optionalFields: readonly (keyof NodesSnapshot)[] = [
   'resourceSlices',
 ];
 
-const isSetAsideEntry = (entry: unknown): boolean =>
-  isRecord(entry) && Object.hasOwn(setAsideKinds, String(entry['as']));
+/** A field of the snapshot that maps keys to values. */
+interface MapField {
+  readonly field: keyof NodesSnapshot;
+  readonly fits: Shape['fits'];
+  /** What the error message calls its entries. */
+  readonly entries: string;
+}
 
-const maps: readonly (readonly [
-  field: keyof NodesSnapshot,
-  fits: Shape['fits'],
-  entries: string,
-])[] = [
-  ['evictions', factShapes.evictions.fits, 'eviction answers by pod UID'],
-  ['replicas', factShapes.replicas.fits, 'integers by workload UID'],
-  ['answers', factShapes.answers.fits, 'answers by call id, each with isOk, detail and at'],
-  ['unwritable', factShapes.unwritable.fits, 'causes by node name'],
-  ['heartbeats', factShapes.heartbeats.fits, 'what observeLeases returns'],
-  ['shootInfo', factShapes.shootInfo.fits, 'strings'],
-  ['steering', factShapes.shootInfo.fits, 'strings'],
-  [
-    'setAside',
-    (value) => isRecord(value) && Object.values(value).every(isSetAsideEntry),
-    `entries by node name, each with "as": one of ${Object.keys(setAsideKinds).join(', ')}`,
-  ],
+const knownKinds = Object.keys(setAsideKinds).join(', ');
+
+const mapFields: readonly MapField[] = [
+  { field: 'evictions', fits: factShapes.evictions.fits, entries: 'eviction answers by pod UID' },
+  { field: 'replicas', fits: factShapes.replicas.fits, entries: 'integers by workload UID' },
+  {
+    field: 'answers',
+    fits: factShapes.answers.fits,
+    entries: 'answers by call id, each with isOk, detail and at',
+  },
+  { field: 'unwritable', fits: factShapes.unwritable.fits, entries: 'causes by node name' },
+  { field: 'heartbeats', fits: factShapes.heartbeats.fits, entries: 'what observeLeases returns' },
+  { field: 'shootInfo', fits: factShapes.shootInfo.fits, entries: 'strings' },
+  { field: 'steering', fits: factShapes.shootInfo.fits, entries: 'strings' },
+  {
+    field: 'setAside',
+    fits: (value) => isRecord(value) && Object.values(value).every(isSetAsideEntry),
+    entries: `entries by node name, each with "as": one of ${knownKinds}`,
+  },
 ];
 
-const hasName = (object: unknown): boolean =>
-  isRecord(object) && isRecord(object['metadata']) && isName(object['metadata']['name']);
-const isName = (value: unknown): boolean => typeof value === 'string' && value !== '';
+/**
+ * Throws a TypeError for the first mistake in the input. The planner would otherwise ignore what it
+ * cannot read, and a plan that lacks a node, a gate or a fact allows too much.
+ */
+export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions): void {
+  requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
+
+  const [mistake] = [...snapshotMistakes(snapshot), ...optionMistakes(options)];
+  if (mistake === undefined) return;
+
+  const sentence = mistake.endsWith('?') ? mistake : `${mistake}.`;
+  throw new TypeError(`planNodes: ${sentence}`);
+}
 
 function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
-  const { target, record, nodes, pods, budgets, otherNodes = [] } = snapshot;
   yield* nearMisses(snapshot, optionalFields, 'field');
   for (const option of ['gates', 'isUpdated', 'updateStrategy']) {
     if (option in snapshot) yield `"${option}" belongs in the options, the fourth argument`;
   }
+
+  const { target, record } = snapshot;
   if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target)) {
     yield '"target" must be 1 to 200 ASCII characters without spaces';
   }
   if (record !== undefined && typeof record !== 'string') {
     yield '"record" must be the string of the last plan';
   }
+
+  yield* listMistakes(snapshot);
+  yield* mapMistakes(snapshot);
+}
+
+function* listMistakes(snapshot: NodesSnapshot): Generator<string> {
+  const { nodes, pods, budgets, otherNodes = [] } = snapshot;
+
   for (const [field, list] of Object.entries({ nodes, pods, budgets, otherNodes })) {
-    if (!Array.isArray(list) || !list.every(hasName)) {
-      yield `"${field}" must be an array of objects with metadata.name. For a Kubernetes list, pass its items`;
-    }
+    if (Array.isArray(list) && list.every(hasName)) continue;
+
+    const help = 'For a Kubernetes list, pass its items';
+    yield `"${field}" must be an array of objects with metadata.name. ${help}`;
   }
-  for (const [field, fits, entries] of maps) {
+}
+
+function hasName(object: unknown): boolean {
+  if (!isRecord(object) || !isRecord(object['metadata'])) return false;
+
+  const { name } = object['metadata'];
+  return typeof name === 'string' && name !== '';
+}
+
+function* mapMistakes(snapshot: NodesSnapshot): Generator<string> {
+  for (const { field, fits, entries } of mapFields) {
     const value: unknown = snapshot[field];
-    // A Map has no keys of its own, so it would read as empty.
-    if (value !== undefined && (!fits(value) || Symbol.iterator in Object(value))) {
-      yield `"${field}" must be a plain object of ${entries}`;
-    }
+    if (value === undefined) continue;
+
+    // The entries of a Map are not its properties, so it would fit, and then be read as empty.
+    const isIterable = Symbol.iterator in Object(value);
+    if (!fits(value) || isIterable) yield `"${field}" must be a plain object of ${entries}`;
   }
+}
+
+function isSetAsideEntry(entry: unknown): boolean {
+  return isRecord(entry) && Object.hasOwn(setAsideKinds, String(entry['as']));
 }
 
 function* optionMistakes({
   gates = [],
   isUpdated,
   updateStrategy,
-  ...unknown
+  ...unknownOptions
 }: NodesOptions): Generator<string> {
   if (!Array.isArray(gates) || gates.some((gate) => typeof gate !== 'function')) {
     yield '"gates" must be an array of functions';
@@ -95,11 +126,13 @@ function* optionMistakes({
     yield '"isUpdated" must be a function';
   }
   yield* strategyMistakes(updateStrategy);
-  for (const key of Object.keys(unknown)) {
+
+  for (const key of Object.keys(unknownOptions)) {
     yield `"${key}" is not an option; the options are gates, isUpdated and updateStrategy`;
   }
 }
 
+/** Yields a message if the value is not a known update strategy. */
 export function* strategyMistakes(updateStrategy: string | undefined): Generator<string> {
   if (![undefined, 'AutoInPlaceUpdate', 'ManualInPlaceUpdate'].includes(updateStrategy)) {
     yield '"updateStrategy" must be AutoInPlaceUpdate or ManualInPlaceUpdate';

@@ -1,42 +1,51 @@
-// What outlasts an InPlacePool's record: the mark on an unhealthy node, as `pool:NAME:KEY=READY,…`
-// with the template keys of the pods that were on it.
+// Writes and reads the annotation on an unhealthy node of an InPlacePool. It outlasts the pool's
+// record, so a pool that is created again still knows the node, and can compare the numbers of
+// ready pods. Its value is `pool:NAME:KEY=READY,…`. Each KEY is the template key of a pod that
+// was on the node, and READY is its entry in `wasReady`.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { templateKey } from '../../core/observe/workload-names.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
+import { templateKey } from '../../core/observe/workload-names.js';
 import type { PoolMemory } from '../../core/record/progress.js';
 
 const maximumTemplateKeys = 20;
-const longestMark = 1000;
+const maximumMarkLength = 1000;
+const readyCountPattern = /\b(\w{1,20})=(\d{1,9})/g;
 
 /**
- * `POOL:KEY=READY,…`, with the template keys of failing pods first. It outlasts the pool's record,
- * so a pool that is created again can still compare the numbers of ready pods.
+ * Returns the value of the annotation. It has room for few keys, so those of failing pods go first.
+ *
+ * @param poolId the pool as `pool:NAME`
  */
 export function formatUnhealthyMark(
-  pool: string,
+  poolId: string,
   pods: readonly Pod[],
   wasReady: PoolMemory['wasReady'],
 ): string {
-  const keys = [
-    ...new Set(pods.toSorted((a, b) => Number(isReady(a)) - Number(isReady(b))).map(templateKey)),
-  ];
-  const known = keys
+  const failingFirst = pods.toSorted((a, b) => Number(isReady(a)) - Number(isReady(b)));
+  const keys = [...new Set(failingFirst.map(templateKey))];
+
+  const entries = keys
     .filter((key) => own(wasReady, key) !== undefined)
+    .slice(0, maximumTemplateKeys)
     .map((key) => `${key}=${own(wasReady, key)}`);
-  return known.length === 0 ? pool : `${pool}:${known.slice(0, maximumTemplateKeys).join()}`;
+  return entries.length === 0 ? poolId : `${poolId}:${entries.join(',')}`;
 }
 
-/** For a pool without a record. */
+/** Restores the memory of a pool that has no record. Returns undefined if no node is marked. */
 export function memoryOnNodes(nodes: readonly Node[]): PoolMemory | undefined {
-  const marked = nodes.filter((node) => marks.ill in annotationsOf(node));
-  const texts = marked.map((node) => annotationsOf(node)[marks.ill]!.slice(0, longestMark));
-  const entries = texts.flatMap((text) => [...text.matchAll(/\b(\w{1,20})=(\d{1,9})/g)]);
-  const wasReady =
-    entries.length === 0
-      ? undefined
-      : Object.fromEntries(entries.map(([, key, count]) => [key!, Number(count)]));
-  return marked.length === 0
-    ? undefined
-    : { ill: Object.fromEntries(marked.map((node) => [nameOf(node), ''])), wasReady };
+  const unhealthy = nodes.filter((node) => marks.ill in annotationsOf(node));
+  if (unhealthy.length === 0) return undefined;
+
+  const readyCounts = unhealthy.flatMap(readReadyCounts);
+  return {
+    ill: Object.fromEntries(unhealthy.map((node) => [nameOf(node), ''])),
+    wasReady: readyCounts.length === 0 ? undefined : Object.fromEntries(readyCounts),
+  };
+}
+
+function readReadyCounts(node: Node): readonly (readonly [key: string, ready: number])[] {
+  const mark = annotationsOf(node)[marks.ill] ?? '';
+  const matches = mark.slice(0, maximumMarkLength).matchAll(readyCountPattern);
+  return [...matches].map(([, key = '', ready]) => [key, Number(ready)]);
 }

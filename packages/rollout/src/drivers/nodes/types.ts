@@ -1,3 +1,4 @@
+// What `planNodes` and `planInPlacePool` take and return. These types are part of the public API.
 import type {
   InPlacePool,
   InPlacePoolStatus,
