@@ -1,6 +1,9 @@
-// Results of agents that only set a label. Such a label does not say which update it belongs to.
+// Handles the results of agents that only set a label, and record no attempt. Such a bare result
+// does not say which update it belongs to. So the steps in this file keep that on the node, before
+// the core acts on the result.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
+import type { Claim, NodeMarks } from '@gardener-inplace/node-state';
 import { formatAttempt } from '@gardener-inplace/node-state/agent';
 import {
   hasOpenAttempt,
@@ -13,6 +16,7 @@ import { annotateNode, decide, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../../core/node.js';
 import { markNode, type UpdateContext } from '../../core/steps/driver.js';
 import { hasOutdatedClaim } from '../../core/steps/update.js';
+import { reachedTargetOf } from './node-facts.js';
 
 /**
  * Node annotation, set by `planNodes`. The targets that timed out or were replaced while the node
@@ -21,115 +25,142 @@ import { hasOutdatedClaim } from '../../core/steps/update.js';
  */
 const unansweredAnnotation = 'inplace.gardener.cloud/unanswered-targets';
 
-const unansweredTargets = (node: Node): readonly string[] =>
-  annotationsOf(node)[unansweredAnnotation]?.split(' ') ?? [];
-
-/** What the node has to show before its result is acted on. */
+/** Decides what has to be written to a node before the core acts on its result. */
 export function planBareResult(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const claimed = member.marks.claim?.target;
-  if (claimed === undefined) return undefined;
-  if (member.phase === 'Failed' && member.marks.failureMessage === timeoutMessage) {
-    return expectLateResult(member, claimed);
+  const { claim, failureMessage } = member.marks;
+  if (claim === undefined) return undefined;
+
+  if (member.phase === 'Failed') {
+    const hasTimedOut = failureMessage === timeoutMessage;
+    return hasTimedOut ? expectLateResult(member, claim) : forgetLastUpdate(member, claim);
   }
-  if (member.phase === 'Failed') return forgetLastUpdate(member, claimed);
   if (member.phase !== 'Succeeded') return undefined;
+
   return (
-    settleUnanswered(rollout, member, claimed) ??
-    confirmSuccess(member, rollout.now) ??
-    forgetLastUpdate(member, claimed)
+    settleUnansweredTargets(rollout, member, claim) ??
+    confirmSuccess(member, claim, rollout.now) ??
+    forgetLastUpdate(member, claim)
   );
 }
 
 /**
- * An uncordon removes the ready mark, and with it the last sign that an agent may be installing a
- * replaced target.
+ * Notes that the agent may be installing a target which the pool has replaced. The ready mark is
+ * the last sign of that, and an uncordon would remove it.
  */
-export const planReplacedTarget = (member: RolloutNode): Decision | undefined =>
-  member.phase === 'Ready' && hasOutdatedClaim(member)
-    ? expectLateResult(member, member.marks.claim!.target)
-    : undefined;
+export function planReplacedTarget(member: RolloutNode): Decision | undefined {
+  const { claim } = member.marks;
+  if (member.phase !== 'Ready' || claim === undefined) return undefined;
 
-function expectLateResult(member: RolloutNode, claimed: string): Decision | undefined {
-  const { name, node, marks: nodeMarks } = member;
-  const targets = unansweredTargets(node);
-  if (nodeMarks.attempt?.target === claimed || targets.includes(claimed)) {
-    return forgetLastUpdate(member, claimed);
-  }
-  const write = annotateNode(node, { [unansweredAnnotation]: [...targets, claimed].join(' ') });
+  return hasOutdatedClaim(member) ? expectLateResult(member, claim) : undefined;
+}
+
+/** Adds the claim's target to the unanswered ones, unless it is listed or an attempt names it. */
+function expectLateResult(member: RolloutNode, claim: Claim): Decision | undefined {
+  const { name, node } = member;
+  const unanswered = readUnansweredTargets(node);
+
+  const isNoted =
+    member.marks.attempt?.target === claim.target || unanswered.includes(claim.target);
+  if (isNoted) return forgetLastUpdate(member, claim);
+
+  const targets = [...unanswered, claim.target].join(' ');
+  const write = annotateNode(node, { [unansweredAnnotation]: targets });
   return decide('configure', `Node/${name}`, 'its agent may still be at work', [write]);
 }
 
-/** Without its ready mark, a bare success is rejected, and the agent is asked again. */
-function settleUnanswered(
+function readUnansweredTargets(node: Node): readonly string[] {
+  return annotationsOf(node)[unansweredAnnotation]?.split(' ') ?? [];
+}
+
+/** Handles a success on a node that has unanswered targets, and then removes their list. */
+function settleUnansweredTargets(
   rollout: UpdateContext,
   member: RolloutNode,
-  claimed: string,
+  claim: Claim,
 ): Decision | undefined {
-  const { name, node, marks: nodeMarks } = member;
-  const targets = unansweredTargets(node);
-  if (targets.length === 0) return undefined;
-  if (nodeMarks.ready && targets.some((target) => target !== claimed)) {
-    return decide(
-      'acknowledge',
-      `Node/${name}`,
-      'the success may answer an earlier target',
-      markNode(rollout, member, ['close gate']),
-    );
+  const { name, node } = member;
+  const unanswered = readUnansweredTargets(node);
+  if (unanswered.length === 0) return undefined;
+
+  // Once the ready mark is removed, a bare success is rejected, and the agent is asked again.
+  const mayBeForEarlierTarget = unanswered.some((target) => target !== claim.target);
+  if (member.marks.ready && mayBeForEarlierTarget) {
+    const why = 'the success may answer an earlier target';
+    return decide('acknowledge', `Node/${name}`, why, markNode(rollout, member, ['close gate']));
   }
-  return decide('configure', `Node/${name}`, 'its agent has answered', [
-    annotateNode(node, { [unansweredAnnotation]: null }),
-  ]);
+
+  const write = annotateNode(node, { [unansweredAnnotation]: null });
+  return decide('configure', `Node/${name}`, 'its agent has answered', [write]);
 }
 
 /**
- * The agent of GEP-0031 only sets a label. A ready mark is written only to a node without a result,
- * so a success beside the current ready mark belongs to that mark. The mark is about to be removed,
- * so the attempt is recorded on the agent's behalf.
+ * Records a finished attempt on behalf of an agent that only sets a label, as the agent of GEP-0031
+ * does. Until then only the ready mark ties the success to its target, and that mark is about to be
+ * removed.
  */
-function confirmSuccess(
-  { name, node, target, marks: nodeMarks }: RolloutNode,
-  now: string,
-): Decision | undefined {
-  const { claim, attempt, readySince } = nodeMarks;
-  if (claim === undefined) return undefined;
-  // The phase goes by the label's presence, but `false` must not pass for a success.
-  const saysYes = ['true', ''].includes(node.metadata?.labels?.[marks.updateSuccessful] ?? 'true');
-  const isAnswer = saysYes && claim.target === target && isReadyMarkCurrent(nodeMarks);
-  const isForAnotherTarget =
-    (attempt?.target ?? target) !== target &&
-    (hasOpenAttempt(nodeMarks) || hasAttemptEndedSinceClaim(nodeMarks));
-  const isNamed = attempt?.ended !== undefined && attempt.target === target;
-  if (!isAnswer || isForAnotherTarget || isNamed) return undefined;
-  const bootID = node.status?.nodeInfo?.bootID || 'unknown';
-  const claimedAt = parseTime(claim.since) ?? 0;
-  const ended = Date.parse(now) > claimedAt ? now : isoTime(claimedAt + 1);
-  const text = formatAttempt({
-    target: claim.target,
-    bootID,
-    started: readySince ?? claim.since,
-    ended,
+function confirmSuccess(member: RolloutNode, claim: Claim, now: string): Decision | undefined {
+  const { name, node, target, marks: nodeMarks } = member;
+  if (claim.target !== target || !hasSuccessForReadyMark(member)) return undefined;
+  if (hasAttemptAtOtherTarget(nodeMarks, target)) return undefined;
+
+  const isRecorded = nodeMarks.attempt?.ended !== undefined && nodeMarks.attempt.target === target;
+  if (isRecorded) return undefined;
+
+  const attempt = formatAttempt({
+    target,
+    bootID: node.status?.nodeInfo?.bootID || 'unknown',
+    started: nodeMarks.readySince ?? claim.since,
+    ended: chooseAttemptEnd(claim, now),
   });
-  return decide('configure', `Node/${name}`, 'its agent has set the success label', [
-    annotateNode(node, { [marks.attempt]: text }),
-  ]);
+  const write = annotateNode(node, { [marks.attempt]: attempt });
+  return decide('configure', `Node/${name}`, 'its agent has set the success label', [write]);
 }
 
 /**
- * Without an attempt, nothing else would show that the node may no longer run the target that it
- * had reached.
+ * Whether the node's success answers its current ready mark. A ready mark is written only to a node
+ * without a result, so a success beside it cannot be left over from an earlier update.
  */
-function forgetLastUpdate(
-  { name, node, marks: nodeMarks }: RolloutNode,
-  claimed: string,
-): Decision | undefined {
-  const { attempt } = nodeMarks;
-  const reached = annotationsOf(node)[marks.reachedTarget];
-  const isAboutLastUpdate =
-    attempt === undefined ||
-    (attempt.target === reached &&
-      attempt.ended !== undefined &&
-      !hasAttemptEndedSinceClaim(nodeMarks));
-  if (reached === undefined || reached === claimed || !isAboutLastUpdate) return undefined;
+function hasSuccessForReadyMark({ node, marks: nodeMarks }: RolloutNode): boolean {
+  // The phase only asks whether the label is present, but `false` must not pass for a success.
+  // Gardener's agent uses another label, so this one may be absent.
+  const value = node.metadata?.labels?.[marks.updateSuccessful] ?? 'true';
+  const isSuccess = value === 'true' || value === '';
+  return isSuccess && isReadyMarkCurrent(nodeMarks);
+}
+
+/** Whether an attempt names another target, and is not left over from a finished update. */
+function hasAttemptAtOtherTarget(nodeMarks: NodeMarks, target: string): boolean {
+  const attemptedTarget = nodeMarks.attempt?.target ?? target;
+  if (attemptedTarget === target) return false;
+
+  return hasOpenAttempt(nodeMarks) || hasAttemptEndedSinceClaim(nodeMarks);
+}
+
+/** Returns now, or else the first time after the claim, as `hasAttemptEndedSinceClaim` requires. */
+function chooseAttemptEnd(claim: Claim, now: string): string {
+  const claimedAt = parseTime(claim.since) ?? 0;
+  return Date.parse(now) > claimedAt ? now : isoTime(claimedAt + 1);
+}
+
+/**
+ * Removes the note of the target that the node had reached before this update. Without an attempt,
+ * nothing else would show that the node may no longer run that target.
+ */
+function forgetLastUpdate(member: RolloutNode, claim: Claim): Decision | undefined {
+  const { name, node, marks: nodeMarks } = member;
+  const reached = reachedTargetOf(node);
+  if (reached === undefined || reached === claim.target) return undefined;
+  if (hasAttemptAfterUpdateTo(nodeMarks, reached)) return undefined;
+
   const write = annotateNode(node, { [marks.reachedTarget]: null, [marks.attempt]: null });
   return decide('configure', `Node/${name}`, `it may no longer run ${reached}`, [write]);
+}
+
+/** Whether the node has an attempt other than the one with which it reached that target. */
+function hasAttemptAfterUpdateTo(nodeMarks: NodeMarks, reached: string): boolean {
+  const { attempt } = nodeMarks;
+  if (attempt === undefined) return false;
+
+  const endedBeforeClaim = attempt.ended !== undefined && !hasAttemptEndedSinceClaim(nodeMarks);
+  return attempt.target !== reached || !endedBeforeClaim;
 }

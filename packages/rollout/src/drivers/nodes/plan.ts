@@ -1,34 +1,27 @@
-import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
-import { isAgentUpdatingHost, readMarks } from '@gardener-inplace/node-state/internal';
-import { dropConflictingDecisions, requeueDelay } from '../../core/finish-plan.js';
-import { planCanceledDrains, planCancellationsByHold } from '../../core/steps/give-back.js';
-import { isClosedBy } from '../../node/closed.js';
-import { isExclusionLeftOver } from '../../node/load-balancers.js';
+// `planNodes`, and the part of a plan that InPlacePools share with it: the next record, and the
+// decisions in the order of their steps.
+import { marks, requireTimestamp } from '@gardener-inplace/api';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
-import { nameOf } from '../../objects/helpers.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { dropConflictingDecisions, requeueDelay } from '../../core/finish-plan.js';
 import type { RolloutNode } from '../../core/node.js';
-import { noProgress, type RolloutProgress } from '../../core/record/progress.js';
-import { formatWithStallClock, type Stall } from '../../core/record/stall.js';
+import { formatWithStallClock } from '../../core/record/stall.js';
 import { planCandidates } from '../../core/steps/candidates.js';
-import { planClosings, planNodeOpening, planOpenings } from '../../core/steps/closing.js';
-import { markNode, type UpdateContext } from '../../core/steps/driver.js';
-import { findReachedTarget, planReleases, releaseInAnyPhase } from '../../core/steps/release.js';
+import { planClosings, planOpenings } from '../../core/steps/closing.js';
+import type { UpdateContext } from '../../core/steps/driver.js';
+import { planCanceledDrains, planCancellationsByHold } from '../../core/steps/give-back.js';
+import { findReachedTarget, planReleases } from '../../core/steps/release.js';
 import { planRepairs } from '../../core/steps/repair.js';
 import type { Selection } from '../../core/steps/select.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
 import { planUpdates } from '../../core/steps/update.js';
-import type { RolloutContext } from '../../core/types.js';
 import { planBareResult, planReplacedTarget } from './bare-results.js';
-import {
-  createNodesRollout,
-  formatNodesRecord,
-  type NodesRecord,
-  type NodesRollout,
-} from './driver.js';
+import { planDepartures, withClosedDepartedNodes } from './departed-nodes.js';
+import { createNodesRollout, type NodesRollout } from './driver.js';
 import { requireValidInput } from './input.js';
+import { formatNodesRecord, type NodesRecord } from './record.js';
 import { summarizePool, type Summary } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
@@ -69,9 +62,11 @@ export function planNodes(
   const now = requireTimestamp(time, 'planNodes: now');
   requireValidInput(snapshot, options);
   requireValidPolicy('planNodes', policy);
+
   const nodesRollout = createNodesRollout(snapshot, resolvePolicy(policy), now, options);
   const summary = summarizePool(nodesRollout.rollout, nodesRollout.left);
   const poolStatus = summary.status();
+
   return {
     ...summary.report(),
     isComplete: summary.isComplete,
@@ -81,155 +76,141 @@ export function planNodes(
   };
 }
 
+/** The part of a plan that the caller has to carry out. */
+type PlanActions = Pick<NodesPlan, 'record' | 'decisions' | 'reliesOn' | 'calls' | 'requeueAfter'>;
+
 /**
- * The record and the writes of a plan.
+ * Builds the next record, the decisions and the calls of a plan.
  *
- * @param ofPool for the record of an InPlacePool
+ * @param poolFields the fields of the record that only an InPlacePool has
  */
 export function buildNodesPlan(
   nodesRollout: NodesRollout,
   snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
   summary: Summary,
-  ofPool?: Pick<NodesRecord, 'completed' | 'queued' | 'onlyRequests'>,
-) {
-  const { rollout, record, left } = nodesRollout;
-  const { now } = rollout;
-  const { unreadable } = rollout.driver;
+  poolFields?: Pick<NodesRecord, 'completed' | 'queued' | 'onlyRequests'>,
+): PlanActions {
+  const { rollout } = nodesRollout;
   const { selection } = summary;
-  const calls = unreadable === undefined ? rollout.starts().calls : [];
-  const isOver = (summary.isComplete || summary.isEmpty) && rollout.slots.size === 0;
-  // A closed slot stays in the record until its node shows that the slot is closed, because the
-  // caller stores the record before the write that closes it.
-  const closed = [...rollout.slots].filter(
-    ([name]) => selection.closing.get(name)?.verb === 'patch',
-  );
-  const progress = withClosedDepartedNodes(rollout, selection.progress);
-  const format = (stall: Stall | undefined): string =>
-    formatNodesRecord(
-      {
-        templateHash: snapshot.target,
-        selected: { ...Object.fromEntries(closed), ...selection.selected },
-        ...(progress && { progress }),
-        startedAt: isOver ? undefined : (record?.startedAt ?? now),
-        // A node that has left or is set aside may be a candidate although the rollout is over.
-        id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
-        ...ofPool,
-        memory:
-          rollout.driver.isRecurring && progress === undefined
-            ? rollout.starts().memory
-            : undefined,
-        stall,
-      },
-      rollout.isAuto,
-    );
-  const next = formatWithStallClock(
+  const requeueAfter = requeueDelay(rollout.cluster, !isRolloutOver(rollout, summary), rollout.now);
+
+  // If the pool cannot be read, its record stays as it is, and only holds still cancel drains.
+  if (rollout.driver.unreadable !== undefined) {
+    const decisions = dropConflictingDecisions(rollout, planCancellationsByHold(rollout));
+    const reliesOn = collectNodesReliedOn(selection, decisions);
+    return { record: snapshot.record!, decisions, reliesOn, requeueAfter };
+  }
+
+  const next = { ...buildNextRecord(nodesRollout, snapshot.target, summary), ...poolFields };
+  const record = formatWithStallClock(
     summary.clock,
-    record?.stall,
-    format,
+    nodesRollout.record?.stall,
+    (stall) => formatNodesRecord({ ...next, stall }, rollout.isAuto),
     (text) => text === snapshot.record,
   );
-  const decisions =
-    unreadable === undefined
-      ? planNodeDecisions(nodesRollout, selection)
-      : dropConflictingDecisions(rollout, planCancellationsByHold(rollout));
+  const decisions = planNodeDecisions(nodesRollout, selection);
+  const { calls } = rollout.starts();
+
   return {
-    record: unreadable === undefined ? next : snapshot.record!,
+    record,
     decisions,
-    reliesOn: [
-      ...new Set([...selection.reliesOn, ...decisions.flatMap(({ reliesOn = [] }) => reliesOn)]),
-    ],
+    reliesOn: collectNodesReliedOn(selection, decisions),
     ...(calls.length > 0 && { calls }),
-    requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
+    requeueAfter,
   };
 }
 
-/**
- * Other pools may have the same owner, so only the record shows that the taint on a node outside
- * the pool is ours.
- */
-const closedDepartedNodes = ({ record, nodes, cluster, policy }: RolloutContext): readonly Node[] =>
-  (record?.progress?.closed ?? [])
-    .filter(({ name }) => !nodes.some((each) => each.name === name))
-    .flatMap(({ name }) =>
-      cluster.nodes.filter((node) => nameOf(node) === name && isClosedBy(node, policy.owner)),
-    );
-
-/**
- * They stay in the record until they are open, because the caller stores it before it sends that
- * write.
- */
-function withClosedDepartedNodes(
-  rollout: RolloutContext,
-  progress: RolloutProgress | undefined,
-): RolloutProgress | undefined {
-  const names = closedDepartedNodes(rollout).map(nameOf);
-  const kept = rollout.record?.progress?.closed?.filter(({ name }) => names.includes(name)) ?? [];
-  return kept.length === 0
-    ? progress
-    : { ...(progress ?? noProgress), closed: [...(progress?.closed ?? []), ...kept] };
+function isRolloutOver({ slots }: UpdateContext, { isComplete, isEmpty }: Summary): boolean {
+  return (isComplete || isEmpty) && slots.size === 0;
 }
 
-/**
- * A failed node that has left the pool and is set aside keeps its marks, and a user uncordons it.
- */
-function rejoinings(rollout: UpdateContext): readonly Decision[] {
-  const { setAside, cluster, nodes } = rollout;
-  const excluded =
-    setAside.size === 0
-      ? []
-      : cluster.nodes.filter((node) => setAside.has(nameOf(node)) && isExclusionLeftOver(node));
-  return decideEach(excluded, (node) => {
-    if (nodes.some(({ name }) => name === nameOf(node))) return undefined;
-    const writes = markNode(rollout, { node, marks: readMarks(node) }, ['rejoin load balancers']);
-    return decide('configure', `Node/${nameOf(node)}`, 'the node is back in service', writes);
-  });
+/** Builds the next record, without its stall clock and the fields of an InPlacePool. */
+function buildNextRecord(
+  { rollout, record, left }: NodesRollout,
+  target: string,
+  summary: Summary,
+): NodesRecord {
+  const { selection } = summary;
+  const isOver = isRolloutOver(rollout, summary);
+  const progress = withClosedDepartedNodes(rollout, selection.progress);
+
+  // A slot that is being closed stays in the record until its node shows that, because the caller
+  // stores the record before it sends the write that closes the slot.
+  const closingSlots = [...rollout.slots].filter(
+    ([name]) => selection.closing.get(name)?.verb === 'patch',
+  );
+
+  // A node that has left or is set aside may be a candidate although the rollout is over.
+  const mayHaveCandidates = !isOver || left.length > 0 || rollout.setAside.size > 0;
+  const needsMemory = rollout.driver.isRecurring === true && progress === undefined;
+
+  return {
+    templateHash: target,
+    selected: { ...Object.fromEntries(closingSlots), ...selection.selected },
+    ...(progress && { progress }),
+    startedAt: isOver ? undefined : (record?.startedAt ?? rollout.now),
+    id: mayHaveCandidates ? rollout.id : undefined,
+    memory: needsMemory ? rollout.starts().memory : undefined,
+  };
 }
 
 function planNodeDecisions(
   { rollout, left, takesBareSuccess }: NodesRollout,
-  { closing, grants, progress }: Selection,
+  selection: Selection,
 ): readonly Decision[] {
   const judgedByLabel = takesBareSuccess ? rollout.nodes : [];
+
   return dropConflictingDecisions(rollout, [
     ...decideEach(judgedByLabel, planReplacedTarget),
     ...planRepairs(rollout),
-    // Pods must not return while the agent is at work.
-    ...decideEach(left, (each) =>
-      isAgentUpdatingHost(each)
-        ? undefined
-        : releaseInAnyPhase(rollout, each.node, 'the node left the pool'),
-    ),
-    ...rejoinings(rollout),
-    ...decideEach(closedDepartedNodes(rollout), (node) => planNodeOpening(rollout, node)),
+    ...planDepartures(rollout, left),
     ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planCanceledDrains(rollout),
-    ...decideEach(judgedByLabel, (each) => planBareResult(rollout, each)),
+    ...decideEach(judgedByLabel, (member) => planBareResult(rollout, member)),
     ...planUpdates(rollout),
-    ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
+    ...decideEach(rollout.nodes, (member) => noteReachedTarget(rollout, member)),
     ...planReleases(rollout),
-    ...decideEach([...closing], ([name, write]) =>
-      decide(
-        'record',
-        `Node/${name}`,
-        'it was selected, but is not being updated',
-        write.verb === 'patch' ? [write] : [],
-      ),
-    ),
-    ...decideEach(grants, ({ member, writes }) =>
-      decide('select', `Node/${member.name}`, "it is the node's turn, so it is cordoned", writes),
-    ),
+    ...planSlotClosings(selection),
+    ...planClaims(selection),
     ...planStaging(rollout),
-    ...planClosings(rollout, { progress, grants }),
+    ...planClosings(rollout, selection),
     ...planSoftTaints(rollout),
   ]);
 }
 
-/** The note outlives the claim, and is how the next plans know that the node is updated. */
-function noteTarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const target = member.isBeingDeleted ? undefined : findReachedTarget(rollout, member);
+/**
+ * Notes on a node which target it has reached. `planReleases` waits for this note, which outlasts
+ * the claim, and tells later plans that the node is updated.
+ */
+function noteReachedTarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  if (member.isBeingDeleted) return undefined;
+
+  const target = findReachedTarget(rollout, member);
   if (target === undefined || rollout.driver.hasStored(member, target)) return undefined;
-  return decide('move', `Node/${member.name}`, `the node has reached ${target}`, [
-    annotateNode(member.node, { [marks.reachedTarget]: target }),
-  ]);
+
+  const write = annotateNode(member.node, { [marks.reachedTarget]: target });
+  return decide('move', `Node/${member.name}`, `the node has reached ${target}`, [write]);
+}
+
+/** Writes to the nodes whose slots are unused, which rules out a late claim. */
+function planSlotClosings({ closing }: Selection): readonly Decision[] {
+  return decideEach([...closing], ([name, write]) => {
+    if (write.verb !== 'patch') return undefined;
+    return decide('record', `Node/${name}`, 'it was selected, but is not being updated', [write]);
+  });
+}
+
+function planClaims({ grants }: Selection): readonly Decision[] {
+  return decideEach(grants, ({ member, writes }) =>
+    decide('select', `Node/${member.name}`, "it is the node's turn, so it is cordoned", writes),
+  );
+}
+
+function collectNodesReliedOn(
+  selection: Selection,
+  decisions: readonly Decision[],
+): readonly string[] {
+  const ofDecisions = decisions.flatMap(({ reliesOn = [] }) => reliesOn);
+  return [...new Set([...selection.reliesOn, ...ofDecisions])];
 }

@@ -1,162 +1,201 @@
-// The state of a pool of nodes without Machines: what each node waits for, and whether the rollout
+// Describes the state of a pool without Machines: what each node waits for, and whether the rollout
 // is complete.
 import type { Node } from '@gardener-inplace/api';
-import { isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
-import { unwritableNodes } from '../../core/status/activity.js';
+import { isClosedBy } from '../../node/closed.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { lazy, nameOf } from '../../objects/helpers.js';
+import { policyWarnings } from '../../policy/policy.js';
+import type { RolloutNode } from '../../core/node.js';
+import { createBlockerEvidence } from '../../core/status/evidence.js';
+import { phaseReason, recordedReason, whyNoNodeIsSelected } from '../../core/status/explain.js';
 import { createStatusLine, lostLines, type StatusLine } from '../../core/status/lines.js';
+import { listDrainNotes, nodeReport, type NodeReport } from '../../core/status/report.js';
+import { judgePool, type PoolStatus, withNodeInText } from '../../core/status/status.js';
+import type { StatusInput } from '../../core/status/wait.js';
 import {
   closedWarnings,
   nothingStartsWarnings,
+  type PoolWarning,
   setAsideWarnings,
 } from '../../core/status/warnings.js';
-import { isClosedBy } from '../../node/closed.js';
-import { readyMarkSince } from '../../node/other-programs.js';
-import { blocked, type Blocker } from '../../objects/blocker.js';
-import { lazy, listed, nameOf } from '../../objects/helpers.js';
-import { refusedWrites } from '../../objects/reasons.js';
-import { policyWarnings } from '../../policy/policy.js';
-import type { RolloutNode } from '../../core/node.js';
-import { takesNoSlot } from '../../core/record/set-aside.js';
-import { createBlockerEvidence } from '../../core/status/evidence.js';
-import { phaseReason, recordedReason, whyNoNodeIsSelected } from '../../core/status/explain.js';
-import { listDrainNotes, nodeReport } from '../../core/status/report.js';
-import { judgePool, withNodeInText } from '../../core/status/status.js';
-import type { StatusInput } from '../../core/status/wait.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
-import { selectNodes } from '../../core/steps/select.js';
-import type { RolloutContext } from '../../core/types.js';
+import { type Selection, selectNodes } from '../../core/steps/select.js';
+import { type DepartedNodes, describeDepartureWait } from './departed-nodes.js';
 import type { NodesPlan } from './types.js';
 
-/** The nodes that left the pool and still have our marks. */
-export type DepartedNodes = readonly Pick<RolloutNode, 'node' | 'phase' | 'marks'>[];
+/** The selection of a plan, and the state of the pool that follows from it. */
+export interface Summary extends ReturnType<typeof judgePool> {
+  readonly selection: Selection;
+  /** The pool has no node, not even one that is lost or left alone. */
+  readonly isEmpty: boolean;
+  /** Returns the reports of the nodes, and the warnings. They are computed on the first call. */
+  readonly report: () => Pick<NodesPlan, 'nodes' | 'warnings'>;
+  /** Returns the blocker to show in place of the pool's. See `explainQueue`. */
+  readonly behind: (blocker: Blocker | undefined) => Blocker | undefined;
+}
 
-/** What an InPlacePool adds. */
+/** What an InPlacePool adds to the summary. */
 interface Remarks extends Pick<StatusInput, 'alert' | 'isPlanned' | 'isEdited'> {
-  /** Why a node is neither updated nor about to be, whatever the core makes of it. */
+  /** Says why a node is neither updated nor about to be, even if the core sees it differently. */
   readonly whyNotUpdated: (member: RolloutNode) => Blocker | undefined;
-  /** Nodes that the pool selects and leaves alone, each with the reason. */
+  /** The nodes that the pool selects but leaves alone, each with the reason. */
   readonly leftAlone: readonly (readonly [Node, Blocker])[];
+  /** The blocker of the pool while it has no nodes. */
   readonly whenEmpty: Blocker;
 }
 
-/** A wrong label selector must not look like a finished rollout. */
+/** The nodes that the pool selects but leaves alone, by name. */
+type LeftAloneNodes = ReadonlyMap<string, { readonly node: Node; readonly reason: Blocker }>;
+
+/** An empty pool is not complete: a wrong label selector must not look like a finished rollout. */
 const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', {
   help: 'check which nodes you pass as "nodes"',
 });
 
-/** A caller that stops at the end of the rollout would leave these nodes cordoned. */
-const notGivenBack = (left: DepartedNodes): Blocker =>
-  blocked(
-    'AGENT',
-    `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and returns to service once its update has ended`,
-    {
-      help: 'if this lasts, check the log of the program that updates it, or set the node aside',
-    },
-  );
-
-/** No step fails a node that has left the pool. */
-const isOverdue = ({ policy, now }: RolloutContext, departed: DepartedNodes[number]): boolean =>
-  isAgentUpdatingHost(departed) &&
-  !(
-    Date.parse(now) - Date.parse(readyMarkSince(departed.marks) ?? '') <=
-    policy.updateTimeoutMilliseconds
-  );
-
-/**
- * The selection of a plan, the status that follows from it, and the report, which is computed when
- * it is asked for.
- */
-export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remarks?: Remarks) {
-  const { nodes, setAside, podsOn, driver, policy } = rollout;
-  const selection = selectNodes(rollout, { mayGrant: driver.unreadable === undefined });
+/** Selects the next nodes, and describes the pool. Only an InPlacePool passes `remarks`. */
+export function summarizePool(
+  rollout: UpdateContext,
+  departed: DepartedNodes,
+  remarks?: Remarks,
+): Summary {
+  const selection = selectNodes(rollout, { mayGrant: rollout.driver.unreadable === undefined });
   const starts = rollout.starts();
-  const stop = whyNoNodeIsSelected(rollout)?.blocker;
-  const members = nodes.map((member) => {
+  const selectionBlocker = whyNoNodeIsSelected(rollout)?.blocker;
+
+  const leftAlone: LeftAloneNodes = new Map(
+    remarks?.leftAlone.map(([node, reason]) => [nameOf(node), { node, reason }]),
+  );
+  const lines = [
+    ...describeMembers(rollout, selectionBlocker, remarks),
+    ...describeLeftAlone(leftAlone),
+    ...lostLines(starts, rollout.nodes),
+  ];
+
+  const judgment = judgePool(rollout, {
+    lines,
+    starts,
+    starting: selection.grants.map(({ member }) => member.name),
+    ...describePoolWait(rollout, departed, selectionBlocker, remarks),
+  });
+
+  return {
+    ...judgment,
+    behind: (blocker) => explainQueue(lines, blocker),
+    selection,
+    isEmpty: lines.length === 0,
+    report: lazy(() => ({
+      nodes: reportNodes(rollout, lines, leftAlone),
+      warnings: listWarnings(rollout, judgment.status()),
+    })),
+  };
+}
+
+function describeMembers(
+  rollout: UpdateContext,
+  selectionBlocker: Blocker | undefined,
+  remarks: Remarks | undefined,
+): readonly StatusLine[] {
+  return rollout.nodes.map((member) => {
     const doubt = remarks?.whyNotUpdated(member);
-    const reason = () =>
-      driver.unreadable ??
-      recordedReason(rollout, starts, member.name, member) ??
+    const reason = (): Blocker =>
+      rollout.driver.unreadable ??
+      recordedReason(rollout, rollout.starts(), member.name, member) ??
       doubt ??
-      phaseReason(rollout, member, stop);
+      phaseReason(rollout, member, selectionBlocker);
     return createStatusLine(member, reason, doubt);
   });
-  const leftAlone = new Map(
-    remarks?.leftAlone.map(([node, doubt]) => [nameOf(node), { node, doubt }]),
-  );
-  const others = [...leftAlone].map(([name, { doubt }]): StatusLine => ({
+}
+
+function describeLeftAlone(leftAlone: LeftAloneNodes): readonly StatusLine[] {
+  return [...leftAlone].map(([name, { reason }]) => ({
     name,
     phase: 'Idle',
     state: 'waiting',
-    reason: () => doubt,
-    doubt,
+    reason: () => reason,
+    doubt: reason,
   }));
-  const lines = [...members, ...others, ...lostLines(starts, nodes)];
-  const awaited = left.filter(
-    (each) => !isAgentUpdatingHost(each) || !takesNoSlot(setAside, nameOf(each.node)),
-  );
-  const overdue = awaited.filter((each) => isOverdue(rollout, each));
-  const [refusing] = awaited.flatMap(({ node }) => {
-    const refused = refusedWrites(unwritableNodes(rollout), nameOf(node));
-    return refused === undefined ? [] : withNodeInText(refused, nameOf(node));
-  });
-  const isDepartedNodeAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAgentUpdatingHost);
-  const emptyPoolBlocker = nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined;
-  const judged = judgePool(rollout, {
-    lines,
-    starts,
-    stop: isDepartedNodeAtWork ? notGivenBack(awaited) : stop,
-    starting: selection.grants.map(({ member }) => member.name),
-    unfinished: awaited.length > 0 ? notGivenBack(awaited) : emptyPoolBlocker,
-    chore:
-      awaited.length === 0 || awaited.some(isAgentUpdatingHost)
-        ? undefined
-        : (refusing ?? notGivenBack(awaited)),
-    alert: remarks?.alert ?? (overdue.length > 0 ? notGivenBack(overdue) : undefined),
-    isPlanned: isDepartedNodeAtWork || remarks?.isPlanned === true,
-    isEdited: remarks?.isEdited === true,
-  });
-  const report = lazy((): Pick<NodesPlan, 'nodes' | 'warnings'> => {
-    const evidence = createBlockerEvidence(rollout.cluster);
-    const reports = lines.map(({ name, phase, reason, member, doubt }) => {
-      const notes = member ? listDrainNotes(rollout, member) : [];
-      const pods = member ? podsOn(name) : [];
-      const isUpdated =
-        member?.isUpdated === true &&
-        phase === 'Idle' &&
-        !starts.unreleasedSlots.has(name) &&
-        doubt === undefined;
-      const node = member?.node ?? leftAlone.get(name)?.node ?? { metadata: { name } };
-      return nodeReport(
-        node,
-        { machine: '', phase, isUpdated, blocker: reason(), notes, pods },
-        member && evidence,
-      );
-    });
-    return {
-      nodes: reports.sort((a, b) => (a.node < b.node ? -1 : 1)),
-      warnings: [
-        ...nothingStartsWarnings(rollout, judged.status()),
-        ...(starts.warnings ?? []),
-        // The caller is running, so its own taints are not left over.
-        ...closedWarnings(nodes.filter(({ node }) => !isClosedBy(node, policy.owner))),
-        ...policyWarnings(policy, 'nodes', rollout.isAuto ? 'Auto' : 'Manual'),
-        ...setAsideWarnings(
-          setAside,
-          nodes.map(({ name }) => name),
-        ),
-      ],
-    };
-  });
-  /**
-   * Nodes that wait for their turn say little about a pool, so this names what the first node that
-   * is being updated waits for.
-   */
-  function behind(blocker: Blocker | undefined): Blocker | undefined {
-    const updating =
-      blocker?.shownAs === 'QUEUED' ? lines.find(({ state }) => state === 'updating') : undefined;
-    return updating === undefined ? blocker : withNodeInText(updating.reason(), updating.name);
-  }
-  return { ...judged, behind, selection, isEmpty: lines.length === 0, report };
 }
 
-export type Summary = ReturnType<typeof summarizePool>;
+/** Says what the pool as a whole waits for, apart from the waits of its members. */
+function describePoolWait(
+  rollout: UpdateContext,
+  departed: DepartedNodes,
+  selectionBlocker: Blocker | undefined,
+  remarks: Remarks | undefined,
+): Omit<StatusInput, 'lines' | 'starts' | 'starting'> {
+  const { alert, isPlanned, isEdited, whenEmpty = emptyPool } = remarks ?? {};
+  const emptyPoolBlocker = rollout.nodes.length === 0 ? whenEmpty : undefined;
+  const departures = describeDepartureWait(rollout, departed);
+
+  // A departed node keeps its slot while its agent is at work, which explains the lack of slots.
+  const waitsForDepartedSlot =
+    selectionBlocker?.code === 'NO_FREE_SLOT' && departures?.isAgentAtWork === true;
+
+  return {
+    stop: waitsForDepartedSlot ? departures.blocker : selectionBlocker,
+    unfinished: departures?.blocker ?? emptyPoolBlocker,
+    chore: departures?.chore,
+    alert: alert ?? departures?.alert,
+    isPlanned: waitsForDepartedSlot || isPlanned === true,
+    isEdited: isEdited === true,
+  };
+}
+
+/**
+ * Replaces the blocker `QUEUED` by what the first node that is being updated waits for. That other
+ * nodes wait for their turn says little about a pool.
+ */
+function explainQueue(
+  lines: readonly StatusLine[],
+  blocker: Blocker | undefined,
+): Blocker | undefined {
+  if (blocker?.shownAs !== 'QUEUED') return blocker;
+
+  const updating = lines.find(({ state }) => state === 'updating');
+  return updating === undefined ? blocker : withNodeInText(updating.reason(), updating.name);
+}
+
+function reportNodes(
+  rollout: UpdateContext,
+  lines: readonly StatusLine[],
+  leftAlone: LeftAloneNodes,
+): readonly NodeReport[] {
+  const evidence = createBlockerEvidence(rollout.cluster);
+
+  const reports = lines.map((line) => {
+    const { name, phase, member } = line;
+    const notes = member ? listDrainNotes(rollout, member) : [];
+    const pods = member ? rollout.podsOn(name) : [];
+    const isUpdated = isReportedAsUpdated(rollout, line);
+
+    // Of a lost node, only the name is known.
+    const node = member?.node ?? leftAlone.get(name)?.node ?? { metadata: { name } };
+    const facts = { machine: '', phase, isUpdated, blocker: line.reason(), notes, pods };
+    return nodeReport(node, facts, member && evidence);
+  });
+  return reports.sort((a, b) => (a.node < b.node ? -1 : 1));
+}
+
+/** Whether the node has the target, has neither marks nor a slot, and the driver has no doubt. */
+function isReportedAsUpdated(rollout: UpdateContext, line: StatusLine): boolean {
+  const { name, phase, member, doubt } = line;
+  if (member?.isUpdated !== true || phase !== 'Idle') return false;
+
+  return !rollout.starts().unreleasedSlots.has(name) && doubt === undefined;
+}
+
+function listWarnings(rollout: UpdateContext, status: PoolStatus): readonly PoolWarning[] {
+  const { nodes, policy, setAside } = rollout;
+  const names = nodes.map(({ name }) => name);
+
+  // The caller is running, so its own taints are not left over.
+  const notClosedByCaller = nodes.filter(({ node }) => !isClosedBy(node, policy.owner));
+
+  return [
+    ...nothingStartsWarnings(rollout, status),
+    ...(rollout.starts().warnings ?? []),
+    ...closedWarnings(notClosedByCaller),
+    ...policyWarnings(policy, 'nodes', rollout.isAuto ? 'Auto' : 'Manual'),
+    ...setAsideWarnings(setAside, names),
+  ];
+}

@@ -1,0 +1,91 @@
+// Describes one node of a pool without Machines to the core: whether it is available, and whether
+// it has the target.
+import { marks, type Node } from '@gardener-inplace/api';
+import { holdsSlot } from '@gardener-inplace/node-state';
+import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
+import { podsToDrain } from '../../drain/pods.js';
+import { startingTaint } from '../../node/taints.js';
+import { isReady, isTerminating, nameOf } from '../../objects/helpers.js';
+import { selectedPods } from '../../policy/pod-selector.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import type { NodeFacts } from '../../core/node.js';
+import type { RolloutPool } from '../../core/types.js';
+import type { DecodedNode } from './snapshot.js';
+import { askCallerIfUpdated } from './success.js';
+import type { NodesOptions } from './types.js';
+
+/** What the facts of a node depend on, apart from the node itself. */
+interface FactSources extends Pick<RolloutPool, 'slots' | 'podsOn' | 'isAuto'> {
+  readonly policy: PoolPolicy;
+  readonly options: NodesOptions;
+}
+
+export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): NodeFacts {
+  const { node, phase, target } = decoded;
+  const name = nameOf(node);
+  const isBeingDeleted = isTerminating(node);
+  const isNodeReady = !isBeingDeleted && isReady(node);
+  const isAvailable = isNodeReady && isInService(decoded);
+
+  return {
+    name,
+    node,
+    marks: decoded.marks,
+    phase,
+    target,
+    isUpdated: isUpdated(decoded, sources.options),
+    needsNoUpdate: isDrainNeedless(sources, decoded),
+    selection: sources.isAuto ? 'ours' : 'by-user',
+    isOverdue: false,
+    isPaused: false,
+    isLeaving: false,
+    isBeingDeleted,
+    isReady: isNodeReady,
+    isAvailable,
+    isWorking: isAvailable && !sources.slots.has(name),
+    settings: {},
+  };
+}
+
+/** Whether no cordon, startup taint or update keeps pods off the node. */
+function isInService({ node, phase, marks: nodeMarks }: DecodedNode): boolean {
+  return !nodeMarks.cordoned && startingTaint(node) === undefined && !holdsSlot(phase);
+}
+
+function isUpdated(decoded: DecodedNode, options: NodesOptions): boolean {
+  const { node, target, phase, marks: nodeMarks } = decoded;
+
+  // Once a node is claimed for the target, only its agent's success can end the update.
+  const isClaimedForTarget = holdsSlot(phase) && nodeMarks.claim?.target === target;
+  if (isClaimedForTarget && phase !== 'Succeeded') return false;
+
+  const wasInterrupted = phase === 'Draining' && hasOpenAttempt(nodeMarks);
+  if (wasInterrupted) return false;
+
+  return askCallerIfUpdated(node, options) ?? hasNoteOfTarget(decoded);
+}
+
+/** Whether a plan has noted on the node that it reached the target, and that note still holds. */
+function hasNoteOfTarget({ node, target, marks: { attempt } }: DecodedNode): boolean {
+  // An attempt at another target may have left the node half updated.
+  const attemptedTarget = attempt?.target ?? target;
+  return reachedTargetOf(node) === target && attemptedTarget === target;
+}
+
+/** Returns the target that `plan.ts` has noted on the node after its last update. */
+export function reachedTargetOf({ metadata }: Node): string | undefined {
+  return metadata?.annotations?.[marks.reachedTarget];
+}
+
+/** Whether pods are being evicted from a node that has the target, according to the caller. */
+function isDrainNeedless({ podsOn, policy, options }: FactSources, decoded: DecodedNode): boolean {
+  const { node, phase, marks: nodeMarks } = decoded;
+  if (phase !== 'Draining') return false;
+
+  // An empty node goes on, because it has nothing to lose. Its drain may also be the retry of an
+  // update whose agent records no attempt.
+  const pods = selectedPods(podsOn(nameOf(node)), policy.drainPodSelector);
+  if (podsToDrain(pods, nodeMarks.claim?.since).length === 0) return false;
+
+  return askCallerIfUpdated(node, options) === true;
+}
