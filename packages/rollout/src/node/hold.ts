@@ -99,7 +99,7 @@ export function holdBlocker(node: Node, now: string): Blocker<'HELD'> | undefine
   });
 }
 
-/** Calls `holdOf` only for the few nodes with the annotation, because it checks its arguments. */
+/** Like `holdOf`, but skips the checks of its arguments for the many nodes that have no hold. */
 function findHold(node: Node, now: string): Hold | undefined {
   const hasAnnotation = node.metadata?.annotations?.[holdAnnotation] !== undefined;
   return hasAnnotation ? holdOf(node, now) : undefined;

@@ -40,8 +40,8 @@ function isStartupTaint({ key }: Taint): boolean {
 }
 
 /**
- * Returns the key of a taint that appeared during the node's update. No pod can run on the node
- * yet, so the next node has to wait, for an hour at most.
+ * Returns the key of a taint that appeared during the node's update and is not `wanted`. No pod can
+ * run on the node yet, so the next node has to wait, for an hour at most.
  *
  * @param wanted the taints that the node is meant to have. Their shape has not been checked.
  */
@@ -100,9 +100,9 @@ export function whyBeingRemoved(node: Node): string | undefined {
 export function isHealthyNode(node: Node, problemConditions: string | undefined): boolean {
   if (isTerminating(node) || !isReady(node)) return false;
 
-  const isFalse = (type: string): boolean =>
+  const isFalseOrAbsent = (type: string): boolean =>
     (findCondition(node, type)?.status ?? 'False') === 'False';
-  return parseProblemConditions(problemConditions).every(isFalse);
+  return parseProblemConditions(problemConditions).every(isFalseOrAbsent);
 }
 
 /** @source machine-controller-manager, machine_util.go */

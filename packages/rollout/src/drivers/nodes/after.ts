@@ -55,7 +55,7 @@ function reportsComplete(pool: InPlacePool): boolean {
   return condition?.status === 'True' && condition.observedGeneration === pool.metadata?.generation;
 }
 
-/** Whether the node's agent reports no update, or the node has a later patch than the pool. */
+/** Whether the agent says that the node is up to date, or it has a later patch than the pool. */
 function isUpToDate(pool: InPlacePool, node: Node): boolean {
   if (hostStateOf(poolView(node, nameOf(pool)).node) === 'up-to-date') return true;
   return patchesAhead(node, pool.spec.kubernetesVersion) === 1;

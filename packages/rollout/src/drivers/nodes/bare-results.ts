@@ -1,6 +1,6 @@
 // Handles the results of agents that only set a label, and record no attempt. Such a bare result
-// does not say which update it belongs to. So the steps in this file keep that on the node, before
-// the core acts on the result.
+// does not say which update it belongs to. So before the core acts on the result, the steps in this
+// file note on the node which targets it may be for.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { Claim, NodeMarks } from '@gardener-inplace/node-state';

@@ -153,7 +153,7 @@ function describeCluster(sources: RolloutSources): ClusterFacts {
   };
 }
 
-/** Names the nodes that are unavailable for an update outside this pool, unless it has failed. */
+/** Names the nodes that are unavailable for another pool's update that has not failed. */
 function findUnavailableElsewhere({ otherNodes, overlay }: RolloutSources): readonly string[] {
   const updating = otherNodes.filter((node) => {
     const { phase } = readPoolNode(node);

@@ -55,7 +55,7 @@ export function forecastInPlacePool(
   const forecast = simulate('forecastPool', input, assumptions);
 
   return {
-    rollout: leftAlone.length === 0 ? forecast : withContestedNodes(forecast, snapshot, now),
+    rollout: leftAlone.length === 0 ? forecast : withLeftAloneNodes(forecast, snapshot, now),
     policy,
     drainTimeoutMilliseconds: rollout.policy.drainTimeoutMilliseconds,
     isAssumed: unreported.size > 0,
@@ -158,14 +158,14 @@ function buildForecastInput(
 }
 
 /** Adds the nodes that the pool selects but leaves alone, because they do not obey it. */
-function withContestedNodes(
+function withLeftAloneNodes(
   forecast: RolloutForecast,
   snapshot: InPlacePoolSnapshot,
   now: string,
 ): RolloutForecast {
   const isInForecast = (name: string): boolean => forecast.nodes.some((each) => each.name === name);
 
-  const contested = planInPlacePool(snapshot, now)
+  const leftAlone = planInPlacePool(snapshot, now)
     .nodes.filter(({ node, waitsFor }) => waitsFor === 'POOL_OVERLAP' && !isInForecast(node))
     .map(({ node: name, zone, detail: reason, blocker }): NodeForecast => {
       return { name, zone, outcome: 'left', reason, blocker, isCanary: false, phases: [] };
@@ -174,7 +174,7 @@ function withContestedNodes(
   return {
     ...forecast,
     isComplete: false,
-    left: [...forecast.left, ...contested.map(({ name }) => name)].sort(),
-    nodes: [...forecast.nodes, ...contested].sort(byName),
+    left: [...forecast.left, ...leftAlone.map(({ name }) => name)].sort(),
+    nodes: [...forecast.nodes, ...leftAlone].sort(byName),
   };
 }

@@ -82,8 +82,8 @@ function isDrainNeedless({ podsOn, policy, options }: FactSources, decoded: Deco
   const { node, phase, marks: nodeMarks } = decoded;
   if (phase !== 'Draining') return false;
 
-  // An empty node goes on, because it has nothing to lose. Its drain may also be the retry of an
-  // update whose agent records no attempt.
+  // A node without pods to evict continues with its update, because it has nothing to lose. Its
+  // drain may also be the retry of an update whose agent records no attempt.
   const pods = selectedPods(podsOn(nameOf(node)), policy.drainPodSelector);
   if (podsToDrain(pods, nodeMarks.claim?.since).length === 0) return false;
 

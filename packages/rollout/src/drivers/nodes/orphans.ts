@@ -131,8 +131,8 @@ function planLeftoverRemoval(cleanup: Cleanup, node: Node): Decision | undefined
   const leftovers = findLeftovers(cleanup, node);
   if (leftovers.length === 0) return undefined;
 
-  // A canary stays protected from the autoscaler for its soak, so it may still be protected. That
-  // ends first, and a later plan removes the annotations.
+  // A canary is protected from the autoscaler during its soak, even in the phase `Idle`. This plan
+  // removes that protection, and a later plan removes the annotations.
   const { phase, marks: nodeMarks } = decodeNode(node);
   if (phase === 'Idle') {
     const writes = markNode(cleanup, { node, marks: nodeMarks }, ['release autoscaler']);

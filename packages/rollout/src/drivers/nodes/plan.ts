@@ -94,7 +94,8 @@ export function buildNodesPlan(
   const { selection } = summary;
   const requeueAfter = requeueDelay(rollout.cluster, !isRolloutOver(rollout, summary), rollout.now);
 
-  // If the pool cannot be read, its record stays as it is, and only holds still cancel drains.
+  // If the record or the policy cannot be read, the record stays as it is. The plan then only
+  // cancels the drains that a hold asks to cancel.
   if (rollout.driver.unreadable !== undefined) {
     const decisions = dropConflictingDecisions(rollout, planCancellationsByHold(rollout));
     const reliesOn = collectNodesReliedOn(selection, decisions);
@@ -193,7 +194,7 @@ function noteReachedTarget(rollout: UpdateContext, member: RolloutNode): Decisio
   return decide('move', `Node/${member.name}`, `the node has reached ${target}`, [write]);
 }
 
-/** Writes to the nodes whose slots are unused, which rules out a late claim. */
+/** Notes on a node that its unused slot has ended, so that a late claim fails with a conflict. */
 function planSlotClosings({ closing }: Selection): readonly Decision[] {
   return decideEach([...closing], ([name, write]) => {
     if (write.verb !== 'patch') return undefined;

@@ -26,8 +26,9 @@ export interface NodesRecord extends PoolRecord {
   /**
    * The name that the pool writes on its candidates, so that it recognizes one that has left it.
    *
-   * Written by `drivers/nodes/plan.ts`, as `drivers/nodes/driver.ts` chooses it. Removed when the
-   * rollout is over, no node that has left still has the pool's marks, and nothing is set aside.
+   * Written by `drivers/nodes/plan.ts`, as `drivers/nodes/driver.ts` chooses it. That of an
+   * InPlacePool is `pool:NAME`. Removed when the rollout is over, no node that has left still has
+   * the pool's marks, and nothing is set aside.
    */
   readonly id?: string | undefined;
   /**

@@ -28,8 +28,8 @@ export function judgeNodeSuccess(member: RolloutNode, options: NodesOptions): Su
   const isConfirmed = askCallerIfUpdated(node, options) ?? hasFinishedClaim;
   if (isConfirmed) return { is: 'confirmed', target: claimed };
 
-  // Without an attempt or a ready mark, the success is left over from an earlier run, and no agent
-  // is going to add to it.
+  // Without a finished attempt at the target or a ready mark, the success is left over from an
+  // earlier run, and no agent is going to confirm it.
   const isOfThisUpdate = hasFinishedClaim || ready;
   return { is: isOfThisUpdate ? 'unconfirmed' : 'for another target' };
 }

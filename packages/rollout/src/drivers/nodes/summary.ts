@@ -176,7 +176,7 @@ function reportNodes(
   return reports.sort((a, b) => (a.node < b.node ? -1 : 1));
 }
 
-/** Whether the node has the target, has neither marks nor a slot, and the driver has no doubt. */
+/** Whether the node has the target, is `Idle`, keeps no slot, and the driver has no doubt. */
 function isReportedAsUpdated(rollout: UpdateContext, line: StatusLine): boolean {
   const { name, phase, member, doubt } = line;
   if (member?.isUpdated !== true || phase !== 'Idle') return false;
