@@ -1,0 +1,108 @@
+// Finds the foreign members of an InPlacePool, which are those that another pool has at the moment.
+// Such a node looks idle to the core, and only the other pool may change its marks.
+import { marks, type Node } from '@gardener-inplace/api';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
+import type { NodeState } from '@gardener-inplace/node-state';
+import { poolView } from '@gardener-inplace/node-state/agent';
+import {
+  decodeNode,
+  poolAnnotation,
+  poolNamedIn,
+  readMarks,
+} from '@gardener-inplace/node-state/internal';
+import { wasUnhealthy } from '../../../core/observe/nodes.js';
+import { nameOf, own } from '../../../objects/helpers.js';
+import type { AnsweredPool } from './host-answers.js';
+import type { ObservedPool } from './requests.js';
+import { isOutOfServiceUse, type NodeUse } from './sharing/node-uses.js';
+
+/**
+ * Returns the names of the foreign members. Another pool either uses such a node, or has marked it
+ * last while this pool has no use for it.
+ */
+export function findForeignNodes(
+  facts: ObservedPool,
+  members: readonly Node[],
+): ReadonlySet<string> {
+  const { sharing } = facts;
+  if (sharing === undefined) return new Set();
+
+  const foreignNodes = members.filter((node) => {
+    const name = nameOf(node);
+    if (useByOtherPool(facts, name) !== undefined) return true;
+    if (isWanted(facts, name)) return false;
+
+    const markedBy = poolThatMarked(node);
+    return sharing.overlappingPoolsOn(name).some((pool) => pool.name === markedBy);
+  });
+  return new Set(foreignNodes.map(nameOf));
+}
+
+/** Returns the use by which another pool keeps the node from this one. */
+export function useByOtherPool(
+  { sharing, hostAnswers }: AnsweredPool,
+  name: string,
+): NodeUse | undefined {
+  const use = sharing?.useOf(name);
+
+  // A node on which an application fails may take our update.
+  const mayTakeOurUpdate = use === 'suspect' && hostAnswers.get(name) === 'outdated';
+  return mayTakeOurUpdate ? undefined : use;
+}
+
+/** Whether this pool has an update or a slot for the node. */
+function isWanted(
+  { hostAnswers, requests, setAside, record }: ObservedPool,
+  name: string,
+): boolean {
+  const needsUpdate = hostAnswers.get(name) === 'outdated' || requests.due.has(name);
+  const hasSlot = own(record?.selected, name) !== undefined;
+  return (needsUpdate && !setAside.has(name)) || hasSlot;
+}
+
+/** Returns the pool that has claimed the node, has made it a candidate, or has updated it last. */
+function poolThatMarked(node: Node): string | undefined {
+  const annotations = annotationsOf(node);
+  return poolNamedIn(
+    annotations[marks.target] ?? annotations[poolAnnotation] ?? annotations[marks.attempt],
+  );
+}
+
+/** Decodes a node without the annotations of other pools. A foreign node is shown as idle. */
+export function decodeForPool(
+  poolName: string,
+  foreignNodes: ReadonlySet<string>,
+  node: Node,
+): NodeState & { readonly node: Node } {
+  const state = decodeNode(node);
+  const nodeInPool = poolView(node, poolName).node;
+  if (!foreignNodes.has(nameOf(node))) return { ...state, node: nodeInPool };
+
+  const { cordoned, attempt, lastUpdate } = state.marks;
+  const idleMarks = { ...readMarks({}), cordoned, attempt, lastUpdate };
+  return { node: nodeInPool, phase: 'Idle', marks: idleMarks };
+}
+
+/** Whether another pool judges the node's health in place of this one. */
+export function isInOtherPool({ sharing, stored }: AnsweredPool, name: string): boolean {
+  const use = sharing?.useOf(name);
+
+  // The other pool may have its slot only because we call the node unhealthy, so we keep calling it
+  // that until the node is claimed.
+  if (use === 'granted' && wasUnhealthy(stored, name)) return false;
+
+  // Until the node has taken our update, the other pool judges the failure of an application.
+  return use === 'suspect' || isOutOfServiceUse(use);
+}
+
+/** Whether the node counts against this pool's limit because of what another pool does with it. */
+export function isUnavailableElsewhere({ sharing, stored }: AnsweredPool, name: string): boolean {
+  if (sharing === undefined) return false;
+
+  // While we have unhealthy nodes, only their fixes start, and those do not wait for the unhealthy
+  // nodes of other pools.
+  const hasUnhealthyNodes = Object.keys(stored.ill ?? {}).length > 0;
+  if (hasUnhealthyNodes && sharing.awaitsFixElsewhere(name)) return false;
+
+  return isOutOfServiceUse(sharing.useOf(name));
+}
