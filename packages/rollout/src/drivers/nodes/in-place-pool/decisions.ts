@@ -76,7 +76,8 @@ function findReasonToCancelDrain(context: PoolContext, member: RolloutNode): Blo
   const refusal = findOverlap(context, name) ?? silentAgent ?? findRefusal(context, name);
   if (refusal !== undefined) return refusal;
 
-  // A drain for older commands goes on only if the node can get the current ones instead.
+  // A drain for older commands goes on, because the node may get the current ones instead. It ends
+  // if those have to wait for a user or for another pool.
   if (!hasOlderClaim(context, member)) return undefined;
   if (missingAnswer !== undefined && needsManualAction(missingAnswer)) return missingAnswer;
   return findPauseReason(context, member);

@@ -18,15 +18,15 @@ import { hasRunCommands } from './rounds.js';
 export function completeNodeFacts(context: PoolContext, member: NodeFacts): NodeFacts {
   const { hostAnswers, requests, round } = context;
   const { name } = member;
-  const own = chooseOwnTarget(context, member, round.onlyRequests ? undefined : round.target);
+  const ownTarget = chooseOwnTarget(context, member, round.onlyRequests ? undefined : round.target);
   const hasTarget = keepsClaimedTarget(context, member) || mayTakeCurrentTarget(context, member);
 
   return {
     ...member,
-    isOnRequest: own.isOnRequest,
+    isOnRequest: ownTarget.isOnRequest,
     ...(isInOtherPool(context, name) && { isInOtherPool: true }),
     ...(isUnavailableElsewhere(context, name) && { isAvailable: false, isWorking: false }),
-    target: hasTarget ? (own.target ?? round.target) : undefined,
+    target: hasTarget ? (ownTarget.target ?? round.target) : undefined,
     needsNoUpdate: hostAnswers.get(name) === 'up-to-date' && !requests.valid.has(name),
     wasOnlyDrained: wasOnlyDrained(member.marks),
     isUpdated: isUpdated(context, member),
@@ -34,7 +34,10 @@ export function completeNodeFacts(context: PoolContext, member: NodeFacts): Node
   };
 }
 
-/** Whether the node is claimed for the current commands, and nothing keeps it from running them. */
+/**
+ * Whether the node is claimed for the current commands, and keeps that target. A draining node
+ * loses it if the pool no longer selects it, if it does not obey the pool, or if it is refused.
+ */
 function keepsClaimedTarget(context: PoolContext, member: NodeFacts): boolean {
   if (!isClaimedForRevision(context, member)) return false;
   if (member.phase !== 'Draining') return true;

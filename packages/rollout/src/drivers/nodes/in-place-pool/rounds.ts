@@ -32,7 +32,10 @@ export interface Round {
    * - `new`: the target has changed, and a new rollout begins.
    */
   readonly rollout: 'same' | 'finishing soak' | 'new';
-  /** Set if no further node may start, because a node of this round has no valid report. */
+  /**
+   * Set if no further node may start, because the pool does not know whether a node that this round
+   * has updated is up to date.
+   */
   readonly silenceBlocker: Blocker | undefined;
   /** The round is over, and only requested updates keep the rollout open. */
   readonly onlyRequests: boolean;
@@ -79,16 +82,16 @@ function chooseRoundTarget(
   // If the record is lost, the claims still name the round. Another round would retry the nodes
   // that have failed.
   const knownTargets = [record?.templateHash, ...listClaimedRoundTargets(nodes)];
-  const latest = knownTargets.map(parseTarget).find((each) => each?.revision === revision);
-  if (latest === undefined) return formatTarget(revision, 1);
+  const current = knownTargets.map(parseTarget).find((each) => each?.revision === revision);
+  if (current === undefined) return formatTarget(revision, 1);
 
-  const target = formatTarget(revision, latest.round);
+  const target = formatTarget(revision, current.round);
   if (record === undefined || isRoundBusy(record, nodes)) return target;
 
   const beginsNewRound = hasRoundEnded(record)
     ? outdated.length > 0
     : isRoundProven(record, nodes) && outdated.some((node) => hasRunCommands(node, target));
-  return beginsNewRound ? formatTarget(revision, latest.round + 1) : target;
+  return beginsNewRound ? formatTarget(revision, current.round + 1) : target;
 }
 
 /** Lists the targets of the nodes' claims that name a round, as opposed to a request. */
@@ -116,8 +119,11 @@ function isRoundProven(
   nodes: readonly Node[],
 ): boolean {
   function wasLatestSlotRequested(name: string): boolean {
-    const node = nodes.find((each) => nameOf(each) === name) ?? {};
-    return isRequestTarget(own(selected, name)?.target ?? readMarks(node).lastUpdate);
+    const slotTarget = own(selected, name)?.target;
+    if (slotTarget !== undefined) return isRequestTarget(slotTarget);
+
+    const node = nodes.find((each) => nameOf(each) === name);
+    return node !== undefined && isRequestTarget(readMarks(node).lastUpdate);
   }
 
   const { tracked = [], canaries } = progress;
@@ -159,8 +165,9 @@ function classifyNewTarget(
 }
 
 /**
- * Returns a blocker if a node that this round has updated has no valid report. The update may be
- * what silenced the agent or broke its `upToDate` command, so no further node follows.
+ * Returns a blocker if the pool does not know whether a node that this round has updated is up to
+ * date. The update may be what silenced the agent or broke its `upToDate` command, so no further
+ * node follows.
  */
 function findSilenceAfterUpdate(
   facts: ObservedPool,

@@ -116,26 +116,26 @@ function checkLimit(
     const perLabel = labelLimitBlocker(pool.policy, node, unavailableNodes);
     if (perLabel === undefined) return undefined;
 
-    const users = listLimitUsers(overlap, limit, unavailable);
-    return waitForUsers(overlap, users, `in pool ${pool.name}, ${perLabel.cause}`);
+    const counted = listCountedNodes(overlap, limit, unavailable);
+    return buildLimitBlocker(overlap, counted, `in pool ${pool.name}, ${perLabel.cause}`);
   }
 
-  const users = listLimitUsers(overlap, limit, unavailable);
-  return waitForUsers(overlap, users, describeUsedUpLimit(pool, users));
+  const counted = listCountedNodes(overlap, limit, unavailable);
+  return buildLimitBlocker(overlap, counted, describeUsedUpLimit(pool, counted));
 }
 
 /** An unavailable node that counts against a limit. */
-interface LimitUser {
+interface CountedNode {
   readonly name: string;
   /** The pool that has the node. Undefined if the node is simply down. */
   readonly holder: PoolState | undefined;
 }
 
-function listLimitUsers(
+function listCountedNodes(
   overlap: Overlap,
   { pool, taken }: SharedLimit,
   unavailable: readonly string[],
-): readonly LimitUser[] {
+): readonly CountedNode[] {
   return unavailable.map((name) => {
     const otherPool = taken.get(name);
     if (otherPool !== undefined) return { name, holder: otherPool };
@@ -147,23 +147,23 @@ function listLimitUsers(
 
 const mostNodesInMessage = 5;
 
-function describeUsedUpLimit(pool: PoolState, users: readonly LimitUser[]): string {
+function describeUsedUpLimit(pool: PoolState, counted: readonly CountedNode[]): string {
   const { limit, policy } = pool;
   const key = limit === policy.manualMaximumParallel ? 'manualMaximumParallel' : 'maxUnavailable';
-  const entries = users.map(({ name, holder }) =>
+  const entries = counted.map(({ name, holder }) =>
     holder === undefined ? `${name} (down)` : `${name} (pool ${holder.name})`,
   );
   const nodes = listed(entries, mostNodesInMessage);
   return `${key} (${limit}) of pool ${pool.name} is used up by ${nodes}`;
 }
 
-/** Builds the blocker of a used-up limit, which needs a user if no node comes back by itself. */
-function waitForUsers(
+/** Builds the blocker of a used-up limit. A user has to act if no node comes back by itself. */
+function buildLimitBlocker(
   { self }: Overlap,
-  users: readonly LimitUser[],
+  counted: readonly CountedNode[],
   cause: string,
 ): SharingBlocker {
-  const busyPools = users.flatMap(({ name, holder }) => {
+  const busyPools = counted.flatMap(({ name, holder }) => {
     if (holder === undefined) return [];
     // A slot that this plan grants is not in the record yet.
     return comesBack(holder.uses.get(name) ?? 'granted') ? holder : [];

@@ -17,7 +17,7 @@ export const nodeUses = [
   'failed',
   // The pool has claimed the node.
   'claimed',
-  // The pool has stored a slot for the node, or has closed it, but has not claimed it yet.
+  // The node is not claimed yet, but has a stored slot or is closed to new pods before its turn.
   'granted',
   // The claim is gone, but the pool still tracks the node as updating.
   'returning',

@@ -37,15 +37,15 @@ export function findHolder(
   name: string,
   among: readonly PoolState[] = overlappingPools,
 ): Holder | undefined {
-  const users = among.filter(({ members, uses }) => uses.has(name) && members.has(name));
+  const usingPools = among.filter(({ members, uses }) => uses.has(name) && members.has(name));
   const node = nodes.get(name);
-  if (users.length === 0 || node === undefined) return undefined;
+  if (usingPools.length === 0 || node === undefined) return undefined;
 
   const lastUpdater = poolNamedIn(annotationsOf(node)[marks.attempt]);
   for (const use of nodeUses) {
-    const pool = users
-      .filter((user) => user.uses.get(name) === use)
-      .find((user) => updateUses.includes(use) || user.name === lastUpdater);
+    const pool = usingPools
+      .filter((each) => each.uses.get(name) === use)
+      .find((each) => updateUses.includes(use) || each.name === lastUpdater);
     if (pool !== undefined) return { pool, use };
   }
   return undefined;

@@ -93,7 +93,10 @@ function readOverlap(input: SharingInput): Overlap | undefined {
   return { nodes, self, otherPools, overlappingPools };
 }
 
-/** Returns the other pools, without the unclaimed slots of those that lose a tie with this one. */
+/**
+ * Returns the other pools. Those that lose a tie with this one come without the nodes that they are
+ * about to claim, or are returning to service.
+ */
 function withoutSlotsThatLoseTie({ self, otherPools }: Overlap): readonly PoolState[] {
   return otherPools.map((pool) => {
     if (!losesTie(pool, self)) return pool;
