@@ -1,3 +1,5 @@
+// Resolves `maxSurge` and `maxUnavailable` of a MachineDeployment to numbers of machines.
+// machine-controller-manager calls these two limits "fenceposts", as Kubernetes does.
 import {
   type IntOrString,
   type MachineDeployment,
@@ -37,37 +39,31 @@ export interface StatedLimits {
  */
 export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {
   requireOptions('resolveFenceposts', limits, [], ['replicas']);
+
   const resolved = resolveLimits(limits);
   if (!resolved.ok) return resolved;
   return { ok: true, value: { ...resolved.value, unavailable: atLeastOne(resolved.value) } };
 }
 
 /**
- * `maxUnavailable`, raised to 1 if both limits are 0, since the rollout could not start otherwise.
+ * Returns a deployment's limits as numbers, before `atLeastOne` is applied. A manual pool has no
+ * surge. The result is undefined for the strategy `Recreate`.
  */
-export const atLeastOne = ({ surge, unavailable }: Fenceposts): number =>
-  surge === 0 && unavailable === 0 ? 1 : unavailable;
+export function resolveDeploymentLimits(deployment: MachineDeployment): Fenceposts | undefined {
+  const configured = readConfiguredLimits(deployment);
+  if (configured === undefined) return undefined;
 
-function resolveLimits({
-  replicas,
-  maxSurge = 0,
-  maxUnavailable = 0,
-}: StatedLimits): Result<Fenceposts> {
-  const surge = resolveIntOrPercent(maxSurge, replicas, 'up');
-  if (!surge.ok) return surge;
-  const unavailable = resolveIntOrPercent(maxUnavailable, replicas, 'down');
-  if (!unavailable.ok) return unavailable;
-  return {
-    ok: true,
-    value: { surge: Math.max(0, surge.value), unavailable: Math.max(0, unavailable.value) },
-  };
+  const resolved = resolveLimits(configured);
+  const { surge, unavailable } = resolved.ok ? resolved.value : { surge: 0, unavailable: 0 };
+  const isManual = orchestrationTypeOf(deployment).value === 'Manual';
+  return { surge: isManual ? 0 : Math.min(surge, configured.replicas), unavailable };
 }
 
-/** A deployment's limits as written. Undefined for the strategy `Recreate`, which has none. */
-export function readConfiguredLimits({
-  spec: { strategy, replicas = 0 },
-}: MachineDeployment): StatedLimits | undefined {
+/** Returns a deployment's limits as written. The strategy `Recreate` has none. */
+export function readConfiguredLimits({ spec }: MachineDeployment): StatedLimits | undefined {
+  const { strategy, replicas = 0 } = spec;
   if (strategy?.type === 'Recreate') return undefined;
+
   const configured =
     strategy?.type === 'RollingUpdate' ? strategy.rollingUpdate : strategy?.inPlaceUpdate;
   return {
@@ -77,18 +73,22 @@ export function readConfiguredLimits({
   };
 }
 
-/**
- * A deployment's limits as numbers, before `atLeastOne`. A manual pool has no surge. Undefined for
- * the strategy `Recreate`.
- */
-export function resolveDeploymentLimits(deployment: MachineDeployment): Fenceposts | undefined {
-  const configured = readConfiguredLimits(deployment);
-  if (configured === undefined) return undefined;
-  const { replicas } = configured;
-  const resolved = resolveLimits(configured);
-  const { surge, unavailable } = resolved.ok ? resolved.value : { surge: 0, unavailable: 0 };
+/** Returns `maxUnavailable`, or 1 if both limits are 0. The rollout could not start otherwise. */
+export function atLeastOne({ surge, unavailable }: Fenceposts): number {
+  return surge === 0 && unavailable === 0 ? 1 : unavailable;
+}
+
+function resolveLimits(limits: StatedLimits): Result<Fenceposts> {
+  const { replicas, maxSurge = 0, maxUnavailable = 0 } = limits;
+
+  const surge = resolveIntOrPercent(maxSurge, replicas, 'up');
+  if (!surge.ok) return surge;
+
+  const unavailable = resolveIntOrPercent(maxUnavailable, replicas, 'down');
+  if (!unavailable.ok) return unavailable;
+
   return {
-    surge: orchestrationTypeOf(deployment).value === 'Manual' ? 0 : Math.min(surge, replicas),
-    unavailable,
+    ok: true,
+    value: { surge: Math.max(0, surge.value), unavailable: Math.max(0, unavailable.value) },
   };
 }

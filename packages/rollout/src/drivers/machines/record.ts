@@ -1,69 +1,94 @@
+// Reads the pool record from the annotations of a pool's MachineDeployments. One deployment is the
+// record's holder. When another becomes the holder, the pool briefly has more than one record.
 import { type MachineDeployment, marks } from '@gardener-inplace/api';
 import { parseJson } from '../../objects/helpers.js';
 import { type PoolRecord, readPoolRecord, readUndamagedRecord } from '../../core/record/record.js';
 
-/** The deployment that holds the pool's record: the first by name that is not being deleted. */
-export const recordHolder = (
-  deployments: readonly MachineDeployment[],
-): MachineDeployment | undefined =>
-  deployments.toSorted((a, b) => (rankAsHolder(a) < rankAsHolder(b) ? -1 : 1))[0];
+interface PoolRecords {
+  /** The pool's records, merged into one. */
+  readonly record: PoolRecord | undefined;
+  /** The first deployment whose record cannot be read in full. */
+  readonly damaged: MachineDeployment | undefined;
+}
 
-/** A deployment that is being deleted hands the record over while it can still be read. */
+/** Reads and merges the records of all deployments of a pool. */
+export function readRecords(deployments: readonly MachineDeployment[]): PoolRecords {
+  const holder = recordHolder(deployments);
+  const formerRecords: PoolRecord[] = [];
+  let currentRecord: PoolRecord | undefined;
+  let damaged: MachineDeployment | undefined;
+
+  for (const deployment of deployments) {
+    const annotation = recordAnnotationOf(deployment);
+    if (annotation === undefined) continue;
+
+    const undamaged = readUndamagedRecord(parseJson(annotation));
+    if (undamaged === undefined) damaged ??= deployment;
+
+    const record = undamaged ?? readRecord(deployment);
+    if (deployment === holder) currentRecord = record;
+    else if (record !== undefined) formerRecords.push(record);
+  }
+  return { record: mergeRecords(currentRecord, formerRecords), damaged };
+}
+
+/**
+ * Returns a record with the slots of all records. A former holder's slots count until the current
+ * holder has taken them over. If two records name the same node, the current holder's entry wins.
+ */
+function mergeRecords(
+  current: PoolRecord | undefined,
+  former: readonly PoolRecord[],
+): PoolRecord | undefined {
+  const base = current ?? former[0];
+  if (base === undefined || former.length === 0) return base;
+
+  const formerSlots = former.map(({ selected }) => selected);
+  return { ...base, selected: Object.assign({}, ...formerSlots, current?.selected) };
+}
+
+/** Returns the merged records of a pool's deployments. */
+export function poolRecordOf(deployments: readonly MachineDeployment[]): PoolRecord | undefined {
+  return readRecords(deployments).record;
+}
+
+/**
+ * Returns the names of the nodes in a pool's records. The pool's snapshot must include those nodes,
+ * even if their machines have left the pool.
+ */
+export function recordedNodes(deployments: readonly MachineDeployment[]): readonly string[] {
+  return Object.keys(poolRecordOf(deployments)?.selected ?? {});
+}
+
+/** Returns the record of one deployment, or undefined if it is missing or malformed. */
+export function readRecord(deployment: MachineDeployment): PoolRecord | undefined {
+  const annotation = recordAnnotationOf(deployment);
+  return annotation === undefined ? undefined : readPoolRecord(parseJson(annotation));
+}
+
+export function recordAnnotationOf({ metadata }: MachineDeployment): string | undefined {
+  return metadata?.annotations?.[marks.poolRecord];
+}
+
+/** Returns the deployment that holds the record: the first by name that is not being deleted. */
+export function recordHolder(
+  deployments: readonly MachineDeployment[],
+): MachineDeployment | undefined {
+  return deployments.toSorted((a, b) => (rankAsHolder(a) < rankAsHolder(b) ? -1 : 1))[0];
+}
+
+/** Ranks a terminating deployment last, so that it hands its record over before it is gone. */
 function rankAsHolder(deployment: MachineDeployment): string {
   const { name = '', deletionTimestamp } = deployment.metadata ?? {};
   return `${deletionTimestamp === undefined ? 0 : 1} ${name}`;
 }
 
-/** Undefined if the record is missing or malformed. */
-export const readRecord = ({ metadata }: MachineDeployment): PoolRecord | undefined => {
-  const text = metadata?.annotations?.[marks.poolRecord];
-  return text === undefined ? undefined : readPoolRecord(parseJson(text));
-};
-
-/**
- * The slots of all records of a pool. A former holder's record counts until it is taken over. If
- * two name the same node, the current holder's entry wins.
- */
-export const poolRecordOf = (deployments: readonly MachineDeployment[]): PoolRecord | undefined =>
-  readRecords(deployments).record;
-
-/** The result of `poolRecordOf`, and the first deployment whose record cannot be read whole. */
-export function readRecords(deployments: readonly MachineDeployment[]) {
-  const holder = recordHolder(deployments);
-  const former: PoolRecord[] = [];
-  let own: PoolRecord | undefined;
-  let damaged: MachineDeployment | undefined;
-  for (const deployment of deployments) {
-    const text = deployment.metadata?.annotations?.[marks.poolRecord];
-    if (text === undefined) continue;
-    const whole = readUndamagedRecord(parseJson(text));
-    if (whole === undefined) damaged ??= deployment;
-    const readable = whole ?? readRecord(deployment);
-    if (deployment === holder) own = readable;
-    else if (readable !== undefined) former.push(readable);
-  }
-  const first = own ?? former[0];
-  if (first === undefined || former.length === 0) return { record: first, damaged };
-  const record: PoolRecord = {
-    ...first,
-    selected: Object.assign({}, ...former.map(({ selected }) => selected), own?.selected),
-  };
-  return { record, damaged };
-}
-
-/** Deployments that still have a record although another one is the holder now. */
+/** Returns the deployments that still have a record, although another one is the holder now. */
 export function formerHolders(
   deployments: readonly MachineDeployment[],
 ): readonly MachineDeployment[] {
   const holder = recordHolder(deployments);
   return deployments.filter(
-    (each) => each !== holder && each.metadata?.annotations?.[marks.poolRecord] !== undefined,
+    (deployment) => deployment !== holder && recordAnnotationOf(deployment) !== undefined,
   );
 }
-
-/**
- * The nodes in the records of a pool. They belong into its snapshot even if their machine has left
- * the pool.
- */
-export const recordedNodes = (deployments: readonly MachineDeployment[]): readonly string[] =>
-  Object.keys(poolRecordOf(deployments)?.selected ?? {});
