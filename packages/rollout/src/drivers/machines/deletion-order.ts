@@ -1,9 +1,14 @@
+// The order in which a scale-down deletes machines.
 import { type Machine, type MachineDeployment, marks } from '@gardener-inplace/api';
+import { nameOf } from '../../objects/helpers.js';
 import { isAutoPreserved, isJustMoved, isPreserved, preservedUntil } from './preserved.js';
 import { scaledDownMachines } from './scaled-down.js';
 
-const deletionMark = 'machine.sapcloud.io/marked-for-deletion-time';
-const phaseRank = [
+const defaultPriority = 3;
+const markedForDeletionAnnotation = 'machine.sapcloud.io/marked-for-deletion-time';
+
+/** The phases of a Machine, from the least healthy to the healthiest. */
+const phasesByHealth = [
   'Terminating',
   'Failed',
   'CrashLoopBackOff',
@@ -13,7 +18,8 @@ const phaseRank = [
   'Running',
 ];
 
-type SortKey = (machine: Machine) => number | string;
+/** The values by which a machine is sorted, the most important first. Lower values go first. */
+type SortKey = readonly (number | string)[];
 
 /**
  * Sorts machines in the order in which a scale-down deletes them. The criteria, in order: not
@@ -30,61 +36,62 @@ export function deletionOrder(
   now: string,
   deployment?: MachineDeployment,
 ): readonly Machine[] {
-  const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);
-  const isChosen: SortKey = ({ metadata }) => (chosen.has(metadata?.name ?? '') ? 0 : 1);
-  const preservation: SortKey = (machine) => {
-    if (!isPreserved(machine, now)) return 0;
-    return isAutoPreserved(machine) ? 1 : 2;
-  };
-  const keys: readonly SortKey[] = [
-    preservation,
-    (machine) => preservedUntil(machine, now) ?? 0,
-    isChosen,
-    parseMachinePriority,
-    markedAt,
-    rankByPhase,
-    rankByAge,
-  ];
-  const keyed = machines
+  const scaledDown = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);
+  return machines
     .filter((machine) => !isJustMoved(machine))
-    .map((machine) => ({ machine, values: keys.map((key) => key(machine)) }));
-  return keyed.sort((a, b) => compareSortValues(a.values, b.values)).map(({ machine }) => machine);
+    .map((machine) => ({ machine, key: buildSortKey(machine, scaledDown, now) }))
+    .sort((a, b) => compareSortKeys(a.key, b.key))
+    .map(({ machine }) => machine);
 }
-
-function compareSortValues(
-  a: readonly (number | string)[],
-  b: readonly (number | string)[],
-): number {
-  const at = a.findIndex((value, index) => value !== b[index]);
-  if (at < 0) return 0;
-  return a[at]! < b[at]! ? -1 : 1;
-}
-
-const defaultPriority = 3;
-
-const parseMachinePriority = ({ metadata }: Machine): number => {
-  const priority = Number.parseInt(metadata?.annotations?.[marks.machinePriority] ?? '', 10);
-  return Number.isNaN(priority) ? defaultPriority : priority;
-};
 
 /**
- * Whether a user or an autoscaler set the machine's priority below the default, so that it goes
+ * Whether a user or an autoscaler has set the machine's priority below the default, so that it goes
  * first in a scale-down.
  */
-export const isMarkedToGo = (machine: Machine): boolean =>
-  parseMachinePriority(machine) < defaultPriority;
+export function hasLowPriority(machine: Machine): boolean {
+  return parsePriority(machine) < defaultPriority;
+}
 
-const markedAt: SortKey = ({ metadata }) => {
-  const moment = Date.parse(metadata?.annotations?.[deletionMark] ?? '');
-  return Number.isNaN(moment) ? Number.POSITIVE_INFINITY : moment;
-};
+function buildSortKey(machine: Machine, scaledDown: ReadonlySet<string>, now: string): SortKey {
+  const name = nameOf(machine);
+  return [
+    rankByPreservation(machine, now),
+    preservedUntil(machine, now) ?? 0,
+    scaledDown.has(name) ? 0 : 1,
+    parsePriority(machine),
+    markedForDeletionAt(machine),
+    rankByHealth(machine),
+    `${machine.metadata?.creationTimestamp ?? ''}/${name}`,
+  ];
+}
 
-const rankByPhase: SortKey = ({ status }) => {
+function rankByPreservation(machine: Machine, now: string): number {
+  if (!isPreserved(machine, now)) return 0;
+  return isAutoPreserved(machine) ? 1 : 2;
+}
+
+function parsePriority({ metadata }: Machine): number {
+  const priority = Number.parseInt(metadata?.annotations?.[marks.machinePriority] ?? '', 10);
+  return Number.isNaN(priority) ? defaultPriority : priority;
+}
+
+/** Returns when the machine was marked for deletion, or Infinity if it was not. */
+function markedForDeletionAt({ metadata }: Machine): number {
+  const time = Date.parse(metadata?.annotations?.[markedForDeletionAnnotation] ?? '');
+  return Number.isNaN(time) ? Infinity : time;
+}
+
+function rankByHealth({ status }: Machine): number {
   const { phase = '' } = status?.currentStatus ?? {};
   // A machine without a phase runs nothing yet.
-  const rank = phase === '' ? 0 : phaseRank.indexOf(phase);
-  return rank < 0 ? phaseRank.length : rank;
-};
+  if (phase === '') return 0;
 
-const rankByAge: SortKey = ({ metadata }) =>
-  `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`;
+  const rank = phasesByHealth.indexOf(phase);
+  return rank < 0 ? phasesByHealth.length : rank;
+}
+
+function compareSortKeys(a: SortKey, b: SortKey): number {
+  const firstDifference = a.findIndex((value, index) => value !== b[index]);
+  if (firstDifference < 0) return 0;
+  return a[firstDifference]! < b[firstDifference]! ? -1 : 1;
+}

@@ -1,3 +1,5 @@
+// The entry points that plan a pool of MachineDeployments. A plan runs the core's steps for the
+// nodes, and the steps in steps/ for the Machines, MachineSets and MachineDeployments.
 import { requireTimestamp } from '@gardener-inplace/api';
 import { dropConflictingDecisions, requeueDelay } from '../../core/finish-plan.js';
 import { planCanceledDrains } from '../../core/steps/give-back.js';
@@ -17,31 +19,29 @@ import type { StepContext } from './context.js';
 import { getOrCreateContext } from './driver.js';
 import { planPreservation } from './preservation.js';
 import type { SnapshotInput } from './snapshot.js';
+import { planAdoption } from './steps/adoption.js';
 import { planConfiguration } from './steps/configure.js';
 import { planDeletion, planFinalizers } from './steps/deletion.js';
 import { planHealth } from './steps/health.js';
 import { planMachinePhases } from './steps/machine-phase.js';
 import { planMachines } from './steps/machines.js';
 import { planMoves } from './steps/move.js';
+import { oldSetKeptUntil } from './steps/old-sets.js';
 import { planNodesWithoutMachine } from './steps/orphaned-nodes.js';
 import { planRollbacks } from './steps/rollback.js';
 import { planSelection } from './steps/select.js';
-import { oldSetKeptUntil, planSets, planSizes } from './steps/sets.js';
+import { planSizes } from './steps/set-size.js';
+import { planSets } from './steps/sets.js';
 import { planStatus } from './steps/status.js';
-import { planAdoption, planUnfreezing } from './steps/take-over.js';
-import { viewPool } from './view.js';
+import { planUnfreezing } from './steps/unfreeze.js';
+import { type Member, type PoolView, viewPool } from './view.js';
 
 type PlanningStep = (context: StepContext) => readonly Decision[];
 
 /**
- * Without its record, nothing says whether a node may begin its update, or has come back as it was.
+ * The steps of a plan, in order of urgency: those that protect nodes come first, and those that
+ * only report come last. If two steps write to the same object, the earlier one wins.
  */
-const unlessUnreadable =
-  (step: PlanningStep): PlanningStep =>
-  (context) =>
-    context.driver.unreadable === undefined ? step(context) : [];
-
-/** In order of urgency: what protects nodes first, what reports last. */
 const planningSteps: readonly PlanningStep[] = [
   planDeletion,
   planRollbacks,
@@ -49,9 +49,9 @@ const planningSteps: readonly PlanningStep[] = [
   planNodesWithoutMachine,
   planOpenings,
   planCanceledDrains,
-  unlessUnreadable(planUpdates),
+  ifRecordIsReadable(planUpdates),
   planMoves,
-  unlessUnreadable(planReleases),
+  ifRecordIsReadable(planReleases),
   planMachinePhases,
   planSets,
   planCandidates,
@@ -101,13 +101,42 @@ export function planPool(
   policy: PoolPolicy,
   time: string | Date,
 ): readonly Decision[] {
-  return planMachineDecisions(
-    getOrCreateContext(snapshot, policy, requireTimestamp(time, 'planPool: now')),
-  );
+  const now = requireTimestamp(time, 'planPool: now');
+  return planMachineDecisions(getOrCreateContext(snapshot, policy, now));
+}
+
+/** Runs the steps of a plan, and returns the decisions that can be applied together. */
+export function planMachineDecisions(context: StepContext): readonly Decision[] {
+  if (!mayPlan(context.view)) return [];
+
+  // Until its orphans are adopted, the pool seems to lack machines, so the other steps must wait.
+  const adoptions = planAdoption(context.view);
+  if (adoptions.length > 0) {
+    return dropConflictingDecisions(context, [...planDeletion(context), ...adoptions]);
+  }
+
+  const decisions: Decision[] = [];
+  for (const step of planningSteps) {
+    for (const decision of step(context)) decisions.push(decision);
+  }
+  return dropConflictingDecisions(context, decisions);
+}
+
+/** Whether all deployments can be read, and machine-controller-manager does not manage the pool. */
+function mayPlan({ isUnclear, snapshot }: PoolView): boolean {
+  return !isUnclear && snapshot.leader !== 'machine-controller-manager';
 }
 
 /**
- * The policy's checks and hooks whose results `planPool` needs now. Make the calls once its
+ * Skips a step while the pool record is unreadable. Only the record says whether a node may begin
+ * its update, and whether it has come back as it was.
+ */
+function ifRecordIsReadable(step: PlanningStep): PlanningStep {
+  return (context) => (context.driver.unreadable === undefined ? step(context) : []);
+}
+
+/**
+ * Returns the policy's checks and hooks whose results `planPool` needs now. Make the calls once its
  * decisions about the record are applied, and put the results into the `answers` of later
  * snapshots.
  *
@@ -120,28 +149,15 @@ export function dueCalls(
 ): readonly Call[] {
   const now = requireTimestamp(time, 'dueCalls: now');
   if (!policy.checks?.length && !policy.hooks?.length) return [];
+
   const context = getOrCreateContext(snapshot, policy, now);
-  return isOurs(context) && context.driver.unreadable === undefined ? context.starts().calls : [];
-}
-
-const isOurs = ({ view }: StepContext): boolean =>
-  !view.isUnclear && view.snapshot.leader !== 'machine-controller-manager';
-
-export function planMachineDecisions(context: StepContext): readonly Decision[] {
-  if (!isOurs(context)) return [];
-  // Until they are adopted, the pool seems to lack these machines.
-  const adoptions = planAdoption(context.view);
-  if (adoptions.length > 0) {
-    return dropConflictingDecisions(context, [...planDeletion(context), ...adoptions]);
-  }
-  const decisions: Decision[] = [];
-  for (const step of planningSteps) for (const decision of step(context)) decisions.push(decision);
-  return dropConflictingDecisions(context, decisions);
+  if (!mayPlan(context.view) || context.driver.unreadable !== undefined) return [];
+  return context.starts().calls;
 }
 
 /**
- * The next step in the drain of one node, as `planPool` decides it. To see what a drain would do
- * before it starts, use `checkDrain`.
+ * Returns the next step in the drain of one node, as `planPool` decides it. To see what a drain
+ * would do before it starts, use `checkDrain`.
  *
  * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
  */
@@ -151,19 +167,16 @@ export function planNodeDrain(
   time: string | Date,
   node: string,
 ): DrainPlan | undefined {
-  const context = getOrCreateContext(
-    snapshot,
-    policy,
-    requireTimestamp(time, 'planNodeDrain: now'),
-  );
+  const now = requireTimestamp(time, 'planNodeDrain: now');
+  const context = getOrCreateContext(snapshot, policy, now);
   const machineNode = context.nodes.find(({ name }) => name === node);
   return machineNode && planDrainStep(context, machineNode)?.plan;
 }
 
 /**
- * When to reconcile a pool again even if nothing changes, because an eviction is due for a retry, a
- * deadline is running or an old set is due for deletion. Undefined if only a change can make a
- * difference.
+ * Returns when to reconcile a pool again even if nothing changes, because an eviction is due for a
+ * retry, a deadline is running or an old set is due for deletion. The result is undefined if only a
+ * change can make a difference.
  *
  * @returns milliseconds from `time`
  * @example
@@ -172,22 +185,24 @@ export function planNodeDrain(
  */
 export function requeueAfter(pool: SnapshotInput, time: string | Date): number | undefined {
   const now = requireTimestamp(time, 'requeueAfter: now');
-  const { members, deployments, snapshot, record } = viewPool(pool);
-  const isMoving = members.some(
-    ({ phase, machinePhase, node, isReady }) =>
-      phase !== 'Idle' ||
-      machinePhase === 'InPlaceUpdateSuccessful' ||
-      machinePhase === 'Failed' ||
-      (node !== undefined && !isReady),
-  );
-  const isIncomplete = deployments.some(({ replicas, members: own }) => own.length !== replicas);
-  const delay = requeueDelay(
-    snapshot,
-    isMoving || isIncomplete || (record?.progress ?? record?.stall) !== undefined,
-    now,
-  );
-  const removals = deployments
+  const view = viewPool(pool);
+  const delay = requeueDelay(view.snapshot, mayHaveDeadline(view), now);
+
+  const oldSetDelays = view.deployments
     .map((deployment) => oldSetKeptUntil(deployment, now) - Date.parse(now))
-    .filter((wait) => wait > 0);
-  return removals.length === 0 ? delay : Math.min(delay ?? Infinity, ...removals);
+    .filter((milliseconds) => milliseconds > 0);
+  return oldSetDelays.length === 0 ? delay : Math.min(delay ?? Infinity, ...oldSetDelays);
+}
+
+/** Whether anything is under way in the pool that may time out. */
+function mayHaveDeadline({ members, deployments, record }: PoolView): boolean {
+  const isScaling = deployments.some(({ members, replicas }) => members.length !== replicas);
+  const hasRolloutState = (record?.progress ?? record?.stall) !== undefined;
+  return isScaling || hasRolloutState || members.some(isUpdatingOrDown);
+}
+
+function isUpdatingOrDown({ phase, machinePhase, node, isReady }: Member): boolean {
+  const isUpdating = phase !== 'Idle' || machinePhase === 'InPlaceUpdateSuccessful';
+  const isDown = machinePhase === 'Failed' || (node !== undefined && !isReady);
+  return isUpdating || isDown;
 }

@@ -1,3 +1,5 @@
+// Builds the API requests for Machines, MachineSets and MachineDeployments. Each request has the
+// object's resourceVersion as its precondition, so it fails if the plan was made from a stale copy.
 import {
   type Machine,
   type MachineDeployment,
@@ -7,136 +9,103 @@ import {
 } from '@gardener-inplace/api';
 import type { Write } from '../../objects/write.js';
 
-const control = <T extends Machine | MachineSet | MachineDeployment>(
-  resource: (typeof resources)[keyof typeof resources],
-  object: T,
-) => ({
-  store: 'control' as const,
-  resource,
-  object: { namespace: object.metadata?.namespace, name: object.metadata?.name ?? '' },
-});
+type MachineObject = Machine | MachineSet | MachineDeployment;
+type Resource = (typeof resources)[keyof typeof resources];
 
-/** Continues only if the object has not changed since it was read. */
-export const unchanged = (
-  resource: typeof resources.machineSets | typeof resources.machineDeployments,
-  object: MachineSet | MachineDeployment,
-): Write => ({
-  ...control(resource, object),
-  verb: 'check-unchanged',
-  resourceVersion: object.metadata?.resourceVersion ?? '',
-});
+/** The body of a JSON merge patch. */
+export interface PatchBody {
+  readonly metadata?: object;
+  readonly spec?: object;
+}
 
-/** Deletes the object only if it has not changed since it was read. */
-export const deletion = (
+/** Patches a Machine. The Machine's UID is a second precondition. */
+export function machinePatch(machine: Machine, body: PatchBody): Write {
+  const uid = machine.metadata?.uid;
+  const metadata = { ...(uid !== undefined && { uid }), ...body.metadata };
+  return mergePatch(resources.machines, machine, { ...body, metadata });
+}
+
+export function machineStatusPatch(machine: Machine, status: object): Write {
+  return statusPatch(resources.machines, machine, status);
+}
+
+export function machineSetPatch(set: MachineSet, body: PatchBody): Write {
+  return mergePatch(resources.machineSets, set, body);
+}
+
+export function machineSetStatusPatch(set: MachineSet, status: object): Write {
+  return statusPatch(resources.machineSets, set, status);
+}
+
+export function deploymentPatch(deployment: MachineDeployment, body: PatchBody): Write {
+  return mergePatch(resources.machineDeployments, deployment, body);
+}
+
+export function deploymentStatusPatch(deployment: MachineDeployment, status: object): Write {
+  return statusPatch(resources.machineDeployments, deployment, status);
+}
+
+/** Writes the pool record to a deployment. Null removes the record. */
+export function recordPatch(holder: MachineDeployment, record: string | null): Write {
+  return deploymentPatch(holder, { metadata: { annotations: { [marks.poolRecord]: record } } });
+}
+
+/** Deletes the object, unless it has changed since it was read. */
+export function deleteRequest(
   resource: typeof resources.machineSets | typeof resources.machines,
   object: MachineSet | Machine,
-): Write => ({
-  ...control(resource, object),
-  verb: 'delete',
-  uid: object.metadata?.uid ?? '',
-  ...versioned(object),
-});
+): Write {
+  return {
+    ...addressOf(resource, object),
+    verb: 'delete',
+    uid: object.metadata?.uid ?? '',
+    ...versionPrecondition(object),
+  };
+}
 
-const versioned = (
-  object: Machine | MachineSet | MachineDeployment,
-  metadata: object = {},
-): object => ({
-  ...(object.metadata?.resourceVersion === undefined
-    ? {}
-    : { resourceVersion: object.metadata.resourceVersion }),
-  ...metadata,
-});
+/** Stops the later writes of a decision if the object has changed since it was read. */
+export function checkUnchanged(
+  resource: typeof resources.machineSets | typeof resources.machineDeployments,
+  object: MachineSet | MachineDeployment,
+): Write {
+  return {
+    ...addressOf(resource, object),
+    verb: 'check-unchanged',
+    resourceVersion: object.metadata?.resourceVersion ?? '',
+  };
+}
 
-export const machinePatch = (
-  machine: Machine,
-  body: { readonly metadata?: object; readonly spec?: object },
-): Write => ({
-  ...control(resources.machines, machine),
-  verb: 'patch',
-  type: 'merge',
-  body: {
-    ...body,
-    metadata: versioned(machine, {
-      ...(machine.metadata?.uid === undefined ? {} : { uid: machine.metadata.uid }),
-      ...body.metadata,
-    }),
-  },
-});
+function mergePatch(resource: Resource, object: MachineObject, body: PatchBody): Write {
+  return {
+    ...addressOf(resource, object),
+    verb: 'patch',
+    type: 'merge',
+    body: { ...body, metadata: { ...versionPrecondition(object), ...body.metadata } },
+  };
+}
 
-export const machineStatus = (machine: Machine, status: object): Write => ({
-  ...control(resources.machines, machine),
-  verb: 'patch',
-  type: 'merge',
-  subresource: 'status',
-  body: { metadata: versioned(machine), status },
-});
+function statusPatch(resource: Resource, object: MachineObject, status: object): Write {
+  return {
+    ...addressOf(resource, object),
+    verb: 'patch',
+    type: 'merge',
+    subresource: 'status',
+    body: { metadata: versionPrecondition(object), status },
+  };
+}
 
-export const setPatch = (
-  set: MachineSet,
-  body: { readonly metadata?: object; readonly spec?: object },
-): Write => ({
-  ...control(resources.machineSets, set),
-  verb: 'patch',
-  type: 'merge',
-  body: { ...body, metadata: versioned(set, body.metadata) },
-});
+function addressOf(
+  resource: Resource,
+  { metadata }: MachineObject,
+): Pick<Write, 'store' | 'resource' | 'object'> {
+  return {
+    store: 'control',
+    resource,
+    object: { namespace: metadata?.namespace, name: metadata?.name ?? '' },
+  };
+}
 
-export const setStatus = (set: MachineSet, status: object): Write => ({
-  ...control(resources.machineSets, set),
-  verb: 'patch',
-  type: 'merge',
-  subresource: 'status',
-  body: { metadata: versioned(set), status },
-});
-
-const replicaAnnotations: readonly string[] = [marks.desiredReplicas, marks.maxReplicas];
-
-/**
- * The annotations in which machine-controller-manager recorded the deployment's replicas when it
- * sized the set.
- */
-const replicaAnnotationsOf = ({ metadata }: MachineSet): readonly (readonly [string, string])[] =>
-  Object.entries(metadata?.annotations ?? {}).filter(([key]) => replicaAnnotations.includes(key));
-
-/**
- * Whether those annotations differ from the deployment's replicas. If machine-controller-manager
- * took over, it would see a scaling event.
- */
-export const isNotedOtherwise = (set: MachineSet, wanted: number): boolean =>
-  replicaAnnotationsOf(set).some(([, number]) => number !== String(wanted));
-
-/**
- * Sets the size of a set, and updates the replica annotations that it has. `wanted` is the
- * deployment's replicas.
- *
- * @source machine-controller-manager, deployment_sync.go
- */
-export const setSize = (set: MachineSet, replicas: number, wanted: number): Write => {
-  const noted = replicaAnnotationsOf(set).map(([key]) => [key, String(wanted)] as const);
-  return setPatch(set, {
-    ...(noted.length === 0 ? {} : { metadata: { annotations: Object.fromEntries(noted) } }),
-    spec: { replicas },
-  });
-};
-
-export const deploymentStatus = (deployment: MachineDeployment, status: object): Write => ({
-  ...control(resources.machineDeployments, deployment),
-  verb: 'patch',
-  type: 'merge',
-  subresource: 'status',
-  body: { metadata: versioned(deployment), status },
-});
-
-export const deploymentPatch = (
-  deployment: MachineDeployment,
-  body: { readonly metadata?: object; readonly spec?: object },
-): Write => ({
-  ...control(resources.machineDeployments, deployment),
-  verb: 'patch',
-  type: 'merge',
-  body: { ...body, metadata: versioned(deployment, body.metadata) },
-});
-
-/** Writes the pool record to a deployment. Null removes it. */
-export const recordPatch = (holder: MachineDeployment, record: string | null): Write =>
-  deploymentPatch(holder, { metadata: { annotations: { [marks.poolRecord]: record } } });
+function versionPrecondition({ metadata }: MachineObject): { readonly resourceVersion?: string } {
+  const resourceVersion = metadata?.resourceVersion;
+  return resourceVersion === undefined ? {} : { resourceVersion };
+}

@@ -1,82 +1,86 @@
+// Copies the settings that start no update, such as `drainTimeout`, from a deployment to its
+// current set, and from every set to its machines.
 import { marks } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
 import { inheritedChange, listConfiguredFields } from '../inherited.js';
-import type { DeploymentView } from '../view.js';
-import { machinePatch, setPatch } from '../writes.js';
+import type { DeploymentView, Member } from '../view.js';
+import { machinePatch, machineSetPatch } from '../writes.js';
 
 /**
- * Copies settings that start no update from a deployment to its current set, and from every set to
- * its machines. Also removes the label that machine-controller-manager leaves on a machine that it
- * has moved.
+ * Patches the sets and machines whose settings are out of date. The patch of a machine also removes
+ * the label that marks it as just moved, which machine-controller-manager leaves behind too.
  *
  * @source machine-controller-manager, machineset.go
  */
 export function planConfiguration({ view }: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) => [
-    ...configureSet(deployment),
+    ...configureCurrentSet(deployment),
     ...configureMachines(deployment),
   ]);
 }
 
-function configureSet({ object: deployment, newSet }: DeploymentView): readonly Decision[] {
-  const spec =
-    newSet?.spec.template &&
-    inheritedChange(newSet.spec.template.spec, deployment.spec.template.spec);
+function configureCurrentSet({ object: deployment, newSet }: DeploymentView): readonly Decision[] {
+  if (newSet === undefined) return [];
+
+  const { template } = newSet.spec;
+  const specPatch = template && inheritedChange(template.spec, deployment.spec.template.spec);
   const { autoPreserveFailedMachineMax = 0 } = deployment.spec;
-  const isLimitSame =
-    (newSet?.spec.autoPreserveFailedMachineMax ?? 0) === autoPreserveFailedMachineMax;
-  if (newSet === undefined || (spec === undefined && isLimitSame)) return [];
+  const hasPreserveLimitChanged =
+    (newSet.spec.autoPreserveFailedMachineMax ?? 0) !== autoPreserveFailedMachineMax;
+  if (specPatch === undefined && !hasPreserveLimitChanged) return [];
+
+  const spec = {
+    ...(specPatch && { template: { spec: specPatch } }),
+    ...(hasPreserveLimitChanged && { autoPreserveFailedMachineMax }),
+  };
   return [
     {
       kind: 'configure',
       subject: `MachineSet/${nameOf(newSet)}`,
       why: 'the configuration of the deployment changed',
-      writes: [
-        setPatch(newSet, {
-          spec: {
-            ...(spec && { template: { spec } }),
-            ...(!isLimitSame && { autoPreserveFailedMachineMax }),
-          },
-        }),
-      ],
+      writes: [machineSetPatch(newSet, { spec })],
     },
   ];
 }
 
 function configureMachines({ members, sets }: DeploymentView): readonly Decision[] {
-  const configuredFields = new Map(
-    sets.map((set) => [
-      set,
-      set.spec.template === undefined ? [] : listConfiguredFields(set.spec.template.spec),
-    ]),
+  // A set may have thousands of machines, so its fields are listed only once.
+  const fieldsBySet = new Map(
+    sets.map((set) => {
+      const { template } = set.spec;
+      return [set, template === undefined ? [] : listConfiguredFields(template.spec)];
+    }),
   );
-  const inheriting = members.filter(
-    ({ set, isJustMoved }) => isJustMoved || (configuredFields.get(set)?.length ?? 0) > 0,
-  );
-  return decideEach(inheriting, ({ machine, set, isJustMoved }) => {
-    const spec =
-      set.spec.template &&
-      inheritedChange(machine.spec, set.spec.template.spec, configuredFields.get(set));
-    const metadata = cleared(isJustMoved);
-    if (spec === undefined && metadata === undefined) return undefined;
-    return {
-      kind: 'configure',
-      subject: `Machine/${nameOf(machine)}`,
-      why:
-        spec === undefined
-          ? 'it has finished moving to the new set'
-          : 'the configuration of its set changed',
-      writes: [
-        machinePatch(machine, {
-          ...(metadata === undefined ? {} : { metadata }),
-          ...(spec === undefined ? {} : { spec }),
-        }),
-      ],
-    };
+
+  return decideEach(members, (member) => {
+    const fields = fieldsBySet.get(member.set) ?? [];
+    if (fields.length === 0 && !member.isJustMoved) return undefined;
+
+    const { template } = member.set.spec;
+    const specPatch = template && inheritedChange(member.machine.spec, template.spec, fields);
+    return configureMachine(member, specPatch);
   });
 }
 
-const cleared = (isJustMoved: boolean): object | undefined =>
-  isJustMoved ? { labels: { [marks.updateResult]: null } } : undefined;
+function configureMachine(
+  { machine, isJustMoved }: Member,
+  specPatch: object | undefined,
+): Decision | undefined {
+  const hasNewSettings = specPatch !== undefined;
+  if (!hasNewSettings && !isJustMoved) return undefined;
+
+  const patch = machinePatch(machine, {
+    ...(isJustMoved && { metadata: { labels: { [marks.updateResult]: null } } }),
+    ...(hasNewSettings && { spec: specPatch }),
+  });
+  return {
+    kind: 'configure',
+    subject: `Machine/${nameOf(machine)}`,
+    why: hasNewSettings
+      ? 'the configuration of its set changed'
+      : 'it has finished moving to the new set',
+    writes: [patch],
+  };
+}

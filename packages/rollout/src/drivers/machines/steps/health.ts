@@ -1,62 +1,77 @@
+// Changes the phase of Machines whose health timeout has expired, if the policy has
+// `replaceUnhealthy`. Otherwise such machines are left to a user. ../health.ts has the rules.
 import { nameOf } from '../../../objects/helpers.js';
-import { decide, decideEach, type Decision } from '../../../objects/write.js';
+import type { Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
 import { type HealthVerdict, judgeHealth } from '../health.js';
 import type { Member } from '../view.js';
-import { machineStatus } from '../writes.js';
+import { machineStatusPatch } from '../writes.js';
+
+/** The phases of a Machine in which its health timeout may be running. */
+const phasesWithHealthTimeout: readonly string[] = [
+  'InPlaceUpdateFailed',
+  'InPlaceUpdateSuccessful',
+  'Unknown',
+];
 
 /**
- * What happens to a member whose health timeout has expired. Undefined until then, or if the policy
- * does not replace unhealthy machines.
+ * Writes the new phase of each machine whose health timeout has expired. A machine that turns
+ * `Failed` is replaced, so a plan does that to at most one.
+ *
+ * @source machine-controller-manager, machine_util.go
+ */
+export function planHealth(context: StepContext): readonly Decision[] {
+  if (!context.policy.replaceUnhealthy) return [];
+
+  const decisions: Decision[] = [];
+  let hasFailedOne = false;
+  for (const member of context.view.members) {
+    const verdict = judgeMemberHealth(context, member);
+    if (verdict === undefined || verdict.blocked !== undefined) continue;
+
+    if (verdict.phase === 'Failed') {
+      if (hasFailedOne) continue;
+      hasFailedOne = true;
+    }
+    decisions.push(recordVerdict(member, verdict, context.now));
+  }
+  return decisions;
+}
+
+/**
+ * Returns what happens to a machine whose health timeout has expired. The result is undefined until
+ * then, or if the policy does not replace unhealthy machines.
  */
 export function judgeMemberHealth(
   { view, policy, now, isMeltdown }: StepContext,
-  { machine, node }: Member,
+  { machine, machinePhase, node }: Member,
 ): HealthVerdict | undefined {
-  if (!policy.replaceUnhealthy || !mayBeOver(machine.status?.currentStatus?.phase)) {
-    return undefined;
-  }
-  const missing = view.replicas - view.members.length;
+  if (!policy.replaceUnhealthy || !phasesWithHealthTimeout.includes(machinePhase)) return undefined;
+
   return judgeHealth({
     machine,
     node,
     now,
     healthTimeoutMilliseconds: policy.healthTimeoutMilliseconds,
     machines: view.snapshot.machines,
-    missing,
+    missing: view.replicas - view.members.length,
     isMeltdown,
   });
 }
 
-const mayBeOver = (phase: string | undefined): boolean =>
-  phase === 'InPlaceUpdateFailed' || phase === 'InPlaceUpdateSuccessful' || phase === 'Unknown';
-
-/**
- * Updates the phase of machines whose health timeout has expired; at most one per plan turns
- * `Failed`. Without `replaceUnhealthy` they are left to an operator.
- *
- * @source machine-controller-manager, machine_util.go
- */
-export function planHealth(context: StepContext): readonly Decision[] {
-  if (!context.policy.replaceUnhealthy) return [];
-  let isReplacing = false;
-  return decideEach(context.view.members, (member) => {
-    const verdict = judgeMemberHealth(context, member);
-    if (
-      verdict === undefined ||
-      verdict.blocked !== undefined ||
-      (isReplacing && verdict.phase === 'Failed')
-    ) {
-      return undefined;
-    }
-    isReplacing ||= verdict.phase === 'Failed';
-    const { phase, operation } = verdict;
-    const status = {
-      currentStatus: { phase, lastUpdateTime: context.now },
-      lastOperation: { ...operation, lastUpdateTime: context.now },
-    };
-    return decide('judge', `Machine/${nameOf(member.machine)}`, operation.description, [
-      machineStatus(member.machine, status),
-    ]);
-  });
+function recordVerdict(
+  { machine }: Member,
+  { phase, operation }: HealthVerdict,
+  now: string,
+): Decision {
+  const status = {
+    currentStatus: { phase, lastUpdateTime: now },
+    lastOperation: { ...operation, lastUpdateTime: now },
+  };
+  return {
+    kind: 'judge',
+    subject: `Machine/${nameOf(machine)}`,
+    why: operation.description,
+    writes: [machineStatusPatch(machine, status)],
+  };
 }

@@ -1,3 +1,6 @@
+// Makes the phase of a Machine follow the update of its node, as it does under
+// machine-controller-manager. The in-place phases exist only in the vocabulary that Gardener has
+// shipped, and not in that of GEP-0031.
 import {
   type Machine,
   type MachineLastOperation,
@@ -8,168 +11,174 @@ import { claimId } from '@gardener-inplace/node-state/marks';
 import { nameOf } from '../../../objects/helpers.js';
 import { parseTimeout } from '../../../objects/time.js';
 import { decide, decideEach, type Decision, type Write } from '../../../objects/write.js';
-import type { ResolvedPolicy } from '../../../policy/policy.js';
 import type { Milestone } from '../../../core/steps/driver.js';
 import { hasRecoveredFromUpdate } from '../../../core/steps/release.js';
 import type { MachineNode, StepContext } from '../context.js';
 import type { Member } from '../view.js';
-import { machinePatch, machineStatus } from '../writes.js';
+import { machinePatch, machineStatusPatch } from '../writes.js';
 
-// The phase of a Machine follows the update of its node, as it does under
-// machine-controller-manager.
+type PolicyAndTime = Pick<StepContext, 'policy' | 'now'>;
 
-/**
- * The writes to a Machine at a point of its node's update. In the vocabulary of GEP-0031, Machines
- * have no phases for that.
- */
+/** The state of the Machine's `lastOperation` in each phase of an update. */
+const operationStates = {
+  Running: 'Processing',
+  InPlaceUpdating: 'Processing',
+  InPlaceUpdateSuccessful: 'Successful',
+  InPlaceUpdateFailed: 'Failed',
+} as const satisfies Partial<Record<MachinePhase, MachineLastOperation['state']>>;
+
+type UpdatePhase = keyof typeof operationStates;
+
+/** The phases from which a Machine may turn `InPlaceUpdating`. */
+const phasesBeforeUpdate: readonly string[] = ['', 'Available', 'Running', 'Unknown'];
+
+/** Returns the writes to a Machine whose node has reached a milestone of its update. */
 export function mirrorOnMachine(
   machineNode: MachineNode,
   milestone: Milestone,
-  { policy, now }: Pick<StepContext, 'policy' | 'now'>,
+  context: PolicyAndTime,
 ): readonly Write[] {
   const { member } = machineNode;
-  const { machine, machinePhase } = member;
-  if (milestone === 'released') {
-    return machinePhase.startsWith('InPlaceUpdat') ? [running(machine, now)] : [];
-  }
+  const { policy, now } = context;
+
   if (milestone === 'drained') {
-    return fenceMachine(machine, claimId(machineNode.marks.claim!), policy, now);
+    return fenceMachine(member.machine, claimId(machineNode.marks.claim!), context);
   }
+  if (milestone === 'released') {
+    const hasInPlacePhase = member.machinePhase.startsWith('InPlaceUpdat');
+    return hasInPlacePhase ? [backInServicePatch(member.machine, now)] : [];
+  }
+
   if (policy.vocabulary !== 'shipped') return [];
-  const write = (
-    isDue: boolean,
-    phase: MachinePhase,
-    state: MachineLastOperation['state'],
-  ): readonly Write[] => (isDue ? [inPlaceStatus(machine, phase, state, now)] : []);
-  switch (milestone) {
-    // The Machine alone records the deadline, so that a late success of the agent still counts.
-    case 'overdue':
-      return write(true, 'InPlaceUpdateFailed', 'Failed');
-    case 'failed':
-      return write(isBeingUpdated(member), 'InPlaceUpdateFailed', 'Failed');
-    case 'succeeded':
-      return write(
-        isBeingUpdated(member) || machinePhase === 'InPlaceUpdateFailed',
-        'InPlaceUpdateSuccessful',
-        'Successful',
-      );
-  }
+  const phase = choosePhaseForResult(member, milestone);
+  return phase === undefined ? [] : [updatePhasePatch(member.machine, phase, now)];
 }
 
 /**
- * Only after the ready mark: machine-controller-manager counts an updating Machine whose node is
- * not selected as unavailable for ever.
- */
-export function markMachineUpdating(
-  { name, member }: MachineNode,
-  { policy, now }: Pick<StepContext, 'policy' | 'now'>,
-): Decision | undefined {
-  if (
-    policy.vocabulary !== 'shipped' ||
-    !['', 'Available', 'Running', 'Unknown'].includes(member.machinePhase)
-  ) {
-    return undefined;
-  }
-  return decide('acknowledge', `Node/${name}`, 'its machine is being updated', [
-    inPlaceStatus(member.machine, 'InPlaceUpdating', 'Processing', now),
-  ]);
-}
-
-/**
- * An agent may finish before the phase of its machine follows. Then only the operation shows that
- * an update is under way.
- */
-const isBeingUpdated = ({ machine: { status }, machinePhase, isUpdated }: Member): boolean =>
-  machinePhase === 'InPlaceUpdating' ||
-  (!isUpdated &&
-    status?.lastOperation?.type === 'InPlaceUpdate' &&
-    status.lastOperation.state === 'Processing');
-
-/**
- * Writes to the Machine, so that a move which a former leader decided earlier fails on its version.
- * Once per claim is enough; repeating it would keep a controller that crashes after this write from
- * ever reaching the next one.
+ * Writes to the Machine, so that a move which a former leader has decided fails its precondition.
+ * The write is made once per claim. If every plan repeated it, a controller that crashes after this
+ * write would never reach the next one.
  */
 function fenceMachine(
   machine: Machine,
   claim: string,
-  { vocabulary }: ResolvedPolicy,
-  now: string,
+  { policy, now }: PolicyAndTime,
 ): readonly Write[] {
-  // The failure of an earlier attempt has to go in either vocabulary, or this one would count as
-  // overdue.
-  if (vocabulary !== 'shipped' && machine.status?.currentStatus?.phase !== 'InPlaceUpdateFailed') {
-    return machine.metadata?.annotations?.[marks.readyFor] === claim
-      ? []
-      : [machinePatch(machine, { metadata: { annotations: { [marks.readyFor]: claim } } })];
+  // The failure of an earlier attempt has to be cleared in either vocabulary. Otherwise the new
+  // attempt would count as overdue.
+  const hasFailedBefore = machine.status?.currentStatus?.phase === 'InPlaceUpdateFailed';
+  if (policy.vocabulary === 'shipped' || hasFailedBefore) {
+    const description = `In-place update: drained for ${claim}`;
+    if (machine.status?.lastOperation?.description === description) return [];
+    return [updatePhasePatch(machine, 'Running', now, description)];
   }
-  const description = `In-place update: drained for ${claim}`;
-  return machine.status?.lastOperation?.description === description
-    ? []
-    : [inPlaceStatus(machine, 'Running', 'Processing', now, description)];
+
+  if (machine.metadata?.annotations?.[marks.readyFor] === claim) return [];
+  return [machinePatch(machine, { metadata: { annotations: { [marks.readyFor]: claim } } })];
+}
+
+/** Returns the phase that a Machine gets when the update ends, or undefined if it keeps its own. */
+function choosePhaseForResult(
+  member: Member,
+  result: 'overdue' | 'failed' | 'succeeded',
+): UpdatePhase | undefined {
+  switch (result) {
+    case 'overdue':
+      // Only the Machine records a timeout, so that a late success of the agent still counts.
+      return 'InPlaceUpdateFailed';
+    case 'failed':
+      return isBeingUpdated(member) ? 'InPlaceUpdateFailed' : undefined;
+    case 'succeeded': {
+      const hasFailedBefore = member.machinePhase === 'InPlaceUpdateFailed';
+      return isBeingUpdated(member) || hasFailedBefore ? 'InPlaceUpdateSuccessful' : undefined;
+    }
+  }
+}
+
+function isBeingUpdated({ machine, machinePhase, isUpdated }: Member): boolean {
+  if (machinePhase === 'InPlaceUpdating') return true;
+  if (isUpdated) return false;
+
+  // An agent may finish before the Machine turns `InPlaceUpdating`. Then only the last operation
+  // shows that an update is under way.
+  const operation = machine.status?.lastOperation;
+  return operation?.type === 'InPlaceUpdate' && operation.state === 'Processing';
 }
 
 /**
- * The phases that no step of a node brings up to date: that of a machine whose node is gone, or has
- * been released already.
+ * Sets the phase `InPlaceUpdating`. The node must have its ready mark by then: if the node of an
+ * updating Machine is not selected, machine-controller-manager counts it as unavailable forever.
  */
-export const planMachinePhases = (context: StepContext): readonly Decision[] =>
-  decideEach(context.view.members, (member) => {
-    const { machine, machinePhase, phase, isGoing } = member;
-    if (
-      isGoing ||
-      (machinePhase !== 'InPlaceUpdating' && machinePhase !== 'InPlaceUpdateSuccessful')
-    ) {
-      return undefined;
-    }
-    const machineNode = context.nodeOf(member);
-    if (machineNode === undefined) {
-      return machinePhase === 'InPlaceUpdating' ? failIfOverdue(context, machine) : undefined;
-    }
-    if (
-      phase !== 'Idle' ||
-      machinePhase !== 'InPlaceUpdateSuccessful' ||
-      !hasRecoveredFromUpdate(context, machineNode)
-    ) {
-      return undefined;
-    }
-    return decide(
-      'acknowledge',
-      `Node/${machineNode.name}`,
-      'the node is no longer being updated',
-      [running(machine, context.now)],
-    );
-  });
+export function markMachineUpdating(
+  { name, member }: MachineNode,
+  { policy, now }: PolicyAndTime,
+): Decision | undefined {
+  if (policy.vocabulary !== 'shipped') return undefined;
+  if (!phasesBeforeUpdate.includes(member.machinePhase)) return undefined;
 
-function failIfOverdue({ policy, now }: StepContext, machine: Machine): Decision | undefined {
-  const elapsed = Date.parse(now) - Date.parse(machine.status?.currentStatus?.lastUpdateTime ?? '');
-  if (
-    !(elapsed > parseTimeout(machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds))
-  ) {
-    return undefined;
-  }
-  return decide(
-    'fail-overdue',
-    `Machine/${nameOf(machine)}`,
-    'the node is gone, and did not come back in time',
-    [inPlaceStatus(machine, 'InPlaceUpdateFailed', 'Failed', now)],
-  );
+  return decide('acknowledge', `Node/${name}`, 'its machine is being updated', [
+    updatePhasePatch(member.machine, 'InPlaceUpdating', now),
+  ]);
 }
 
-const inPlaceStatus = (
+/**
+ * Updates the phase of the Machines that no step of a node reaches, because their node is gone or
+ * has been released already.
+ */
+export function planMachinePhases(context: StepContext): readonly Decision[] {
+  return decideEach(context.view.members, (member) => {
+    if (member.isGoing) return undefined;
+    if (member.machinePhase === 'InPlaceUpdating') return failIfNodeIsLost(context, member);
+    if (member.machinePhase === 'InPlaceUpdateSuccessful') return finishIfReleased(context, member);
+    return undefined;
+  });
+}
+
+/** Fails the update of a Machine whose node is still gone when the update times out. */
+function failIfNodeIsLost(context: StepContext, member: Member): Decision | undefined {
+  if (context.nodeOf(member) !== undefined) return undefined;
+
+  const { policy, now } = context;
+  const { machine } = member;
+  const updatingSince = Date.parse(machine.status?.currentStatus?.lastUpdateTime ?? '');
+  const timeout = parseTimeout(machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds);
+  const isOverdue = Date.parse(now) - updatingSince > timeout;
+  if (!isOverdue) return undefined;
+
+  return {
+    kind: 'fail-overdue',
+    subject: `Machine/${nameOf(machine)}`,
+    why: 'the node is gone, and did not come back in time',
+    writes: [updatePhasePatch(machine, 'InPlaceUpdateFailed', now)],
+  };
+}
+
+/** Sets an updated Machine back to `Running` once its node is released and has recovered. */
+function finishIfReleased(context: StepContext, member: Member): Decision | undefined {
+  const machineNode = context.nodeOf(member);
+  if (machineNode === undefined || member.phase !== 'Idle') return undefined;
+  if (!hasRecoveredFromUpdate(context, machineNode)) return undefined;
+
+  return decide('acknowledge', `Node/${machineNode.name}`, 'the node is no longer being updated', [
+    backInServicePatch(member.machine, context.now),
+  ]);
+}
+
+function updatePhasePatch(
   machine: Machine,
-  phase: MachinePhase,
-  state: MachineLastOperation['state'],
+  phase: UpdatePhase,
   now: string,
   description = `In-place update: ${phase}`,
-): Write =>
-  machineStatus(machine, {
+): Write {
+  const state = operationStates[phase];
+  return machineStatusPatch(machine, {
     currentStatus: { phase, lastUpdateTime: now },
     lastOperation: { type: 'InPlaceUpdate', state, description, lastUpdateTime: now },
   });
+}
 
-const running = (machine: Machine, now: string): Write =>
-  machineStatus(machine, {
+function backInServicePatch(machine: Machine, now: string): Write {
+  return machineStatusPatch(machine, {
     currentStatus: { phase: 'Running', lastUpdateTime: now },
     lastOperation: {
       type: 'HealthCheck',
@@ -178,3 +187,4 @@ const running = (machine: Machine, now: string): Write =>
       lastUpdateTime: now,
     },
   });
+}

@@ -1,48 +1,56 @@
+// Cleans up the nodes whose Machine is gone, or has moved to another pool.
 import { marks, type Node } from '@gardener-inplace/api';
 import { decodeNode, isMarkedReadyByGardener } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { nameOf, own } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
-import { slotId } from '../../../core/record/record.js';
+import { type Slot, slotId } from '../../../core/record/record.js';
 import { planNodeOpening } from '../../../core/steps/closing.js';
 import { releaseInAnyPhase } from '../../../core/steps/release.js';
 import type { StepContext } from '../context.js';
 import { hashOfSet, poolNameOf } from '../template.js';
 import type { PoolView } from '../view.js';
 
-/**
- * Gives back the nodes whose machine is gone or in another pool, if the record, a claim or the
- * pool's label shows that they were ours.
- */
+/** Removes our marks, cordon and taints from the nodes that have lost their Machine. */
 export function planNodesWithoutMachine(context: StepContext): readonly Decision[] {
   const { view } = context;
   if (view.orphanedNodes.length === 0) return [];
-  const kept = new Set(
+
+  // The view leaves out the machines of unknown sets, but their nodes still have a machine.
+  const nodesWithMachine = new Set(
     view.snapshot.machines.map(({ metadata }) => metadata?.labels?.[marks.machineNode]),
   );
-  return decideEach(
-    view.orphanedNodes.filter((node) => !kept.has(nameOf(node)) && wasOurs(view, node)),
-    (node) =>
-      releaseInAnyPhase(context, node, 'its machine left the pool') ??
-      planNodeOpening(context, node),
-  );
+  return decideEach(view.orphanedNodes, (node) => {
+    if (nodesWithMachine.has(nameOf(node)) || !belongedToPool(view, node)) return undefined;
+
+    const release = releaseInAnyPhase(context, node, 'its machine left the pool');
+    return release ?? planNodeOpening(context, node);
+  });
 }
 
-function wasOurs({ record, deployments }: PoolView, node: Node): boolean {
+/** Whether the pool's label, the record or a claim shows that the node's marks are this pool's. */
+function belongedToPool(view: PoolView, node: Node): boolean {
   const { marks: nodeMarks } = decodeNode(node);
-  const { claim } = nodeMarks;
   // gardenlet marks nodes without a machine as ready.
   if (isMarkedReadyByGardener(nodeMarks) && !nodeMarks.candidate) return false;
-  const slot = own(record?.selected, nameOf(node));
-  const isRecorded = slot !== undefined && slot.uid === node.metadata?.uid;
-  const pool = node.metadata?.labels?.[marks.pool];
-  const isLabelled =
-    pool !== undefined &&
-    deployments.some(({ object: deployment }) => poolNameOf(deployment) === pool);
-  if (claim === undefined) return pool === undefined ? isRecorded : isLabelled;
-  // Without our label another pool may have taken the node in and claimed it since.
-  const isOfOurSets = deployments.some((deployment) =>
-    deployment.sets.some((set) => hashOfSet(set) === claim.target),
+
+  const poolLabel = node.metadata?.labels?.[marks.pool];
+  if (view.deployments.some(({ object }) => poolNameOf(object) === poolLabel)) return true;
+
+  const { claim } = nodeMarks;
+  const slot = findRecordedSlot(view, node);
+  if (claim === undefined) return poolLabel === undefined && slot !== undefined;
+
+  // Another pool may have taken the node in and claimed it since, so the claim has to be ours.
+  const isRecordedClaim = slot !== undefined && slotId(slot) === claimId(claim);
+  const isForOurTemplate = view.deployments.some(({ sets }) =>
+    sets.some((set) => hashOfSet(set) === claim.target),
   );
-  return isLabelled || isOfOurSets || (isRecorded && slotId(slot) === claimId(claim));
+  return isRecordedClaim || isForOurTemplate;
+}
+
+/** Returns the node's slot in the record, unless it belongs to another Node of the same name. */
+function findRecordedSlot({ record }: PoolView, node: Node): Slot | undefined {
+  const slot = own(record?.selected, nameOf(node));
+  return slot?.uid === node.metadata?.uid ? slot : undefined;
 }

@@ -1,98 +1,137 @@
-import { marks, resources } from '@gardener-inplace/api';
+// Stores the core's selection in the pool record on a MachineDeployment, and then claims the
+// selected nodes. Both are one decision, so no node is claimed if the write of the record fails.
+import { type MachineDeployment, resources } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { refusesWrites } from '../../../objects/reasons.js';
 import { decide, decideEach, type Decision, type Write } from '../../../objects/write.js';
 import { formatRecord } from '../../../core/record/record.js';
 import { formatWithStallClock, type Stall } from '../../../core/record/stall.js';
 import { planClosings } from '../../../core/steps/closing.js';
-import { type Grant, selectNodes } from '../../../core/steps/select.js';
+import { type Grant, type Selection, selectNodes } from '../../../core/steps/select.js';
 import type { MachineNode, StepContext } from '../context.js';
-import { formerHolders } from '../record.js';
+import { formerHolders, recordAnnotationOf } from '../record.js';
 import { judgeMachines } from '../status.js';
 import type { PoolView } from '../view.js';
-import { recordPatch, unchanged } from '../writes.js';
+import { checkUnchanged, recordPatch } from '../writes.js';
 
-/** Stores the core's selection in the pool record, and then claims the nodes. */
+/** The writes that close unused slots, so that those slots can leave the record. */
+interface SlotClosings {
+  /** The writes that are sent before the record. */
+  readonly beforeRecord: readonly Write[];
+  /**
+   * The writes that keep failing, by node name. They must not hold up the record, so each is a
+   * decision of its own. Such a slot stays in the record until its node shows that it is closed.
+   */
+  readonly failing: ReadonlyMap<string, Write>;
+}
+
+/** Brings the pool record up to date, and claims the nodes that start. */
 export function planSelection(context: StepContext): readonly Decision[] {
   const { view } = context;
-  if (view.holder === undefined || context.driver.unreadable !== undefined) return [];
+  const { holder } = view;
+  if (holder === undefined || context.driver.unreadable !== undefined) return [];
+
+  // Two records could grant more slots than the limit allows. So the record of a former holder is
+  // removed before any slot is granted.
   const former = formerHolders(view.snapshot.deployments);
-  // Two records would grant more than the limit. So a former holder's record is removed before
-  // anything is granted.
-  const { closing, selected, progress, grants, failures, reliesOn } = selectNodes(context, {
-    mayGrant: former.length === 0,
-  });
-  // A write that keeps failing must not hold up the record, so such a slot stays until its node
-  // shows that the slot is closed.
-  const refusing = [...closing].filter(
-    ([name, { verb }]) => verb === 'patch' && refusesWrites(view.snapshot, name),
-  );
-  const slots = {
-    ...Object.fromEntries(refusing.map(([name]) => [name, context.slots.get(name)!])),
-    ...selected,
-  };
-  const stored = view.holder.metadata?.annotations?.[marks.poolRecord];
-  const format = (stall: Stall | undefined): string =>
-    formatRecord({
-      templateHash: view.deployments[0]?.hash ?? '',
-      selected: slots,
-      ...(progress && { progress }),
-      stall,
-    });
-  const isStored = (text: string): boolean =>
-    text ===
-    (stored ?? formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected: {} }));
-  const starting = grants.map(({ member }) => member.name);
-  const text = formatWithStallClock(
-    judgeMachines(context, starting).clock,
-    view.record?.stall,
-    format,
-    isStored,
-  );
-  const retries = decideEach(refusing, ([name, write]) =>
+  const selection = selectNodes(context, { mayGrant: former.length === 0 });
+  const { progress, grants, reliesOn } = selection;
+
+  const { beforeRecord, failing } = splitSlotClosings(view, selection.closing);
+  const retries = decideEach([...failing], ([name, write]) =>
     decide('record', `Node/${name}`, 'it was selected, but is not being updated', [write]),
   );
-  const record: readonly Write[] = [
-    ...[...closing.values()].filter((write) => !refusing.some(([, each]) => each === write)),
-    ...(isStored(text) ? [] : [recordPatch(view.holder, text)]),
+
+  const record = [
+    ...beforeRecord,
+    ...buildRecordWrites(context, holder, selection, failing),
     ...former.map((deployment) => recordPatch(deployment, null)),
   ];
-  const closings = planClosings(context, { progress, grants });
-  const claims = [...buildClaimWrites(view, grants), ...closings.flatMap(({ writes }) => writes)];
-  if (record.length === 0 && claims.length === 0) return retries;
-  const names = grants.flatMap(({ member, writes }) => (writes.length === 0 ? [] : member.name));
-  const notes = [...failures, ...closings.map(({ subject, why }) => `${subject}: ${why}`)];
-  const kindWithoutSelection = failures.length > 0 ? 'judge' : 'record';
-  return [
-    {
-      kind: names.length > 0 ? 'select' : kindWithoutSelection,
-      subject: `MachineDeployment/${nameOf(view.holder)}`,
-      why:
-        [...(names.length > 0 ? [`selected for update: ${names.join(', ')}`] : []), ...notes].join(
-          '; ',
-        ) || 'the stored state of the rollout is out of date',
-      writes: [...record, ...claims],
-      ...(reliesOn.length > 0 && { reliesOn }),
-    },
-    ...retries,
+
+  // The taints that close nodes to new pods follow the record, as the claims do.
+  const nodeClosings = planClosings(context, { progress, grants });
+  const claims = [
+    ...buildClaimWrites(view, grants),
+    ...nodeClosings.flatMap(({ writes }) => writes),
   ];
+  if (record.length === 0 && claims.length === 0) return retries;
+
+  const { kind, why } = describeSelection(selection, nodeClosings);
+  const decision: Decision = {
+    kind,
+    subject: `MachineDeployment/${nameOf(holder)}`,
+    why,
+    writes: [...record, ...claims],
+    ...(reliesOn.length > 0 && { reliesOn }),
+  };
+  return [decision, ...retries];
+}
+
+function splitSlotClosings({ snapshot }: PoolView, closing: Selection['closing']): SlotClosings {
+  const beforeRecord: Write[] = [];
+  const failing = new Map<string, Write>();
+  for (const [name, write] of closing) {
+    if (write.verb === 'patch' && refusesWrites(snapshot, name)) failing.set(name, write);
+    else beforeRecord.push(write);
+  }
+  return { beforeRecord, failing };
+}
+
+/** Returns the patch that stores the new record, or no write if the holder has it already. */
+function buildRecordWrites(
+  context: StepContext,
+  holder: MachineDeployment,
+  { selected, progress, grants }: Selection,
+  failingClosings: SlotClosings['failing'],
+): readonly Write[] {
+  const { view } = context;
+  const templateHash = view.deployments[0]?.hash ?? '';
+  const unclosedSlots = [...context.slots].filter(([name]) => failingClosings.has(name));
+  const slots = { ...Object.fromEntries(unclosedSlots), ...selected };
+  const format = (stall: Stall | undefined): string =>
+    formatRecord({ templateHash, selected: slots, ...(progress && { progress }), stall });
+
+  // A missing record counts as an empty one, so an idle pool needs no write.
+  const stored = recordAnnotationOf(holder) ?? formatRecord({ templateHash, selected: {} });
+  const isStored = (record: string): boolean => record === stored;
+
+  const startingNodes = grants.map(({ member }) => member.name);
+  const { clock } = judgeMachines(context, startingNodes);
+  const record = formatWithStallClock(clock, view.record?.stall, format, isStored);
+  return isStored(record) ? [] : [recordPatch(holder, record)];
 }
 
 /**
- * The record's version does not show whether another deployment was paused meanwhile. A live read
- * does.
+ * Returns the writes that claim the nodes. The record's precondition does not show whether another
+ * deployment was paused meanwhile, so the nodes' own deployments are read from the server first.
  */
 function buildClaimWrites(
   { deployments, holder }: PoolView,
   grants: readonly Grant<MachineNode>[],
 ): readonly Write[] {
   const claims = grants.flatMap(({ writes }) => writes);
-  const others = deployments.filter(
-    (each) =>
-      each.object !== holder &&
-      grants.some(({ member: machineNode }) => machineNode.member.deployment === each),
-  );
-  return claims.length === 0
-    ? []
-    : [...others.map(({ object }) => unchanged(resources.machineDeployments, object)), ...claims];
+  if (claims.length === 0) return [];
+
+  const granted = new Set(grants.map(({ member: machineNode }) => machineNode.member.deployment));
+  const checks = deployments
+    .filter((deployment) => deployment.object !== holder && granted.has(deployment))
+    .map(({ object }) => checkUnchanged(resources.machineDeployments, object));
+  return [...checks, ...claims];
+}
+
+function describeSelection(
+  { grants, failures }: Selection,
+  nodeClosings: readonly Decision[],
+): Pick<Decision, 'kind' | 'why'> {
+  const notes = [...failures, ...nodeClosings.map(({ subject, why }) => `${subject}: ${why}`)];
+
+  const claimed = grants.filter(({ writes }) => writes.length > 0).map(({ member }) => member.name);
+  if (claimed.length > 0) {
+    const summary = `selected for update: ${claimed.join(', ')}`;
+    return { kind: 'select', why: [summary, ...notes].join('; ') };
+  }
+  return {
+    kind: failures.length > 0 ? 'judge' : 'record',
+    why: notes.join('; ') || 'the stored state of the rollout is out of date',
+  };
 }

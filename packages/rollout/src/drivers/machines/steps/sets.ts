@@ -1,93 +1,80 @@
+// Keeps the MachineSets of a deployment in line with its template. The set with that template is
+// the current one, and only the current set may scale up.
 import { type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
-import { minute } from '../../../objects/time.js';
-import type { Decision } from '../../../objects/write.js';
-import { isSetEmpty, numberOwned } from '../budget.js';
+import { decide, type Decision, type Write } from '../../../objects/write.js';
+import { isLeaving } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import {
-  hashOfSet,
   isGrowthOff,
+  parseWantedSince,
   readRevisionAnnotation,
   setNameOf,
   templateHashOf,
   wantedNote,
-  parseWantedSince,
 } from '../template.js';
 import type { DeploymentView } from '../view.js';
-import { deletion, isNotedOtherwise, setPatch, setSize } from '../writes.js';
+import { machineSetPatch } from '../writes.js';
+import { deleteOldSets } from './old-sets.js';
+
+type Annotations = Readonly<Record<string, string>>;
 
 /**
- * Keeps the sets in line with the template: disables scale-up on old sets, creates the set for a
- * new template, enables scale-up again when a template returns, and deletes empty old sets.
+ * Disables scale-up on old sets, creates the set for a new template, enables scale-up again when a
+ * template returns, and deletes empty old sets.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
-export function planSets({ view, now }: StepContext): readonly Decision[] {
-  const checksum = view.snapshot.expected?.checksum;
-  const note = (revision: string): Readonly<Record<string, string>> =>
-    wantedNote(revision, now, checksum);
-  return view.deployments.flatMap((deployment) => [
-    ...(isNameTaken(deployment, view.snapshot.machineSets)
-      ? []
-      : startNewTemplate(deployment, note)),
-    ...regrow(deployment, note),
-    ...(checksum === undefined ? [] : annotateCurrentSet(deployment, note)),
-    ...removeEmpty(deployment, now),
+export function planSets(context: StepContext): readonly Decision[] {
+  const decisions = context.view.deployments.flatMap((deployment) => [
+    switchToCurrentTemplate(context, deployment),
+    reactivateCurrentSet(context, deployment),
+    annotateCurrentSet(context, deployment),
+    ...deleteOldSets(deployment, context.now),
   ]);
+  return decisions.filter((decision) => decision !== undefined);
 }
 
-/** A deleted set keeps its name until its last machine is gone. */
-const isNameTaken = ({ object, newSet }: DeploymentView, sets: readonly MachineSet[]): boolean =>
-  newSet === undefined &&
-  sets.some((set) => isTerminating(set) && nameOf(set) === setNameOf(object));
-
-/** The annotations for a set that becomes the current one with this revision. */
-type Note = (revision: string) => Readonly<Record<string, string>>;
-
-function startNewTemplate(deployment: DeploymentView, note: Note): readonly Decision[] {
+/** Disables scale-up on the old sets, and then creates the current set if it is missing. */
+function switchToCurrentTemplate(
+  context: StepContext,
+  deployment: DeploymentView,
+): Decision | undefined {
   const { object, newSet, oldSets } = deployment;
-  if (object.metadata?.deletionTimestamp !== undefined || object.spec.paused === true) return [];
-  const growing = oldSets.filter((set) => !isGrowthOff(set));
-  const growthOff = growing.map((set) =>
-    setPatch(set, { metadata: { labels: { [marks.scaleUpDisabled]: 'true' } } }),
-  );
-  if (newSet === undefined) {
-    return [
-      {
-        kind: 'start',
-        subject: `MachineDeployment/${nameOf(object)}`,
-        why: oldSets.length === 0 ? 'the deployment has no machines yet' : 'the template changed',
-        writes: [
-          ...growthOff,
-          {
-            store: 'control',
-            verb: 'create',
-            resource: resources.machineSets,
-            object: { namespace: object.metadata?.namespace, name: setNameOf(object) },
-            body: buildNewSet(deployment, note),
-          },
-        ],
-      },
-    ];
+  if (isLeaving(deployment) || object.spec.paused === true) return undefined;
+
+  const subject = `MachineDeployment/${nameOf(object)}`;
+  const oldSetPatches = oldSets.filter((set) => !isGrowthOff(set)).map(disableScaleUp);
+  if (newSet !== undefined) {
+    return decide('start', subject, 'old sets must not create new machines', oldSetPatches);
   }
-  return growthOff.length === 0
-    ? []
-    : [
-        {
-          kind: 'start',
-          subject: `MachineDeployment/${nameOf(object)}`,
-          why: 'old sets must not create new machines',
-          writes: growthOff,
-        },
-      ];
+
+  // A deleted set keeps its name until its last machine is gone.
+  const name = setNameOf(object);
+  const { machineSets } = context.view.snapshot;
+  if (machineSets.some((set) => isTerminating(set) && nameOf(set) === name)) return undefined;
+
+  const creation: Write = {
+    store: 'control',
+    verb: 'create',
+    resource: resources.machineSets,
+    object: { namespace: object.metadata?.namespace, name },
+    body: buildSet(context, deployment),
+  };
+  const why = oldSets.length === 0 ? 'the deployment has no machines yet' : 'the template changed';
+  return decide('start', subject, why, [...oldSetPatches, creation]);
 }
 
-function buildNewSet({ object: deployment, oldSets }: DeploymentView, note: Note): object {
-  const revision = String(1 + highestRevision(oldSets));
-  const hash = templateHashOf(deployment);
+function disableScaleUp(set: MachineSet): Write {
+  return machineSetPatch(set, { metadata: { labels: { [marks.scaleUpDisabled]: 'true' } } });
+}
+
+function buildSet(context: StepContext, { object: deployment, oldSets }: DeploymentView): object {
   const { template, selector, minReadySeconds, autoPreserveFailedMachineMax } = deployment.spec;
-  const labels = { ...template.metadata?.labels, [marks.templateHash]: hash };
+  const hashLabel = { [marks.templateHash]: templateHashOf(deployment) };
+  const labels = { ...template.metadata?.labels, ...hashLabel };
+
   return {
     apiVersion: 'machine.sapcloud.io/v1alpha1',
     kind: 'MachineSet',
@@ -95,127 +82,76 @@ function buildNewSet({ object: deployment, oldSets }: DeploymentView, note: Note
       name: setNameOf(deployment),
       namespace: deployment.metadata?.namespace,
       labels,
-      annotations: { [marks.revision]: revision, ...note(revision) },
+      annotations: nextRevisionAnnotations(context, oldSets),
       ownerReferences: [ownerReference('MachineDeployment', deployment)],
     },
     spec: {
       // A set starts empty, and grows as machines are created in it or moved to it.
       replicas: 0,
-      selector: {
-        ...selector,
-        matchLabels: { ...selector?.matchLabels, [marks.templateHash]: hash },
-      },
+      selector: { ...selector, matchLabels: { ...selector?.matchLabels, ...hashLabel } },
       template: { ...template, metadata: { ...template.metadata, labels } },
       machineClass: template.spec.class,
-      ...(minReadySeconds === undefined ? {} : { minReadySeconds }),
-      ...(autoPreserveFailedMachineMax === undefined ? {} : { autoPreserveFailedMachineMax }),
+      ...(minReadySeconds !== undefined && { minReadySeconds }),
+      ...(autoPreserveFailedMachineMax !== undefined && { autoPreserveFailedMachineMax }),
     },
   };
 }
 
-const highestRevision = (sets: readonly MachineSet[]): number =>
-  Math.max(0, ...sets.map((set) => Number.parseInt(readRevisionAnnotation(set), 10) || 0));
-
 /**
- * A template that returns gets the newest revision, so that a rollback leads to the template before
- * it.
+ * Enables scale-up on an earlier set whose template is the current one again. The set gets the
+ * newest revision, so that a rollback leads to the template before it.
  */
-function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decision[] {
-  if (newSet === undefined || !isGrowthOff(newSet)) return [];
-  const revision = String(1 + highestRevision(oldSets));
+function reactivateCurrentSet(
+  context: StepContext,
+  { newSet, oldSets }: DeploymentView,
+): Decision | undefined {
+  if (newSet === undefined || !isGrowthOff(newSet)) return undefined;
+
   const metadata = {
     labels: { [marks.scaleUpDisabled]: null },
-    annotations: { [marks.revision]: revision, ...note(revision) },
+    annotations: nextRevisionAnnotations(context, oldSets),
   };
-  return [
-    {
-      kind: 'start',
-      subject: `MachineSet/${nameOf(newSet)}`,
-      why: 'the deployment returned to the template of this set',
-      writes: [setPatch(newSet, { metadata })],
-    },
-  ];
+  return {
+    kind: 'start',
+    subject: `MachineSet/${nameOf(newSet)}`,
+    why: 'the deployment returned to the template of this set',
+    writes: [machineSetPatch(newSet, { metadata })],
+  };
 }
 
 /**
- * Annotates a current set that another controller created or enabled again. The template may have
- * changed just now.
+ * Adds the annotation `wanted-since` to a current set that another controller has created or
+ * reactivated. The annotation gets the current time, because the template may have just changed.
  */
-const annotateCurrentSet = ({ newSet }: DeploymentView, note: Note): readonly Decision[] =>
-  newSet === undefined || isGrowthOff(newSet) || parseWantedSince(newSet) !== undefined
-    ? []
-    : [
-        {
-          kind: 'start',
-          subject: `MachineSet/${nameOf(newSet)}`,
-          why: 'the time of the template change is not recorded yet',
-          writes: [
-            setPatch(newSet, { metadata: { annotations: note(readRevisionAnnotation(newSet)) } }),
-          ],
-        },
-      ];
+function annotateCurrentSet(
+  { view, now }: StepContext,
+  { newSet }: DeploymentView,
+): Decision | undefined {
+  const checksum = view.snapshot.expected?.checksum;
+  if (checksum === undefined || newSet === undefined) return undefined;
+  if (isGrowthOff(newSet) || parseWantedSince(newSet) !== undefined) return undefined;
 
-/**
- * Until when, in milliseconds, a deployment keeps an old set although its `revisionHistoryLimit`
- * is 0. After a change of the class, Gardener waits up to five minutes for a moment at which the
- * update is over and the deployment has more than one set.
- *
- * @source gardener v1.155, genericactuator/actuator_reconcile.go
- *   (waitUntilWantedMachineDeploymentsAvailable); gardener/gardener#13522
- */
-export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now: string): number {
-  if (object.spec.revisionHistoryLimit !== 0 || newSet === undefined || oldSets.length === 0) {
-    return 0;
-  }
-  // A template that has just returned still has the time of its last turn.
-  const since = isGrowthOff(newSet)
-    ? now
-    : (parseWantedSince(newSet)?.since ?? newSet.metadata?.creationTimestamp);
-  return (Date.parse(since ?? '') || 0) + 10 * minute;
+  const annotations = wantedNote(readRevisionAnnotation(newSet), now, checksum);
+  return {
+    kind: 'start',
+    subject: `MachineSet/${nameOf(newSet)}`,
+    why: 'the time of the template change is not recorded yet',
+    writes: [machineSetPatch(newSet, { metadata: { annotations } })],
+  };
 }
 
-/**
- * Deletes empty old sets beyond `revisionHistoryLimit`; without a limit all are kept. A set also
- * stays while a node is being updated to its template, because the machine may yet move there.
- */
-function removeEmpty(deployment: DeploymentView, now: string): readonly Decision[] {
-  const { object, oldSets, members, newSet } = deployment;
-  const { revisionHistoryLimit } = object.spec;
-  if (revisionHistoryLimit === undefined || newSet === undefined) return [];
-  const claimed = new Set(members.map(({ state }) => state?.marks.claim?.target));
-  const empty = oldSets.filter(
-    (set) => isSetEmpty(deployment, set) && !claimed.has(hashOfSet(set)),
-  );
-  const kept = Date.parse(now) < oldSetKeptUntil(deployment, now) ? 1 : revisionHistoryLimit;
-  return empty.slice(0, Math.max(0, empty.length - kept)).map((set) => ({
-    kind: 'delete-set' as const,
-    subject: `MachineSet/${nameOf(set)}`,
-    why: 'it is empty and exceeds revisionHistoryLimit',
-    writes: [deletion(resources.machineSets, set)],
-  }));
+/** Returns the annotations of a set that becomes the current one now. */
+function nextRevisionAnnotations(
+  { view, now }: StepContext,
+  oldSets: readonly MachineSet[],
+): Annotations {
+  const highestRevision = Math.max(0, ...oldSets.map(parseRevision));
+  const revision = String(highestRevision + 1);
+  const checksum = view.snapshot.expected?.checksum;
+  return { [marks.revision]: revision, ...wantedNote(revision, now, checksum) };
 }
 
-/**
- * Sets the size of each set to the number of machines it owns. This repairs an interrupted move,
- * creation or deletion. It also updates the replica annotations of a non-empty set after its
- * deployment was scaled.
- */
-export function planSizes({ view }: StepContext): readonly Decision[] {
-  return view.deployments.flatMap((deployment) =>
-    deployment.sets.flatMap((set) => {
-      const owned = numberOwned(deployment, set);
-      const isSized = (set.spec.replicas ?? 0) === owned;
-      if (isSized && (owned === 0 || !isNotedOtherwise(set, deployment.replicas))) return [];
-      return [
-        {
-          kind: 'size' as const,
-          subject: `MachineSet/${nameOf(set)}`,
-          why: isSized
-            ? `the deployment wants ${deployment.replicas} machines`
-            : `the set owns ${owned} machines`,
-          writes: [setSize(set, owned, deployment.replicas)],
-        },
-      ];
-    }),
-  );
+/** Returns the revision of a set, or 0 if its annotation is missing or malformed. */
+export function parseRevision(set: MachineSet): number {
+  return Number.parseInt(readRevisionAnnotation(set), 10) || 0;
 }

@@ -1,33 +1,35 @@
+// Chooses the machines to delete when a deployment has more than it wants, after a scale-down or at
+// the end of a rollout with surge.
+import type { Phase } from '@gardener-inplace/node-state';
 import { countWhere } from '../../../objects/helpers.js';
 import { isFitForRelease } from '../../../core/observe/nodes.js';
 import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
-import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
+import { deletionOrder, hasLowPriority } from '../deletion-order.js';
 import { type DeploymentView, memberHasSlot, type Member } from '../view.js';
 
-/**
- * Whether a machine that the autoscaler chose can be deleted now. It stays while it is being
- * updated or moved, and while it is preserved, unless the deployment is scaled to 0.
- */
-export const mayBeDeleted = (member: Member, { preservation }: StepContext): boolean =>
-  !member.isGoing &&
-  !member.isJustMoved &&
-  !['Ready', 'Updating', 'Succeeded'].includes(member.phase) &&
-  (!preservation.kept.has(member) || member.deployment.replicas === 0);
+/** The phases of a node from its ready mark until its release after a successful update. */
+const phasesOfRunningUpdate: readonly Phase[] = ['Ready', 'Updating', 'Succeeded'];
 
-/**
- * A preserved machine counts as up even if it is down. Otherwise a scale-down could spare no other
- * machine than that one.
- */
-export const countsAsUp = (member: Member, { view, preservation }: StepContext): boolean =>
-  isWorking(view, member) || preservation.kept.has(member);
+/** How many more machines may be deleted. */
+interface Spare {
+  /** The available machines that the pool can lose within `maxUnavailable`. */
+  available: number;
+  /**
+   * The updated machines beyond the deployment's `replicas`. Any other updated machine would be
+   * created again.
+   */
+  updated: number;
+}
 
 /**
  * Chooses up to `count` machines to delete: first those with a low priority, then failed ones, then
  * the rest in `deletionOrder`. Old machines go before updated ones, and a machine that is being
- * updated is never chosen. Available machines of normal priority go only as far as the pool can
- * spare them. A preserved machine goes only if there are too few others, even counting those that
- * cannot go yet.
+ * updated is not chosen. Available machines of normal priority go only as far as the pool can spare
+ * them. Preserved machines go last.
+ *
+ * @param living the deployment's machines that are not being deleted
+ * @param spareInPool how many available machines the pool can lose within `maxUnavailable`
  */
 export function chooseSurplus(
   context: StepContext,
@@ -36,88 +38,146 @@ export function chooseSurplus(
   count: number,
   spareInPool: number,
 ): readonly Member[] {
-  const { view, now, preservation } = context;
-  const isKept = (member: Member): boolean => preservation.kept.has(member);
-  let available = spareInPool;
-  const hasFailed = (member: Member): boolean => member.phase === 'Failed' && !isKept(member);
-  const isTaken = (member: Member): boolean => member.holdsSlot || memberHasSlot(view, member);
-  const idle = living.filter(
-    (member) => !member.isScaledDown && (!isTaken(member) || mayNeverFinish(member, context)),
-  );
+  const spare: Spare = {
+    available: spareInPool,
+    updated: countWhere(living, (member) => countsAsUpdated(member, context)) - deployment.replicas,
+  };
+
+  const candidates = living.filter((member) => isCandidate(member, context));
+  const lowPriority = new Set(candidates.filter((member) => goesFirst(member, context, spare)));
+  const ranked = rankCandidates(context, { living, candidates, lowPriority }, count);
+
   const chosen: Member[] = [];
-  // With surge, an old machine that stays would be replaced by a new one, and be surplus again.
-  const mayStay = (member: Member): boolean =>
-    member.isUpdated || (isKept(member) && surgeOf(deployment) === 0);
-  const old = idle.filter((member) => !mayStay(member));
-  // An updated machine is deleted only if there are more of them than `replicas`. Otherwise it
-  // would be created again.
-  let spare = countWhere(living, mayStay) - deployment.replicas;
-  // That also limits low-priority machines, but only with surge. Without surge nothing replaces
-  // them, so their priority always counts.
-  const isMarked = (member: Member): boolean =>
-    isMarkedToGo(member.machine) &&
-    !isKept(member) &&
-    (!member.isUpdated || spare > 0 || surgeOf(deployment) === 0);
-  const marked = idle.filter(isMarked);
-  const removable = new Map(
-    [...(old.length > 0 ? old : idle), ...marked].map((member) => [member.machine, member]),
-  );
-  const inOrder = deletionOrder([...removable.keys()], now).map((machine) =>
-    removable.get(machine)!,
-  );
-  const rest = inOrder.filter((member) => !marked.includes(member));
-  const goesBeforeKept = (member: Member): boolean =>
-    !isKept(member) && !member.isScaledDown && (old.length === 0 || !member.isUpdated);
-  const ordered = [
-    ...inOrder.filter((member) => marked.includes(member)),
-    ...rest.filter(hasFailed),
-    ...rest.filter((each) => !hasFailed(each) && !isKept(each)),
-    ...rest.filter(isKept).slice(0, Math.max(0, count - countWhere(living, goesBeforeKept))),
-  ];
-  for (const member of ordered) {
+  for (const member of ranked) {
     if (chosen.length === count) break;
-    const isChosen = marked.includes(member);
-    if (countsAsUp(member, context) && available <= 0 && !isChosen) continue;
-    if (!isChosen && isKeptByPolicy(member, context)) continue;
-    if (member.isUpdated && spare <= 0 && !isChosen) continue;
-    if (member.isUpdated) spare -= 1;
-    if (countsAsUp(member, context)) available -= 1;
+    if (!lowPriority.has(member) && !canBeSpared(member, context, spare)) continue;
+
     chosen.push(member);
+    if (member.isUpdated) spare.updated -= 1;
+    if (countsAsUp(member, context)) spare.available -= 1;
   }
   return chosen;
 }
 
 /**
- * Whether a scale-down does not wait for the update of a machine. Hibernation waits neither for a
- * drain, whose pods have nowhere to go, nor for a node that does not come back.
+ * Whether a machine counts toward the `replicas` that stay. An old preserved machine does so only
+ * without surge. With surge, a new machine would replace it, and it would be surplus again.
  */
-function mayNeverFinish(member: Member, context: StepContext): boolean {
+function countsAsUpdated(member: Member, { preservation }: StepContext): boolean {
+  if (member.isUpdated) return true;
+  return preservation.kept.has(member) && surgeOf(member.deployment) === 0;
+}
+
+/** Whether a machine may be chosen at all. The autoscaler's choices are deleted separately. */
+function isCandidate(member: Member, context: StepContext): boolean {
+  if (member.isScaledDown) return false;
+
+  const hasSlot = member.holdsSlot || memberHasSlot(context.view, member);
+  return !hasSlot || mayNeverFinishUpdate(member, context);
+}
+
+/** Whether a machine's update may never finish, so that a scale-down does not wait for it. */
+function mayNeverFinishUpdate(member: Member, context: StepContext): boolean {
   const { phase, deployment } = member;
   if (phase === 'Failed') return true;
   if (deployment.replicas > 0) return false;
-  return (
-    phase === 'Selected' ||
-    phase === 'Draining' ||
-    (phase === 'Succeeded' && !isFitForRelease(context, context.nodeOf(member)!))
-  );
+
+  // A Shoot that hibernates is scaled to 0. It waits neither for a drain, whose pods have nowhere
+  // to go, nor for an updated node that does not come back.
+  if (phase === 'Selected' || phase === 'Draining') return true;
+  if (phase !== 'Succeeded') return false;
+
+  const machineNode = context.nodeOf(member);
+  return machineNode !== undefined && !isFitForRelease(context, machineNode);
+}
+
+/** Whether a machine goes before all others because of its low priority. */
+function goesFirst(member: Member, { preservation }: StepContext, spare: Spare): boolean {
+  if (!hasLowPriority(member.machine) || preservation.kept.has(member)) return false;
+
+  // With surge, an updated machine that is not spare would be created again. Without surge nothing
+  // replaces the machine, so its priority always counts.
+  const wouldBeRecreated = member.isUpdated && spare.updated <= 0 && surgeOf(member.deployment) > 0;
+  return !wouldBeRecreated;
+}
+
+/** The machines of a deployment. Each group is part of the one before. */
+interface MachineGroups {
+  readonly living: readonly Member[];
+  readonly candidates: readonly Member[];
+  readonly lowPriority: ReadonlySet<Member>;
+}
+
+/** Returns the candidates that may go, in the order in which they are chosen. */
+function rankCandidates(
+  context: StepContext,
+  { living, candidates, lowPriority }: MachineGroups,
+  count: number,
+): readonly Member[] {
+  const { kept: preserved } = context.preservation;
+
+  // While there are old candidates, a machine that counts as updated goes only for its priority.
+  const old = candidates.filter((member) => !countsAsUpdated(member, context));
+  const hasOld = old.length > 0;
+  const sorted = sortForDeletion([...(hasOld ? old : candidates), ...lowPriority], context.now);
+  const ordinary = sorted.filter((member) => !lowPriority.has(member) && !preserved.has(member));
+
+  // A preserved machine goes only if there are too few others, even counting those that cannot go
+  // yet.
+  const others = living.filter((member) => !preserved.has(member) && !member.isScaledDown);
+  const otherCount = hasOld ? countWhere(others, ({ isUpdated }) => !isUpdated) : others.length;
+  const shortfall = Math.max(0, count - otherCount);
+
+  return [
+    ...sorted.filter((member) => lowPriority.has(member)),
+    ...ordinary.filter(({ phase }) => phase === 'Failed'),
+    ...ordinary.filter(({ phase }) => phase !== 'Failed'),
+    ...sorted.filter((member) => preserved.has(member)).slice(0, shortfall),
+  ];
+}
+
+/** Returns the members in `deletionOrder`, each of them once. */
+function sortForDeletion(members: readonly Member[], now: string): readonly Member[] {
+  const byMachine = new Map(members.map((member) => [member.machine, member]));
+  return deletionOrder([...byMachine.keys()], now).map((machine) => byMachine.get(machine)!);
+}
+
+/** Whether a machine of normal priority may be deleted now. */
+function canBeSpared(member: Member, context: StepContext, spare: Spare): boolean {
+  if (countsAsUp(member, context) && spare.available <= 0) return false;
+  return member.isUpdated ? spare.updated > 0 : !isHeldBackByGates(member, context);
 }
 
 /**
- * With surge, the last old machines are deleted instead of updated. That evicts their pods too, so
- * holds and windows apply.
+ * Whether the gates keep an old machine from being deleted. With surge, the last old machines are
+ * deleted instead of updated. That evicts their pods too, so holds and windows apply.
  */
-function isKeptByPolicy(
-  { node, deployment, isUpdated, isReady, phase }: Member,
-  { starts }: StepContext,
-): boolean {
-  if (
-    isUpdated ||
-    !isReady ||
-    phase === 'Failed' ||
-    surgeOf(deployment) === 0 ||
-    numberUpdated(deployment) < deployment.replicas
-  ) {
-    return false;
-  }
-  return starts().blocker !== undefined || starts().skipped.has(node?.metadata?.name ?? '');
+function isHeldBackByGates(member: Member, context: StepContext): boolean {
+  const { node, deployment, isReady, phase } = member;
+  if (!isReady || phase === 'Failed') return false;
+
+  const isReplacedBySurge =
+    surgeOf(deployment) > 0 && numberUpdated(deployment) >= deployment.replicas;
+  if (!isReplacedBySurge) return false;
+
+  const { blocker, skipped } = context.starts();
+  return blocker !== undefined || skipped.has(node?.metadata?.name ?? '');
+}
+
+/**
+ * Whether a scale-down counts a machine as available. A preserved machine counts even if it is
+ * down. Otherwise the pool could spare no other machine than that one.
+ */
+export function countsAsUp(member: Member, { view, preservation }: StepContext): boolean {
+  return isWorking(view, member) || preservation.kept.has(member);
+}
+
+/**
+ * Whether a machine that the autoscaler chose can be deleted now. The machine stays while it is
+ * being updated or moved. A preserved machine stays too, unless the deployment is scaled to 0.
+ */
+export function mayBeDeleted(member: Member, { preservation }: StepContext): boolean {
+  if (member.isGoing || member.isJustMoved) return false;
+  if (phasesOfRunningUpdate.includes(member.phase)) return false;
+  return !preservation.kept.has(member) || member.deployment.replicas === 0;
 }
