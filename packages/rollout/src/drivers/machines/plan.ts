@@ -109,7 +109,8 @@ export function planPool(
 export function planMachineDecisions(context: StepContext): readonly Decision[] {
   if (!mayPlan(context.view)) return [];
 
-  // Until its orphans are adopted, the pool seems to lack machines, so the other steps must wait.
+  // Until its orphans are adopted, the pool seems to lack machines. So every step but the deletion
+  // of deployments and sets has to wait.
   const adoptions = planAdoption(context.view);
   if (adoptions.length > 0) {
     return dropConflictingDecisions(context, [...planDeletion(context), ...adoptions]);

@@ -19,7 +19,10 @@ import { machinePatch, machineStatusPatch } from '../writes.js';
 
 type PolicyAndTime = Pick<StepContext, 'policy' | 'now'>;
 
-/** The state of the Machine's `lastOperation` in each phase of an update. */
+/**
+ * The state of the Machine's `lastOperation` in each phase of an update. Here, `Running` is the
+ * phase of a Machine whose node is drained and has not begun its update yet.
+ */
 const operationStates = {
   Running: 'Processing',
   InPlaceUpdating: 'Processing',

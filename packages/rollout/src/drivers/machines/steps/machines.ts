@@ -16,7 +16,7 @@ import { type DeploymentView, type Member, memberNodeName } from '../view.js';
 import { createMachines, deleteMachines, hasCorrectSize } from './set-size.js';
 import { chooseSurplus, countsAsUp, mayBeDeleted } from './surplus.js';
 
-/** What a deployment does about its machines. A plan makes at most one such change. */
+/** What a deployment does about its machines. A plan makes at most one change per deployment. */
 type Change =
   | { readonly action: 'create'; readonly set: MachineSet; readonly count: number }
   | {

@@ -99,8 +99,8 @@ export function createMachines(
 }
 
 /**
- * Deletes those members that are in the same set as the first. The others wait for a later plan,
- * because a write to a second set would fail this decision's own check of the other sets.
+ * Deletes those members that are in the same set as the first. The others wait for a later plan.
+ * A second decision for their set would check that the first set is unchanged, and so would fail.
  */
 export function deleteMachines(
   deployment: DeploymentView,

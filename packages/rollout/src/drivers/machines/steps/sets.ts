@@ -1,5 +1,5 @@
 // Keeps the MachineSets of a deployment in line with its template. The set with that template is
-// the current one, and only the current set may scale up.
+// the current one, `newSet`. Unless the deployment is paused, only that set may scale up.
 import { type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
 import { decide, type Decision, type Write } from '../../../objects/write.js';

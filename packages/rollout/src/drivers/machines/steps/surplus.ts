@@ -16,8 +16,8 @@ interface Spare {
   /** The available machines that the pool can lose within `maxUnavailable`. */
   available: number;
   /**
-   * The updated machines beyond the deployment's `replicas`. Any other updated machine would be
-   * created again.
+   * The machines that count as updated, beyond the deployment's `replicas`. If more updated
+   * machines were deleted, they would be created again.
    */
   updated: number;
 }
@@ -28,7 +28,7 @@ interface Spare {
  * updated is not chosen. Available machines of normal priority go only as far as the pool can spare
  * them. Preserved machines go last.
  *
- * @param living the deployment's machines that are not being deleted
+ * @param living the deployment's machines, without those that are being deleted or have just moved
  * @param spareInPool how many available machines the pool can lose within `maxUnavailable`
  */
 export function chooseSurplus(
@@ -116,7 +116,8 @@ function rankCandidates(
 ): readonly Member[] {
   const { kept: preserved } = context.preservation;
 
-  // While there are old candidates, a machine that counts as updated goes only for its priority.
+  // While there are old candidates, a machine that counts as updated goes only if it has a low
+  // priority.
   const old = candidates.filter((member) => !countsAsUpdated(member, context));
   const hasOld = old.length > 0;
   const sorted = sortForDeletion([...(hasOld ? old : candidates), ...lowPriority], context.now);
