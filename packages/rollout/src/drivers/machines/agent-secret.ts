@@ -1,29 +1,32 @@
-import { marks, type Node } from '@gardener-inplace/api';
+// Tells a caller which Secret holds the configuration of a pool's agents, and whether the next plan
+// needs the checksum of that Secret.
+import { type MachineDeployment, type MachineSet, marks, type Node } from '@gardener-inplace/api';
 import type { ObjectName } from '@gardener-inplace/node-state';
 import { readableMetadata, readMarks } from '@gardener-inplace/node-state/internal';
-import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortedSnapshot } from './snapshot.js';
-import { isGrowthOff, isSameTemplate } from './template.js';
+import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortSnapshot } from './snapshot.js';
+import { hasTemplateOf, isGrowthOff } from './template.js';
 
 /**
- * The Secret with the configuration of a pool's agents. Pass its annotation `checksum/data-script`
- * as the snapshot's `expected.checksum`. Undefined if neither the deployments nor the nodes name a
- * Secret.
+ * Returns the name of the Secret with the configuration of a pool's agents. Pass its annotation
+ * `checksum/data-script` as the snapshot's `expected.checksum`. The result is undefined if neither
+ * the deployments nor the nodes name a Secret.
  *
  * @example
  * const secret = agentSecretOf(snapshot);
  * // { namespace: 'kube-system', name: 'gardener-node-agent-workers' }
  */
 export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
-  const { deployments, nodes } = sortedSnapshot(readWithoutMachines(pool));
-  // The planner copies a node template without looking inside, so its metadata has not been checked
-  // yet.
-  const templates = deployments.map(({ spec }) =>
+  const { deployments, nodes } = sortSnapshot(readWithoutMachines(pool));
+
+  // The planner copies a node template without looking inside, so its metadata is still unchecked.
+  const templateMetadata = deployments.map(({ spec }) =>
     readableMetadata(spec.template.spec.nodeTemplate),
   );
-  const named = [...templates, ...nodes.map(({ metadata }) => metadata)].map(
-    (metadata) => metadata?.labels?.[marks.nodeAgentSecretName],
-  );
-  const name = named.find((each) => each !== undefined);
+  const nodeMetadata = nodes.map(({ metadata }) => metadata);
+
+  const name = [...templateMetadata, ...nodeMetadata]
+    .map((metadata) => metadata?.labels?.[marks.nodeAgentSecretName])
+    .find((label) => label !== undefined);
   return name === undefined ? undefined : { namespace: 'kube-system', name };
 }
 
@@ -32,44 +35,35 @@ export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
  * updated by an agent that does not record its attempts.
  */
 export function needsChecksum(pool: SnapshotInput): boolean {
-  const snapshot = readWithoutMachines(pool);
-  return snapshot.nodes.some(needsChecksumToConfirm) || isTemplateNew(snapshot);
+  const { deployments, machineSets, nodes } = readWithoutMachines(pool);
+  if (nodes.some(needsChecksumToConfirm)) return true;
+  return deployments.some((deployment) => hasNewTemplate(deployment, machineSets));
 }
 
 /** Machines and pods do not matter here, so callers may leave them out. */
-const readWithoutMachines = (pool: SnapshotInput): PoolSnapshot =>
-  readSnapshot(
-    'nodes' in pool
-      ? {
-          deployments: pool.deployments,
-          machineSets: pool.machineSets ?? [],
-          machines: [],
-          nodes: pool.nodes,
-        }
-      : pool,
-  ).snapshot;
+function readWithoutMachines(pool: SnapshotInput): PoolSnapshot {
+  if (!('nodes' in pool)) return readSnapshot(pool).snapshot;
 
-const isTemplateNew = ({ deployments, machineSets }: PoolSnapshot): boolean =>
-  deployments.some((deployment) => {
-    const { metadata, spec } = deployment;
-    const sets = machineSets.filter((set) =>
-      set.metadata?.ownerReferences?.some(({ uid }) => uid === metadata?.uid),
-    );
-    return !sets.some(
-      (set) =>
-        !isGrowthOff(set) &&
-        set.spec.template !== undefined &&
-        isSameTemplate(set.spec.template, spec.template),
-    );
-  });
+  const { deployments, nodes } = pool;
+  const machineSets = pool.machineSets ?? [];
+  return readSnapshot({ deployments, machineSets, machines: [], nodes }).snapshot;
+}
 
+/** Whether a node is being updated, and no recorded attempt can confirm its success. */
 function needsChecksumToConfirm(node: Node): boolean {
   const { claim, candidate, selected, attempt, results } = readMarks(node);
-  const isTaken = claim !== undefined || (candidate && selected);
+  const isSelected = claim !== undefined || (candidate && selected);
+  if (!isSelected) return false;
+
+  const hasAttemptForClaim = attempt?.target !== undefined && attempt.target === claim?.target;
   const isFinishedByAnotherAgent = results.includes('successful') && attempt?.ended === undefined;
-  return (
-    isTaken &&
-    (isFinishedByAnotherAgent ||
-      !(attempt?.target !== undefined && attempt.target === claim?.target))
+  return !hasAttemptForClaim || isFinishedByAnotherAgent;
+}
+
+/** Whether the set for a deployment's template has yet to be created, or to be enabled again. */
+function hasNewTemplate(deployment: MachineDeployment, allSets: readonly MachineSet[]): boolean {
+  const sets = allSets.filter((set) =>
+    set.metadata?.ownerReferences?.some(({ uid }) => uid === deployment.metadata?.uid),
   );
+  return !sets.some((set) => !isGrowthOff(set) && hasTemplateOf(deployment, set));
 }

@@ -1,3 +1,5 @@
+// Defines the context that the steps of this driver work on, and turns a machine with its node into
+// the node that the core works on.
 import { type Machine, marks } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { lastUpdateTimes } from '../../node/history.js';
@@ -14,9 +16,7 @@ export interface MachineNode extends RolloutNode {
   readonly member: Member;
 }
 
-/**
- * What the steps of this driver decide on: the core's rollout, and the objects beside the nodes.
- */
+/** The core's rollout, together with the pool's deployments, sets and machines. */
 export interface StepContext extends UpdateContext<MachineNode> {
   readonly view: PoolView;
   readonly preservation: Preservation;
@@ -25,43 +25,15 @@ export interface StepContext extends UpdateContext<MachineNode> {
    * lookup.
    */
   readonly memberNodes: readonly (MachineNode | undefined)[];
-  /** Undefined if the member has no node. */
+  /** Returns undefined if the member has no node. */
   readonly nodeOf: (member: Member) => MachineNode | undefined;
 }
 
-/**
- * Whether a machine has failed and is kept for inspection. It is down, but the pool is not expected
- * to replace it.
- */
-export const isFailedAndKept = (
-  { preservation }: Pick<StepContext, 'preservation'>,
-  member: Member,
-): boolean => member.machinePhase === 'Failed' && preservation.kept.has(member);
-
-export const isDrainForced = ({ metadata }: Machine): boolean =>
-  metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';
-
-/**
- * A drain for a reverted template cannot be canceled if an agent has been at work: the node may
- * be half updated.
- */
-function mustBeUpdatedBack(
-  { phase, machinePhase, deployment: { hash } }: Member,
-  nodeMarks: NodeMarks,
-): boolean {
-  const { claim, attempt } = nodeMarks;
-  if (phase !== 'Draining' || claim === undefined || claim.target === hash) return false;
-  if (machinePhase.startsWith('InPlaceUpdat')) return true;
-  return (
-    attempt?.target !== undefined &&
-    attempt.target !== hash &&
-    !(Date.parse(attempt.started) < (lastUpdateTimes(nodeMarks)?.begun ?? 0))
-  );
-}
-
+/** Describes a member for the core. Returns undefined if it has no node. */
 export function buildMachineNode(view: PoolView, member: Member): MachineNode | undefined {
   const { node, state, machine, deployment, phase, isUpdated, isGoing, isAvailable } = member;
   if (node === undefined || state === undefined) return undefined;
+
   const { spec } = deployment.object;
   return withUpdateState(view, {
     member,
@@ -70,7 +42,7 @@ export function buildMachineNode(view: PoolView, member: Member): MachineNode | 
     marks: state.marks,
     phase,
     isOverdue: phase !== state.phase,
-    // Its machine needs a set to move to.
+    // A node has no target until there is a set that its machine can move to.
     target: deployment.newSet && deployment.hash,
     isUpdated: isUpdated && !mustBeUpdatedBack(member, state.marks),
     selection: deployment.isAuto ? 'ours' : 'by-user',
@@ -92,4 +64,46 @@ export function buildMachineNode(view: PoolView, member: Member): MachineNode | 
       staysTainted: true,
     },
   });
+}
+
+/**
+ * Whether a node needs an update although its machine has the desired template. If the template is
+ * reverted during a drain, that drain is usually canceled. But if an agent has already been at
+ * work, the node may be half updated.
+ */
+function mustBeUpdatedBack(member: Member, nodeMarks: NodeMarks): boolean {
+  const { claim } = nodeMarks;
+  const { hash } = member.deployment;
+  const isClaimedForOtherTarget = claim !== undefined && claim.target !== hash;
+  if (member.phase !== 'Draining' || !isClaimedForOtherTarget) return false;
+
+  // The prefix matches `InPlaceUpdating`, `InPlaceUpdateSuccessful` and `InPlaceUpdateFailed`.
+  const hasMachineBegun = member.machinePhase.startsWith('InPlaceUpdat');
+  return hasMachineBegun || hasAttemptedOtherTarget(nodeMarks, hash);
+}
+
+/** An attempt from before the node's last update does not count. */
+function hasAttemptedOtherTarget(nodeMarks: NodeMarks, target: string): boolean {
+  const { attempt } = nodeMarks;
+  if (attempt?.target === undefined || attempt.target === target) return false;
+
+  const lastUpdateBegun = lastUpdateTimes(nodeMarks)?.begun ?? 0;
+  const predatesLastUpdate = Date.parse(attempt.started) < lastUpdateBegun;
+  return !predatesLastUpdate;
+}
+
+/** Whether a user has labeled the Machine so that its pods are deleted instead of evicted. */
+export function isDrainForced({ metadata }: Machine): boolean {
+  return metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';
+}
+
+/**
+ * Whether a machine has failed and is kept for inspection. It is down, but the pool is not expected
+ * to replace it.
+ */
+export function isFailedAndKept(
+  { preservation }: Pick<StepContext, 'preservation'>,
+  member: Member,
+): boolean {
+  return member.machinePhase === 'Failed' && preservation.kept.has(member);
 }

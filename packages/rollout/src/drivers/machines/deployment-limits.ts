@@ -1,13 +1,15 @@
+// Applies the `maxUnavailable` of each MachineDeployment in addition to the limit of its pool.
+// Gardener changes the deployments one after another, so the first zone would otherwise get every
+// slot.
 import { hasSlotForUnavailableNode, type Limit, limitText } from '../../core/gates/limit.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countWhere, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import type { Slot } from '../../core/record/record.js';
 import type { NodeGroup } from '../../core/types.js';
-import { budgetOf, isWorking } from './budget.js';
+import { budgetOf, isWorking, listUncountedMembers } from './budget.js';
 import {
   type DeploymentView,
-  leftOut,
   type Member,
   memberHasSlot,
   memberNodeName,
@@ -24,122 +26,119 @@ export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
   readonly unavailable: readonly Member[];
 }
 
-/** Whether one deployment may use the whole limit of its pool. */
-export const isLimitShared = ({ maxUnavailable, order }: ResolvedPolicy): boolean =>
-  maxUnavailable !== undefined || order === 'zone-by-zone';
+/** `budgetOf` counts slots without reading them, so their content does not matter. */
+const placeholderSlot: Slot = { uid: '', target: '', since: '' };
 
 /**
- * The limits that the automatic deployments of a pool keep beside the pool's. Gardener changes the
- * deployments one after another, so the first zone would otherwise get every slot. Empty if the
- * policy sets the limit or asks for zone by zone, and for a single deployment, whose limit is the
- * pool's.
+ * Describes each deployment as a group of the core.
+ *
+ * @param notBack nodes that count as unavailable although they take pods
+ */
+export function buildDeploymentGroups(
+  view: PoolView,
+  policy: ResolvedPolicy,
+  notBack: ReadonlySet<string>,
+): ReadonlyMap<DeploymentView, NodeGroup> {
+  const limits = computeDeploymentLimits(view, policy, notBack);
+  const groups = new Map<DeploymentView, NodeGroup>();
+  for (const deployment of view.deployments) {
+    groups.set(deployment, buildGroup(view, deployment, limits.get(deployment)));
+  }
+  return groups;
+}
+
+function buildGroup(
+  view: PoolView,
+  deployment: DeploymentView,
+  ownLimit: DeploymentLimit | undefined,
+): NodeGroup {
+  // This counts from the replicas, because with surge the last old machines are deleted instead of
+  // updated.
+  const started = countWhere(
+    deployment.members,
+    (member) => member.isUpdated || memberHasSlot(view, member),
+  );
+  const remaining = deployment.replicas - started;
+  if (ownLimit === undefined) {
+    return { free: Infinity, coversUnavailable: true, remaining, blocker: undefined };
+  }
+
+  // With no update left to start, the old machines wait for the pool, not for this limit.
+  const { limit, free, coversUnavailable, unavailable } = ownLimit;
+  const isBlocked = free === 0 && remaining > 0;
+  const blocker = isBlocked
+    ? deploymentLimitBlocker(deployment, limit, unavailable.map(nodeOrMachineName))
+    : undefined;
+  return { free, coversUnavailable, remaining, blocker };
+}
+
+function nodeOrMachineName({ node, machine }: Member): string {
+  return nameOf(node ?? machine);
+}
+
+/**
+ * Computes the limits of a pool's automatic deployments. The result is empty if they share the
+ * pool's limit, and for a single deployment, whose limit is the pool's.
  *
  * @param notBack nodes that count as unavailable although they take pods
  * @source machine-controller-manager, deployment_inplace.go
  */
-export function deploymentLimits(
+export function computeDeploymentLimits(
   view: PoolView,
   policy: ResolvedPolicy,
   notBack: ReadonlySet<string>,
 ): ReadonlyMap<DeploymentView, DeploymentLimit> {
-  if (isLimitShared(policy) || view.deployments.length < 2) return new Map();
-  const aside = leftOut(view);
-  return new Map(
-    view.deployments
-      .filter(({ isAuto }) => isAuto)
-      .map((deployment) => {
-        const own = asPool(view, deployment, notBack);
-        const budget = budgetOf(own, policy);
-        const { maxUnavailable, surge, free } = budget;
-        const unavailable = own.members.filter(
-          (member) => !isWorking(own, member) && !aside.includes(member),
-        );
-        return [
-          deployment,
-          {
-            limit: { maxUnavailable, surge },
-            free,
-            coversUnavailable: hasSlotForUnavailableNode(budget),
-            unavailable,
-          },
-        ];
-      }),
-  );
+  const limits = new Map<DeploymentView, DeploymentLimit>();
+  if (isLimitShared(policy) || view.deployments.length < 2) return limits;
+
+  const uncounted = listUncountedMembers(view);
+  for (const deployment of view.deployments.filter(({ isAuto }) => isAuto)) {
+    const ownView = viewAsPool(view, deployment, notBack);
+    const budget = budgetOf(ownView, policy);
+    limits.set(deployment, {
+      limit: { maxUnavailable: budget.maxUnavailable, surge: budget.surge },
+      free: budget.free,
+      coversUnavailable: hasSlotForUnavailableNode(budget),
+      unavailable: deployment.members.filter(
+        (member) => !isWorking(ownView, member) && !uncounted.includes(member),
+      ),
+    });
+  }
+  return limits;
 }
 
-const anySlot: Slot = { uid: '', target: '', since: '' };
+/** Whether one deployment may use the whole limit of its pool. */
+export function isLimitShared({ maxUnavailable, order }: ResolvedPolicy): boolean {
+  return maxUnavailable !== undefined || order === 'zone-by-zone';
+}
 
 /**
- * The deployment as if it were the whole pool, so that percentages, surge and nodes that are down
- * count as they do there.
+ * Views a deployment as if it were the whole pool, so that percentages, surge and nodes that are
+ * down count as they do for a pool.
  */
-function asPool(
+function viewAsPool(
   view: PoolView,
   deployment: DeploymentView,
   notBack: ReadonlySet<string>,
 ): PoolView {
   const { members, replicas } = deployment;
-  const taken = members.filter(
+  const slotHolders = members.filter(
     (member) => memberHasSlot(view, member) || notBack.has(memberNodeName(member)),
   );
-  return {
-    ...view,
-    deployments: [deployment],
-    members,
-    replicas,
-    slots: new Map(taken.map((member) => [memberNodeName(member), anySlot])),
-  };
+  const slots = new Map(slotHolders.map((member) => [memberNodeName(member), placeholderSlot]));
+  return { ...view, deployments: [deployment], members, replicas, slots };
 }
 
-/**
- * The deployments as the core's groups. With surge, the last old machines of each are deleted
- * instead of updated.
- */
-export function deploymentGroups(
-  view: PoolView,
-  policy: ResolvedPolicy,
-  notBack: ReadonlySet<string>,
-): ReadonlyMap<DeploymentView, NodeGroup> {
-  const limits = deploymentLimits(view, policy, notBack);
-  return new Map(
-    view.deployments.map((deployment) => {
-      const limit = limits.get(deployment);
-      const remaining =
-        deployment.replicas -
-        countWhere(deployment.members, (member) => member.isUpdated || memberHasSlot(view, member));
-      // With no update left to start, its old machines wait for the pool, not for this limit.
-      const blocker =
-        limit?.free === 0 && remaining > 0
-          ? usedUp(
-              deployment,
-              limit.limit,
-              limit.unavailable.map(({ node, machine }) => nameOf(node ?? machine)),
-            )
-          : undefined;
-      return [
-        deployment,
-        {
-          free: limit?.free ?? Infinity,
-          coversUnavailable: limit?.coversUnavailable ?? true,
-          remaining,
-          blocker,
-        },
-      ];
-    }),
-  );
-}
-
-export function usedUp(
+/** Returns the blocker for a deployment whose limit the named nodes have used up. */
+export function deploymentLimitBlocker(
   { object }: DeploymentView,
   limit: Limit,
   unavailable: readonly string[],
 ): Blocker {
-  const users = listed(unavailable) || 'machines that are missing';
+  const names = listed(unavailable) || 'machines that are missing';
   return blocked(
     'NO_FREE_SLOT',
-    `${limitText(limit)} of MachineDeployment ${nameOf(object)} is used up by ${users}`,
-    {
-      help: 'wait for them or repair them, or raise its maxUnavailable',
-    },
+    `${limitText(limit)} of MachineDeployment ${nameOf(object)} is used up by ${names}`,
+    { help: 'wait for them or repair them, or raise its maxUnavailable' },
   );
 }

@@ -1,3 +1,5 @@
+// Explains a pool that machine-controller-manager (MCM) manages. We plan nothing for such a pool,
+// so the reasons here predict what MCM does next.
 import { marks } from '@gardener-inplace/api';
 import { holdBlocker } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
@@ -11,106 +13,54 @@ import {
   updateReasonInPool,
   withDrainDeadline,
 } from '../../core/status/reasons.js';
-import type { StepContext } from './context.js';
+import type { MachineNode, StepContext } from './context.js';
 import { atLeastOne, resolveDeploymentLimits } from './fenceposts.js';
 import { type DeploymentView, type Member, memberNodeName, type PoolView } from './view.js';
 
-const hasSelectedLabel = ({ node }: Member): boolean =>
-  node?.metadata?.labels?.[marks.selected] !== undefined;
-const hasRunningPhase = ({ machinePhase }: Member): boolean =>
-  machinePhase === 'Running' || machinePhase === 'Available';
+/** A message names at most this many unavailable nodes. */
+const maxNamedNodes = 5;
 
-/**
- * How many nodes of a deployment machine-controller-manager selects next. It subtracts an
- * unavailable node twice, once as selected and once as not available, so that one failure may end a
- * rollout.
- *
- * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace,
- *   selectNumOfMachineForUpdate)
- */
-function numberManagerSelects({
-  object: deployment,
-  replicas,
-  newSet,
-  oldSets,
-  members,
-  isAuto,
-}: DeploymentView): number {
-  const limits = resolveDeploymentLimits(deployment);
-  if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true) {
-    return 0;
-  }
-  const old = oldSets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
-  const updated = newSet.spec.replicas ?? 0;
-  const least = replicas - Math.min(atLeastOne(limits), replicas);
-  const inOldSets = members.filter(({ isUpdated }) => !isUpdated);
-  const selected = countWhere(inOldSets, hasSelectedLabel);
-  const down = Math.max(
-    0,
-    updated - countWhere(members, (member) => member.isUpdated && hasRunningPhase(member)),
-  );
-  if (
-    old === 0 ||
-    updated === replicas ||
-    selected + updated >= replicas ||
-    old + updated - least - down - selected <= 0
-  ) {
-    return 0;
-  }
-  const spare = countWhere(members, hasRunningPhase) - selected - least;
-  const waiting = countWhere(inOldSets, (member) => member.phase === 'Candidate');
-  return Math.max(0, Math.min(spare, replicas - updated, waiting));
-}
-
-/** Why machine-controller-manager selects no node right now. Undefined if it does. */
-export function managerStop(view: PoolView): SelectionStop | undefined {
-  if (view.isUnclear) return 'UNREADABLE';
-  if (view.isPaused) return 'PAUSED';
-  if (!view.isAuto) return 'MANUAL';
-  if (view.deployments.some((deployment) => numberManagerSelects(deployment) > 0)) return undefined;
-  return view.members.some(({ phase }) => phase === 'Candidate')
-    ? 'NO_FREE_SLOT'
-    : 'NOTHING_TO_SELECT';
-}
-
-export const whyNoNode = (member: Member): Blocker =>
-  blocked(
-    'NODE_MISSING',
-    memberNodeName(member) === ''
-      ? 'the machine has no node yet'
-      : `the Node object ${memberNodeName(member)} was not found`,
-  );
-
-/** What a node waits for under machine-controller-manager. */
+/** Returns what a node waits for under MCM. */
 export function managerReason(member: Member, context: StepContext): Blocker {
   const machineNode = context.nodeOf(member);
   if (machineNode === undefined) return whyNoNode(member);
-  const { name, node, phase, isUpdated } = machineNode;
-  const { isAuto } = member.deployment;
   if (machineNode.isBeingDeleted) return reasons.deleted;
+
+  return findObstacle(machineNode, context) ?? explainPhase(machineNode, context);
+}
+
+/** Explains why a machine has no Node. */
+export function whyNoNode(member: Member): Blocker {
+  const name = memberNodeName(member);
+  if (name === '') return blocked('NODE_MISSING', 'the machine has no node yet');
+  return blocked('NODE_MISSING', `the Node object ${name} was not found`);
+}
+
+/** Returns the hold of a waiting node, or else the disruption budget that blocks its drain. */
+function findObstacle(machineNode: MachineNode, context: StepContext): Blocker | undefined {
+  const { name, node, phase, isUpdated, member } = machineNode;
+  if (phase === 'Draining') return budgetReason(context, name);
+
   const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
-  const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
-  if (hold !== undefined) {
-    return isAuto
-      ? blocked(
-          'HOLD_IGNORED',
-          'held, but machine-controller-manager ignores holds in automatic pools',
-        )
-      : hold;
-  }
-  const stall = isWaiting || phase === 'Draining' ? budgetReason(context, name) : undefined;
-  if (stall !== undefined) return stall;
-  switch (phase) {
+  if (!isWaiting) return undefined;
+
+  const hold = holdBlocker(node, context.now);
+  if (hold === undefined) return budgetReason(context, name);
+  if (!member.deployment.isAuto) return hold;
+  return blocked(
+    'HOLD_IGNORED',
+    'held, but machine-controller-manager ignores holds in automatic pools',
+  );
+}
+
+function explainPhase(machineNode: MachineNode, context: StepContext): Blocker {
+  switch (machineNode.phase) {
     case 'Idle':
-      if (isUpdated) return doneReason(context, machineNode);
-      return machineNode.isPaused
-        ? reasons.paused
-        : blocked('START', 'machine-controller-manager makes it a candidate next');
+      if (machineNode.isUpdated) return doneReason(context, machineNode);
+      if (machineNode.isPaused) return reasons.paused;
+      return blocked('START', 'machine-controller-manager makes it a candidate next');
     case 'Candidate':
-      if (!isAuto) return reasons.manual;
-      return numberManagerSelects(member.deployment) > 0
-        ? blocked('SLOT', 'machine-controller-manager may select it next')
-        : whoIsInTheWay(member.deployment, context);
+      return explainCandidate(machineNode.member.deployment, context);
     case 'Selected':
       return blocked('SLOT', 'the machine controller drains it next');
     case 'Draining':
@@ -124,33 +74,97 @@ export function managerReason(member: Member, context: StepContext): Blocker {
   }
 }
 
-function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext): Blocker {
-  const unavailable = members.filter(
-    (member) => hasSelectedLabel(member) || !hasRunningPhase(member),
-  );
+function explainCandidate(deployment: DeploymentView, context: StepContext): Blocker {
+  if (!deployment.isAuto) return reasons.manual;
+  if (selectsAnotherNode(deployment)) {
+    return blocked('SLOT', 'machine-controller-manager may select it next');
+  }
+  return explainNoFreeSlot(deployment, context);
+}
+
+/** Names the unavailable nodes. The wait is ordinary if all of them are making progress. */
+function explainNoFreeSlot({ members, object }: DeploymentView, context: StepContext): Blocker {
+  const unavailable = members.filter((member) => hasSelectedLabel(member) || !isRunning(member));
   if (unavailable.length === 0) {
     return blocked('NO_FREE_SLOT', 'machine-controller-manager selects no more nodes now');
   }
-  const named = unavailable.map(
-    (member) =>
-      `${nameOf(member.node ?? member.machine)} (${member.phase === 'Failed' ? 'failed' : 'away'})`,
+
+  const names = unavailable.slice(0, maxNamedNodes).map(describeUnavailable).join(', ');
+  const isOrdinaryWait =
+    object.spec.paused !== true && unavailable.every((member) => isMakingProgress(member, context));
+  return blocked(
+    'NO_FREE_SLOT',
+    `machine-controller-manager selects no more nodes while these are unavailable: ${names}`,
+    { shownAs: isOrdinaryWait ? 'QUEUED' : undefined },
   );
-  const cause = `machine-controller-manager selects no more nodes while these are unavailable: ${named.slice(0, 5).join(', ')}`;
-  const isOrdinary =
-    object.spec.paused !== true && unavailable.every((member) => isOnItsWay(member, context));
-  return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinary ? 'QUEUED' : undefined });
+}
+
+function describeUnavailable({ node, machine, phase }: Member): string {
+  return `${nameOf(node ?? machine)} (${phase === 'Failed' ? 'failed' : 'away'})`;
 }
 
 /**
- * We keep no clock for such a pool, so the node's own reason has to show that its update is making
- * normal progress.
+ * Whether a node's update is making normal progress. We store no times for a pool that MCM manages,
+ * so the node's own reason has to show that.
  */
-function isOnItsWay(member: Member, context: StepContext): boolean {
+function isMakingProgress(member: Member, context: StepContext): boolean {
   const machineNode = context.nodeOf(member);
   if (machineNode === undefined || machineNode.phase === 'Candidate') return false;
   if (isDownOutsideUpdate(machineNode, context.now)) return false;
+
   const { code, shownAs, until } = managerReason(member, context);
   if (code === 'SLOT') return machineNode.isReady;
   if (code === 'MACHINE_CONTROLLER') return until !== undefined;
   return code === 'MOVE' || shownAs === 'UPDATING';
+}
+
+/** Returns why MCM selects no node of the pool right now, or undefined if it selects one. */
+export function whyManagerSelectsNoNode(view: PoolView): SelectionStop | undefined {
+  if (view.isUnclear) return 'UNREADABLE';
+  if (view.isPaused) return 'PAUSED';
+  if (!view.isAuto) return 'MANUAL';
+  if (view.deployments.some(selectsAnotherNode)) return undefined;
+
+  const hasCandidate = view.members.some(({ phase }) => phase === 'Candidate');
+  return hasCandidate ? 'NO_FREE_SLOT' : 'NOTHING_TO_SELECT';
+}
+
+/**
+ * Whether MCM selects another node of the deployment next.
+ *
+ * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace,
+ *   selectNumOfMachineForUpdate)
+ */
+function selectsAnotherNode(deployment: DeploymentView): boolean {
+  const { object, replicas, newSet, oldSets, members, isAuto } = deployment;
+  if (!isAuto || object.spec.paused === true) return false;
+
+  const limits = resolveDeploymentLimits(object);
+  if (newSet === undefined || limits === undefined) return false;
+
+  const oldMembers = members.filter(({ isUpdated }) => !isUpdated);
+  const selected = countWhere(oldMembers, hasSelectedLabel);
+  const oldReplicas = oldSets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
+  const newReplicas = newSet.spec.replicas ?? 0;
+  if (oldReplicas === 0 || selected + newReplicas >= replicas) return false;
+
+  const minAvailable = replicas - Math.min(atLeastOne(limits), replicas);
+  const newRunning = countWhere(members, (member) => member.isUpdated && isRunning(member));
+  const newUnavailable = Math.max(0, newReplicas - newRunning);
+  const spareReplicas = oldReplicas + newReplicas - minAvailable - newUnavailable - selected;
+
+  // MCM subtracts an unavailable node twice, once as selected and once as not running. A single
+  // failure may therefore end its rollout.
+  const spareMachines = countWhere(members, isRunning) - selected - minAvailable;
+
+  const isWithinLimit = spareReplicas > 0 && spareMachines > 0;
+  return isWithinLimit && oldMembers.some(({ phase }) => phase === 'Candidate');
+}
+
+function hasSelectedLabel({ node }: Member): boolean {
+  return node?.metadata?.labels?.[marks.selected] !== undefined;
+}
+
+function isRunning({ machinePhase }: Member): boolean {
+  return machinePhase === 'Running' || machinePhase === 'Available';
 }

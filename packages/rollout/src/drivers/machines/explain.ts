@@ -1,21 +1,20 @@
+// Builds the report on a pool with Machines, with its status and what each node waits for.
 import { requireTimestamp } from '@gardener-inplace/api';
 import type { Leader } from '@gardener-inplace/node-state';
 import { unreleasedSlotBlocker } from '../../core/observe/unreleased-slots.js';
 import { type PoolWarning, setAsideWarnings } from '../../core/status/warnings.js';
-import { type Blocker, withFacts } from '../../objects/blocker.js';
-import { compareStrings, countWhere, nameOf, quoted } from '../../objects/helpers.js';
+import type { Blocker } from '../../objects/blocker.js';
+import { compareStrings, countWhere } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
-import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
+import { createBlockerEvidence } from '../../core/status/evidence.js';
 import { whyNoNodeIsSelected } from '../../core/status/explain.js';
 import {
   absentNodeReport,
   countUnavailableNodes,
-  listDrainNotes,
   type NodeReport,
-  nodeReport,
 } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import { poolVersions, type PoolVersions, soleVersion } from '../../core/status/versions.js';
@@ -23,12 +22,13 @@ import type { Starts } from '../../core/outcome.js';
 import type { Budget } from '../../core/types.js';
 import type { StepContext } from './context.js';
 import { getOrCreateContext } from './driver.js';
-import { managerStop } from './explain-manager.js';
+import { whyManagerSelectsNoNode } from './explain-manager.js';
+import { buildMachineReport } from './machine-report.js';
 import { planMachineDecisions } from './plan.js';
 import type { SnapshotInput } from './snapshot.js';
 import { judgeMachines } from './status.js';
 import { templateVersionOf } from './template.js';
-import { type Member, memberNodeName, type PoolView } from './view.js';
+import { isLedByManager, type Member, memberNodeName, type PoolView } from './view.js';
 import { listMachinePoolWarnings } from './warnings.js';
 
 /** The state of a pool, with a reason for everything that waits. */
@@ -67,6 +67,8 @@ export interface PoolReport {
   readonly leader: Leader | undefined;
 }
 
+type UnreleasedSlots = Starts['unreleasedSlots'];
+
 /**
  * Explains the state of a pool and each of its nodes, using the same logic as `planPool`. Use it
  * whenever the Machines can be read; otherwise use `explainNodePool`.
@@ -77,63 +79,35 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const now = requireTimestamp(time, 'explain: now');
   const context = getOrCreateContext(pool, policy, now);
   const { view } = context;
-  const isManaged = view.snapshot.leader === 'machine-controller-manager';
-  const starts = isManaged || view.record?.progress === undefined ? undefined : context.starts();
-  const unreleasedSlots: Starts['unreleasedSlots'] = starts?.unreleasedSlots ?? new Map();
-  // The machine of a node that is gone for good may stay.
-  const isOver = ({ node, isUpdated, phase }: Member): boolean =>
-    node === undefined || (isUpdated && phase === 'Idle');
-  const shown = view.members.map(memberNodeName);
-  const stop = isManaged ? undefined : whyNoNodeIsSelected(context);
-  const evidence = createBlockerEvidence(context.cluster);
+  const progress = view.record?.progress;
+  const starts = isLedByManager(view) || progress === undefined ? undefined : context.starts();
+  const unreleasedSlots: UnreleasedSlots = starts?.unreleasedSlots ?? new Map();
+
+  const selection = whySelectionStops(context);
   const { status, explainMember } = judgeMachines(context);
   const poolStatus = status();
+  const isRolloutOver = poolStatus.state === 'done' && starts?.progress === undefined;
+
   return {
     budget: countUnavailableNodes(unreleasedSlots, context),
-    updated: countWhere(
-      view.members,
-      (member) =>
-        member.isUpdated && !member.holdsSlot && !unreleasedSlots.has(memberNodeName(member)),
-    ),
+    updated: countUpdated(view, unreleasedSlots),
     failed: poolStatus.counts.failed,
-    isComplete:
-      poolStatus.state === 'done' && starts?.progress === undefined && view.members.every(isOver),
+    isComplete: isRolloutOver && view.members.every(hasNothingLeftToDo),
     poolStatus,
     ...findMachineVersions(view),
-    ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
-    selection: isManaged ? managerStop(view) : stop && toSelectionStop(stop.code),
-    warnings: [
-      ...listMachinePoolWarnings(context, poolStatus),
-      ...((isManaged ? undefined : context.starts().warnings) ?? []),
-      ...setAsideWarnings(context.setAside, shown),
-    ],
-    nodes: [
-      ...view.members.map((member) =>
-        buildMachineReport(
-          member,
-          context,
-          evidence,
-          explainMember(member),
-          unreleasedSlots.has(memberNodeName(member)),
-        ),
-      ),
-      ...[...unreleasedSlots]
-        .filter(([name]) => !shown.includes(name))
-        .map(([name, unreleasedSlot]) =>
-          absentNodeReport(name, unreleasedSlotBlocker(name, unreleasedSlot)),
-        ),
-    ].sort((a, b) => compareStrings(a.node, b.node)),
-    next: planMachineDecisions(context).map(
-      ({ kind, subject, why }) => `${kind} ${subject}: ${why}`,
-    ),
+    ...(progress?.checks && { checks: progress.checks }),
+    selection,
+    warnings: listWarnings(context, poolStatus),
+    nodes: listNodeReports(context, unreleasedSlots, explainMember),
+    next: describeNextDecisions(context),
     unreadable: view.unreadable,
     leader: view.snapshot.leader,
   };
 }
 
 /**
- * The `poolStatus` of `explain` alone, which costs less. Use it in a controller, for metrics and
- * Events.
+ * Returns only the `poolStatus` of `explain`, which costs less. Use it in a controller, for metrics
+ * and Events.
  *
  * @example statusOfPool(snapshot, policy, now).needsPerson?.detail
  */
@@ -141,93 +115,86 @@ export const statusOfPool = (
   pool: SnapshotInput,
   policy: PoolPolicy,
   time: string | Date,
-): PoolStatus =>
-  judgeMachines(
-    getOrCreateContext(pool, policy, requireTimestamp(time, 'statusOfPool: now')),
-  ).status();
+): PoolStatus => {
+  const now = requireTimestamp(time, 'statusOfPool: now');
+  return judgeMachines(getOrCreateContext(pool, policy, now)).status();
+};
 
-/**
- * The type of the pool's gates lets none of them return a code that is missing here. Every other
- * blocker is the policy's.
- */
-function toSelectionStop(code: string): SelectionStop {
-  if (code === 'RECORD_UNREADABLE') return 'UNREADABLE';
-  return selectionStops.find((each) => each === code) ?? 'POLICY';
+function whySelectionStops(context: StepContext): SelectionStop | undefined {
+  if (isLedByManager(context.view)) return whyManagerSelectsNoNode(context.view);
+
+  const stop = whyNoNodeIsSelected(context);
+  if (stop === undefined) return undefined;
+  if (stop.code === 'RECORD_UNREADABLE') return 'UNREADABLE';
+
+  // The type of the pool's gates limits them to the codes in `selectionStops`, so any other code
+  // comes from the policy.
+  return selectionStops.find((code) => code === stop.code) ?? 'POLICY';
 }
 
-function findMachineVersions({
-  members,
-  deployments,
-  snapshot,
-}: PoolView): Pick<PoolReport, 'versions'> {
-  return poolVersions(
-    members.flatMap(({ node, phase, isUpdated }) =>
-      node === undefined || isUpdated ? [] : { node, phase },
-    ),
-    members.flatMap(({ node, isUpdated, holdsSlot }) =>
-      node !== undefined && isUpdated && !holdsSlot ? node : [],
-    ),
+function countUpdated({ members }: PoolView, unreleasedSlots: UnreleasedSlots): number {
+  return countWhere(
+    members,
+    (member) => isUpdatedAndReleased(member) && !unreleasedSlots.has(memberNodeName(member)),
+  );
+}
+
+function isUpdatedAndReleased({ isUpdated, holdsSlot }: Member): boolean {
+  return isUpdated && !holdsSlot;
+}
+
+function hasNothingLeftToDo({ node, isUpdated, phase }: Member): boolean {
+  // The machine of a node that is gone for good may stay.
+  if (node === undefined) return true;
+  return isUpdated && phase === 'Idle';
+}
+
+function findMachineVersions(view: PoolView): Pick<PoolReport, 'versions'> {
+  const { members, deployments, snapshot } = view;
+  const oldNodes = members.flatMap(({ node, phase, isUpdated }) =>
+    node === undefined || isUpdated ? [] : { node, phase },
+  );
+  const updatedNodes = members.filter(isUpdatedAndReleased).flatMap(({ node }) => node ?? []);
+  const targetVersion =
     snapshot.expected?.kubeletVersion ??
-      soleVersion(deployments.map(({ object }) => templateVersionOf(object))),
-  );
+    soleVersion(deployments.map(({ object }) => templateVersionOf(object)));
+  return poolVersions(oldNodes, updatedNodes, targetVersion);
 }
 
-function buildMachineReport(
-  member: Member,
+function listWarnings(context: StepContext, status: PoolStatus): readonly PoolWarning[] {
+  const { view } = context;
+  const gateWarnings = isLedByManager(view) ? undefined : context.starts().warnings;
+  return [
+    ...listMachinePoolWarnings(context, status),
+    ...(gateWarnings ?? []),
+    ...setAsideWarnings(context.setAside, view.members.map(memberNodeName)),
+  ];
+}
+
+/** Lists an entry for each machine, and for each node that has a slot but no machine any more. */
+function listNodeReports(
   context: StepContext,
-  evidence: BlockerEvidence,
-  reason: Blocker,
-  keepsSlot: boolean,
-): NodeReport {
-  const { machine, phase } = member;
-  const machineNode = context.nodeOf(member);
-  // A missing node may be there under another name.
-  const absent = {
-    metadata: { name: memberNodeName(member) },
-    spec: { providerID: machine.spec.providerID ?? '' },
-  };
-  const blocker = withFacts(reason, [
-    ...describeLastOperation(member, reason),
-    ...(machineNode === undefined ? evidence.describeNode({ node: absent }) : []),
-  ]);
-  const facts = {
-    machine: nameOf(machine),
-    phase,
-    isUpdated: member.isUpdated && !keepsSlot,
-    blocker,
-  };
-  if (machineNode === undefined) {
-    return {
-      ...absentNodeReport('', blocker),
-      ...facts,
-      ...(memberNodeName(member) !== '' && { missingNode: memberNodeName(member) }),
-    };
-  }
-  const {
-    name,
-    node,
-    settings: { problemConditions },
-  } = machineNode;
-  const { leader } = context.view.snapshot;
-  return nodeReport(
-    node,
-    {
-      ...facts,
-      notes: listDrainNotes(context, machineNode, leader === 'machine-controller-manager'),
-      pods: context.podsOn(name),
-      problemConditions,
-      leader,
-    },
-    evidence,
+  unreleasedSlots: UnreleasedSlots,
+  explainMember: (member: Member) => Blocker,
+): readonly NodeReport[] {
+  const { members } = context.view;
+  const evidence = createBlockerEvidence(context.cluster);
+  const reports = members.map((member) =>
+    buildMachineReport(context, evidence, {
+      member,
+      reason: explainMember(member),
+      hasUnreleasedSlot: unreleasedSlots.has(memberNodeName(member)),
+    }),
   );
+
+  for (const [name, slot] of unreleasedSlots) {
+    if (members.some((member) => memberNodeName(member) === name)) continue;
+    reports.push(absentNodeReport(name, unreleasedSlotBlocker(name, slot)));
+  }
+  return reports.sort((a, b) => compareStrings(a.node, b.node));
 }
 
-/** The machine controller notes on the Machine why it cannot create, drain or delete it. */
-function describeLastOperation({ machine }: Member, { code }: Blocker): readonly string[] {
-  const { state, description } = machine.status?.lastOperation ?? {};
-  const isAboutMachine =
-    code === 'NODE_MISSING' || code === 'MACHINE_CONTROLLER' || code === 'DELETION';
-  return isAboutMachine && description && state !== 'Successful'
-    ? [`its Machine reports: ${quoted(description)}`]
-    : [];
+function describeNextDecisions(context: StepContext): readonly string[] {
+  const decisions = planMachineDecisions(context);
+  return decisions.map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`);
 }

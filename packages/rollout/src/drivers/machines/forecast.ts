@@ -1,22 +1,35 @@
+// Forecasts the rollout of a pool with Machines. It works out which machines will be deleted or
+// created, and passes the resulting pool to the core's simulation.
 import { type Input, requireTime } from '@gardener-inplace/api';
 import { countWhere, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
+import type { DecisionKind } from '../../objects/write.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutAssumptions } from '../../core/forecast/assumptions.js';
-import { type ForecastGroup, forecastInput } from '../../core/forecast/input.js';
+import {
+  type ForecastGroup,
+  type ForecastInput,
+  forecastInput,
+} from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
 import { planUpdates } from '../../core/steps/update.js';
 import { isLeaving, maxUnavailableOf, surgeOf, wantedMachines } from './budget.js';
 import type { StepContext } from './context.js';
-import { deploymentLimits, usedUp } from './deployment-limits.js';
+import { computeDeploymentLimits, deploymentLimitBlocker } from './deployment-limits.js';
 import { getOrCreateContext } from './driver.js';
 import { rehearse } from './rehearse.js';
 import type { SnapshotInput } from './snapshot.js';
 import { distinctMembers, isLost } from './steps/machines.js';
 import { planRollbacks } from './steps/rollback.js';
 import { mayBeDeleted, chooseSurplus } from './steps/surplus.js';
-import type { DeploymentView, Member } from './view.js';
+import type { DeploymentView, Member, PoolView } from './view.js';
+
+/**
+ * The decisions that change the course of a rollout: a rollback, the rejection of a result, and the
+ * ready mark. A drained node gets that mark even if its target has just been abandoned.
+ */
+const courseChanges: readonly DecisionKind[] = ['rollback', 'repair', 'mark-ready'];
 
 /**
  * Predicts what `planPool` does in the rest of a rollout, with agents that succeed and pods that
@@ -33,92 +46,128 @@ export function planRollout(
   assumptions: Input<RolloutAssumptions>,
 ): RolloutForecast {
   const now = timestamp(requireTime(assumptions?.now, 'planRollout: now'));
-  const context = afterTurns(getOrCreateContext(start, policy, now));
-  const { view } = context;
-  const limits = deploymentLimits(view, context.policy, new Set());
-  // A deployment that is listed twice is one.
-  const deployments = [
-    ...new Map(view.deployments.map((each) => [nameOf(each.object), each])).values(),
-  ];
-  const staying = new Set(deployments.flatMap((deployment) => stayingMembers(context, deployment)));
-  const groups = new Map(
-    deployments.map((each) => [each, buildForecastGroup(context, each, staying, limits.has(each))]),
-  );
-  // The set of a new template may not exist yet, but it is created first.
-  const nodes = context.nodes
-    .filter(({ member }) => staying.has(member))
-    .map((each) => ({ ...each, target: each.member.deployment.hash }));
-  const input = forecastInput({ ...context, nodes }, ({ member }) => ({
-    group: groups.get(member.deployment),
-    ...((member.machinePhase === 'Failed' || member.isScaledDown) && { isDown: true }),
-  }));
-  const forecast = simulate(
-    'planRollout',
-    { ...input, groups: [...groups.values()] },
-    { ...assumptions, now },
-  );
+  const context = applyCourseChanges(getOrCreateContext(start, policy, now));
+
+  const deployments = listDistinctDeployments(context.view);
+  const staying = new Set(deployments.flatMap((each) => listStayingMembers(context, each)));
+  const groups = buildForecastGroups(context, deployments, staying);
+  const input = buildForecastInput(context, staying, groups);
+  const forecast = simulate('planRollout', input, { ...assumptions, now });
+
   const hasMachines = staying.size > 0 || [...groups.values()].some(({ joining }) => joining > 0);
-  return { ...forecast, isComplete: forecast.isComplete && !view.isUnclear && hasMachines };
+  const canComplete = hasMachines && !context.view.isUnclear;
+  return { ...forecast, isComplete: forecast.isComplete && canComplete };
 }
 
-/**
- * Carries out the decisions of the next plan that change the course of the rollout: a rollback, a
- * rejected result, and the ready mark of a drained node, which it gets even if its target has just
- * been abandoned.
- */
-function afterTurns(context: StepContext): StepContext {
+/** Returns the pool as it will be after the `courseChanges` of the next plan. */
+function applyCourseChanges(context: StepContext): StepContext {
   const { view, policy, now } = context;
-  const decisions = view.isUnclear ? [] : [...planRollbacks(context), ...planUpdates(context)];
-  const turns = decisions.filter(
-    ({ kind }) => kind === 'rollback' || kind === 'repair' || kind === 'mark-ready',
-  );
-  if (turns.length === 0) return context;
+  if (view.isUnclear) return context;
+
+  const decisions = [...planRollbacks(context), ...planUpdates(context)];
+  const changes = decisions.filter(({ kind }) => courseChanges.includes(kind));
+  if (changes.length === 0) return context;
+
   const rehearsal = rehearse(view.snapshot);
-  for (const { writes } of turns) writes.every((write) => rehearsal.perform(write, now));
+  for (const { writes } of changes) {
+    for (const write of writes) {
+      const isAccepted = rehearsal.perform(write, now);
+      if (!isAccepted) break;
+    }
+  }
   return getOrCreateContext(rehearsal.snapshot(), policy, now);
 }
 
-/**
- * Leaves out the machines that are deleted at once: failed for good, chosen by the autoscaler, or
- * more than the deployment wants.
- */
-function stayingMembers(context: StepContext, deployment: DeploymentView): readonly Member[] {
-  const living = distinctMembers(deployment.members.filter(({ isGoing }) => !isGoing));
-  if (context.view.isUnclear) return living;
-  const kept = living.filter(
-    (member) => !isLost(member, context) && !(member.isScaledDown && mayBeDeleted(member, context)),
-  );
-  const count = countWhere(kept, ({ isScaledDown }) => !isScaledDown) - wantedMachines(deployment);
-  const surplus = new Set(
-    count > 0 ? chooseSurplus(context, deployment, kept, count, Infinity) : [],
-  );
-  return kept.filter((member) => !surplus.has(member));
+/** A deployment that the snapshot lists twice counts once. */
+function listDistinctDeployments({ deployments }: PoolView): readonly DeploymentView[] {
+  const byName = new Map(deployments.map((deployment) => [nameOf(deployment.object), deployment]));
+  return [...byName.values()];
 }
 
-function buildForecastGroup(
-  { view, policy }: StepContext,
+/**
+ * Lists the members that are not deleted at once. A machine is deleted if it has failed for good,
+ * if the autoscaler has chosen it, or if its deployment has too many.
+ */
+function listStayingMembers(context: StepContext, deployment: DeploymentView): readonly Member[] {
+  const living = distinctMembers(deployment.members.filter(({ isGoing }) => !isGoing));
+  if (context.view.isUnclear) return living;
+
+  const remaining = living
+    .filter((member) => !isLost(member, context))
+    .filter((member) => !(member.isScaledDown && mayBeDeleted(member, context)));
+  const size = countWhere(remaining, ({ isScaledDown }) => !isScaledDown);
+  const excess = size - wantedMachines(deployment);
+  if (excess <= 0) return remaining;
+
+  const surplus = new Set(chooseSurplus(context, deployment, remaining, excess, Infinity));
+  return remaining.filter((member) => !surplus.has(member));
+}
+
+function buildForecastGroups(
+  context: StepContext,
+  deployments: readonly DeploymentView[],
+  staying: ReadonlySet<Member>,
+): ReadonlyMap<DeploymentView, ForecastGroup> {
+  const ownLimits = computeDeploymentLimits(context.view, context.policy, new Set());
+  const groups = new Map<DeploymentView, ForecastGroup>();
+  for (const deployment of deployments) {
+    groups.set(deployment, {
+      size: deployment.replicas,
+      surge: surgeOf(deployment),
+      joining: countJoiningNodes(context.view, deployment, staying),
+      limit: ownLimits.has(deployment) ? buildGroupLimit(context, deployment) : undefined,
+    });
+  }
+  return groups;
+}
+
+/** Counts the machines that are starting, and those that the deployment has yet to create. */
+function countJoiningNodes(
+  view: PoolView,
   deployment: DeploymentView,
   staying: ReadonlySet<Member>,
-  hasLimit: boolean,
-): ForecastGroup {
-  const { replicas, object } = deployment;
+): number {
   const members = deployment.members.filter((member) => staying.has(member));
+  const starting = countWhere(members, isMachineStarting);
+  if (view.isUnclear || isLeaving(deployment)) return starting;
+
+  const { replicas, object } = deployment;
   const wanted = object.spec.paused === true ? replicas : wantedMachines(deployment);
-  const missing = Math.min(
-    wanted - members.length,
-    replicas - countWhere(members, ({ isUpdated }) => isUpdated),
-  );
-  const created = view.isUnclear || isLeaving(deployment) ? 0 : Math.max(0, missing);
-  const maxUnavailable = maxUnavailableOf({ ...view, deployments: [deployment], replicas }, policy);
+  const updated = countWhere(members, ({ isUpdated }) => isUpdated);
+  const missing = Math.min(wanted - members.length, replicas - updated);
+  return starting + Math.max(0, missing);
+}
+
+function isMachineStarting({ node, isUpdated, machinePhase }: Member): boolean {
+  if (node !== undefined || !isUpdated) return false;
+  return machinePhase === '' || machinePhase === 'Pending';
+}
+
+function buildGroupLimit(
+  { view, policy }: StepContext,
+  deployment: DeploymentView,
+): ForecastGroup['limit'] {
+  const ownView = { ...view, deployments: [deployment], replicas: deployment.replicas };
   return {
-    size: replicas,
-    surge: surgeOf(deployment),
-    joining: created + countWhere(members, isMachineStarting),
-    limit: hasLimit
-      ? { maxUnavailable, usedUp: (limit, unavailable) => usedUp(deployment, limit, unavailable) }
-      : undefined,
+    maxUnavailable: maxUnavailableOf(ownView, policy),
+    usedUp: (limit, unavailable) => deploymentLimitBlocker(deployment, limit, unavailable),
   };
 }
 
-const isMachineStarting = ({ node, isUpdated, machinePhase }: Member): boolean =>
-  node === undefined && isUpdated && (machinePhase === '' || machinePhase === 'Pending');
+function buildForecastInput(
+  context: StepContext,
+  staying: ReadonlySet<Member>,
+  groups: ReadonlyMap<DeploymentView, ForecastGroup>,
+): ForecastInput {
+  // Every node gets its target. The set of a new template may not exist yet, but is created first.
+  const nodes = context.nodes
+    .filter(({ member }) => staying.has(member))
+    .map((node) => ({ ...node, target: node.member.deployment.hash }));
+
+  const input = forecastInput({ ...context, nodes }, ({ member }) => {
+    const group = groups.get(member.deployment);
+    const isDown = member.machinePhase === 'Failed' || member.isScaledDown;
+    return isDown ? { group, isDown } : { group };
+  });
+  return { ...input, groups: [...groups.values()] };
+}

@@ -1,14 +1,17 @@
+// Reads and builds the owner references and finalizers that tie machines to their sets, and sets to
+// their deployments.
 import type {
   LabelSelector,
   Machine,
   MachineDeployment,
   MachineSet,
   ObjectMeta,
+  OwnerReference,
 } from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
-import { controllerOf, isTerminating } from '../../objects/helpers.js';
+import { controllerOf, isTerminating, nameOf } from '../../objects/helpers.js';
 
-interface Owned {
+interface ObjectWithMetadata {
   readonly metadata?: ObjectMeta;
 }
 
@@ -18,58 +21,77 @@ interface Owned {
  */
 export const managerFinalizer = 'machine.sapcloud.io/machine-controller-manager';
 
-export const hasFinalizer = ({ metadata }: Owned, name = managerFinalizer): boolean =>
-  metadata?.finalizers?.includes(name) === true;
+export function hasFinalizer({ metadata }: ObjectWithMetadata, name = managerFinalizer): boolean {
+  return metadata?.finalizers?.includes(name) === true;
+}
+
+/** Whether a deployment or set is being deleted, and waits for its machines to be deleted too. */
+export function isDeleted(object: MachineDeployment | MachineSet): boolean {
+  if (!isTerminating(object)) return false;
+
+  // `kubectl delete --cascade=orphan` asks to keep the machines.
+  return hasFinalizer(object) && !hasFinalizer(object, 'orphan');
+}
+
+/** Returns the UID of the owner that controls an object. */
+export function controllerUidOf(object: ObjectWithMetadata): string | undefined {
+  return controllerOf(object)?.uid;
+}
 
 /**
- * Whether a deployment or set waits for its machines to be deleted.
- * `kubectl delete --cascade=orphan` asks to keep them.
- */
-export const isDeleted = (object: MachineDeployment | MachineSet): boolean =>
-  isTerminating(object) && hasFinalizer(object) && !hasFinalizer(object, 'orphan');
-
-/** The UID of the owner that controls an object. */
-export const controllerUidOf = (object: Owned): string | undefined => controllerOf(object)?.uid;
-
-/**
- * The sets of a deployment, each once. A set may be listed twice, and counting its machines twice
- * would show a surplus.
+ * Lists the sets of a deployment, each once. A snapshot may list a set twice, and counting its
+ * machines twice would show a surplus.
  */
 export function setsOwnedBy(
   { metadata }: MachineDeployment,
   sets: readonly MachineSet[],
 ): readonly MachineSet[] {
   const owned = sets.filter((set) => controllerUidOf(set) === metadata?.uid);
-  return [...new Map(owned.map((set) => [set.metadata?.uid ?? set, set])).values()];
+  const byUid = new Map(owned.map((set) => [set.metadata?.uid ?? set, set]));
+  return [...byUid.values()];
 }
 
-export const ownerReference = (kind: 'MachineDeployment' | 'MachineSet', { metadata }: Owned) => ({
-  apiVersion: 'machine.sapcloud.io/v1alpha1',
-  kind,
-  name: metadata?.name ?? '',
-  uid: metadata?.uid ?? '',
-  controller: true,
-  blockOwnerDeletion: true,
-});
+/** Returns a key that sorts objects by their creation time, and then by name. */
+export function creationSortKey(object: ObjectWithMetadata): string {
+  return `${object.metadata?.creationTimestamp ?? ''}/${nameOf(object)}`;
+}
+
+/** Builds the reference that makes `owner` the controller of another object. */
+export function ownerReference(
+  kind: 'MachineDeployment' | 'MachineSet',
+  owner: ObjectWithMetadata,
+): OwnerReference {
+  return {
+    apiVersion: 'machine.sapcloud.io/v1alpha1',
+    kind,
+    name: nameOf(owner),
+    uid: owner.metadata?.uid ?? '',
+    controller: true,
+    blockOwnerDeletion: true,
+  };
+}
 
 /**
  * Whether an object has no controller and matches the owner's selector, as after a restore from a
  * backup.
  */
-export const mayAdopt = (
+export function mayAdopt(
   owner: MachineDeployment | MachineSet,
   object: MachineSet | Machine,
-): boolean =>
-  controllerUidOf(object) === undefined &&
-  !isTerminating(object) &&
-  !isTerminating(owner) &&
-  object.metadata?.namespace === owner.metadata?.namespace &&
-  selectsLabels(owner.spec.selector, object.metadata?.labels ?? {});
+): boolean {
+  if (controllerUidOf(object) !== undefined) return false;
+  if (isTerminating(object) || isTerminating(owner)) return false;
+  if (object.metadata?.namespace !== owner.metadata?.namespace) return false;
+
+  return selectsLabels(owner.spec.selector, object.metadata?.labels ?? {});
+}
 
 /** An empty selector selects nothing here. */
-const selectsLabels = (
+function selectsLabels(
   selector: LabelSelector = {},
   labels: Readonly<Record<string, string>>,
-): boolean =>
-  Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) > 0 &&
-  matches(selector, labels);
+): boolean {
+  const labelCount = Object.keys(selector.matchLabels ?? {}).length;
+  const expressionCount = selector.matchExpressions?.length ?? 0;
+  return labelCount + expressionCount > 0 && matches(selector, labels);
+}

@@ -1,10 +1,12 @@
-import { marks } from '@gardener-inplace/api';
+// Decides which failed machines of a pool are kept for inspection, within the limit of
+// `autoPreserveFailedMachineMax`. `preserved.ts` reads what a single machine and its node ask for.
+import { type Machine, marks } from '@gardener-inplace/api';
 import type { Cause } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { Decision } from '../../objects/write.js';
 import { shownTime } from '../../objects/time.js';
 import { deletionOrder } from './deletion-order.js';
-import { isDeleted } from './ownership.js';
+import { creationSortKey, isDeleted } from './ownership.js';
 import { autoPreserved, isAutoPreserved, isKept, mayBeAutoPreserved } from './preserved.js';
 import type { Member, PoolView } from './view.js';
 import { machinePatch } from './writes.js';
@@ -18,7 +20,7 @@ export interface Preservation {
   readonly kept: ReadonlySet<Member>;
   /** Failed machines that get the annotation `auto-preserved` next. */
   readonly starting: readonly Member[];
-  /** Machines that lose it, because `autoPreserveFailedMachineMax` was lowered. */
+  /** Machines that lose that annotation, because `autoPreserveFailedMachineMax` was lowered. */
   readonly ending: readonly Member[];
 }
 
@@ -33,69 +35,72 @@ export function decidePreservation(view: PoolView, now: string): Preservation {
     ({ isGoing, deployment }) => !isGoing && !isDeleted(deployment.object),
   );
   const kept = living.filter(({ machine, node }) => isKept(machine, node, now));
-  const automatic = kept.filter(({ machine }) => isAutoPreserved(machine));
-  const failed = living
+  const keptAutomatically = kept.filter(({ machine }) => isAutoPreserved(machine));
+  const eligible = living
     .filter(({ machine, node }) => mayBeAutoPreserved(machine, node))
     .sort(newestFirst);
+
   const starting: Member[] = [];
   const ending: Member[] = [];
   for (const { object, sets } of view.deployments) {
+    const limit = Math.max(0, object.spec.autoPreserveFailedMachineMax ?? 0);
     for (const set of sets) {
-      const ofSet = (members: readonly Member[]): readonly Member[] =>
-        members.filter((member) => member.set === set);
-      const marked = new Map(ofSet(automatic).map((member) => [member.machine, member]));
-      const room = Math.max(0, object.spec.autoPreserveFailedMachineMax ?? 0) - marked.size;
-      if (room >= 0) {
-        starting.push(...ofSet(failed).slice(0, room));
+      const keptInSet = indexByMachine(keptAutomatically.filter((member) => member.set === set));
+      const free = limit - keptInSet.size;
+      if (free >= 0) {
+        starting.push(...eligible.filter((member) => member.set === set).slice(0, free));
       } else {
-        ending.push(
-          ...deletionOrder([...marked.keys()], now)
-            .slice(0, -room)
-            .map((machine) => marked.get(machine)!),
-        );
+        ending.push(...inDeletionOrder(keptInSet, now).slice(0, keptInSet.size - limit));
       }
     }
   }
   return { kept: new Set([...kept, ...starting]), starting, ending };
 }
 
-const creationSortKey = ({ machine }: Member): string =>
-  `${machine.metadata?.creationTimestamp ?? ''}/${nameOf(machine)}`;
-const newestFirst = (a: Member, b: Member): number =>
-  creationSortKey(a) < creationSortKey(b) ? 1 : -1;
+function newestFirst(a: Member, b: Member): number {
+  return creationSortKey(a.machine) < creationSortKey(b.machine) ? 1 : -1;
+}
 
-export function planPreservation({
-  preservation,
-}: {
+/** A machine that the snapshot lists twice counts once. */
+function indexByMachine(members: readonly Member[]): ReadonlyMap<Machine, Member> {
+  return new Map(members.map((member) => [member.machine, member]));
+}
+
+function inDeletionOrder(members: ReadonlyMap<Machine, Member>, now: string): readonly Member[] {
+  return deletionOrder([...members.keys()], now).flatMap((machine) => members.get(machine) ?? []);
+}
+
+/** Plans the annotations that start and end the automatic preservation of machines. */
+export function planPreservation(context: {
   readonly preservation: Preservation;
 }): readonly Decision[] {
-  const annotate = ({ machine }: Member, value: string | null, why: string): Decision => ({
+  const { starting, ending } = context.preservation;
+  const whyStarted = 'the machine failed, and is preserved for inspection';
+  const whyEnded = 'more machines are preserved than autoPreserveFailedMachineMax allows';
+  return [
+    ...starting.map((member) => planAnnotation(member, autoPreserved, whyStarted)),
+    ...ending.map((member) => planAnnotation(member, null, whyEnded)),
+  ];
+}
+
+/** A value of `null` removes the annotation. */
+function planAnnotation({ machine }: Member, value: string | null, why: string): Decision {
+  return {
     kind: 'judge',
     subject: `Machine/${nameOf(machine)}`,
     why,
     writes: [machinePatch(machine, { metadata: { annotations: { [marks.preserve]: value } } })],
-  });
-  return [
-    ...preservation.starting.map((member) =>
-      annotate(member, autoPreserved, 'the machine failed, and is preserved for inspection'),
-    ),
-    ...preservation.ending.map((member) =>
-      annotate(
-        member,
-        null,
-        'more machines are preserved than autoPreserveFailedMachineMax allows',
-      ),
-    ),
-  ];
+  };
 }
 
-/** What `explain` says about a failed machine that is kept. */
+/** Explains that a failed machine is kept, and how to have it replaced. */
 export function whyPreserved({ machine, node }: Member): Cause {
-  const until = machine.status?.currentStatus?.preserveExpiryTime;
-  const object = node === undefined ? 'Machine' : 'Node';
+  const expiry = machine.status?.currentStatus?.preserveExpiryTime;
+  const untilClause = expiry === undefined ? '' : ` until ${shownTime(expiry)}`;
+  const kind = node === undefined ? 'Machine' : 'Node';
   return {
     code: 'PRESERVED',
-    cause: `its machine failed and is preserved${until === undefined ? '' : ` until ${shownTime(until)}`}`,
-    help: `repair it, or annotate the ${object} with ${marks.preserve}=false to have it replaced`,
+    cause: `its machine failed and is preserved${untilClause}`,
+    help: `repair it, or annotate the ${kind} with ${marks.preserve}=false to have it replaced`,
   };
 }

@@ -1,61 +1,80 @@
+// Reads from a single machine and its node whether the machine is protected from deletion.
 import { type Machine, marks, type Node } from '@gardener-inplace/api';
+
+/** The value of the annotation `preserve` on a machine that no user has asked to preserve. */
+export const autoPreserved = 'auto-preserved';
+
+/** The values of the annotation `preserve` that keep a failed machine. */
+const preservationRequests: readonly string[] = ['now', 'when-failed', autoPreserved];
+
+/**
+ * The annotation in which the provider copies the node's request to the machine. The copy shows
+ * that a request has been removed from the node.
+ */
+const lastNodeRequest = 'node.machine.sapcloud.io/last-applied-node-preserve-value';
 
 /**
  * Whether a machine is kept for inspection: its `preserveExpiryTime` has not passed yet.
  *
  * @source machine-controller-manager, machine_util.go
  */
-export const isPreserved = (machine: Machine, now: string): boolean =>
-  preservedUntil(machine, now) !== undefined;
+export function isPreserved(machine: Machine, now: string): boolean {
+  return preservedUntil(machine, now) !== undefined;
+}
 
 /**
- * When a machine's preservation ends, in milliseconds since the epoch. Undefined if it is not
- * preserved.
+ * Returns when a machine's preservation ends, in milliseconds since the epoch, or undefined if it
+ * is not preserved.
  */
-export const preservedUntil = (machine: Machine, now: string): number | undefined => {
-  const until = machine.status?.currentStatus?.preserveExpiryTime;
-  const moment = until === undefined ? Number.NaN : Date.parse(until);
-  return moment > Date.parse(now) ? moment : undefined;
-};
+export function preservedUntil(machine: Machine, now: string): number | undefined {
+  const expiryTime = machine.status?.currentStatus?.preserveExpiryTime;
+  if (expiryTime === undefined) return undefined;
 
-export const autoPreserved = 'auto-preserved';
-const preservationRequests: readonly string[] = ['now', 'when-failed', autoPreserved];
-/**
- * The provider's copy of the node's annotation. It shows that the annotation was removed from the
- * node.
- */
-const lastNodeRequest = 'node.machine.sapcloud.io/last-applied-node-preserve-value';
-
-const requestOn = (object: Machine | Node | undefined): string =>
-  object?.metadata?.annotations?.[marks.preserve] ?? '';
-
-/** The node's annotation overrides the machine's, even once it has been removed. */
-const isDecidedByNode = (machine: Machine, node: Node | undefined): boolean =>
-  node !== undefined &&
-  (requestOn(node) !== '' || Boolean(machine.metadata?.annotations?.[lastNodeRequest]));
+  const expiry = Date.parse(expiryTime);
+  return expiry > Date.parse(now) ? expiry : undefined;
+}
 
 /**
- * Whether a machine must not be deleted for having failed, and goes last in a scale-down. The
- * provider sets the expiry only some time after the failure; until then the annotation counts. An
- * expiry that cannot be read has not passed.
+ * Whether a machine must not be deleted for having failed, and goes last in a scale-down.
  *
  * @source machine-controller-manager, shouldFailedMachineBeTerminated
  */
 export function isKept(machine: Machine, node: Node | undefined, now: string): boolean {
   const { phase, preserveExpiryTime } = machine.status?.currentStatus ?? {};
-  if (preserveExpiryTime !== undefined) return !(Date.parse(preserveExpiryTime) <= Date.parse(now));
+  if (preserveExpiryTime !== undefined) {
+    // An expiry that cannot be read has not passed.
+    const hasExpired = Date.parse(preserveExpiryTime) <= Date.parse(now);
+    return !hasExpired;
+  }
+
+  // The provider sets the expiry only some time after the failure. Until then the request counts.
   const request = requestOn(isDecidedByNode(machine, node) ? node : machine);
-  return request === 'now' || (phase === 'Failed' && preservationRequests.includes(request));
+  return phase === 'Failed' ? preservationRequests.includes(request) : request === 'now';
 }
 
-export const isAutoPreserved = (machine: Machine): boolean => requestOn(machine) === autoPreserved;
+/** The node's annotation overrides the machine's, even after it has been removed. */
+function isDecidedByNode(machine: Machine, node: Node | undefined): boolean {
+  if (node === undefined) return false;
+  return requestOn(node) !== '' || Boolean(machine.metadata?.annotations?.[lastNodeRequest]);
+}
+
+function requestOn(object: Machine | Node | undefined): string {
+  return object?.metadata?.annotations?.[marks.preserve] ?? '';
+}
+
+export function isAutoPreserved(machine: Machine): boolean {
+  return requestOn(machine) === autoPreserved;
+}
 
 /** Whether a machine has failed, and neither it nor its node says anything about preservation. */
-export const mayBeAutoPreserved = (machine: Machine, node: Node | undefined): boolean =>
-  machine.status?.currentStatus?.phase === 'Failed' &&
-  machine.status.currentStatus.preserveExpiryTime === undefined &&
-  !isDecidedByNode(machine, node) &&
-  ![...preservationRequests, 'false'].includes(requestOn(machine));
+export function mayBeAutoPreserved(machine: Machine, node: Node | undefined): boolean {
+  const { phase, preserveExpiryTime } = machine.status?.currentStatus ?? {};
+  if (phase !== 'Failed' || preserveExpiryTime !== undefined) return false;
+  if (isDecidedByNode(machine, node)) return false;
+
+  const request = requestOn(machine);
+  return request !== 'false' && !preservationRequests.includes(request);
+}
 
 /**
  * Whether machine-controller-manager marked the machine as just moved. It is never surplus while it
@@ -63,5 +82,6 @@ export const mayBeAutoPreserved = (machine: Machine, node: Node | undefined): bo
  *
  * @source machine-controller-manager, machineset.go
  */
-export const isJustMoved = ({ metadata }: Machine): boolean =>
-  metadata?.labels?.[marks.updateResult] === 'successful';
+export function isJustMoved({ metadata }: Machine): boolean {
+  return metadata?.labels?.[marks.updateResult] === 'successful';
+}

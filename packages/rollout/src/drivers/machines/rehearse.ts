@@ -1,3 +1,5 @@
+// Keeps the objects of a pool in memory and applies writes to them as an API server would, so that
+// a plan can be tried without a cluster.
 import {
   type Input,
   type Machine,
@@ -18,10 +20,6 @@ import { mergePatch } from '../../objects/merge.js';
 import type { Write } from '../../objects/write.js';
 import { type PoolSnapshot, readSnapshot } from './snapshot.js';
 
-interface StoredObject {
-  readonly metadata?: ObjectMeta;
-}
-
 /**
  * A pool in memory that accepts writes like an API server, with versions, preconditions and
  * conflicts.
@@ -34,123 +32,194 @@ export interface Rehearsal {
   readonly change: (resource: string, name: string, patch: object) => void;
 }
 
+interface StoredObject {
+  readonly metadata?: ObjectMeta;
+}
+
+/** The objects of one resource, by `tableKey`. */
+type Table = Map<string, StoredObject>;
+
+/** The state of a rehearsal, which its writes change. */
+interface Store {
+  /** The snapshot at the start. It supplies whatever has no table, such as disruption budgets. */
+  readonly initial: PoolSnapshot;
+  /** The current objects, by the plural name of their resource. */
+  readonly tables: ReadonlyMap<string, Table>;
+  lastResourceVersion: number;
+}
+
+type WriteWithVerb<Verb extends Write['verb']> = Write & { readonly verb: Verb };
+
 /**
  * Creates an in-memory pool from a snapshot, which is not modified. To simulate a whole rollout,
  * use `forecastPool`.
  */
 export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
-  const { snapshot: read, isUnclear } = readSnapshot(pool);
+  const store = createStore(readInitialSnapshot(pool));
+  return {
+    snapshot: () => takeSnapshot(store),
+    perform: (write, now) => performWrite(store, write, now),
+    change: (plural, name, patch) => changeObject(store, plural, name, patch),
+  };
+}
+
+function readInitialSnapshot(pool: Input<PoolSnapshot>): PoolSnapshot {
+  const checked = readSnapshot(pool);
+
   // A rehearsal always runs our planner, whichever controller manages the real pool.
-  const { leader: _, ...snapshot } = read;
+  const { leader: _, ...snapshot } = checked.snapshot;
+  if (!checked.isUnclear) return snapshot;
+
   // An unreadable deployment is kept as it is, so that it blocks the plan here as it does in the
   // cluster.
-  const start = isUnclear
-    ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(pool.deployments) }
-    : snapshot;
-  const tables = new Map<string, Map<string, StoredObject>>([
-    ['machinedeployments', table(start.deployments)],
-    ['machinesets', table(start.machineSets)],
-    ['machines', table(start.machines)],
-    ['nodes', table(start.nodes)],
-    ['pods', table(start.pods ?? [], 'pods')],
-  ]);
-  let version = 1;
-  const all = <T extends StoredObject>(plural: string): readonly T[] =>
-    [...(tables.get(plural)?.values() ?? [])] as T[];
-  /** The namespace may be left out. */
-  const find = (plural: string, object: Write['object']): StoredObject | undefined =>
-    tables.get(plural)?.get(tableKey(plural, object)) ??
-    (object.namespace === undefined
-      ? all(plural).find(({ metadata }) => metadata?.name === object.name)
-      : undefined);
-  const store = (plural: string, object: StoredObject): void => {
-    version += 1;
-    tables.get(plural)?.set(tableKey(plural, object.metadata ?? {}), {
-      ...object,
-      metadata: { ...object.metadata, resourceVersion: String(version) },
-    });
-  };
-  const current = (): PoolSnapshot => ({
-    ...start,
-    deployments: all<MachineDeployment>('machinedeployments'),
-    machineSets: all<MachineSet>('machinesets'),
-    machines: all<Machine>('machines'),
-    nodes: all<Node>('nodes'),
-    pods: all<Pod>('pods'),
-  });
+  return { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(pool.deployments) };
+}
 
-  const perform = (write: Write, now: string): boolean => {
-    const { plural } = write.resource;
-    const rows = tables.get(plural) ?? new Map<string, StoredObject>();
-    const existing = find(plural, write.object);
-    if (write.verb === 'check-drained') {
-      const pods = all<Pod>('pods').filter((pod) => pod.spec?.nodeName === write.object.name);
-      return podsToDrain(selectedPods(pods, write.podSelector), write.cordonedSince).length === 0;
-    }
-    if (write.verb === 'check-gone') return existing?.metadata?.uid !== write.uid;
-    if (write.verb === 'create') {
-      if (existing !== undefined) return false;
-      const metadata = {
-        ...(write.body as StoredObject).metadata,
-        uid: `uid-${write.object.name}`,
-        creationTimestamp: requireTimestamp(now, 'perform: now'),
-        generation: 1,
-      };
-      store(plural, { ...write.body, metadata });
-      return true;
-    }
-    if (existing === undefined) return false;
-    if (write.verb === 'check-unchanged') {
-      return existing.metadata?.resourceVersion === write.resourceVersion;
-    }
-    if (write.verb === 'delete' || write.verb === 'evict') {
-      if (existing.metadata?.uid !== write.uid) return false;
-      if (
-        write.verb === 'evict' &&
-        drainBlockers([existing as Pod], start.budgets ?? []).length > 0
-      ) {
-        return false;
-      }
-      return rows.delete(tableKey(plural, existing.metadata ?? {}));
-    }
-    const expected = (write.body as StoredObject).metadata?.resourceVersion;
-    if (expected !== undefined && expected !== existing.metadata?.resourceVersion) return false;
-    const patched = (
-      write.type === 'strategic'
-        ? strategicPatch(existing, write.body)
-        : mergePatch(existing, write.body)
-    ) as StoredObject;
-    if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0) {
-      return rows.delete(tableKey(plural, existing.metadata ?? {}));
-    }
-    store(plural, patched);
-    return true;
+function createStore(initial: PoolSnapshot): Store {
+  const lists = {
+    machinedeployments: initial.deployments,
+    machinesets: initial.machineSets,
+    machines: initial.machines,
+    nodes: initial.nodes,
+    pods: initial.pods ?? [],
   };
-  const change = (plural: string, name: string, patch: object): void => {
-    const existing = find(plural, { name });
-    if (existing !== undefined) {
-      store(plural, mergePatch(existing, toPlain<object>(patch)) as StoredObject);
-    }
+  const tables = new Map<string, Table>();
+  for (const [plural, objects] of Object.entries(lists)) {
+    tables.set(plural, createTable(plural, objects));
+  }
+  return { initial, tables, lastResourceVersion: 1 };
+}
+
+/** Gives a resource version to each object that has none. */
+function createTable(plural: string, objects: readonly StoredObject[]): Table {
+  return new Map(
+    objects.map((object, index) => {
+      const metadata = readableMetadata(object);
+      const resourceVersion = metadata.resourceVersion ?? `0${index}`;
+      const stored = { ...object, metadata: { ...metadata, resourceVersion } };
+      return [tableKey(plural, metadata), stored];
+    }),
+  );
+}
+
+function takeSnapshot(store: Store): PoolSnapshot {
+  return {
+    ...store.initial,
+    deployments: listObjects<MachineDeployment>(store, 'machinedeployments'),
+    machineSets: listObjects<MachineSet>(store, 'machinesets'),
+    machines: listObjects<Machine>(store, 'machines'),
+    nodes: listObjects<Node>(store, 'nodes'),
+    pods: listObjects<Pod>(store, 'pods'),
   };
-  return { snapshot: current, perform, change };
+}
+
+/** Returns false if the write is refused. */
+function performWrite(store: Store, write: Write, now: string): boolean {
+  const existing = findObject(store, write.resource.plural, write.object);
+
+  switch (write.verb) {
+    case 'check-drained':
+      return isDrained(store, write);
+    case 'check-gone':
+      return existing?.metadata?.uid !== write.uid;
+    case 'check-unchanged':
+      return existing !== undefined && existing.metadata?.resourceVersion === write.resourceVersion;
+    case 'create':
+      return existing === undefined && performCreate(store, write, now);
+    case 'delete':
+    case 'evict':
+      return existing !== undefined && performRemoval(store, write, existing);
+    default:
+      return existing !== undefined && performPatch(store, write, existing);
+  }
+}
+
+function isDrained(store: Store, check: WriteWithVerb<'check-drained'>): boolean {
+  const allPods = listObjects<Pod>(store, 'pods');
+  const pods = allPods.filter((pod) => pod.spec?.nodeName === check.object.name);
+  return podsToDrain(selectedPods(pods, check.podSelector), check.cordonedSince).length === 0;
+}
+
+function performCreate(store: Store, write: WriteWithVerb<'create'>, now: string): boolean {
+  const metadata = {
+    ...(write.body as StoredObject).metadata,
+    uid: `uid-${write.object.name}`,
+    creationTimestamp: requireTimestamp(now, 'perform: now'),
+    generation: 1,
+  };
+  saveObject(store, write.resource.plural, { ...write.body, metadata });
+  return true;
+}
+
+/** Removes the object at once, unless it has another UID or a budget refuses its eviction. */
+function performRemoval(
+  store: Store,
+  write: WriteWithVerb<'delete' | 'evict'>,
+  existing: StoredObject,
+): boolean {
+  if (existing.metadata?.uid !== write.uid) return false;
+
+  const budgets = store.initial.budgets ?? [];
+  if (write.verb === 'evict' && drainBlockers([existing], budgets).length > 0) return false;
+
+  return removeObject(store, write.resource.plural, existing);
+}
+
+/** Applies a patch, unless it is for another resource version. */
+function performPatch(
+  store: Store,
+  write: WriteWithVerb<'patch'>,
+  existing: StoredObject,
+): boolean {
+  const expectedVersion = (write.body as StoredObject).metadata?.resourceVersion;
+  const isConflict =
+    expectedVersion !== undefined && expectedVersion !== existing.metadata?.resourceVersion;
+  if (isConflict) return false;
+
+  const applyPatch = write.type === 'strategic' ? strategicPatch : mergePatch;
+  const patched = applyPatch(existing, write.body) as StoredObject;
+
+  const isFinalized = isTerminating(patched) && patched.metadata?.finalizers?.length === 0;
+  if (isFinalized) return removeObject(store, write.resource.plural, existing);
+
+  saveObject(store, write.resource.plural, patched);
+  return true;
+}
+
+function changeObject(store: Store, plural: string, name: string, patch: object): void {
+  const existing = findObject(store, plural, { name });
+  if (existing === undefined) return;
+
+  saveObject(store, plural, mergePatch(existing, toPlain<object>(patch)) as StoredObject);
+}
+
+function listObjects<T extends StoredObject>({ tables }: Store, plural: string): readonly T[] {
+  return [...(tables.get(plural)?.values() ?? [])] as T[];
+}
+
+/** Finds an object. Without a namespace, the first object with that name matches. */
+function findObject(store: Store, plural: string, key: Write['object']): StoredObject | undefined {
+  const exactMatch = store.tables.get(plural)?.get(tableKey(plural, key));
+  if (exactMatch !== undefined || key.namespace !== undefined) return exactMatch;
+
+  return listObjects(store, plural).find(({ metadata }) => metadata?.name === key.name);
+}
+
+/** Stores an object with the next resource version. */
+function saveObject(store: Store, plural: string, object: StoredObject): void {
+  store.lastResourceVersion += 1;
+  store.tables.get(plural)?.set(tableKey(plural, object.metadata ?? {}), {
+    ...object,
+    metadata: { ...object.metadata, resourceVersion: String(store.lastResourceVersion) },
+  });
+}
+
+/** Returns whether the object was there. */
+function removeObject({ tables }: Store, plural: string, object: StoredObject): boolean {
+  return tables.get(plural)?.delete(tableKey(plural, object.metadata ?? {})) ?? false;
 }
 
 /** Only the pods of a pool come from several namespaces. */
-const tableKey = (
-  plural: string,
-  { namespace = '', name = '' }: Partial<Write['object']>,
-): string => (plural === 'pods' ? `${namespace}/${name}` : name);
-
-const table = (objects: readonly StoredObject[], plural = ''): Map<string, StoredObject> =>
-  new Map(
-    objects.map((object, index) => [
-      tableKey(plural, readableMetadata(object)),
-      {
-        ...object,
-        metadata: {
-          ...readableMetadata(object),
-          resourceVersion: readableMetadata(object).resourceVersion ?? `0${index}`,
-        },
-      },
-    ]),
-  );
+function tableKey(plural: string, { namespace = '', name = '' }: Partial<Write['object']>): string {
+  return plural === 'pods' ? `${namespace}/${name}` : name;
+}

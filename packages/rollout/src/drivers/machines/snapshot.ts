@@ -1,3 +1,5 @@
+// Defines the objects and facts that a caller passes for a pool with Machines, and checks them once
+// before anything is planned.
 import {
   type Input,
   type Machine,
@@ -22,6 +24,7 @@ import {
 import { volumeListShape } from '../../drain/local-volumes.js';
 import type { EvictionAnswer } from '../../drain/plan-types.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
+import { compareStrings } from '../../objects/helpers.js';
 import { inOrder, readList, type Unreadable } from '../../objects/read.js';
 import { factShapes } from '../../objects/shapes.js';
 import type { CallAnswer } from '../../core/record/calls.js';
@@ -113,7 +116,8 @@ export interface PoolSnapshot {
   readonly leader?: Leader;
 }
 
-const facts = {
+/** The shapes of the fields of a snapshot that `readList` does not check. */
+const snapshotFactShapes = {
   ...factShapes,
   awayElsewhere: list(text),
   otherRecords: list(text),
@@ -125,7 +129,8 @@ const facts = {
   leader: text,
 } as const satisfies Readonly<Record<string, Shape>>;
 
-const factEntries = Object.entries(facts) as readonly (readonly [keyof typeof facts, Shape])[];
+type FactName = keyof typeof snapshotFactShapes;
+const factEntries = Object.entries(snapshotFactShapes) as readonly (readonly [FactName, Shape])[];
 
 const requiredLists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
 type ObjectLists = Pick<
@@ -160,7 +165,7 @@ export class CheckedSnapshot {
     this.isUnclear = isUnclear;
   }
 
-  /** On the prototype, so that a modified copy does not pass as checked. */
+  /** This is a getter on the prototype, so that a modified copy does not pass as checked. */
   get [isChecked](): true {
     return true;
   }
@@ -171,18 +176,6 @@ export class CheckedSnapshot {
  * {@link readSnapshot}.
  */
 export type SnapshotInput = SnapshotObjects | CheckedSnapshot;
-
-/**
- * A forgotten or misspelt list would read as "all of them are gone". Without any list the pool is
- * empty, and nothing is decided.
- */
-export function requireLists(objects: Partial<SnapshotObjects>): void {
-  warnOfKind(objects, 'snapshot');
-  const isWrapped = (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
-  if (isWrapped || requiredLists.some((name) => objects?.[name] !== undefined)) {
-    requireOptions('The objects of a pool', objects, [], requiredLists);
-  }
-}
 
 /**
  * Checks the objects of one pool. Parts with the wrong type are left out and listed in
@@ -198,7 +191,29 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   const objects: Partial<SnapshotObjects> | CheckedSnapshot =
     typeof input === 'object' && input !== null ? input : {};
   if (isChecked in objects) return objects;
+
+  // A string is passed on, so that a caller who forgot to parse it gets a warning.
   requireLists(typeof input === 'string' ? input : objects);
+  return checkObjects(objects);
+}
+
+/**
+ * Throws if only some of the required lists are there, because a forgotten or misspelt list would
+ * mean that all of its objects are gone. Without any list, the pool is empty and nothing is
+ * decided.
+ */
+export function requireLists(objects: Partial<SnapshotObjects>): void {
+  warnOfKind(objects, 'snapshot');
+
+  const isCopyOfChecked =
+    (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
+  const hasSomeList = requiredLists.some((name) => objects?.[name] !== undefined);
+  if (isCopyOfChecked || hasSomeList) {
+    requireOptions('The objects of a pool', objects, [], requiredLists);
+  }
+}
+
+function checkObjects(objects: Partial<SnapshotObjects>): CheckedSnapshot {
   const deployments = readList('MachineDeployment', objects.deployments, 'deployments');
   const machineSets = readList('MachineSet', objects.machineSets, 'machineSets');
   const machines = readList('Machine', objects.machines, 'machines');
@@ -207,28 +222,41 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   const otherPods = readList('Pod', objects.otherPods, 'otherPods');
   const otherNodes = readList('Node', objects.otherNodes, 'otherNodes');
   const budgets = readList('PodDisruptionBudget', objects.budgets, 'budgets');
-  const rest = readFacts(objects);
-  return new CheckedSnapshot(
-    {
-      deployments: deployments.objects,
-      machineSets: machineSets.objects,
-      machines: machines.objects,
-      nodes: nodes.objects,
-      pods: pods.objects,
-      ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
-      ...(objects.otherNodes !== undefined && { otherNodes: otherNodes.objects }),
-      budgets: budgets.objects,
-      ...rest.values,
-    },
-    [deployments, rest, machineSets, machines, nodes, otherNodes, pods, otherPods, budgets]
-      .filter(({ unreadable }) => unreadable.length > 0)
-      .flatMap(({ unreadable }) => unreadable.toSorted(byObject)),
-    deployments.unreadable.some(({ path }) => !path.startsWith('status')),
-  );
+  const facts = readFacts(objects);
+
+  const snapshot: PoolSnapshot = {
+    deployments: deployments.objects,
+    machineSets: machineSets.objects,
+    machines: machines.objects,
+    nodes: nodes.objects,
+    pods: pods.objects,
+    ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
+    ...(objects.otherNodes !== undefined && { otherNodes: otherNodes.objects }),
+    budgets: budgets.objects,
+    ...facts.values,
+  };
+
+  const parts = [
+    deployments,
+    facts,
+    machineSets,
+    machines,
+    nodes,
+    otherNodes,
+    pods,
+    otherPods,
+    budgets,
+  ];
+  const unreadable = parts.flatMap((part) => part.unreadable.toSorted(byObject));
+
+  // An unreadable status does not hide what a deployment asks for.
+  const isUnclear = deployments.unreadable.some(({ path }) => !path.startsWith('status'));
+  return new CheckedSnapshot(snapshot, unreadable, isUnclear);
 }
 
-const byObject = (a: Unreadable, b: Unreadable): number =>
-  Number(a.object > b.object) - Number(a.object < b.object);
+function byObject(a: Unreadable, b: Unreadable): number {
+  return compareStrings(a.object, b.object);
+}
 
 function readFacts(objects: Partial<SnapshotObjects>): {
   readonly values: object;
@@ -246,14 +274,16 @@ function readFacts(objects: Partial<SnapshotObjects>): {
 }
 
 /**
- * The order of a cache or a file must not change a plan. Pods are sorted node by node, when they
- * are needed.
+ * Sorts the lists of a snapshot, because the order of a cache or a file must not change a plan.
+ * Pods are sorted later, node by node, when they are needed.
  */
-export const sortedSnapshot = (snapshot: PoolSnapshot): PoolSnapshot => ({
-  ...snapshot,
-  deployments: inOrder(snapshot.deployments),
-  machineSets: inOrder(snapshot.machineSets),
-  machines: inOrder(snapshot.machines),
-  nodes: inOrder(snapshot.nodes),
-  ...(snapshot.budgets && { budgets: inOrder(snapshot.budgets) }),
-});
+export function sortSnapshot(snapshot: PoolSnapshot): PoolSnapshot {
+  return {
+    ...snapshot,
+    deployments: inOrder(snapshot.deployments),
+    machineSets: inOrder(snapshot.machineSets),
+    machines: inOrder(snapshot.machines),
+    nodes: inOrder(snapshot.nodes),
+    ...(snapshot.budgets && { budgets: inOrder(snapshot.budgets) }),
+  };
+}

@@ -1,47 +1,108 @@
-// The status of a pool with Machines.
+// Computes the status of a pool with Machines, and the reason why each of its machines waits.
 import { createStatusLine, lostLines, type StatusLine } from '../../core/status/lines.js';
 import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
+import type { Starts } from '../../core/outcome.js';
 import { phaseReason, recordedReason, whyNoNodeIsSelected } from '../../core/status/explain.js';
 import { judgePool } from '../../core/status/status.js';
 import { isFailedAndKept, type StepContext } from './context.js';
 import { managerReason, whyNoNode } from './explain-manager.js';
 import { whyPreserved } from './preservation.js';
 import { judgeMemberHealth } from './steps/health.js';
-import { type Member, memberNodeName } from './view.js';
+import { isLedByManager, type Member, memberNodeName, type PoolView } from './view.js';
 import { isPolicyMissing } from './warnings.js';
 
-const incomplete = blocked(
+interface MachinesJudgment extends ReturnType<typeof judgePool> {
+  /** Returns what a machine or its node waits for. */
+  readonly explainMember: (member: Member) => Blocker;
+}
+
+const wrongMachineCount = blocked(
   'NODE_MISSING',
   'the pool has too few or too many machines, or a machine has no node',
 );
 const rolloutNotOver = blocked(
   'POLICY',
   "the controller's stored state shows that the rollout is not over",
-  {
-    help: "pass the controller's policy",
-  },
+  { help: "pass the controller's policy" },
 );
 
-/** @param starting the nodes that get their slot with this plan */
-export function judgeMachines(context: StepContext, starting?: readonly string[]) {
-  const { view } = context;
-  const isManaged = view.snapshot.leader === 'machine-controller-manager';
-  const isIdle =
-    view.record?.progress === undefined &&
-    view.members.every(({ isUpdated, phase }) => isUpdated && phase === 'Idle');
-  const starts = isManaged || isIdle ? undefined : context.starts();
-  const stop = isManaged || isIdle ? undefined : whyNoNodeIsSelected(context)?.blocker;
+/**
+ * Judges where a pool with Machines stands.
+ *
+ * @param starting the nodes that get their slot with this plan
+ */
+export function judgeMachines(
+  context: StepContext,
+  starting?: readonly string[],
+): MachinesJudgment {
+  if (isLedByManager(context.view)) return judgeUnderManager(context, starting);
+
+  const isIdle = isPoolIdle(context.view);
+  const starts = isIdle ? undefined : context.starts();
+  const stop = isIdle ? undefined : whyNoNodeIsSelected(context)?.blocker;
   const explainMember = (member: Member): Blocker =>
-    isManaged
-      ? managerReason(member, context)
-      : (recordedReason(context, starts, memberNodeName(member), context.nodeOf(member)) ??
-        memberReason(member, context, stop));
-  const members = view.members.map((member, index): StatusLine => {
-    const machineNode = context.memberNodes[index];
+    recordedReason(context, starts, memberNodeName(member), context.nodeOf(member)) ??
+    memberReason(member, context, stop);
+
+  const judgment = judgePool(context, {
+    lines: listStatusLines(context, starts, explainMember),
+    stop,
+    starts,
+    starting,
+    unfinished: whyUnfinished(context, starts),
+  });
+  return { ...judgment, explainMember };
+}
+
+function judgeUnderManager(
+  context: StepContext,
+  starting: readonly string[] | undefined,
+): MachinesJudgment {
+  const explainMember = (member: Member): Blocker => managerReason(member, context);
+
+  // machine-controller-manager does not update the record, so the times in it must not be used.
+  const withoutRecord = { ...context, record: undefined };
+  const judgment = judgePool(withoutRecord, {
+    lines: listStatusLines(context, undefined, explainMember),
+    stop: reasons.nothingToSelect,
+    starts: undefined,
+    starting,
+    unfinished: whyUnfinished(context, undefined),
+  });
+  return { ...judgment, explainMember };
+}
+
+function isPoolIdle({ record, members }: PoolView): boolean {
+  if (record?.progress !== undefined) return false;
+  return members.every(({ isUpdated, phase }) => isUpdated && phase === 'Idle');
+}
+
+/** Returns what a member waits for. The state of its Machine comes before that of its node. */
+function memberReason(member: Member, context: StepContext, stop: Blocker | undefined): Blocker {
+  const whyNotReplaced = judgeMemberHealth(context, member)?.blocked;
+  if (whyNotReplaced !== undefined) return blocked('REPLACEMENT_BLOCKED', whyNotReplaced);
+  if (isFailedAndKept(context, member) && !member.holdsSlot) {
+    return createBlocker(whyPreserved(member));
+  }
+
+  const machineNode = context.nodeOf(member);
+  if (machineNode === undefined) return whyNoNode(member);
+  return member.isGoing ? reasons.deleted : phaseReason(context, machineNode, stop);
+}
+
+/** Lists a line for each machine, and one for each lost node that has no machine. */
+function listStatusLines(
+  { view, memberNodes }: StepContext,
+  starts: Starts | undefined,
+  explainMember: (member: Member) => Blocker,
+): readonly StatusLine[] {
+  const memberLines = view.members.map((member, index): StatusLine => {
+    const machineNode = memberNodes[index];
     const reason = (): Blocker => explainMember(member);
     if (machineNode !== undefined) return createStatusLine(machineNode, reason);
+
     return {
       name: memberNodeName(member) || nameOf(member.machine),
       phase: member.phase,
@@ -49,34 +110,15 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
       reason,
     };
   });
-  const isOver =
-    starts === undefined ||
-    view.record?.progress === undefined ||
-    !isPolicyMissing(view, context.policy);
-  const missingProof = isOver ? undefined : rolloutNotOver;
-  const unfinished = view.members.length === view.replicas ? missingProof : incomplete;
-  const input = {
-    lines: [...members, ...lostLines(starts, members)],
-    stop: isManaged ? reasons.nothingToSelect : stop,
-    starts,
-    starting,
-    unfinished,
-  };
-  // Nothing keeps the clock under machine-controller-manager.
-  return {
-    ...judgePool(isManaged ? { ...context, record: undefined } : context, input),
-    explainMember,
-  };
+  return [...memberLines, ...lostLines(starts, memberLines)];
 }
 
-/** What the Machine shows comes before what the node does. */
-function memberReason(member: Member, context: StepContext, stop: Blocker | undefined): Blocker {
-  const replacement = judgeMemberHealth(context, member)?.blocked;
-  if (replacement !== undefined) return blocked('REPLACEMENT_BLOCKED', replacement);
-  if (isFailedAndKept(context, member) && !member.holdsSlot) {
-    return createBlocker(whyPreserved(member));
-  }
-  const machineNode = context.nodeOf(member);
-  if (machineNode === undefined) return whyNoNode(member);
-  return member.isGoing ? reasons.deleted : phaseReason(context, machineNode, stop);
+/** Returns why the rollout is not over, even if every node has been updated. */
+function whyUnfinished(
+  { view, policy }: StepContext,
+  starts: Starts | undefined,
+): Blocker | undefined {
+  if (view.members.length !== view.replicas) return wrongMachineCount;
+  if (starts !== undefined && isPolicyMissing(view, policy)) return rolloutNotOver;
+  return undefined;
 }

@@ -1,162 +1,135 @@
-import { marks } from '@gardener-inplace/api';
+// Decides whether to believe the success that a node's agent has reported, and for which template.
+// Our agent records its attempt on the Node. Gardener's agent records none, so its success can only
+// be checked against the checksum and the kubelet version that the pool expects.
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import type { SuccessVerdict } from '../../core/steps/driver.js';
+import {
+  hasExpectedChecksum,
+  judgeAppliedConfiguration,
+  settlingMilliseconds,
+} from './agent-configuration.js';
 import type { PoolSnapshot } from './snapshot.js';
-import { isGrowthOff, templateVersionOf, parseWantedSince } from './template.js';
 import type { Member } from './view.js';
 
+/** What a node shows about the success that its agent has reported. */
+interface SuccessEvidence {
+  readonly marks: NodeMarks;
+  /** Whether the node has applied the expected checksum. Undefined if none is expected. */
+  readonly hasChecksum: boolean | undefined;
+  /**
+   * Whether the node has the expected checksum or, if none is expected, the expected kubelet
+   * version. Undefined if neither is expected.
+   */
+  readonly looksUpdated: boolean | undefined;
+}
+
 /**
- * Checks which template a reported success is for. If the agent records its attempt, the recorded
- * target counts. Gardener's agent records none, so there the node's applied checksum or kubelet
- * version decides.
+ * Checks which template a reported success is for. The agent's recorded attempt decides if it can.
+ * Otherwise, the node has to look updated.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
 export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string): SuccessVerdict {
-  const { state, deployment } = member;
-  if (state === undefined) return { is: 'unconfirmed' };
-  const { attempt, claim } = state.marks;
-  const claimed = claim?.target ?? deployment.hash;
-  const isApplied = hasExpectedChecksum(member, snapshot);
-  const isMatching = isApplied ?? hasExpectedVersion(member, snapshot);
-  if (
-    attempt?.ended !== undefined &&
-    attempt.target === claim?.target &&
-    (claim !== undefined || isMatching !== false)
-  ) {
-    return { is: 'confirmed', target: claimed };
+  if (member.state === undefined) return { is: 'unconfirmed' };
+
+  const { marks } = member.state;
+  const hasChecksum = hasExpectedChecksum(member, snapshot);
+  const looksUpdated = hasChecksum ?? hasExpectedKubeletVersion(member, snapshot);
+  const evidence: SuccessEvidence = { marks, hasChecksum, looksUpdated };
+  const currentTarget = member.deployment.hash;
+  const claimedTarget = marks.claim?.target ?? currentTarget;
+
+  if (isConfirmedByAttempt(evidence)) return { is: 'confirmed', target: claimedTarget };
+  if (isRefutedByAttempt(evidence)) return { is: 'for another target' };
+  if (claimedTarget === currentTarget) return judgeForCurrentTarget(evidence, currentTarget, now);
+
+  // The template has changed since the claim, and the agent may have applied the new one.
+  if (judgeAppliedConfiguration(member, snapshot, now) === 'wanted') {
+    return { is: 'confirmed', target: currentTarget };
   }
-  const isLeftBehind = claim === undefined || isOfEarlierClaim(state.marks);
-  // Our agent ends its attempt in the write that reports the result. Otherwise another agent has
-  // replaced it, and the checksum decides.
-  const isOfAnotherAgent =
-    isApplied !== undefined && (attempt?.ended === undefined || isOfEarlierClaim(state.marks));
-  if (attempt?.target !== undefined && !isOfAnotherAgent && !(isApplied === true && isLeftBehind)) {
-    return { is: 'for another target' };
-  }
-  if (
-    isMatching === true &&
-    (claimed === deployment.hash || appliedConfiguration(member, snapshot, now) === 'wanted')
-  ) {
-    return { is: 'confirmed', target: deployment.hash };
-  }
-  // Our agent under another orchestrator: the attempt has an end but no target, and nothing
-  // contradicts it.
-  if (isMatching === undefined && attempt?.ended !== undefined && !isLeftBehind) {
-    return { is: 'confirmed', target: claimed };
-  }
-  const isOutdated =
-    claimed === deployment.hash
-      ? isMatching === false && wasReportedLongAgo(state.marks, now)
-      : isApplied !== true;
-  return { is: isOutdated ? 'outdated' : 'unconfirmed' };
+  return { is: hasChecksum === true ? 'unconfirmed' : 'outdated' };
 }
 
-/**
- * An attempt that ended before this claim may come from a previous agent, and says nothing about
- * this success.
- */
-const isOfEarlierClaim = ({ attempt, claim }: NodeMarks): boolean =>
-  attempt?.ended !== undefined &&
-  claim !== undefined &&
-  Date.parse(attempt.ended) < Date.parse(claim.since);
-
-/**
- * How long to wait for template, configuration and applied checksum to agree. Different components
- * write them, and agents report the checksum last.
- */
-const settlingMilliseconds = 120_000;
-
-const isLongAgo = (time: string | undefined, now: string): boolean =>
-  Date.parse(now) - Date.parse(time ?? '') >= settlingMilliseconds;
-
-/** Without a claim, only the condition shows when a success was reported. */
-const wasReportedLongAgo = ({ claim, reason, reasonSince }: NodeMarks, now: string): boolean =>
-  claim === undefined && reason === 'UpdateSuccessful' && isLongAgo(reasonSince, now);
-
-/**
- * Whether a node has applied the pool's current agent configuration. Undefined if the snapshot has
- * no expected checksum.
- */
-const hasExpectedChecksum = ({ node }: Member, { expected }: PoolSnapshot): boolean | undefined =>
-  expected?.checksum === undefined
-    ? undefined
-    : node?.metadata?.annotations?.[marks.appliedChecksum] === expected.checksum;
-
-const hasExpectedVersion = ({ node }: Member, { expected }: PoolSnapshot): boolean | undefined =>
-  expected?.kubeletVersion === undefined
-    ? undefined
-    : node?.status?.nodeInfo?.kubeletVersion?.replace(/^v/, '') ===
-      expected.kubeletVersion.replace(/^v/, '');
-
-/**
- * After this time, a configuration that did not change with the template is assumed to belong to
- * it. gardenlet writes the configuration shortly before the template. A node that has already
- * applied it holds its slot until then.
- */
-const unchangedMilliseconds = 10 * 60_000;
-
-/**
- * Whether a node has already applied the pool's configuration, so that its agent would not respond
- * to a ready mark. gardenlet may write that configuration much later than the template: until it
- * changes, or ten minutes have passed, it may be that of the former template.
- */
-export function appliedConfiguration(
-  member: Member,
-  snapshot: PoolSnapshot,
-  now: string,
-): 'wanted' | 'stale' | 'doubtful' | undefined {
-  if (!isUpToDate(member, snapshot)) return undefined;
-  const isOfTemplate = isConfigurationOfTemplate(member, snapshot, now);
-  if (isOfTemplate === undefined) return 'doubtful';
-  return isOfTemplate ? 'wanted' : 'stale';
-}
-
-export const whyUnconfirmed = ({ expected }: PoolSnapshot): Blocker =>
-  expected === undefined
-    ? blocked(
-        'UNCONFIRMED',
-        "its success cannot be confirmed without the Secret that holds the pool's configuration",
-        {
-          help: 'check that the Secret exists and is readable',
-        },
-      )
-    : blocked('UNCONFIRMED', 'it reported success but does not look updated yet');
-
-/**
- * Whether the pool's configuration belongs to the current template. False if it is too early to
- * say. Undefined if the node runs another Kubernetes version than the template's, so that waiting
- * will not settle it.
- */
-function isConfigurationOfTemplate(
-  { deployment, node }: Member,
+/** Returns undefined if the snapshot has no expected kubelet version. */
+function hasExpectedKubeletVersion(
+  { node }: Member,
   { expected }: PoolSnapshot,
-  now: string,
 ): boolean | undefined {
-  const { newSet, object } = deployment;
-  const wanted = newSet === undefined || isGrowthOff(newSet) ? undefined : parseWantedSince(newSet);
-  if (wanted === undefined) return false;
-  const age = Date.parse(now) - Date.parse(wanted.since);
-  const isChanged = wanted.checksum !== undefined && wanted.checksum !== expected?.checksum;
-  if (age < (isChanged ? settlingMilliseconds : unchangedMilliseconds)) return false;
-  const version = templateVersionOf(object);
-  const runs = node?.status?.nodeInfo?.kubeletVersion;
-  return version === undefined || runs === undefined || plainVersion(version) === plainVersion(runs)
-    ? true
-    : undefined;
+  if (expected?.kubeletVersion === undefined) return undefined;
+
+  const runningVersion = node?.status?.nodeInfo?.kubeletVersion;
+  return runningVersion?.replace(/^v/, '') === expected.kubeletVersion.replace(/^v/, '');
 }
 
-const plainVersion = (version: string): string => version.replace(/^v/, '').replace(/[-+].*$/, '');
+/** Whether the agent has recorded a finished attempt that stands for the claimed target. */
+function isConfirmedByAttempt({ marks, looksUpdated }: SuccessEvidence): boolean {
+  const { attempt, claim } = marks;
+  if (attempt?.ended === undefined) return false;
+
+  // Under another orchestrator, our agent records an attempt without a target. That attempt counts
+  // if it belongs to this claim, and there is nothing to check the node against.
+  const isOnlyEvidence = attempt.target === undefined && looksUpdated === undefined;
+  if (isOnlyEvidence && !isAttemptLeftOver(marks)) return true;
+
+  const isUnclaimedAndLooksOld = claim === undefined && looksUpdated === false;
+  return attempt.target === claim?.target && !isUnclaimedAndLooksOld;
+}
 
 /**
- * Whether a node runs the configuration that the pool's agents follow. An attempt at another one
- * that ended may have left it half done.
+ * Whether an attempt that has not confirmed the success disproves it. An attempt that names a
+ * target does, unless the success has come from another agent.
  */
-function isUpToDate(member: Member, snapshot: PoolSnapshot): boolean {
-  const tried = member.state?.marks.attempt?.checksum;
-  return (
-    hasExpectedChecksum(member, snapshot) === true &&
-    (tried === undefined || tried === snapshot.expected?.checksum)
+function isRefutedByAttempt({ marks, hasChecksum }: SuccessEvidence): boolean {
+  const { attempt } = marks;
+  if (attempt?.target === undefined) return false;
+  if (hasChecksum === undefined) return true;
+
+  // Our agent ends its attempt in the write that reports the result. If this update has no such
+  // end, another agent has replaced ours, and the checksum decides.
+  const isFromAnotherAgent = attempt.ended === undefined || hasAttemptEndedBeforeClaim(marks);
+  if (isFromAnotherAgent) return false;
+
+  // The expected checksum outweighs an attempt that no claim ties to this update.
+  return !(hasChecksum && isAttemptLeftOver(marks));
+}
+
+/** Whether the attempt may be from an earlier update. */
+function isAttemptLeftOver(marks: NodeMarks): boolean {
+  return marks.claim === undefined || hasAttemptEndedBeforeClaim(marks);
+}
+
+/** Such an attempt may come from a previous agent, and says nothing about this success. */
+function hasAttemptEndedBeforeClaim({ attempt, claim }: NodeMarks): boolean {
+  if (attempt?.ended === undefined || claim === undefined) return false;
+  return Date.parse(attempt.ended) < Date.parse(claim.since);
+}
+
+/** Judges by how the node looks. A node that still looks old gets some time to catch up. */
+function judgeForCurrentTarget(
+  { marks, looksUpdated }: SuccessEvidence,
+  target: string,
+  now: string,
+): SuccessVerdict {
+  if (looksUpdated === true) return { is: 'confirmed', target };
+  if (looksUpdated === false && isOldUnclaimedSuccess(marks, now)) return { is: 'outdated' };
+  return { is: 'unconfirmed' };
+}
+
+/** Without a claim, only the Node's condition shows when a success was reported. */
+function isOldUnclaimedSuccess({ claim, reason, reasonSince }: NodeMarks, now: string): boolean {
+  if (claim !== undefined || reason !== 'UpdateSuccessful') return false;
+  return Date.parse(now) - Date.parse(reasonSince ?? '') >= settlingMilliseconds;
+}
+
+/** Explains the verdict `unconfirmed` to users. */
+export function whyUnconfirmed({ expected }: PoolSnapshot): Blocker {
+  if (expected !== undefined) {
+    return blocked('UNCONFIRMED', 'it reported success but does not look updated yet');
+  }
+  return blocked(
+    'UNCONFIRMED',
+    "its success cannot be confirmed without the Secret that holds the pool's configuration",
+    { help: 'check that the Secret exists and is readable' },
   );
 }

@@ -1,3 +1,5 @@
+// Ties the stored progress of a rollout to the templates that it is about. Gardener changes the
+// deployments of a pool one after another, so a new target does not reach all of them at once.
 import { beginAgain, classifySoak } from '../../core/proof/state.js';
 import { blocked } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
@@ -8,73 +10,115 @@ import { isLeaving } from './budget.js';
 import type { DeploymentView, Member, PoolView } from './view.js';
 
 /**
- * Gardener writes the deployments of a pool within seconds. After this time, those that have not
- * changed are taken to stay.
+ * Gardener writes the deployments of a pool within seconds. After this time, we assume that the
+ * unchanged ones keep their templates.
  */
-const changeAllowance = 2 * minute;
+const changeTimeoutMilliseconds = 2 * minute;
 
 /**
- * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a
- * pool one after another, so one that changes before the soak has ended joins the rollout. If it
- * changes later, the soak does not cover it.
+ * Compares the stored targets with the current templates. A deployment that changes before the soak
+ * has ended joins the rollout. If it changes later, the soak does not cover it, and begins again.
  */
-export function followTargets(
-  { deployments, record, isAuto }: PoolView,
-  { canary }: Rules,
-  now: string,
-): Targets {
-  const { progress, templateHash } = record ?? {};
-  const stored = progress?.targets;
-  const storedHashOf = ({ object }: DeploymentView): string | undefined =>
-    own(stored, nameOf(object));
-  // A record of an earlier release names one template only.
-  const isNewRollout =
-    stored === undefined
-      ? deployments.every(({ hash }) => hash !== templateHash)
-      : deployments.some((each) => (storedHashOf(each) ?? each.hash) !== each.hash);
-  const behind =
-    isNewRollout && isAuto
-      ? deployments.filter((each) => storedHashOf(each) === each.hash && !isLeaving(each))
-      : [];
-  const hasPassed = classifySoak(progress) === 'passed';
-  // The canary of the new template would count as proof for the old one.
-  const unproven = behind.find(
-    ({ members }) => canary > 0 && (!hasPassed || members.some(isInRollout)),
-  );
-  const since = progress?.changingSince ?? now;
-  const until =
-    behind.length > 0 && unproven === undefined
-      ? timestamp(Date.parse(since) + changeAllowance)
-      : undefined;
-  if (behind[0] !== undefined && (until === undefined || Date.parse(now) < Date.parse(until))) {
-    const cause = `the pool has a new target, but MachineDeployment ${nameOf((unproven ?? behind[0]).object)} still has its old template`;
-    const help =
-      until === undefined
-        ? 'if this lasts, change it too'
-        : `the rollout waits until ${shownTime(until)} at most`;
-    return {
-      targets: stored,
-      progress,
-      changing: { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) },
-    };
+export function followTargets(view: PoolView, rules: Rules, now: string): Targets {
+  const progress = view.record?.progress;
+  const isNewRollout = hasNewTarget(view);
+  if (isNewRollout && view.isAuto) {
+    const changing = waitForUnchangedDeployments(view, rules, now);
+    if (changing !== undefined) return { targets: progress?.targets, progress, changing };
   }
-  const rolling = deployments.filter(
-    (deployment) =>
-      deployment.isAuto === isAuto &&
-      (storedHashOf(deployment) !== undefined || deployment.members.some(isInRollout)),
-  );
-  const targets = Object.fromEntries(
-    rolling
-      .map(({ object, hash }) => [nameOf(object), hash] as const)
-      .sort(([a], [b]) => (a < b ? -1 : 1)),
-  );
-  const late =
-    stored !== undefined && hasPassed
-      ? rolling.find((each) => storedHashOf(each) === undefined)
-      : undefined;
+
+  const deployments = view.deployments.filter((deployment) => isPartOfRollout(view, deployment));
+  const targets = hashesByName(deployments);
+  const late = findAddedAfterSoak(view, deployments);
   if (progress === undefined || late === undefined) return { targets, isNewRollout, progress };
+
   const why = `MachineDeployment ${nameOf(late.object)} got its template after the soak`;
   return { targets, isNewRollout, progress: beginAgain(progress, [], why) };
 }
 
-const isInRollout = ({ isUpdated, holdsSlot }: Member): boolean => !isUpdated || holdsSlot;
+function hasNewTarget(view: PoolView): boolean {
+  const { deployments, record } = view;
+  if (record?.progress?.targets === undefined) {
+    // A record of an earlier release names one template only.
+    return deployments.every(({ hash }) => hash !== record?.templateHash);
+  }
+
+  return deployments.some((deployment) => {
+    const storedHash = storedHashOf(view, deployment);
+    return storedHash !== undefined && storedHash !== deployment.hash;
+  });
+}
+
+function storedHashOf({ record }: PoolView, { object }: DeploymentView): string | undefined {
+  return own(record?.progress?.targets, nameOf(object));
+}
+
+/** Returns the wait for deployments that do not have the pool's new target yet, if there is one. */
+function waitForUnchangedDeployments(
+  view: PoolView,
+  { canary }: Rules,
+  now: string,
+): Targets['changing'] {
+  const unchanged = view.deployments.filter(
+    (deployment) => storedHashOf(view, deployment) === deployment.hash && !isLeaving(deployment),
+  );
+  const [firstUnchanged] = unchanged;
+  if (firstUnchanged === undefined) return undefined;
+
+  const since = view.record?.progress?.changingSince ?? now;
+
+  // This wait has no timeout. The canary of the new template would count as proof for the old one.
+  const unproven = canary > 0 ? unchanged.find((each) => needsProof(view, each)) : undefined;
+  if (unproven !== undefined) return waitForDeployment(unproven, since, undefined);
+
+  const until = timestamp(Date.parse(since) + changeTimeoutMilliseconds);
+  const isWaiting = Date.parse(now) < Date.parse(until);
+  return isWaiting ? waitForDeployment(firstUnchanged, since, until) : undefined;
+}
+
+/** Whether the soak has not passed yet, or the deployment still has nodes that depend on it. */
+function needsProof(view: PoolView, { members }: DeploymentView): boolean {
+  return !hasSoakPassed(view) || members.some(isUnfinished);
+}
+
+function hasSoakPassed({ record }: PoolView): boolean {
+  return classifySoak(record?.progress) === 'passed';
+}
+
+function isUnfinished({ isUpdated, holdsSlot }: Member): boolean {
+  return !isUpdated || holdsSlot;
+}
+
+function waitForDeployment(
+  { object }: DeploymentView,
+  since: string,
+  until: string | undefined,
+): Targets['changing'] {
+  const cause =
+    'the pool has a new target, ' +
+    `but MachineDeployment ${nameOf(object)} still has its old template`;
+  const help =
+    until === undefined
+      ? 'if this lasts, change it too'
+      : `the rollout waits until ${shownTime(until)} at most`;
+  return { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) };
+}
+
+/** The manual deployments of an automatic pool are no part of its rollout. */
+function isPartOfRollout(view: PoolView, deployment: DeploymentView): boolean {
+  if (deployment.isAuto !== view.isAuto) return false;
+  return storedHashOf(view, deployment) !== undefined || deployment.members.some(isUnfinished);
+}
+
+function hashesByName(deployments: readonly DeploymentView[]): Record<string, string> {
+  const entries = deployments.map(({ object, hash }) => [nameOf(object), hash] as const);
+  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+function findAddedAfterSoak(
+  view: PoolView,
+  deployments: readonly DeploymentView[],
+): DeploymentView | undefined {
+  if (view.record?.progress?.targets === undefined || !hasSoakPassed(view)) return undefined;
+  return deployments.find((deployment) => storedHashOf(view, deployment) === undefined);
+}

@@ -1,28 +1,42 @@
+// Compares the templates of deployments and sets, derives hashes and names from them, and reads
+// from a set since when its template is the desired one.
 import {
   type MachineDeployment,
   type MachineSet,
   type MachineTemplate,
   marks,
-  type ObjectMeta,
 } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 
-export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean =>
-  a.spec.class.name === b.spec.class.name &&
-  formatTemplateIdentity(a) === formatTemplateIdentity(b);
+/** The characters of generated names. There are no vowels, so that a name spells no words. */
+const safeLetters = 'bcdfghjklmnpqrstvwxz2456789';
+
+/** The number of generated characters at the end of the name of a set or machine. */
+const suffixLength = 5;
+
+/** Whether a machine can go from one template to the other without an update. */
+export function isSameTemplate(a: MachineTemplate, b: MachineTemplate): boolean {
+  if (a.spec.class.name !== b.spec.class.name) return false;
+  return formatTemplateIdentity(a) === formatTemplateIdentity(b);
+}
+
+/** Whether a set has the current template of a deployment. */
+export function hasTemplateOf(deployment: MachineDeployment, { spec }: MachineSet): boolean {
+  return spec.template !== undefined && isSameTemplate(spec.template, deployment.spec.template);
+}
 
 /**
- * The fields whose change starts an update: labels (except the hash), annotations, provider ID and
- * class. The node template and the machine configuration are copied to existing machines instead,
- * and the kind of the class is ignored.
+ * Formats the fields whose change starts an update: labels (except the hash), annotations, provider
+ * ID and class. The node template and the machine configuration are copied to existing machines
+ * instead, and the kind of the class is ignored.
  *
  * @source machine-controller-manager, deployment_util.go
  */
 function formatTemplateIdentity(template: MachineTemplate): string {
   const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
   const { apiGroup, name } = template.spec.class;
-  return canonical({
+  return toCanonicalJson({
     labels,
     annotations: template.metadata?.annotations,
     providerID: template.spec.providerID,
@@ -30,42 +44,67 @@ function formatTemplateIdentity(template: MachineTemplate): string {
   });
 }
 
-/** The hash of a deployment's current template. */
-export const templateHashOf = (deployment: MachineDeployment): string => {
-  const { spec, status } = deployment;
-  return safeName(fnv32a(formatTemplateIdentity(spec.template) + (status?.collisionCount ?? '')));
-};
+/** Formats a value as JSON with sorted keys, and without null or empty fields. */
+function toCanonicalJson(value: unknown): string {
+  if (value === undefined) return 'null';
+  if (Array.isArray(value)) return `[${value.map(toCanonicalJson).join(',')}]`;
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
 
-export const setNameOf = (deployment: MachineDeployment): string =>
-  `${deployment.metadata?.name}-${templateHashOf(deployment).slice(0, 5)}`;
+  const fields: string[] = [];
+  for (const key of Object.keys(value).sort()) {
+    const json = toCanonicalJson((value as Readonly<Record<string, unknown>>)[key]);
+    const isEmpty = json === 'null' || json === '{}' || json === '[]';
+    if (!isEmpty) fields.push(`${JSON.stringify(key)}:${json}`);
+  }
+  return `{${fields.join(',')}}`;
+}
+
+/** Returns the hash of a deployment's current template. */
+export function templateHashOf({ spec, status }: MachineDeployment): string {
+  return safeHash(formatTemplateIdentity(spec.template) + (status?.collisionCount ?? ''));
+}
+
+/** Returns the name of the set for a deployment's current template. */
+export function setNameOf(deployment: MachineDeployment): string {
+  return `${deployment.metadata?.name}-${templateHashOf(deployment).slice(0, suffixLength)}`;
+}
 
 /**
- * The name of a set's nth machine. It is deterministic, so a repeated create fails instead of
- * making a second machine.
+ * Returns the name of a set's nth machine. The name is deterministic, so a repeated create fails
+ * instead of making a second machine.
  */
 export function machineNameOf(set: MachineSet, ordinal: number): string {
   const { name, uid } = set.metadata ?? {};
-  return `${name}-${safeName(fnv32a(`${uid}/${ordinal}`))
-    .padEnd(5, 'b')
-    .slice(0, 5)}`;
+  const suffix = safeHash(`${uid}/${ordinal}`).padEnd(suffixLength, 'b').slice(0, suffixLength);
+  return `${name}-${suffix}`;
 }
 
-/** The template hash of a set, or its name if the label is missing. */
-export const hashOfSet = ({ metadata }: MachineSet): string =>
-  metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
+/** Hashes a string, and writes the hash in `safeLetters` for use in names and labels. */
+function safeHash(text: string): string {
+  let rest = fnv32a(text);
+  let letters = '';
+  do {
+    letters += safeLetters.charAt(rest % safeLetters.length);
+    rest = Math.floor(rest / safeLetters.length);
+  } while (rest > 0);
+  return letters;
+}
 
-/** The pool label of the deployment or its template, or else the deployment's name. */
-export const poolNameOf = ({ metadata, spec }: MachineDeployment): string =>
-  metadata?.labels?.[marks.pool] ??
-  spec.template.metadata?.labels?.[marks.pool] ??
-  metadata?.name ??
-  '';
+/** Returns the template hash of a set, or its name if the label is missing. */
+export function hashOfSet({ metadata }: MachineSet): string {
+  return metadata?.labels?.[marks.templateHash] ?? metadata?.name ?? '';
+}
 
-/** The Kubernetes version in the labels of a deployment's node template, if it has one. */
-export const templateVersionOf = ({ spec }: MachineDeployment): string | undefined =>
-  readableMetadata(
-    spec.template.spec.nodeTemplate as { readonly metadata?: ObjectMeta } | undefined,
-  ).labels?.[marks.kubernetesVersion];
+/** Returns the pool label of the deployment or its template, or else the deployment's name. */
+export function poolNameOf({ metadata, spec }: MachineDeployment): string {
+  const label = metadata?.labels?.[marks.pool] ?? spec.template.metadata?.labels?.[marks.pool];
+  return label ?? metadata?.name ?? '';
+}
+
+/** Returns the Kubernetes version in the labels of a deployment's node template, if it has one. */
+export function templateVersionOf({ spec }: MachineDeployment): string | undefined {
+  return readableMetadata(spec.template.spec.nodeTemplate).labels?.[marks.kubernetesVersion];
+}
 
 /** When a set's template became the current one. */
 export interface WantedSince {
@@ -75,61 +114,36 @@ export interface WantedSince {
   readonly checksum: string | undefined;
 }
 
-/** The annotation `wanted-since` for a set that gets this revision. */
-export const wantedNote = (
+/** Builds the annotation `wanted-since` for a set that gets this revision. */
+export function wantedNote(
   revision: string,
   since: string,
   checksum: string | undefined,
-): Readonly<Record<string, string>> => ({
-  [marks.wantedSince]: [revision, since, ...(checksum === undefined ? [] : [checksum])].join(' '),
-});
+): Readonly<Record<string, string>> {
+  const words = checksum === undefined ? [revision, since] : [revision, since, checksum];
+  return { [marks.wantedSince]: words.join(' ') };
+}
 
-export const readRevisionAnnotation = ({ metadata }: MachineSet): string =>
-  metadata?.annotations?.[marks.revision] || '0';
-
-/**
- * Parses the annotation `wanted-since`. Undefined if it belongs to another revision: when a
- * template returns, machine-controller-manager raises the revision but does not update the
- * annotation.
- */
+/** Parses the annotation `wanted-since`. Returns undefined if it is missing, malformed or stale. */
 export function parseWantedSince(set: MachineSet): WantedSince | undefined {
-  const [revision, since = '', checksum] =
-    set.metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
-  return revision !== readRevisionAnnotation(set) || Number.isNaN(Date.parse(since))
-    ? undefined
-    : { since, checksum };
+  const words = set.metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
+  const [revision, since = '', checksum] = words;
+
+  // When a template returns, machine-controller-manager raises the revision of its set, but does
+  // not update this annotation.
+  if (revision !== readRevisionAnnotation(set)) return undefined;
+
+  return Number.isNaN(Date.parse(since)) ? undefined : { since, checksum };
+}
+
+export function readRevisionAnnotation({ metadata }: MachineSet): string {
+  return metadata?.annotations?.[marks.revision] || '0';
 }
 
 /**
- * Scale-up is disabled on old sets. When a template returns, it is enabled in the patch that renews
- * `wanted-since`.
+ * Whether a set must not be scaled up, as is the case for old sets. When a template returns, the
+ * patch that renews `wanted-since` enables its set again.
  */
-export const isGrowthOff = (set: MachineSet): boolean =>
-  set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;
-
-/** JSON with sorted keys, and without null or empty fields. */
-function canonical(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
-  if (typeof value === 'object' && value !== null) {
-    let members = '';
-    for (const key of Object.keys(value).sort()) {
-      const text = canonical((value as Readonly<Record<string, unknown>>)[key]);
-      if (text !== 'null' && text !== '{}' && text !== '[]') {
-        members += `${members && ','}${JSON.stringify(key)}:${text}`;
-      }
-    }
-    return `{${members}}`;
-  }
-  return value === undefined ? 'null' : JSON.stringify(value);
-}
-
-const safeLetters = 'bcdfghjklmnpqrstvwxz2456789';
-
-/** Encodes a number for names and labels. The alphabet has no vowels, so it spells no words. */
-function safeName(value: number): string {
-  let text = '';
-  for (let rest = value; text === '' || rest > 0; rest = Math.floor(rest / safeLetters.length)) {
-    text += safeLetters[rest % safeLetters.length]!;
-  }
-  return text;
+export function isGrowthOff(set: MachineSet): boolean {
+  return set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;
 }

@@ -1,3 +1,5 @@
+// Joins the objects of a pool: each machine with its set, its deployment and its node. The rest of
+// this driver reads the pool through that view.
 import {
   type Machine,
   type MachineDeployment,
@@ -12,36 +14,16 @@ import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-st
 import { decodeNode, decodeUnclaimed } from '@gardener-inplace/node-state/internal';
 import { indexPods } from '../../drain/pods.js';
 import { startingTaint } from '../../node/taints.js';
-import { countWhere, groupBy, isReady, isTerminating } from '../../objects/helpers.js';
+import { countWhere, groupBy, isReady, isTerminating, nameOf } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import { collectSlots, type PoolRecord, type Slot } from '../../core/record/record.js';
-import {
-  findActiveSetAside,
-  type SetAsideNodes,
-  takesNoSlot,
-} from '../../core/record/set-aside.js';
-import { controllerUidOf, isDeleted, setsOwnedBy } from './ownership.js';
+import { machinePhaseOf } from './health.js';
+import { controllerUidOf, creationSortKey, isDeleted, setsOwnedBy } from './ownership.js';
 import { isJustMoved } from './preserved.js';
 import { readRecords, recordHolder } from './record.js';
 import { scaledDownMachines } from './scaled-down.js';
-import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortedSnapshot } from './snapshot.js';
-import { hashOfSet, isSameTemplate, templateHashOf } from './template.js';
-
-/** The phase of a node, or `Failed` if the deadline of its machine has passed. */
-function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
-  const isOverdue =
-    machine?.status?.currentStatus?.phase === 'InPlaceUpdateFailed' &&
-    (marked === 'Ready' || marked === 'Updating');
-  return isOverdue ? 'Failed' : marked;
-}
-
-/**
- * Whether a node is being updated and will return without help, so that other drains may wait for
- * it. A failed node needs manual action.
- */
-export const isAwayForUpdate = (node: Node, machine?: Machine): boolean =>
-  node.metadata?.annotations?.[marks.target] !== undefined &&
-  phaseBeside(machine, decodeNode(node).phase) !== 'Failed';
+import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortSnapshot } from './snapshot.js';
+import { hashOfSet, hasTemplateOf, templateHashOf } from './template.js';
 
 /** A machine with everything that belongs to it. */
 export interface Member {
@@ -59,8 +41,8 @@ export interface Member {
   /** The node is ready, and not being deleted. */
   readonly isReady: boolean;
   /**
-   * Node ready, schedulable, past its startup taints and not selected by us, and the machine has
-   * not failed.
+   * The node is ready, schedulable and past its startup taints, and holds no slot. The machine has
+   * not failed, and is not being deleted.
    */
   readonly isAvailable: boolean;
   /** The machine is being deleted. */
@@ -122,64 +104,30 @@ export interface PoolView {
   readonly podsOf: (node: string) => readonly Pod[];
 }
 
-/** Whether a member has a slot, by its marks or by the record. */
-export const memberHasSlot = ({ slots }: PoolView, { node }: Pick<Member, 'node'>): boolean =>
-  slots.size > 0 && node !== undefined && slots.has(node.metadata?.name ?? '');
-
-/** The name of a member's node, even if that does not exist. */
-export const memberNodeName = ({ machine }: Pick<Member, 'machine'>): string =>
-  machine.metadata?.labels?.[marks.machineNode] ?? '';
-
-/** The nodes that a user has set aside. */
-export const readSetAsideFromView = ({ snapshot, record }: PoolView): SetAsideNodes =>
-  findActiveSetAside(
-    snapshot.deployments.map(({ metadata }) => metadata),
-    snapshot.nodes,
-    record?.progress,
-  );
-
-/** The members that take no slot and do not count as down, because a user has set them aside. */
-export function leftOut(view: PoolView): readonly Member[] {
-  const setAside = readSetAsideFromView(view);
-  return setAside.size === 0
-    ? []
-    : view.members.filter(
-        (member) => !member.isGoing && takesNoSlot(setAside, memberNodeName(member)),
-      );
+/** The objects of a pool, indexed for the join. */
+interface PoolIndex {
+  readonly machineSets: readonly MachineSet[];
+  readonly machinesBySetUid: ReadonlyMap<string, readonly Machine[]>;
+  readonly nodesByName: ReadonlyMap<string, Node>;
+  /** Decodes the marks of a node. Under machine-controller-manager, it ignores our claims. */
+  readonly decode: (node: Node) => NodeState;
 }
-
-const byAge = (a: MachineSet, b: MachineSet): number => {
-  const [x, y] = [a, b].map(
-    ({ metadata }) => `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`,
-  ) as [string, string];
-  return x < y ? -1 : 1;
-};
 
 /**
  * Joins a pool's deployments, sets, machines and nodes. Machines of unknown sets and malformed
  * fields are ignored. For a report, use `explain`.
  */
 export function viewPool(pool: SnapshotInput): PoolView {
-  const { snapshot: read, unreadable, isUnclear } = readSnapshot(pool);
-  const snapshot = sortedSnapshot(read);
-  const nodes = new Map<string, Node>();
-  for (const node of snapshot.nodes) nodes.set(node.metadata?.name ?? '', node);
-  const machinesBySet = groupBy(snapshot.machines, (machine) => controllerUidOf(machine) ?? '');
-  const deployments = snapshot.deployments.map((deployment) =>
-    viewDeployment(deployment, snapshot, nodes, machinesBySet),
-  );
+  const checked = readSnapshot(pool);
+  const snapshot = sortSnapshot(checked.snapshot);
+  const index = indexPool(snapshot);
+
+  const deployments = snapshot.deployments.map((object) => viewDeployment(object, index));
   const members = ([] as Member[]).concat(...deployments.map((deployment) => deployment.members));
   const memberNodes = new Set(members.map(({ node }) => node));
   const orphanedNodes = snapshot.nodes.filter((node) => !memberNodes.has(node));
-  const holder = recordHolder(snapshot.deployments);
   const { record, damaged } = readRecords(snapshot.deployments);
-  const holders = members
-    .filter((member) => member.holdsSlot)
-    .map(({ node, state, deployment }) => ({
-      node: node!,
-      marks: state!.marks,
-      target: deployment.hash,
-    }));
+
   return {
     snapshot,
     deployments,
@@ -188,31 +136,37 @@ export function viewPool(pool: SnapshotInput): PoolView {
     replicas: deployments.reduce((sum, { replicas }) => sum + replicas, 0),
     isAuto: deployments.some(({ isAuto }) => isAuto),
     isPaused: snapshot.deployments.some(({ spec }) => spec.paused === true),
-    isUnclear,
-    unreadable,
-    holder,
+    isUnclear: checked.isUnclear,
+    unreadable: checked.unreadable,
+    holder: recordHolder(snapshot.deployments),
     record,
     damagedHolder: damaged,
     orphanedNodes,
     strays: orphanedNodes,
-    slots: collectSlots(record, (name) => nodes.get(name), holders),
+    slots: findSlots(record, members, index),
     podsOf: indexPods(snapshot.pods ?? []),
   };
 }
 
-function viewDeployment(
-  object: MachineDeployment,
-  snapshot: PoolSnapshot,
-  nodes: ReadonlyMap<string, Node>,
-  machinesBySet: ReadonlyMap<string, readonly Machine[]>,
-): DeploymentView {
-  const sets = setsOwnedBy(object, snapshot.machineSets)
+function indexPool(snapshot: PoolSnapshot): PoolIndex {
+  const nodesByName = new Map<string, Node>();
+  for (const node of snapshot.nodes) nodesByName.set(nameOf(node), node);
+
+  return {
+    machineSets: snapshot.machineSets,
+    machinesBySetUid: groupBy(snapshot.machines, controllerUidOf),
+    nodesByName,
+    decode: isLedByManager({ snapshot }) ? decodeUnclaimed : decodeNode,
+  };
+}
+
+function viewDeployment(object: MachineDeployment, index: PoolIndex): DeploymentView {
+  const sets = setsOwnedBy(object, index.machineSets)
     .filter((set) => !isTerminating(set))
-    .sort(byAge);
-  const newSet = sets.find(
-    ({ spec }) =>
-      spec.template !== undefined && isSameTemplate(spec.template, object.spec.template),
-  );
+    .sort((a, b) => (creationSortKey(a) < creationSortKey(b) ? -1 : 1));
+  const newSet = sets.find((set) => hasTemplateOf(object, set));
+
+  // Members refer to their deployment, so these two are filled after it has been created.
   const members: Member[] = [];
   const owned = new Map<MachineSet, number>();
   const deployment: DeploymentView = {
@@ -228,16 +182,13 @@ function viewDeployment(
     members,
     owned,
   };
+
   for (const set of sets) {
-    const decode = snapshot.leader === 'machine-controller-manager' ? decodeUnclaimed : decodeNode;
-    const ofSet = (machinesBySet.get(set.metadata?.uid ?? '') ?? []).map((machine) =>
-      viewMember(machine, set, deployment, nodes, decode),
-    );
-    owned.set(
-      set,
-      countWhere(ofSet, ({ isGoing }) => !isGoing),
-    );
-    for (const member of ofSet) members.push(member);
+    const machines = index.machinesBySetUid.get(set.metadata?.uid ?? '') ?? [];
+    for (const machine of machines) members.push(viewMember(machine, set, deployment, index));
+
+    const size = countWhere(machines, (machine) => !isTerminating(machine));
+    owned.set(set, size);
   }
   return deployment;
 }
@@ -246,17 +197,19 @@ function viewMember(
   machine: Machine,
   set: MachineSet,
   deployment: DeploymentView,
-  nodes: ReadonlyMap<string, Node>,
-  decode: (node: Node) => NodeState,
+  { nodesByName, decode }: PoolIndex,
 ): Member {
-  const node = nodes.get(machine.metadata?.labels?.[marks.machineNode] ?? '');
+  const node = nodesByName.get(memberNodeName({ machine }));
   const state = node && decode(node);
-  const marked = state?.phase ?? 'Idle';
-  const machinePhase = machine.status?.currentStatus?.phase ?? '';
-  const phase = phaseBeside(machine, marked);
-  const isBeingDeleted = machine.metadata?.deletionTimestamp !== undefined;
-  const isUp = node !== undefined && isReady(node) && !isTerminating(node);
-  const isInService = isUp && !node.spec?.unschedulable && startingTaint(node) === undefined;
+  const phase = effectivePhase(machine, state?.phase ?? 'Idle');
+  const machinePhase = machinePhaseOf(machine);
+
+  const isBeingDeleted = isTerminating(machine);
+  const hasSlot = holdsSlot(phase);
+  const isNodeUp = node !== undefined && isUp(node);
+  const isMachineUp = !isBeingDeleted && machinePhase !== 'Failed';
+  const isInService = isNodeUp && isMachineUp && acceptsPods(node);
+
   return {
     machine,
     set,
@@ -266,17 +219,72 @@ function viewMember(
     state,
     phase,
     isUpdated: set === deployment.newSet,
-    isReady: isUp,
-    isAvailable: isInService && !holdsSlot(phase) && !isBeingDeleted && machinePhase !== 'Failed',
+    isReady: isNodeUp,
+    isAvailable: isInService && !hasSlot,
     isGoing: isBeingDeleted,
     isJustMoved: isJustMoved(machine),
-    isScaledDown: deployment.scaledDown.has(machine.metadata?.name ?? ''),
+    isScaledDown: deployment.scaledDown.has(nameOf(machine)),
     machinePhase,
-    holdsSlot: holdsSlot(phase),
+    holdsSlot: hasSlot,
     zone: node?.metadata?.labels?.[marks.zone] ?? '',
   };
 }
 
-/** An object that cannot be read is missing from the snapshot, and it may be the last Machine. */
-export const showsAllMachines = ({ unreadable }: PoolView): boolean =>
-  !unreadable.some(({ object }) => /^(Machine|MachineSet)\/|^machine(s|Sets)$/.test(object));
+/** Returns the phase that a node's marks show, or `Failed` if its machine's deadline has passed. */
+function effectivePhase(machine: Machine | undefined, markedPhase: Phase): Phase {
+  const awaitsResult = markedPhase === 'Ready' || markedPhase === 'Updating';
+  return awaitsResult && machinePhaseOf(machine) === 'InPlaceUpdateFailed' ? 'Failed' : markedPhase;
+}
+
+function isUp(node: Node): boolean {
+  return isReady(node) && !isTerminating(node);
+}
+
+function acceptsPods(node: Node): boolean {
+  return !node.spec?.unschedulable && startingTaint(node) === undefined;
+}
+
+function findSlots(
+  record: PoolRecord | undefined,
+  members: readonly Member[],
+  { nodesByName }: PoolIndex,
+): ReadonlyMap<string, Slot> {
+  const slotHolders = members
+    .filter((member) => member.holdsSlot)
+    .flatMap(({ node, state, deployment }) =>
+      node && state ? { node, marks: state.marks, target: deployment.hash } : [],
+    );
+  return collectSlots(record, (name) => nodesByName.get(name), slotHolders);
+}
+
+/**
+ * Whether a node is being updated and will return without help, so that other drains may wait for
+ * it. A failed node needs manual action.
+ */
+export function isAwayForUpdate(node: Node, machine?: Machine): boolean {
+  const isClaimed = node.metadata?.annotations?.[marks.target] !== undefined;
+  return isClaimed && effectivePhase(machine, decodeNode(node).phase) !== 'Failed';
+}
+
+/** Whether machine-controller-manager manages the pool, so that we only report on it. */
+export function isLedByManager({ snapshot }: Pick<PoolView, 'snapshot'>): boolean {
+  return snapshot.leader === 'machine-controller-manager';
+}
+
+/** Whether a member has a slot, by its marks or by the record. */
+export function memberHasSlot({ slots }: PoolView, { node }: Pick<Member, 'node'>): boolean {
+  return slots.size > 0 && node !== undefined && slots.has(nameOf(node));
+}
+
+/** Returns the name of a member's node, even if that Node does not exist. */
+export function memberNodeName({ machine }: Pick<Member, 'machine'>): string {
+  return machine.metadata?.labels?.[marks.machineNode] ?? '';
+}
+
+/** Whether all Machines and MachineSets could be read. The others are missing from the view. */
+export function showsAllMachines({ unreadable }: PoolView): boolean {
+  return !unreadable.some(({ object }) => machineOrSetPattern.test(object));
+}
+
+/** Matches one object, such as `Machine/a`, or a whole list of the snapshot, such as `machines`. */
+const machineOrSetPattern = /^(Machine|MachineSet)\/|^machine(s|Sets)$/;

@@ -1,3 +1,5 @@
+// Lists the warnings about a pool with Machines: settings that may not do what a user expects, and
+// states that need attention.
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import {
   closedWarnings,
@@ -11,51 +13,7 @@ import type { PoolStatus } from '../../core/status/status.js';
 import { isBudgetRaised } from './budget.js';
 import type { StepContext } from './context.js';
 import { readConfiguredLimits } from './fenceposts.js';
-import type { PoolView } from './view.js';
-
-export const listMachinePoolWarnings = (
-  context: StepContext,
-  status: PoolStatus,
-): readonly PoolWarning[] => [
-  ...nothingStartsWarnings(context, status),
-  ...closedWarnings(context.nodes),
-  ...settingWarnings(context),
-  ...(context.view.snapshot.leader === 'nobody' ? [nobodyLeads] : []),
-];
-
-const nobodyLeads: PoolWarning = {
-  code: 'NOBODY_LEADS',
-  detail:
-    'neither gardener-inplace-controller nor machine-controller-manager is running, so the rollout cannot progress',
-  help: 'start one of them',
-};
-
-const settingWarnings = ({ view, policy }: StepContext): readonly PoolWarning[] => [
-  ...(isPolicyMissing(view, policy) ? [policyUnknown] : []),
-  ...(view.isAuto && isBudgetRaised(view, policy) ? [budgetRaised] : []),
-  ...view.deployments.flatMap(({ object: deployment }) => {
-    const { maxUnavailable, maxSurge } = readConfiguredLimits(deployment) ?? {};
-    const limits = unreadable({ maxUnavailable, maxSurge });
-    return limits.length === 0
-      ? []
-      : [
-          limitUnreadable(
-            `${limits.join(' and ')} of MachineDeployment/${nameOf(deployment)}`,
-            'both its limits count',
-          ),
-        ];
-  }),
-  ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) =>
-    limitUnreadable(`${limit} of the policy`, 'it counts'),
-  ),
-  ...policyWarnings(policy, 'machines', view.isAuto ? 'Auto' : 'Manual'),
-];
-
-/** The controller stores progress that the given policy would not. */
-export const isPolicyMissing = ({ record }: PoolView, policy: ResolvedPolicy): boolean =>
-  record?.progress?.expected !== undefined &&
-  record.progress.podHoldSince === undefined &&
-  !needsHistory(resolveRules(policy));
+import type { DeploymentView, PoolView } from './view.js';
 
 const policyUnknown: PoolWarning = {
   code: 'POLICY_UNKNOWN',
@@ -70,13 +28,67 @@ const budgetRaised: PoolWarning = {
   help: 'set maxUnavailable to a number or a larger percentage',
 };
 
-const limitUnreadable = (limit: string, what: string): PoolWarning => ({
-  code: 'LIMIT_UNREADABLE',
-  detail: `${limit} can't be read; ${what} as 0`,
-  help: 'use an integer without quotes, for example 2, or a percentage, for example "20%"',
-});
+const nobodyLeads: PoolWarning = {
+  code: 'NOBODY_LEADS',
+  detail:
+    'neither gardener-inplace-controller nor machine-controller-manager is running, so the rollout cannot progress',
+  help: 'start one of them',
+};
 
-const unreadable = (limits: Readonly<Record<string, IntOrString | undefined>>): readonly string[] =>
-  Object.entries(limits).flatMap(([name, limit]) =>
-    resolveIntOrPercent(limit ?? 0, 0, 'up').ok ? [] : [`${name} ${JSON.stringify(limit)}`],
+export function listMachinePoolWarnings(
+  context: StepContext,
+  status: PoolStatus,
+): readonly PoolWarning[] {
+  const { view, policy } = context;
+  return [
+    ...nothingStartsWarnings(context, status),
+    ...closedWarnings(context.nodes),
+    ...(isPolicyMissing(view, policy) ? [policyUnknown] : []),
+    ...(view.isAuto && isBudgetRaised(view, policy) ? [budgetRaised] : []),
+    ...view.deployments.flatMap(deploymentLimitWarnings),
+    ...policyLimitWarnings(policy),
+    ...policyWarnings(policy, 'machines', view.isAuto ? 'Auto' : 'Manual'),
+    ...(view.snapshot.leader === 'nobody' ? [nobodyLeads] : []),
+  ];
+}
+
+/** Whether the controller has stored progress that the given policy would not store. */
+export function isPolicyMissing({ record }: PoolView, policy: ResolvedPolicy): boolean {
+  const progress = record?.progress;
+
+  // The wait for do-not-disturb pods is stored under every policy, so it proves nothing.
+  const isStoredForPolicy = progress?.expected !== undefined && progress.podHoldSince === undefined;
+  return isStoredForPolicy && !needsHistory(resolveRules(policy));
+}
+
+function deploymentLimitWarnings({ object }: DeploymentView): readonly PoolWarning[] {
+  const { maxUnavailable, maxSurge } = readConfiguredLimits(object) ?? {};
+  const limits = describeUnreadableLimits({ maxUnavailable, maxSurge });
+  if (limits.length === 0) return [];
+
+  const subject = `${limits.join(' and ')} of MachineDeployment/${nameOf(object)}`;
+  return [unreadableLimitWarning(`${subject} can't be read; both its limits count as 0`)];
+}
+
+function policyLimitWarnings({ maxUnavailable }: ResolvedPolicy): readonly PoolWarning[] {
+  return describeUnreadableLimits({ maxUnavailable }).map((limit) =>
+    unreadableLimitWarning(`${limit} of the policy can't be read; it counts as 0`),
   );
+}
+
+/** Returns the name and value of each limit that is neither an integer nor a percentage. */
+function describeUnreadableLimits(
+  limits: Readonly<Record<string, IntOrString | undefined>>,
+): readonly string[] {
+  return Object.entries(limits)
+    .filter(([, limit]) => !resolveIntOrPercent(limit ?? 0, 0, 'up').ok)
+    .map(([name, limit]) => `${name} ${JSON.stringify(limit)}`);
+}
+
+function unreadableLimitWarning(detail: string): PoolWarning {
+  return {
+    code: 'LIMIT_UNREADABLE',
+    detail,
+    help: 'use an integer without quotes, for example 2, or a percentage, for example "20%"',
+  };
+}

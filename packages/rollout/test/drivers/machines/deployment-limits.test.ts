@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { explain, type PoolPolicy, type PoolSnapshot } from '../../../src/index.js';
 import { planRollout, viewPool } from '../../../src/machines.js';
 import { resolvePolicy } from '../../../src/policy.js';
-import { deploymentLimits } from '../../../src/drivers/machines/deployment-limits.js';
+import { computeDeploymentLimits } from '../../../src/drivers/machines/deployment-limits.js';
 import { poolBeforeUpdate, type PoolOptions } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
@@ -85,8 +85,13 @@ describe('a MachineDeployment of an automatic pool', () => {
 
 describe('the free slots of the first deployment', () => {
   const freeIn = (snapshot: PoolSnapshot, unavailable: string[]) =>
-    [...deploymentLimits(viewPool(snapshot), resolvePolicy({}), new Set(unavailable)).values()][0]
-      ?.free;
+    [
+      ...computeDeploymentLimits(
+        viewPool(snapshot),
+        resolvePolicy({}),
+        new Set(unavailable),
+      ).values(),
+    ][0]?.free;
 
   it.each<[string, string[], string[], number]>([
     ['leave out a node that is down', [], [], 1],

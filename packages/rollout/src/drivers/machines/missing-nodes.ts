@@ -1,0 +1,74 @@
+// Finds the nodes that a pool lacks, and decides from its machines whether a node that leaves was
+// removed on purpose.
+import type { MachinePhase } from '@gardener-inplace/api';
+import { decodeNode } from '@gardener-inplace/node-state/internal';
+import { whyBeingRemoved } from '../../node/taints.js';
+import { countWhere, nameOf } from '../../objects/helpers.js';
+import { classifyDeparture } from '../../core/observe/nodes.js';
+import { takesNoSlot } from '../../core/record/set-aside.js';
+import type { Removal } from '../../core/types.js';
+import { findSetAsideNodes, isLeaving } from './budget.js';
+import { type Member, memberNodeName, type PoolView } from './view.js';
+
+/** The phases of a machine whose node has not joined the cluster yet. */
+const phasesBeforeJoining: readonly MachinePhase[] = ['', 'Pending', 'CrashLoopBackOff'];
+
+/** Names the Nodes that are gone although their machines stay. */
+export function listLostNodes({ members }: PoolView): readonly string[] {
+  return members.filter(hasLostItsNode).map(memberNodeName);
+}
+
+function hasLostItsNode({ node, isGoing, machinePhase }: Member): boolean {
+  if (node !== undefined || isGoing) return false;
+  return !phasesBeforeJoining.includes(machinePhase);
+}
+
+/** Counts the replicas without a node, which the pool's limit counts as down. */
+export function countMissingNodes(view: PoolView): number {
+  const setAside = findSetAsideNodes(view);
+  const accountedFor = countWhere(view.members, (member) => {
+    if (member.isGoing) return false;
+    return member.node !== undefined || takesNoSlot(setAside, memberNodeName(member));
+  });
+  return Math.max(0, view.replicas - accountedFor);
+}
+
+/** Maps node names to members. If two machines name one node, the one that stays wins. */
+export function indexMembersByNode({ members }: PoolView): ReadonlyMap<string, Member> {
+  const deletedFirst = members.toSorted((a, b) => Number(b.isGoing) - Number(a.isGoing));
+  return new Map(deletedFirst.map((member) => [memberNodeName(member), member]));
+}
+
+/** Says why the tracked node with this name and UID is leaving or gone, if the machines show it. */
+export function classifyRemoval(
+  view: PoolView,
+  membersByNode: ReadonlyMap<string, Member>,
+  name: string,
+  uid: string,
+): Removal | undefined {
+  const member = membersByNode.get(name);
+  if (member === undefined) return classifyWithoutMachine(view, name, uid);
+
+  const { node, state, phase } = member;
+  if (node === undefined || state === undefined) {
+    const isScaleDown = isLeavingPool(member) && countMissingNodes(view) === 0;
+    return isScaleDown ? undefined : 'unexplained';
+  }
+
+  const isDeparting = isLeavingPool(member) || whyBeingRemoved(node) !== undefined;
+  return isDeparting ? classifyDeparture(node, { ...state, phase }, uid) : undefined;
+}
+
+function classifyWithoutMachine(view: PoolView, name: string, uid: string): Removal | undefined {
+  const orphan = view.orphanedNodes.find((node) => nameOf(node) === name);
+  const departure = orphan && classifyDeparture(orphan, decodeNode(orphan), uid);
+  if (departure === 'unexplained') return departure;
+
+  // A scale-down would not leave the pool short of nodes. A Node that outlasts its Machine comes
+  // from a lagging watch, and may only appear to be healthy.
+  return countMissingNodes(view) > 0 ? 'unseen' : departure;
+}
+
+function isLeavingPool({ isGoing, isScaledDown, deployment }: Member): boolean {
+  return isGoing || isScaledDown || isLeaving(deployment);
+}
