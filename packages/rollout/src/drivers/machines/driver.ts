@@ -205,7 +205,8 @@ export function setWithHash(
 
 /**
  * Returns when the first template that is still being rolled out became the desired one. Another
- * change in the middle continues the same rollout. Infinity means that the start is not known.
+ * change in the middle continues the same rollout. Returns Infinity if there is no rollout, or if
+ * its start is not known.
  */
 function findRolloutStart({ deployments }: PoolView): number {
   const startTimes = deployments.flatMap(listSetsOfRollout).map((set) => {

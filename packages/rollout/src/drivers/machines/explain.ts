@@ -171,7 +171,7 @@ function listWarnings(context: StepContext, status: PoolStatus): readonly PoolWa
   ];
 }
 
-/** Lists an entry for each machine, and for each node that has a slot but no machine any more. */
+/** Lists an entry for each machine, and for each node with an unreleased slot and no machine. */
 function listNodeReports(
   context: StepContext,
   unreleasedSlots: UnreleasedSlots,

@@ -159,7 +159,8 @@ function buildForecastInput(
   staying: ReadonlySet<Member>,
   groups: ReadonlyMap<DeploymentView, ForecastGroup>,
 ): ForecastInput {
-  // Every node gets its target. The set of a new template may not exist yet, but is created first.
+  // A node has no target while the set of its new template is missing. The planner creates that set
+  // first, so the forecast assumes that it exists.
   const nodes = context.nodes
     .filter(({ member }) => staying.has(member))
     .map((node) => ({ ...node, target: node.member.deployment.hash }));

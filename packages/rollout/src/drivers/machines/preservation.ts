@@ -61,7 +61,6 @@ function newestFirst(a: Member, b: Member): number {
   return creationSortKey(a.machine) < creationSortKey(b.machine) ? 1 : -1;
 }
 
-/** A machine that the snapshot lists twice counts once. */
 function indexByMachine(members: readonly Member[]): ReadonlyMap<Machine, Member> {
   return new Map(members.map((member) => [member.machine, member]));
 }

@@ -1,7 +1,7 @@
 // Reads from a single machine and its node whether the machine is protected from deletion.
 import { type Machine, marks, type Node } from '@gardener-inplace/api';
 
-/** The value of the annotation `preserve` on a machine that no user has asked to preserve. */
+/** The value of the annotation `preserve` that `autoPreserveFailedMachineMax` gives a machine. */
 export const autoPreserved = 'auto-preserved';
 
 /** The values of the annotation `preserve` that keep a failed machine. */

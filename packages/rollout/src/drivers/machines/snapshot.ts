@@ -205,6 +205,7 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
 export function requireLists(objects: Partial<SnapshotObjects>): void {
   warnOfKind(objects, 'snapshot');
 
+  // A copy of a `CheckedSnapshot` has its lists one level down, and must not pass as an empty pool.
   const isCopyOfChecked =
     (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
   const hasSomeList = requiredLists.some((name) => objects?.[name] !== undefined);

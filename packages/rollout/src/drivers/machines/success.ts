@@ -72,13 +72,15 @@ function isConfirmedByAttempt({ marks, looksUpdated }: SuccessEvidence): boolean
   const isOnlyEvidence = attempt.target === undefined && looksUpdated === undefined;
   if (isOnlyEvidence && !isAttemptLeftOver(marks)) return true;
 
+  // The attempt must name the claim's target. Without a claim it must name none, and the node must
+  // not look old.
   const isUnclaimedAndLooksOld = claim === undefined && looksUpdated === false;
   return attempt.target === claim?.target && !isUnclaimedAndLooksOld;
 }
 
 /**
  * Whether an attempt that has not confirmed the success disproves it. An attempt that names a
- * target does, unless the success has come from another agent.
+ * target does, unless the checksum can decide instead.
  */
 function isRefutedByAttempt({ marks, hasChecksum }: SuccessEvidence): boolean {
   const { attempt } = marks;
@@ -90,8 +92,9 @@ function isRefutedByAttempt({ marks, hasChecksum }: SuccessEvidence): boolean {
   const isFromAnotherAgent = attempt.ended === undefined || hasAttemptEndedBeforeClaim(marks);
   if (isFromAnotherAgent) return false;
 
-  // The expected checksum outweighs an attempt that no claim ties to this update.
-  return !(hasChecksum && isAttemptLeftOver(marks));
+  // Without a claim, the attempt may be from an earlier update, and a matching checksum wins.
+  const isOutweighed = hasChecksum && marks.claim === undefined;
+  return !isOutweighed;
 }
 
 /** Whether the attempt may be from an earlier update. */
@@ -105,7 +108,10 @@ function hasAttemptEndedBeforeClaim({ attempt, claim }: NodeMarks): boolean {
   return Date.parse(attempt.ended) < Date.parse(claim.since);
 }
 
-/** Judges by how the node looks. A node that still looks old gets some time to catch up. */
+/**
+ * Judges by how the node looks. A node that still looks old stays unconfirmed. If it has no claim,
+ * its success is outdated after `settlingMilliseconds`.
+ */
 function judgeForCurrentTarget(
   { marks, looksUpdated }: SuccessEvidence,
   target: string,

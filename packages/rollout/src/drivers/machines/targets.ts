@@ -67,7 +67,8 @@ function waitForUnchangedDeployments(
 
   const since = view.record?.progress?.changingSince ?? now;
 
-  // This wait has no timeout. The canary of the new template would count as proof for the old one.
+  // This wait has no timeout, because after one the canary of the new template would count as proof
+  // for the old template too.
   const unproven = canary > 0 ? unchanged.find((each) => needsProof(view, each)) : undefined;
   if (unproven !== undefined) return waitForDeployment(unproven, since, undefined);
 
@@ -104,7 +105,7 @@ function waitForDeployment(
   return { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) };
 }
 
-/** The manual deployments of an automatic pool are no part of its rollout. */
+/** The manual deployments of an automatic pool are not part of its rollout. */
 function isPartOfRollout(view: PoolView, deployment: DeploymentView): boolean {
   if (deployment.isAuto !== view.isAuto) return false;
   return storedHashOf(view, deployment) !== undefined || deployment.members.some(isUnfinished);

@@ -281,7 +281,10 @@ export function memberNodeName({ machine }: Pick<Member, 'machine'>): string {
   return machine.metadata?.labels?.[marks.machineNode] ?? '';
 }
 
-/** Whether all Machines and MachineSets could be read. The others are missing from the view. */
+/**
+ * Whether all Machines and MachineSets could be read. If not, the view may lack a set's last
+ * Machine, and the set would look empty.
+ */
 export function showsAllMachines({ unreadable }: PoolView): boolean {
   return !unreadable.some(({ object }) => machineOrSetPattern.test(object));
 }

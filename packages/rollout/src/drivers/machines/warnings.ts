@@ -56,7 +56,8 @@ export function listMachinePoolWarnings(
 export function isPolicyMissing({ record }: PoolView, policy: ResolvedPolicy): boolean {
   const progress = record?.progress;
 
-  // The wait for do-not-disturb pods is stored under every policy, so it proves nothing.
+  // Only a policy that needs history stores `expected`. The check is skipped while the pool waits
+  // for do-not-disturb pods.
   const isStoredForPolicy = progress?.expected !== undefined && progress.podHoldSince === undefined;
   return isStoredForPolicy && !needsHistory(resolveRules(policy));
 }
