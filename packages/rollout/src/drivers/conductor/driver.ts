@@ -1,166 +1,53 @@
-// A conducted pool as a rollout of the core.
+// Describes a conductor's pool to the core, as a `RolloutPool` and a `Driver`.
+import type { Node } from '@gardener-inplace/api';
 import { readAs } from '@gardener-inplace/node-state/internal';
-import { readNodeObjects } from '../../drain/cluster.js';
-import { indexPods } from '../../drain/pods.js';
-import { parsePodSelector } from '../../policy/pod-selector.js';
-import { readPoolNode } from '../../node/pool-node.js';
-import { blocked, type Blocker } from '../../objects/blocker.js';
-import { lazy } from '../../objects/helpers.js';
-import { recordUnreadable } from '../../objects/reasons.js';
-import { factShapes } from '../../objects/shapes.js';
-import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { withPodHold } from '../../policy/rules.js';
 import { createPoolDisruptions, createRollout } from '../../core/create.js';
-import type { UpdateState } from '../../core/node.js';
 import { classifyDeparture } from '../../core/observe/nodes.js';
 import { parseProgress } from '../../core/record/progress-format.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
+import type { PoolRecord, Slot } from '../../core/record/record.js';
 import { readStall } from '../../core/record/stall.js';
-import type { Driver, RolloutContext, RolloutPool } from '../../core/types.js';
-import { isWaiting, type ObservedNode, observeNode } from './observe.js';
+import type {
+  Budget,
+  ClusterFacts,
+  Driver,
+  Removal,
+  RolloutContext,
+  RolloutPool,
+} from '../../core/types.js';
+import { readNodeObjects } from '../../drain/cluster.js';
+import { indexPods } from '../../drain/pods.js';
+import { readPoolNode } from '../../node/pool-node.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { countWhere, lazy } from '../../objects/helpers.js';
+import { recordUnreadable } from '../../objects/reasons.js';
+import { factShapes } from '../../objects/shapes.js';
+import { parsePodSelector } from '../../policy/pod-selector.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { withPodHold } from '../../policy/rules.js';
+import { type ConductedNode, deriveConductedNodes } from './conducted-nodes.js';
+import { isSameNode, isWaiting, type ObservedNode, observeNode } from './observe.js';
 import {
-  type ConductedUpdate,
   conductorLease,
   type ConductorRecord,
   conductorRecordAnnotation,
+  isRunning,
+  runningRecord,
 } from './record.js';
-import { findUpdateFailure, hasSucceeded, isOnlyDrained, seemsAutomatic } from './slots.js';
-import type { BlockerOfConductor, ConductorSnapshot, DrainingSnapshot } from './types.js';
-import { type ConductorView, takesSlot } from './view.js';
+import { isOnlyDrained, seemsAutomatic } from './slots.js';
+import type { DrainingSnapshot } from './types.js';
+import type { ConductorView } from './view.js';
 
-export type ConductedNode = ObservedNode & UpdateState;
+export { asConducted, type ConductedNode } from './conducted-nodes.js'; // TEMPORARY
 
 export type ConductorRollout = RolloutContext<ConductedNode>;
 
-/** What the conductor does before it selects a node. A reader goes by the record. */
+/** What the conductor does before it selects a node. */
 export interface Abilities {
+  /** It asks the node to stage its update. Default: false. */
   readonly stages?: boolean;
+  /** It drains the node. A program that only reads omits this, and the record then decides. */
   readonly drains?: boolean;
-}
-
-export function createConductorRollout(
-  view: ConductorView,
-  snapshot: DrainingSnapshot,
-  configuredPolicy: PoolPolicy,
-  now: string,
-  abilities: Abilities = {},
-) {
-  const { stages = false, drains = view.stored.ok && view.stored.value?.drainsFirst === true } =
-    abilities;
-  const policy = resolvePolicy(withPodHold(configuredPolicy));
-  const others = view.budgets.length === 0 ? [] : view.otherNodes.map(observeNode);
-  const { stored, record, setAside, byName, pending, started, stalled, maxUnavailable } = view;
-  const before = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
-  const progress = before && gateProgress(before, view);
-  const nodes = conductedNodes(view);
-  const unavailableNodes = nodes.filter(({ isWorking }) => !isWorking);
-  const slots = new Map(
-    record?.slots.map(({ node, uid = '', startedAt }) => [
-      node,
-      { uid, target: '', since: startedAt },
-    ]),
-  );
-  const pool: RolloutPool<ConductedNode> = {
-    nodes,
-    size: nodes.length,
-    isAuto: true,
-    isPaused: false,
-    record: record && {
-      templateHash: '',
-      selected: {},
-      ...(progress && { progress }),
-      stall: readStall(record.stall),
-    },
-    slots,
-    setAside,
-    cluster: {
-      nodes: [...nodes.map(({ node }) => node), ...view.otherNodes],
-      pods: view.pods,
-      budgets: view.budgets,
-      volumes: view.volumes,
-      awayElsewhere: others
-        .filter(({ step, failure }) => step !== undefined && failure === undefined)
-        .map(({ name }) => name),
-      evictions: readAs(snapshot.evictions, factShapes.evictions)
-        .value as DrainingSnapshot['evictions'],
-      shootInfo: snapshot.shootInfo,
-      replicas: snapshot.replicas,
-      answers: readAs(snapshot.answers, factShapes.answers).value as ConductorSnapshot['answers'],
-      unwritable: snapshot.unwritable,
-      heartbeats: readAs(snapshot.heartbeats, factShapes.heartbeats)
-        .value as ConductorSnapshot['heartbeats'],
-      resourceSlices: snapshot.resourceSlices,
-    },
-    podsOn: indexPods(view.pods),
-  };
-  const otherPods = `app.kubernetes.io/name!=${view.owner}`;
-  const absence = snapshot.isAfterGap === true ? 'unseen' : undefined;
-  const driver: Driver<ConductedNode> = {
-    limit: {
-      replicas: nodes.length,
-      maxUnavailable,
-      surge: 0,
-      selected: unavailableNodes.length,
-      down: 0,
-      free: maxUnavailable - unavailableNodes.length,
-    },
-    unreadable: stored.ok
-      ? undefined
-      : recordUnreadable(
-          `the annotation ${conductorRecordAnnotation} of the Lease ${leaseName(snapshot.pool)}`,
-        ),
-    prerequisite: () =>
-      record !== undefined && record.endedAt === undefined && seemsAutomatic(record, now)
-        ? automaticPool
-        : undefined,
-    // A pending node may be selected at any moment by a late patch. Until that is settled, only the
-    // pending nodes may start.
-    isInLine: (member) =>
-      isWaiting(member) &&
-      !started.has(member.name) &&
-      !stalled.has(member.name) &&
-      (pending.size === 0 || pending.has(member.name)),
-    gates: [],
-    describeOutages: () =>
-      unavailableNodes.flatMap(({ name, outOfService }) =>
-        slots.has(name) ? [] : `${name} (${outOfService ?? 'selected'})`,
-      ),
-    disruptions: createPoolDisruptions(pool, policy, record && rolloutStartTime(record), {
-      otherNodes:
-        snapshot.otherNodes &&
-        lazy(() => readNodeObjects('planConductor', { nodes: snapshot.otherNodes! }).nodes),
-      // A conductor that evicted its own pod would give the node back as it stops.
-      podSelector: parsePodSelector(otherPods) && otherPods,
-      draining: [...nodes, ...others]
-        .filter(({ name, step }) => step === 'selected' || step === 'draining' || stalled.has(name))
-        .map(({ name }) => name),
-      canGiveBack: drains,
-    }),
-    // A record without the stored progress is that of a new rollout.
-    followTargets: () => ({
-      progress,
-      isNewRollout: before?.progress !== record?.progress,
-      isTargetKnown: false,
-    }),
-    recordsAll: true,
-    staging: stages ? {} : undefined,
-    restartsHoldOfOpenNodes: snapshot.isAfterGap === true,
-    classifyRemoval(name, uid) {
-      const observedNode = byName.get(name);
-      const hasLeft = observedNode === undefined || observedNode.node.metadata?.uid !== uid;
-      // If the node's update had not begun, its removal says nothing about that update.
-      if (
-        hasLeft &&
-        before?.slots.some((slot) => slot.node === name && slot.uid === uid && isOnlyDrained(slot))
-      ) {
-        return 'intended';
-      }
-      if (observedNode === undefined) return absence;
-      return isRemovedOnPurpose(observedNode, uid) ? 'intended' : undefined;
-    },
-    lostNodeDeadline: (startedAt) => Date.parse(startedAt) + view.deadlineMilliseconds,
-  };
-  return createRollout(pool, driver, policy, now);
 }
 
 const automaticPool = blocked(
@@ -168,110 +55,243 @@ const automaticPool = blocked(
   'something else keeps selecting nodes, so the pool seems to be automatic',
 );
 
-const leaseName = (pool: string): string =>
-  `${conductorLease(pool).namespace}/${conductorLease(pool).name}`;
+/** Creates the core's context for one plan of a conductor. */
+export function createConductorRollout(
+  view: ConductorView,
+  snapshot: DrainingSnapshot,
+  configuredPolicy: PoolPolicy,
+  now: string,
+  abilities: Abilities = {},
+): ConductorRollout {
+  const { record, stored } = view;
+  const { stages = false, drains = stored.ok && stored.value?.drainsFirst === true } = abilities;
+  const policy = resolvePolicy(withPodHold(configuredPolicy));
 
-const isRemovedOnPurpose = ({ isBeingRemoved, node }: ObservedNode, uid: string): boolean =>
-  isBeingRemoved && classifyDeparture(node, readPoolNode(node), uid) === 'intended';
+  // Drains in other pools use the same disruption budgets, if there are any.
+  const nodesOfOtherPools = view.budgets.length === 0 ? [] : view.otherNodes.map(observeNode);
+  const progress = readProgressForGates(view);
+  const pool = describePool(view, snapshot, progress, nodesOfOtherPools);
+  const disruptions = createPoolDisruptions(pool, policy, record && rolloutStartTime(record), {
+    otherNodes: readOtherNodesLazily(snapshot),
+    podSelector: selectAllButOwnPod(view),
+    draining: listDrainingNodes(view, [...pool.nodes, ...nodesOfOtherPools]),
+    canGiveBack: drains,
+  });
+
+  const driver: Driver<ConductedNode> = {
+    limit: measureLimit(view, pool),
+    unreadable: stored.ok ? undefined : unreadableRecordBlocker(snapshot.pool),
+    prerequisite: () => automaticPoolBlocker(record, now),
+    isInLine: (member) => isInLine(view, member),
+    gates: [],
+    describeOutages: () => describeOutages(pool),
+    disruptions,
+    followTargets: () => ({ progress, isNewRollout: isNewRollout(view), isTargetKnown: false }),
+    recordsAll: true,
+    staging: stages ? {} : undefined,
+    restartsHoldOfOpenNodes: snapshot.isAfterGap === true,
+    classifyRemoval: (name, uid) => classifyRemoval(view, snapshot, name, uid),
+    lostNodeDeadline: (startedAt) => Date.parse(startedAt) + view.deadlineMilliseconds,
+  };
+  return createRollout(pool, driver, policy, now);
+}
+
+/** Whether the conductor drains nodes before it selects them. Only then can it give them back. */
+export const drainsFirst = ({ disruptions }: ConductorRollout): boolean =>
+  disruptions.facts.canGiveBack;
 
 /**
- * The policy's progress without the nodes that lost their slot before their update finished. The
- * policy would count them as updated, and soak them as canaries.
+ * Reads the stored progress of the running rollout, without the nodes that lost their slot before
+ * their update finished. The gates would count those as updated, and soak them as canaries.
  */
-function gateProgress(
-  before: ConductorRecord,
-  { record, byName }: ConductorView,
-): RolloutProgress | undefined {
-  const progress = parseProgress(before.progress);
-  if (record === undefined || progress === undefined) return undefined;
-  const dropped = new Set(
-    before.slots
-      .filter(({ node, uid }) => byName.has(node) && byName.get(node)!.node.metadata?.uid === uid)
-      .map(({ node }) => node),
+function readProgressForGates({
+  stored,
+  record,
+  byName,
+}: ConductorView): RolloutProgress | undefined {
+  const previous = runningRecord(stored);
+  if (previous === undefined || record === undefined) return undefined;
+
+  const progress = parseProgress(previous.progress);
+  if (progress === undefined) return undefined;
+
+  const slotsOfPresentNodes = previous.slots.filter((slot) =>
+    isSameNode(byName.get(slot.node), slot.uid),
   );
+  const dropped = new Set(slotsOfPresentNodes.map(({ node }) => node));
   for (const { node } of [...record.slots, ...record.finished]) dropped.delete(node);
-  const { running, canaries } = progress;
+
   return {
     ...progress,
-    running: running.filter(({ name }) => !dropped.has(name)),
-    canaries: canaries.filter((name) => !dropped.has(name)),
+    running: progress.running.filter(({ name }) => !dropped.has(name)),
+    canaries: progress.canaries.filter((name) => !dropped.has(name)),
   };
 }
 
-function conductedNodes(view: ConductorView): readonly ConductedNode[] {
-  const ends = new Map(
-    view.record?.finished.map((update) => [
-      update.node,
-      { startedAt: update.startedAt, endedAt: estimateUpdateEnd(update) },
-    ]),
-  );
-  function deriveUpdateState(observedNode: ObservedNode): UpdateState {
-    const { node, name, step } = observedNode;
-    const slot = view.started.get(name);
-    const isReturning =
-      slot !== undefined &&
-      step === undefined &&
-      hasSucceeded(slot, observedNode) &&
-      node.spec?.unschedulable !== true;
-    if (findUpdateFailure(slot, observedNode) !== undefined) {
-      return { state: 'failed', isReturning };
-    }
-    // It may end on the previous version, so it must not pass for a canary.
-    if (slot?.isSuperseded === true) return { state: 'waiting', mayHaveStarted: true };
-    if (step !== undefined || view.stalled.has(name)) {
-      return { state: 'updating', runsOldVersion: step !== 'updating' };
-    }
-    if (slot !== undefined) return { state: 'updating', isReturning };
-    if (observedNode.isCandidate) {
-      return { state: 'waiting', mayHaveStarted: view.pending.has(name) };
-    }
-    const isOfThisRollout = ends.has(name) && !observedNode.isBeingRemoved;
-    return {
-      state: 'done',
-      ...ends.get(name),
-      hasSuccess: observedNode.success !== undefined,
-      isOfThisRollout,
-    };
-  }
-  return view.nodes.map((observedNode) =>
-    Object.assign(
-      { ...observedNode, isWorking: !takesSlot(view, observedNode) },
-      deriveUpdateState(observedNode),
-    ),
+function describePool(
+  view: ConductorView,
+  snapshot: DrainingSnapshot,
+  progress: RolloutProgress | undefined,
+  nodesOfOtherPools: readonly ObservedNode[],
+): RolloutPool<ConductedNode> {
+  const { record } = view;
+  const nodes = deriveConductedNodes(view);
+  return {
+    nodes,
+    size: nodes.length,
+    isAuto: true,
+    isPaused: false,
+    record: record && toPoolRecord(record, progress),
+    slots: toPoolSlots(record),
+    setAside: view.setAside,
+    cluster: describeCluster(view, snapshot, nodesOfOtherPools),
+    podsOn: indexPods(view.pods),
+  };
+}
+
+/** Returns the record in the core's form. A conductor knows no target, and has its own slots. */
+function toPoolRecord(record: ConductorRecord, progress: RolloutProgress | undefined): PoolRecord {
+  return {
+    templateHash: '',
+    selected: {},
+    ...(progress && { progress }),
+    stall: readStall(record.stall),
+  };
+}
+
+function toPoolSlots(record: ConductorRecord | undefined): ReadonlyMap<string, Slot> {
+  const slots = record?.slots ?? [];
+  return new Map(
+    slots.map(({ node, uid = '', startedAt }) => [node, { uid, target: '', since: startedAt }]),
   );
 }
 
-const longestReturnMilliseconds = 10 * 60_000;
+function describeCluster(
+  view: ConductorView,
+  snapshot: DrainingSnapshot,
+  nodesOfOtherPools: readonly ObservedNode[],
+): ClusterFacts {
+  return {
+    nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes],
+    pods: view.pods,
+    budgets: view.budgets,
+    volumes: view.volumes,
+    awayElsewhere: nodesOfOtherPools
+      .filter(({ step, failure }) => step !== undefined && failure === undefined)
+      .map(({ name }) => name),
+    evictions: readAs<ClusterFacts['evictions']>(snapshot.evictions, factShapes.evictions).value,
+    shootInfo: snapshot.shootInfo,
+    replicas: snapshot.replicas,
+    answers: readAs<ClusterFacts['answers']>(snapshot.answers, factShapes.answers).value,
+    unwritable: snapshot.unwritable,
+    heartbeats: readAs<ClusterFacts['heartbeats']>(snapshot.heartbeats, factShapes.heartbeats)
+      .value,
+    resourceSlices: snapshot.resourceSlices,
+  };
+}
 
-/**
- * If no conductor was running, the end is seen hours late. Taken as the duration of an update, that
- * would fit into no window.
- */
-const estimateUpdateEnd = ({ endedAt = '', updatedAt = endedAt }: ConductedUpdate): string =>
-  Date.parse(endedAt) - Date.parse(updatedAt) > longestReturnMilliseconds ? updatedAt : endedAt;
-
-/** Updates that began before the pool was changed again count too. */
-const rolloutStartTime = ({
+/** Returns when the rollout began, including the updates from before a change of the pool. */
+function rolloutStartTime({
   startedAt,
   firstStartedAt = startedAt,
   slots,
-}: ConductorRecord): number =>
-  Math.min(Date.parse(firstStartedAt), ...slots.map((slot) => Date.parse(slot.startedAt)));
+}: ConductorRecord): number {
+  return Math.min(Date.parse(firstStartedAt), ...slots.map((slot) => Date.parse(slot.startedAt)));
+}
 
-/** A conductor has always reported these gates under two codes of its own. */
-const renamed: ReadonlySet<string> = new Set([
-  'GARDENLET',
-  'SCALED_DOWN',
-  'FOREIGN_CORDON',
-  'NOT_READY',
-  'NODE_TAINTED',
-]);
+function readOtherNodesLazily({
+  otherNodes,
+}: DrainingSnapshot): (() => readonly Node[]) | undefined {
+  return otherNodes && lazy(() => readNodeObjects('planConductor', { nodes: otherNodes }).nodes);
+}
 
-/** A gate's blocker under the code that a conductor gives it. */
-export function asConducted(blocker: Blocker, { outOfService }: ObservedNode): BlockerOfConductor {
-  const conductorCode = outOfService === undefined ? 'MANAGED_ELSEWHERE' : 'OUT_OF_SERVICE';
-  const code = renamed.has(blocker.code) ? conductorCode : blocker.code;
-  // A further gate keeps its own code. The type lists only today's, because widening it would break
-  // exhaustive switches.
-  return { ...blocker, code } as BlockerOfConductor;
+/**
+ * Returns the selector of the pods that a drain evicts, or undefined if the conductor's name does
+ * not fit into one. A conductor that evicted its own pod would give the node back as it stops.
+ */
+function selectAllButOwnPod({ owner }: ConductorView): string | undefined {
+  const selector = `app.kubernetes.io/name!=${owner}`;
+  return parsePodSelector(selector) && selector;
+}
+
+/** Lists the nodes that are being drained, or may be at any moment. */
+function listDrainingNodes(
+  { stalled }: ConductorView,
+  nodes: readonly ObservedNode[],
+): readonly string[] {
+  return nodes
+    .filter(({ name, step }) => step === 'selected' || step === 'draining' || stalled.has(name))
+    .map(({ name }) => name);
+}
+
+function measureLimit({ maxUnavailable }: ConductorView, { nodes }: RolloutPool): Budget {
+  const unavailable = countWhere(nodes, ({ isWorking }) => !isWorking);
+  return {
+    replicas: nodes.length,
+    maxUnavailable,
+    surge: 0,
+    selected: unavailable,
+    down: 0,
+    free: maxUnavailable - unavailable,
+  };
+}
+
+function unreadableRecordBlocker(pool: string): Driver['unreadable'] {
+  const { namespace, name } = conductorLease(pool);
+  return recordUnreadable(
+    `the annotation ${conductorRecordAnnotation} of the Lease ${namespace}/${name}`,
+  );
+}
+
+function automaticPoolBlocker(
+  record: ConductorRecord | undefined,
+  now: string,
+): Blocker<'POOL_SEEMS_AUTOMATIC'> | undefined {
+  return isRunning(record) && seemsAutomatic(record, now) ? automaticPool : undefined;
+}
+
+/** Whether the node is in line for a slot. */
+function isInLine({ started, stalled, pending }: ConductorView, member: ConductedNode): boolean {
+  if (!isWaiting(member)) return false;
+  if (started.has(member.name) || stalled.has(member.name)) return false;
+
+  // A late patch may select a pending node at any moment. Until that is settled, only the pending
+  // nodes may start.
+  return pending.size === 0 || pending.has(member.name);
+}
+
+/** Lists the nodes that count against the limit without a slot, each with its cause. */
+function describeOutages({ nodes, slots }: RolloutPool<ConductedNode>): readonly string[] {
+  return nodes
+    .filter(({ name, isWorking }) => !isWorking && !slots.has(name))
+    .map(({ name, outOfService }) => `${name} (${outOfService ?? 'selected'})`);
+}
+
+/** Whether `syncRecord` has begun a new rollout. Its record then lacks the stored progress. */
+const isNewRollout = ({ stored, record }: ConductorView): boolean =>
+  runningRecord(stored)?.progress !== record?.progress;
+
+/** Says why the tracked node with this name and UID is leaving or has left, if that is known. */
+function classifyRemoval(
+  view: ConductorView,
+  snapshot: DrainingSnapshot,
+  name: string,
+  uid: string,
+): Removal | undefined {
+  const observed = view.byName.get(name);
+
+  // If the node's update had not begun, its removal says nothing about that update.
+  if (!isSameNode(observed, uid) && wasOnlyDrained(view, name, uid)) return 'intended';
+
+  if (observed === undefined) return snapshot.isAfterGap === true ? 'unseen' : undefined;
+  if (!observed.isBeingRemoved) return undefined;
+
+  const departure = classifyDeparture(observed.node, readPoolNode(observed.node), uid);
+  return departure === 'intended' ? departure : undefined;
+}
+
+/** Whether the stored record proves that the node with this name and UID was not handed over. */
+function wasOnlyDrained({ stored }: ConductorView, name: string, uid: string): boolean {
+  const slots = runningRecord(stored)?.slots ?? [];
+  return slots.some((slot) => slot.node === name && slot.uid === uid && isOnlyDrained(slot));
 }

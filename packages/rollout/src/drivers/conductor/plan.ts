@@ -1,7 +1,8 @@
-import { marks, requireTimestamp } from '@gardener-inplace/api';
-import { readableMetadata } from '@gardener-inplace/node-state/internal';
+// Makes a conductor's plan for a manual pool. Begin here: `view.ts` reads the snapshot, the core
+// decides which nodes start, `drain.ts` continues the drains, `next-record.ts` updates the record,
+// and `plan-writes.ts` puts the writes in order.
+import { requireTimestamp } from '@gardener-inplace/api';
 import { requeueDelay } from '../../core/finish-plan.js';
-import { hasSoaked } from '../../core/proof/state.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { blocked } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
@@ -9,19 +10,23 @@ import { factShapes } from '../../objects/shapes.js';
 import { timestamp } from '../../objects/time.js';
 import { withRecorded } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { formatProgress } from '../../core/record/progress-format.js';
-import type { StallClock } from '../../core/record/stall.js';
-import type { Starts } from '../../core/outcome.js';
-import { closingWrites } from './closing.js';
-import { cordonWrite, drainStep, releaseWrites } from './drain.js';
-import { type Abilities, type ConductorRollout, createConductorRollout } from './driver.js';
-import { isWaiting, type ObservedNode, observeNode } from './observe.js';
+import { planDrainWrites } from './drain.js';
+import {
+  type Abilities,
+  type ConductorRollout,
+  createConductorRollout,
+  drainsFirst,
+} from './driver.js';
+import { planNextRecord } from './next-record.js';
+import { isWaiting, type ObservedNode } from './observe.js';
+import { planWrites } from './plan-writes.js';
 import { judgeConducted } from './reasons.js';
-import type { ConductorRecord } from './record.js';
-import { hasPolicy, withSettings } from './running-policy.js';
-import { handingOver, newSlot, quietMilliseconds, seemsAutomatic, slotDeadline } from './slots.js';
+import { runningRecord } from './record.js';
+import { slotDeadline } from './slot-failure.js';
+import { quietMilliseconds, seemsAutomatic } from './slots.js';
 import { judgeConductorState, nodeStatuses, withEvidence } from './status.js';
 import type {
+  ConductorNode,
   ConductorPlan,
   ConductorSnapshot,
   DrainingPlan,
@@ -29,7 +34,14 @@ import type {
   DrainingWrite,
 } from './types.js';
 import { type ConductorView, viewConductor } from './view.js';
-import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './writes.js';
+
+const selectsOnlyWarning = {
+  code: 'SELECTS_ONLY',
+  detail:
+    'kubectl inplace roll only selects nodes: it skips those whose PodDisruptionBudget allows no disruption, ' +
+    'and Gardener deletes pods that it cannot evict in time',
+  help: 'to drain first, roll needs the RBAC permissions of its current manifests, and a caller of planConductor passes evictions',
+} as const;
 
 /**
  * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets
@@ -81,252 +93,179 @@ export function planConductor(
   policy: PoolPolicy,
   time: string | Date,
 ): DrainingPlan {
-  const abilities = {
-    stages: snapshot?.isStagingDenied !== true,
-    drains: snapshot?.evictions !== undefined,
+  // A JavaScript caller may pass no snapshot at all. `viewConductor` reports that.
+  const stages = snapshot?.isStagingDenied !== true;
+  const evictions = snapshot?.evictions;
+  const drains = evictions !== undefined;
+  if (drains) requireEvictionAnswers(evictions);
+  const now = requireTimestamp(time, 'planConductor: now');
+
+  const { plan, view } = decideConductor(snapshot, policy, now, { stages, drains });
+
+  const selectsWithoutDrain = !drains && view.nodes.some(awaitsSelection);
+  return {
+    ...plan,
+    ...(selectsWithoutDrain && { warnings: [...(plan.warnings ?? []), selectsOnlyWarning] }),
+    nodes: withEvidence(view, plan.nodes),
   };
-  if (
-    abilities.drains &&
-    (!factShapes.evictions.fits(snapshot.evictions) || Symbol.iterator in snapshot.evictions!)
-  ) {
+}
+
+function requireEvictionAnswers(evictions: object): void {
+  const isPlainObject = factShapes.evictions.fits(evictions) && !(Symbol.iterator in evictions);
+  if (!isPlainObject) {
     throw new TypeError(
       'planConductor: "evictions" must be a plain object of eviction answers by pod UID.',
     );
   }
-  const { plan, view } = decideConductor(
-    snapshot,
-    policy,
-    requireTimestamp(time, 'planConductor: now'),
-    abilities,
-  );
-  const warned = !abilities.drains &&
-    view.nodes.some(isUnselected) && { warnings: [...(plan.warnings ?? []), selectsOnly] };
-  return { ...plan, ...warned, nodes: withEvidence(view, plan.nodes) };
 }
 
-const isUnselected = (observed: ObservedNode): boolean =>
+const awaitsSelection = (observed: ObservedNode): boolean =>
   isWaiting(observed) || conductedSince(observed.node) !== undefined;
 
-const selectsOnly = {
-  code: 'SELECTS_ONLY',
-  detail:
-    'kubectl inplace roll only selects nodes: it skips those whose PodDisruptionBudget allows no disruption, ' +
-    'and Gardener deletes pods that it cannot evict in time',
-  help: 'to drain first, roll needs the RBAC permissions of its current manifests, and a caller of planConductor passes evictions',
-} as const;
+/** A plan, with the view and the rollout that it was made from. */
+interface ConductorDecision {
+  readonly view: ConductorView;
+  readonly rollout: ConductorRollout;
+  readonly plan: DrainingPlan;
+}
 
-/** The plan, with no more about each node than its cause. */
+/** Makes the plan. Its nodes have their causes, but not the facts that `withEvidence` adds. */
 export function decideConductor(
   snapshot: DrainingSnapshot,
   configuredPolicy: PoolPolicy,
   now: string,
   abilities: Abilities,
-): { view: ConductorView; rollout: ConductorRollout; plan: DrainingPlan } {
+): ConductorDecision {
   const view = viewConductor('planConductor', snapshot, configuredPolicy, now);
-  const { maxUnavailable, stored } = view;
   // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
-  const policy = withRecorded(
-    configuredPolicy,
-    stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined,
-  );
+  const policy = withRecorded(configuredPolicy, runningRecord(view.stored)?.policy);
   const rollout = createConductorRollout(view, snapshot, policy, now, abilities);
-  const { canGiveBack: drains } = rollout.disruptions.facts;
-  const gate = rollout.starts();
-  const nodes = nodeStatuses(view, rollout);
-  const course = judgeConductorState(view, rollout, nodes);
-  const judged = judgeConducted(rollout, nodes, course.blocker, gate.start);
 
-  const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
-  const departedNodes = view.otherNodes
-    .filter(({ metadata }) => metadata?.annotations?.[marks.cordonOwner] === view.owner)
-    .map(observeNode);
-  const draining: readonly DrainingWrite[] = !stored.ok
-    ? []
-    : [
-        ...rollout.nodes.flatMap((each) => drainStep(view, rollout, each)),
-        ...departedNodes.flatMap((observed) => releaseWrites(observed, view.owner)),
-      ];
-  const drained = draining
-    .filter(({ purpose }) => purpose === 'select')
-    .map(({ object }) => object.name);
-  const record = nextRecord(view, starting, drained, gate, judged.clock, policy, now, drains);
-  const isChanged = record !== undefined && stored.ok && record !== stored.value;
-  // By the stored soak, so that conductors with different ones don't undo each other's writes.
-  const isSoaking =
-    gate.progress !== undefined &&
-    !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
-  const soaking = isSoaking || gate.isTrialDue === true ? gate.progress!.canaries : [];
-  const { open, close } = closingWrites(view, snapshot.pool, gate, now);
-  const readLeaseMetadata = () => (snapshot.lease ? readableMetadata(snapshot.lease) : undefined);
-  const rest = [
-    ...view.nodes
-      .filter((observed) => observed.hasStraySelection)
-      .map((observed) => labelWrite('remove-stray-selection', observed)),
-    ...(isChanged ? [recordWrite(snapshot.pool, readLeaseMetadata(), record)] : []),
-    ...starting.map((observed) =>
-      drains ? cordonWrite(observed, view.owner, now) : labelWrite('select', observed),
-    ),
-    // A write to a waiting node would make its selection fail.
-    ...view.nodes.flatMap((observed) =>
-      stored.ok && !isWaiting(observed)
-        ? autoscalerWrite(observed, soaking.includes(observed.name))
-        : [],
-    ),
-    ...draining,
-  ];
-  // A slot is free only once its node is open. A second write to a node would conflict. Closing
-  // comes last, because it may be denied.
-  const patched = new Set<string>();
-  const others = [...open, ...rest].filter((write) => {
-    const nodeName = patchedNodeName(write);
-    if (nodeName === undefined) return true;
-    if (patched.has(nodeName)) return false;
-    patched.add(nodeName);
-    return true;
-  });
-  const requests = stored.ok
-    ? stagingWrites(view.nodes, gate, [...others, ...close], view.owner, now)
-    : [];
-  const wanted = [...others, ...requests, ...close];
-  // A stray selection that is not removed still counts against the limit, so no other write depends
-  // on those that are left out.
-  const writes = wanted.filter((write) => !view.unwritable.has(patchedNodeName(write) ?? ''));
-  const unwritten = new Set([
-    ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
-    ...wanted.filter((write) => !writes.includes(write)).map(({ object }) => object.name),
-  ]);
-  const status = course.isSelectionStopped
-    ? course
-    : waitForUnwritableNodes([...unwritten], view, course);
-  const warned = gate.warnings?.length ? { warnings: gate.warnings } : {};
-  const isDraining = view.nodes.some(({ node }) => conductedSince(node) !== undefined);
-  const nextEviction = isDraining
-    ? Date.parse(now) + requeueDelay(rollout.cluster, true, now)!
-    : NaN;
-  const blockerEndTimes = nodes.map(({ blocker }) => Date.parse(blocker?.until ?? ''));
-  const isHandingOver =
-    drains &&
-    writes.some(
-      ({ purpose, object }) => purpose === 'select' && rollout.controlPlane()?.has(object.name),
-    );
-  return {
-    view,
-    rollout,
-    plan: {
-      state: status.state,
-      blocker: status.blocker,
-      poolStatus: judged.status(),
-      ...warned,
-      writes,
-      nodes,
-      maxUnavailable,
-      record,
-      reliesOn: isHandingOver
-        ? [...new Set([...gate.reliesOn, ...rollout.controlPlane()!.keys()])]
-        : gate.reliesOn,
-      ...(gate.calls.length > 0 && { calls: gate.calls }),
-      requeueAt: requeueAt(
-        view,
-        gate,
-        [
-          Date.parse(rollout.selectionBlocker()?.until ?? ''),
-          judged.requeueAt,
-          nextEviction,
-          ...blockerEndTimes,
-        ],
-        now,
-      ),
-    },
+  const starts = rollout.starts();
+  const nodes = nodeStatuses(view, rollout);
+  const conductorState = judgeConductorState(view, rollout, nodes);
+  const pool = judgeConducted(rollout, nodes, conductorState.blocker, starts.start);
+
+  const drainWrites = planDrainWrites(view, rollout);
+  const record = planNextRecord(view, rollout, { drainWrites, clock: pool.clock, policy });
+  const { writes, unwrittenNodes } = planWrites(view, rollout, { snapshot, record, drainWrites });
+
+  const { state, blocker } = conductorState.isSelectionStopped
+    ? conductorState
+    : waitForUnwritableNodes(view, conductorState, listUnwritableNodes(nodes, unwrittenNodes));
+  const plan: DrainingPlan = {
+    state,
+    blocker,
+    poolStatus: pool.status(),
+    ...(starts.warnings?.length ? { warnings: starts.warnings } : {}),
+    writes,
+    nodes,
+    maxUnavailable: view.maxUnavailable,
+    record,
+    reliesOn: listNodesReliedOn(rollout, writes),
+    ...(starts.calls.length > 0 && { calls: starts.calls }),
+    requeueAt: chooseRequeueTime(view, rollout, nodes, pool.requeueAt),
   };
+  return { view, rollout, plan };
 }
 
-const patchedNodeName = ({ verb, purpose, object }: DrainingWrite): string | undefined =>
-  verb === 'patch' && purpose !== 'record' ? object.name : undefined;
+/** Lists the nodes that cannot start or miss a write, because writes to them keep failing. */
+function listUnwritableNodes(
+  nodes: readonly ConductorNode[],
+  unwrittenNodes: readonly string[],
+): readonly string[] {
+  const skippedNodes = nodes
+    .filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED')
+    .map(({ name }) => name);
+  return [...new Set([...skippedNodes, ...unwrittenNodes])];
+}
 
 type Status = Pick<ConductorPlan, 'state' | 'blocker'>;
 
 /**
- * A fault may end by itself, so the rollout waits for such nodes. They are named once nothing else
- * is left to do or to wait for.
+ * Keeps the rollout from ending while nodes cannot be written to, because that fault may end by
+ * itself. The blocker names these nodes once nothing else is left to do or to wait for.
  */
 function waitForUnwritableNodes(
-  names: readonly string[],
-  { unwritable, stalled }: ConductorView,
+  view: ConductorView,
   status: Status,
+  names: readonly string[],
 ): Status {
+  if (names.length === 0) return status;
+
   const isOver = status.state === 'done' || status.state === 'held';
-  const { code = 'NODES_SKIPPED' } = status.blocker ?? {};
-  // The policy takes a node with a slot for one that is being updated.
-  const isStalled =
-    stalled.size > 0 &&
-    status.state === 'waiting' &&
-    (code === 'CANARY_UPDATING' || code === 'WAVE_UPDATING');
-  if (names.length === 0 || !(isOver || isStalled || code === 'NODES_SKIPPED')) return status;
-  const causes = names.map((name) => `${name} (${unwritable.get(name)})`);
+  if (!isOver && hasOtherBlocker(view, status)) return status;
+
+  const causes = names.map((name) => `${name} (${view.unwritable.get(name)})`);
   return {
     state: isOver ? 'waiting' : status.state,
     blocker: blocked('NODES_SKIPPED', `cannot write to ${listed(causes, 3)}`),
   };
 }
 
-/** Returns the stored record itself if nothing has to be written. */
-function nextRecord(
-  view: ConductorView,
-  starting: readonly ObservedNode[],
-  drained: readonly string[],
-  gate: Starts,
-  clock: StallClock,
-  policy: PoolPolicy,
-  now: string,
-  drains: boolean,
-): ConductorRecord | undefined {
-  const { record, stored, maxUnavailable } = view;
-  if (record === undefined || !stored.ok) return undefined;
-  const added = starting.map((observed) => ({
-    ...newSlot(observed, now),
-    ...(drains && { isDraining: true }),
-  }));
-  const kept = record.slots
-    .filter(({ node }) => !gate.start.includes(node))
-    .map((slot) => (drained.includes(slot.node) ? handingOver(slot, now) : slot));
-  const slots = [...kept, ...added].map((slot) =>
-    gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot,
-  );
-  const endedAt =
-    record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
-  const next = {
-    ...record,
-    slots,
-    endedAt,
-    progress: gate.progress && formatProgress(gate.progress),
-  };
-  // What is planned depends on the policy. So that conductors do not undo each other's writes, only
-  // one with the stored policy stops the clock.
-  const isRunning = clock.stall !== undefined && clock.stall.isPlanned !== true;
-  const isDue = clock.isDue && (isRunning || hasPolicy(record, policy));
-  if (!isDue && JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
-  // Settings are for readers only. They cause no write of their own, or conductors with different
-  // ones would overwrite each other.
-  return withSettings(
-    { ...next, stall: clock.stall, drainsFirst: drains || undefined },
-    policy,
-    maxUnavailable,
-  );
+/** Whether the pool waits for something other than its skipped nodes. */
+function hasOtherBlocker({ stalled }: ConductorView, { state, blocker }: Status): boolean {
+  if (blocker === undefined || blocker.code === 'NODES_SKIPPED') return false;
+
+  // The gates assume that every node with a slot is being updated, but a stalled node is not.
+  const waitsForUpdate = blocker.code === 'CANARY_UPDATING' || blocker.code === 'WAVE_UPDATING';
+  const areAllUpdatesStalled = stalled.size > 0 && state === 'waiting';
+  return !(waitsForUpdate && areAllUpdatesStalled);
 }
 
-function requeueAt(
-  { started, deadlineMilliseconds, record }: ConductorView,
-  gate: Starts,
-  more: readonly number[],
-  now: string,
+/**
+ * Lists the nodes whose health the plan depends on. The hand-over of a control plane node depends
+ * on all control plane nodes.
+ */
+function listNodesReliedOn(
+  rollout: ConductorRollout,
+  writes: readonly DrainingWrite[],
+): readonly string[] {
+  const { reliesOn } = rollout.starts();
+  const handOvers = drainsFirst(rollout)
+    ? writes.filter(({ purpose }) => purpose === 'select')
+    : [];
+  if (handOvers.length === 0) return reliesOn;
+
+  const controlPlane = rollout.controlPlane();
+  if (controlPlane === undefined) return reliesOn;
+
+  const handsOverControlPlaneNode = handOvers.some(({ object }) => controlPlane.has(object.name));
+  return handsOverControlPlaneNode ? [...new Set([...reliesOn, ...controlPlane.keys()])] : reliesOn;
+}
+
+/**
+ * Returns the earliest time at which the plan may change although no object does.
+ *
+ * @param statusDueAt when the pool's status changes, in milliseconds since the epoch
+ */
+function chooseRequeueTime(
+  view: ConductorView,
+  rollout: ConductorRollout,
+  nodes: readonly ConductorNode[],
+  statusDueAt: number,
 ): string | undefined {
-  const times = [
-    ...more,
-    Date.parse(gate.requeueAt ?? ''),
+  const { record, started, deadlineMilliseconds } = view;
+  const time = Date.parse(rollout.now);
+  const awaitsQuietPeriod = record !== undefined && seemsAutomatic(record, rollout.now);
+
+  // A time that is not set is NaN or Infinity here.
+  const dueTimes = [
+    statusDueAt,
+    Date.parse(rollout.starts().requeueAt ?? ''),
+    Date.parse(rollout.selectionBlocker()?.until ?? ''),
+    ...nodes.map(({ blocker }) => Date.parse(blocker?.until ?? '')),
     ...[...started.values()].map((slot) => slotDeadline(slot, deadlineMilliseconds)),
-    ...(record !== undefined && seemsAutomatic(record, now)
-      ? [Date.parse(now) + quietMilliseconds]
-      : []),
-  ].filter((each) => each > Date.parse(now) && each < Infinity);
-  return times.length === 0 ? undefined : timestamp(Math.min(...times));
+    time + delayUntilNextDrainStep(view, rollout),
+    awaitsQuietPeriod ? time + quietMilliseconds : Infinity,
+  ];
+  const futureTimes = dueTimes.filter((dueAt) => dueAt > time && dueAt < Infinity);
+  return futureTimes.length === 0 ? undefined : timestamp(Math.min(...futureTimes));
+}
+
+/** Returns the milliseconds until a drain needs another plan, or Infinity if none is running. */
+function delayUntilNextDrainStep(view: ConductorView, { cluster, now }: ConductorRollout): number {
+  const isDraining = view.nodes.some(({ node }) => conductedSince(node) !== undefined);
+  if (!isDraining) return Infinity;
+  return requeueDelay(cluster, isDraining, now) ?? Infinity;
 }

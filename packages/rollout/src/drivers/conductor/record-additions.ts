@@ -1,85 +1,152 @@
-// What later releases have added to the Lease's record is stored where the first conductors leave
-// it alone.
+// Keeps a conductor's record usable for the first releases of the conductor. What later releases
+// have added to the policy and the progress is stored under the keys `morePolicy` and
+// `moreProgress`, which those conductors leave alone.
 import { isRecord } from '@gardener-inplace/api';
 import { checkPolicyInUse } from '../../policy/check.js';
 import { type CanonicalPolicy, type PoolPolicy, configuredEntries } from '../../policy/policy.js';
 import { formatProgress, parseProgress, readProgress } from '../../core/record/progress-format.js';
 
 /**
- * The keys that the first conductors know. They discard a stored policy with any other, and roll on
- * without window or soak. Later keys are therefore stored beside it, as `morePolicy`. Never add to
- * this list.
+ * The policy keys that the first conductors know. They discard a stored policy that has any other
+ * key, and continue without its window or soak. Never add to this list.
  */
-const firstKeys: ReadonlySet<string> = new Set(
-  `window timeZone excludedDays expectedNodeDuration canary soak pauseBetweenWaves stopAfterFailures waitForPods podHoldTimeout order
-  maxUnavailable failureBudget manualMaximumParallel vocabulary owner skipForeignCordons drainDespiteImpossibleBudgets taintAfterUpdate
-  replaceUnhealthy waitMinReadySeconds drainTimeout updateTimeout healthTimeout drainTimeoutMilliseconds updateTimeoutMilliseconds
-  healthTimeoutMilliseconds maximumRejectedResults maximumParallelEvictions`.split(/\s+/),
-);
+const firstKeys: ReadonlySet<string> = new Set([
+  'window',
+  'timeZone',
+  'excludedDays',
+  'expectedNodeDuration',
+  'canary',
+  'soak',
+  'pauseBetweenWaves',
+  'stopAfterFailures',
+  'waitForPods',
+  'podHoldTimeout',
+  'order',
+  'maxUnavailable',
+  'failureBudget',
+  'manualMaximumParallel',
+  'vocabulary',
+  'owner',
+  'skipForeignCordons',
+  'drainDespiteImpossibleBudgets',
+  'taintAfterUpdate',
+  'replaceUnhealthy',
+  'waitMinReadySeconds',
+  'drainTimeout',
+  'updateTimeout',
+  'healthTimeout',
+  'drainTimeoutMilliseconds',
+  'updateTimeoutMilliseconds',
+  'healthTimeoutMilliseconds',
+  'maximumRejectedResults',
+  'maximumParallelEvictions',
+]);
 
-const isFirst = ([key, value]: readonly [string, unknown]): boolean =>
-  firstKeys.has(key) && !(key === 'drainDespiteImpossibleBudgets' && Array.isArray(value));
+/**
+ * The fields that the first conductors drop from `progress` with each write. If these fields were
+ * stored there, each such write would cause another one, without end.
+ */
+const laterFields: ReadonlySet<string> = new Set([
+  'tracked',
+  'baselines',
+  'traces',
+  'unseenSince',
+  'broken',
+  'closed',
+  'lateSince',
+  'checks',
+  'checkedAt',
+  'hooks',
+  'wasReady',
+  'ill',
+  'trial',
+  'unproven',
+  'failedWorkloads',
+  'exposed',
+  'awaitsFirstPod',
+  'failedTrials',
+  'hasTriedRelease',
+  'unplacedSince',
+  'proven',
+  'harms',
+  'successor',
+]);
 
+/** Splits a policy into the part that the first conductors know, and the rest. */
 export function splitPolicy(policy: PoolPolicy | undefined): {
   readonly policy?: object;
   readonly morePolicy?: object;
 } {
   if (policy === undefined) return {};
+
   const entries = configuredEntries(policy);
-  const more = entries.filter((entry) => !isFirst(entry));
+  const laterEntries = entries.filter((entry) => !isKnownToFirstConductors(entry));
   return {
-    policy: Object.fromEntries(entries.filter(isFirst)),
-    ...(more.length > 0 && { morePolicy: Object.fromEntries(more) }),
+    policy: Object.fromEntries(entries.filter(isKnownToFirstConductors)),
+    ...(laterEntries.length > 0 && { morePolicy: Object.fromEntries(laterEntries) }),
   };
 }
 
-/** The stored policy, or why it cannot be read. */
-export function joinPolicy(
-  policy: unknown,
-  more: unknown,
-): { readonly policy?: CanonicalPolicy | undefined; readonly policyError?: string } {
-  if (policy === undefined && more === undefined) return {};
-  const parts = [policy, more].filter((part) => part !== undefined);
-  const checked = checkPolicyInUse(
-    parts.every(isRecord) ? Object.fromEntries(parts.flatMap(configuredEntries)) : null,
-  );
-  if (checked.ok) return { policy: checked.value };
-  const [{ field, detail } = { field: '', detail: '' }] = checked.errors;
-  return { policy: undefined, policyError: `${field || 'it'} ${detail.split('; ')[0]}` };
+function isKnownToFirstConductors([key, value]: readonly [string, unknown]): boolean {
+  // The first conductors know this key, but not with a list as its value.
+  if (key === 'drainDespiteImpossibleBudgets') return !Array.isArray(value);
+  return firstKeys.has(key);
 }
 
-/**
- * The first conductors drop these fields from `progress` with each write. If they were stored
- * there, each such write would cause another one, without end.
- */
-const laterFields: ReadonlySet<string> = new Set(
-  `tracked baselines traces unseenSince broken closed lateSince checks checkedAt hooks wasReady ill trial unproven failedWorkloads
-  exposed awaitsFirstPod failedTrials hasTriedRelease unplacedSince proven harms successor`.split(
-    /\s+/,
-  ),
-);
+/** Joins the two parts of a stored policy, or says why that policy cannot be read. */
+export function joinPolicy(
+  policy: unknown,
+  morePolicy: unknown,
+): { readonly policy?: CanonicalPolicy | undefined; readonly policyError?: string } {
+  const parts = [policy, morePolicy].filter((part) => part !== undefined);
+  if (parts.length === 0) return {};
 
+  // If a part is not an object, the check refuses the null, and words the error.
+  const joined = parts.every(isRecord)
+    ? Object.fromEntries(parts.flatMap(configuredEntries))
+    : null;
+  const checked = checkPolicyInUse(joined);
+  if (checked.ok) return { policy: checked.value };
+
+  const { field, detail } = checked.errors[0] ?? { field: '', detail: '' };
+  const [firstClause] = detail.split('; ');
+  return { policy: undefined, policyError: `${field || 'it'} ${firstClause}` };
+}
+
+/** Moves the `laterFields` out of a serialized progress. Returns no keys if it has none of them. */
 export function splitProgress(text: string | undefined): {
   readonly progress?: string;
   readonly moreProgress?: object;
 } {
   const progress = parseProgress(text);
-  const more = Object.entries(progress ?? {}).filter(([key]) => laterFields.has(key));
-  if (progress === undefined || more.length === 0) return {};
-  const first = { ...progress, ...Object.fromEntries(more.map(([key]) => [key, undefined])) };
-  return { progress: formatProgress(first), moreProgress: Object.fromEntries(more) };
+  if (progress === undefined) return {};
+
+  const laterEntries = Object.entries(progress).filter(([key]) => laterFields.has(key));
+  if (laterEntries.length === 0) return {};
+
+  const removals = Object.fromEntries(laterEntries.map(([key]) => [key, undefined]));
+  return {
+    progress: formatProgress({ ...progress, ...removals }),
+    moreProgress: Object.fromEntries(laterEntries),
+  };
 }
 
 /**
- * Undefined if a part is damaged. The first conductors leave `more` behind when they end a rollout.
+ * Joins the two parts of a stored progress. Returns no keys if there is nothing to join, and
+ * undefined if a part is damaged.
  */
 export function joinProgress(
   text: string | undefined,
-  more: unknown,
+  moreProgress: unknown,
 ): { readonly progress?: string } | undefined {
+  // The first conductors leave `moreProgress` behind when they end a rollout.
   if (text === undefined) return {};
-  const first = parseProgress(text);
-  if (first === undefined || more === undefined) return first && {};
-  const whole = isRecord(more) ? readProgress({ ...first, ...more }) : undefined;
-  return whole && { progress: formatProgress(whole) };
+
+  const firstPart = parseProgress(text);
+  if (firstPart === undefined) return undefined;
+  if (moreProgress === undefined) return {};
+  if (!isRecord(moreProgress)) return undefined;
+
+  const progress = readProgress({ ...firstPart, ...moreProgress });
+  return progress && { progress: formatProgress(progress) };
 }

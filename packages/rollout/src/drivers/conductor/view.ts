@@ -1,9 +1,12 @@
+// Checks a conductor's snapshot, and brings the stored record up to date with the nodes. Plans,
+// reports and forecasts all begin with this view.
 import {
   marks,
   type Node,
   type Pod,
   type PodDisruptionBudget,
   requireOptions,
+  type Result,
 } from '@gardener-inplace/api';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
@@ -18,12 +21,8 @@ import {
   takesNoSlot,
 } from '../../core/record/set-aside.js';
 import { isUnavailable, type ObservedNode, observeNode } from './observe.js';
-import {
-  conductorLease,
-  type ConductorRecord,
-  type ConductorSlot,
-  readConductorRecord,
-} from './record.js';
+import type { ConductorSlot } from './record-slot.js';
+import { conductorLease, type ConductorRecord, readConductorRecord } from './record.js';
 import { isPending, syncRecord } from './slots.js';
 import type { ConductorSnapshot } from './types.js';
 
@@ -34,28 +33,40 @@ export interface ConductorView {
   /** The nodes of the pool, sorted by name. */
   readonly nodes: readonly ObservedNode[];
   readonly byName: ReadonlyMap<string, ObservedNode>;
+  /** The nodes and workloads that users have set aside. */
   readonly setAside: SetAsideNodes;
   readonly pods: readonly Pod[];
   readonly budgets: readonly PodDisruptionBudget[];
   readonly volumes: readonly PersistentVolume[];
   /** The nodes of other pools. */
   readonly otherNodes: readonly Node[];
+  /** The limit, in nodes. */
   readonly maxUnavailable: number;
+  /** How long a node may take to be back in service before it counts as failed. */
   readonly deadlineMilliseconds: number;
-  readonly stored: ReturnType<typeof readConductorRecord>;
+  /** The record as the Lease has it. */
+  readonly stored: Result<ConductorRecord | undefined>;
+  /** The record as `syncRecord` has brought it up to date. */
   readonly record: ConductorRecord | undefined;
-  /** Slots whose nodes have been selected, by node. */
+  /** The slots whose nodes have been cordoned or selected, by node name. */
   readonly started: ReadonlyMap<string, ConductorSlot>;
-  /** Nodes that have a slot but have not been selected yet. */
+  /** The nodes that have a slot, but have not been cordoned or selected yet. */
   readonly pending: ReadonlySet<string>;
   /**
    * Pending nodes that cannot be written to. A late patch may still select them, so they count as
    * being updated instead.
    */
   readonly stalled: ReadonlySet<string>;
+  /** By node name: why writes to the node keep failing. */
   readonly unwritable: ReadonlyMap<string, string>;
 }
 
+/**
+ * Reads a snapshot into a view.
+ *
+ * @param caller the name of the exported function, for error messages
+ * @throws TypeError if a field of the snapshot is missing, or the policy is invalid
+ */
 export function viewConductor(
   caller: string,
   snapshot: ConductorSnapshot,
@@ -65,60 +76,71 @@ export function viewConductor(
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
   requireValidPolicy(caller, policy);
   refuseStayingPods(policy);
-  const { nodes: all, pods, budgets, volumes } = readNodeObjects(caller, snapshot);
-  const otherNodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== snapshot.pool);
-  const nodes = all
-    .filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool)
-    .map(observeNode);
+
+  const { nodes: allNodes, pods, budgets, volumes } = readNodeObjects(caller, snapshot);
+  const isInPool = (node: Node): boolean => node.metadata?.labels?.[marks.pool] === snapshot.pool;
+  const poolNodes = allNodes.filter(isInPool);
+  const nodes = poolNodes.map(observeNode);
   const byName = new Map(nodes.map((observed) => [observed.name, observed]));
-  const { drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
-  const limits = {
-    maxUnavailable: Math.min(
-      resolvePolicyLimit(policy, nodes.length),
-      policy.manualMaximumParallel ?? Infinity,
-    ),
-    deadlineMilliseconds: drainTimeoutMilliseconds + updateTimeoutMilliseconds,
-  };
+  const limits = resolveLimits(policy, nodes.length);
+
   const stored = readConductorRecord(snapshot.lease);
-  const before = stored.ok ? stored.value : undefined;
-  const progress = parseProgress(before?.progress);
-  const setAside = findActiveSetAside(
-    [readableMetadata(snapshot.lease)],
-    nodes.map(({ node }) => node),
-    progress,
-  );
-  const record = syncRecord(before, byName, { ...limits, setAside, now });
-  const slots = record?.slots ?? [];
+  const storedRecord = stored.ok ? stored.value : undefined;
+  const progress = parseProgress(storedRecord?.progress);
+  const setAside = findActiveSetAside([readableMetadata(snapshot.lease)], poolNodes, progress);
+  const record = syncRecord(storedRecord, byName, { ...limits, setAside, now });
   const unwritable = new Map(Object.entries(snapshot.unwritable ?? {}));
-  const unused = slots
-    .filter((slot) => isPending(slot, byName.get(slot.node)))
-    .map(({ node }) => node);
-  const progressOfSlots = {
-    started: new Map(
-      slots.filter(({ node }) => !unused.includes(node)).map((slot) => [slot.node, slot]),
-    ),
-    pending: new Set(unused.filter((name) => !unwritable.has(name))),
-    stalled: new Set(unused.filter((name) => unwritable.has(name))),
-  };
-  const objects = { pods, budgets, volumes, otherNodes };
+
   return {
     owner: conductorLease(snapshot.pool).name,
     nodes,
     byName,
     setAside,
-    unwritable,
+    pods,
+    budgets,
+    volumes,
+    otherNodes: allNodes.filter((node) => !isInPool(node)),
+    ...limits,
     stored,
     record,
-    ...objects,
-    ...limits,
-    ...progressOfSlots,
+    ...groupSlots(record?.slots ?? [], byName, unwritable),
+    unwritable,
+  };
+}
+
+function resolveLimits(
+  policy: PoolPolicy,
+  poolSize: number,
+): Pick<ConductorView, 'maxUnavailable' | 'deadlineMilliseconds'> {
+  const { drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
+  const policyLimit = resolvePolicyLimit(policy, poolSize);
+  return {
+    maxUnavailable: Math.min(policyLimit, policy.manualMaximumParallel ?? Infinity),
+    deadlineMilliseconds: drainTimeoutMilliseconds + updateTimeoutMilliseconds,
+  };
+}
+
+/** Groups the slots by whether their nodes have started, and whether the others can. */
+function groupSlots(
+  slots: readonly ConductorSlot[],
+  byName: ConductorView['byName'],
+  unwritable: ConductorView['unwritable'],
+): Pick<ConductorView, 'started' | 'pending' | 'stalled'> {
+  const unused = slots
+    .filter((slot) => isPending(slot, byName.get(slot.node)))
+    .map(({ node }) => node);
+  const usedSlots = slots.filter(({ node }) => !unused.includes(node));
+
+  return {
+    started: new Map(usedSlots.map((slot) => [slot.node, slot])),
+    pending: new Set(unused.filter((name) => !unwritable.has(name))),
+    stalled: new Set(unused.filter((name) => unwritable.has(name))),
   };
 }
 
 /** Whether the node counts against the limit by its marks or its slot. */
-export const takesSlot = (
-  { started, stalled, setAside }: ConductorView,
-  observed: ObservedNode,
-): boolean =>
-  (isUnavailable(observed) || started.has(observed.name) || stalled.has(observed.name)) &&
-  !takesNoSlot(setAside, observed.name);
+export function takesSlot(view: ConductorView, observed: ObservedNode): boolean {
+  const { started, stalled, setAside } = view;
+  const hasSlot = started.has(observed.name) || stalled.has(observed.name);
+  return (isUnavailable(observed) || hasSlot) && !takesNoSlot(setAside, observed.name);
+}

@@ -1,23 +1,22 @@
+// Builds a conductor's writes to its Lease and to nodes. Each patch applies only to the version of
+// the object that the plan has read.
 import { marks, type ObjectMeta, resources } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
 import { requestText } from '../../node/staging-requests.js';
-import type { Starts } from '../../core/outcome.js';
 import type { ObservedNode } from './observe.js';
 import {
   conductorLease,
   type ConductorRecord,
-  formatConductorRecord,
   conductorRecordAnnotation,
+  formatConductorRecord,
 } from './record.js';
 import type { ConductorWrite } from './types.js';
 
 /**
- * Without a version a patch would apply unconditionally. No stored object has version 1, so it
- * fails instead.
+ * Node annotation, set by `kubectl inplace roll`. Says that `roll` added `scale-down-disabled` to a
+ * canary, and holds the previous value.
  */
-const precondition = ({ resourceVersion }: ObjectMeta = {}): ObjectMeta => ({
-  resourceVersion: resourceVersion || '1',
-});
+const protectionAnnotation = 'inplace.gardener.cloud/canary-protection';
 
 /** Stores the record. Of two conductors that read the same Lease, or none, only one succeeds. */
 export function recordWrite(
@@ -28,6 +27,7 @@ export function recordWrite(
   return leaseWrite(pool, lease, { [conductorRecordAnnotation]: formatConductorRecord(record) });
 }
 
+/** Sets annotations of the pool's Lease, and creates the Lease if there is none. */
 export function leaseWrite(
   pool: string,
   lease: ObjectMeta | undefined,
@@ -40,6 +40,7 @@ export function leaseWrite(
     resource: resources.leases,
     object,
   } as const;
+
   if (lease !== undefined) {
     return {
       ...address,
@@ -60,80 +61,89 @@ export function leaseWrite(
 }
 
 /**
- * Node annotation, set by `kubectl inplace roll`. Says that `roll` added `scale-down-disabled` to a
- * canary, and holds the previous value.
+ * Selects a node for its update. The patch fails if the node has changed at all, for example
+ * because it is now held or is no longer a candidate.
  */
-const protectionAnnotation = 'inplace.gardener.cloud/canary-protection';
+export const selectionWrite = (observed: ObservedNode): ConductorWrite =>
+  nodeWrite('select', observed, { labels: { [marks.selected]: 'true' } });
+
+/** Removes the selection from a node that is not a candidate. */
+export const straySelectionWrite = (observed: ObservedNode): ConductorWrite =>
+  nodeWrite('remove-stray-selection', observed, { labels: { [marks.selected]: null } });
 
 /**
- * Protects a canary from the cluster autoscaler, or ends that protection. A canary is empty, and so
- * the first node that the autoscaler would remove. While the pool's controller has set the
- * annotation too, that controller removes it.
+ * Protects a canary from the cluster autoscaler, unless it is protected already. A canary is empty,
+ * so it is the first node that the autoscaler would remove.
  */
-export function autoscalerWrite(
-  { name, node }: ObservedNode,
-  isSoaking: boolean,
-): readonly ConductorWrite[] {
-  const {
-    autoscalerScaleDownDisabled: key,
-    autoscalerScaleDownDisabledByUs: byController,
-    autoscalerPrevious,
-  } = marks;
-  const current = node.metadata?.annotations ?? {};
-  const replaced = current[protectionAnnotation];
-  if (isSoaking ? current[key] === 'true' : replaced === undefined) return [];
-  const restoredKey = current[byController] === undefined ? key : autoscalerPrevious;
-  const annotations = isSoaking
-    ? { [key]: 'true', [protectionAnnotation]: replaced ?? current[key] ?? '' }
-    : { [restoredKey]: replaced || null, [protectionAnnotation]: null };
-  return [nodeWrite('autoscaler', { name, node }, { annotations })];
+export function protectionWrites(observed: ObservedNode): readonly ConductorWrite[] {
+  const current = observed.node.metadata?.annotations ?? {};
+  const scaleDownDisabled = current[marks.autoscalerScaleDownDisabled];
+  if (scaleDownDisabled === 'true') return [];
+
+  const annotations = {
+    [marks.autoscalerScaleDownDisabled]: 'true',
+    [protectionAnnotation]: current[protectionAnnotation] ?? scaleDownDisabled ?? '',
+  };
+  return [nodeWrite('autoscaler', observed, { annotations })];
 }
 
-/**
- * Asks the next nodes to stage their update, and removes our requests that are left over. A node
- * gets one write per plan.
- */
+/** Ends our protection from the cluster autoscaler, and restores the previous setting. */
+export function endProtectionWrites(observed: ObservedNode): readonly ConductorWrite[] {
+  const current = observed.node.metadata?.annotations ?? {};
+  const previousValue = current[protectionAnnotation];
+  if (previousValue === undefined) return [];
+
+  // If the pool's controller has set the annotation too, that controller removes it. The previous
+  // value then goes where the controller will restore it from.
+  const isSetByController = current[marks.autoscalerScaleDownDisabledByUs] !== undefined;
+  const key = isSetByController ? marks.autoscalerPrevious : marks.autoscalerScaleDownDisabled;
+  const annotations = { [key]: previousValue || null, [protectionAnnotation]: null };
+  return [nodeWrite('autoscaler', observed, { annotations })];
+}
+
+interface StagingRequests {
+  /** The names of the nodes that are asked to stage their update. */
+  readonly toStage: readonly string[];
+  readonly owner: string;
+  readonly now: string;
+}
+
+/** Asks a node to stage its update if it is due, or removes our request if that is left over. */
 export function stagingWrites(
-  nodes: readonly ObservedNode[],
-  { toStage = [] }: Starts,
-  earlier: readonly Pick<ConductorWrite, 'object'>[],
-  owner: string,
-  now: string,
+  observed: ObservedNode,
+  { toStage, owner, now }: StagingRequests,
 ): readonly ConductorWrite[] {
-  return nodes.flatMap((observed) => {
-    const { report, request } = stagingOf(observed.node);
-    const isLeftOver = request?.owner === owner && (report === undefined || !observed.isCandidate);
-    if (
-      !(isLeftOver || toStage.includes(observed.name)) ||
-      earlier.some(({ object }) => object.name === observed.name)
-    ) {
-      return [];
-    }
-    return nodeWrite('stage', observed, {
-      annotations: {
-        [marks.stagingRequest]: isLeftOver ? null : requestText(observed.node, owner, now),
-      },
-    });
-  });
+  const { report, request } = stagingOf(observed.node);
+  const hasNothingToStage = report === undefined || !observed.isCandidate;
+  if (request?.owner === owner && hasNothingToStage) return [stagingRequestWrite(observed, null)];
+
+  if (!toStage.includes(observed.name)) return [];
+  return [stagingRequestWrite(observed, requestText(observed.node, owner, now))];
 }
 
-/**
- * Sets or removes the label. The patch fails if the node has changed at all: if it was held, say,
- * or is no longer a candidate.
- */
-export const labelWrite = (
-  purpose: 'select' | 'remove-stray-selection',
+/** Sets the request to stage an update. Null removes it. */
+export const stagingRequestWrite = (
   observed: ObservedNode,
+  request: string | null,
 ): ConductorWrite =>
-  nodeWrite(purpose, observed, {
-    labels: { [marks.selected]: purpose === 'select' ? 'true' : null },
-  });
+  nodeWrite('stage', observed, { annotations: { [marks.stagingRequest]: request } });
 
-export const nodeWrite = (
+/** Patches a node's metadata, and its spec if one is given. */
+export function nodeWrite(
   purpose: ConductorWrite['purpose'],
-  { name, node }: Pick<ObservedNode, 'name' | 'node'>,
+  { name, node }: ObservedNode,
   metadata: object,
   spec?: object,
+): ConductorWrite {
+  const body = { metadata: { ...precondition(node.metadata), ...metadata }, ...(spec && { spec }) };
+  return nodePatchWrite(purpose, name, body);
+}
+
+/** Sends a merge patch to a node. The patch has to contain its own precondition. */
+export const nodePatchWrite = (
+  purpose: ConductorWrite['purpose'],
+  name: string,
+  body: object,
 ): ConductorWrite => ({
   purpose,
   store: 'target',
@@ -141,5 +151,13 @@ export const nodeWrite = (
   object: { name },
   verb: 'patch',
   type: 'merge',
-  body: { metadata: { ...precondition(node.metadata), ...metadata }, ...(spec && { spec }) },
+  body,
+});
+
+/**
+ * Returns the version that a patch applies to. Without a version, a patch would apply
+ * unconditionally. No stored object has version 1, so the patch fails instead.
+ */
+const precondition = ({ resourceVersion }: ObjectMeta = {}): ObjectMeta => ({
+  resourceVersion: resourceVersion || '1',
 });
