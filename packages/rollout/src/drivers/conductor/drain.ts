@@ -84,7 +84,7 @@ function removeStaleAnnotations(member: ConductedNode): ConductorWrite | undefin
 
 const mayEvict = ({ cluster }: ConductorRollout): boolean => cluster.evictions !== undefined;
 
-/** Whether a drain ends early, because of a user, a change of the pool or a stop. */
+/** Whether a drain ends early, because of a user, a change of the pool, a stop or a trial. */
 function isDrainCanceled(
   view: ConductorView,
   rollout: ConductorRollout,
@@ -160,7 +160,12 @@ function endOfWaitForOtherConductor(
  */
 type HandOver = 'not-yet' | 'empty' | 'forced';
 
-function decideHandOver(rollout: ConductorRollout, member: ConductedNode, drain: Drain): HandOver {
+/** Decides whether Gardener gets the node with this plan. */
+export function decideHandOver(
+  rollout: ConductorRollout,
+  member: ConductedNode,
+  drain: Drain,
+): HandOver {
   const isForced = mayLeaveForceToGardener(rollout, member, drain);
   const isDrainOver = drain.plan.isDrained
     ? drainedNodeBlocker(rollout, member) === undefined
@@ -173,8 +178,9 @@ function decideHandOver(rollout: ConductorRollout, member: ConductedNode, drain:
 }
 
 /**
- * Whether pods are due to be deleted, and all of the node's pods may be. A conductor may not delete
- * pods, so it leaves that to machine-controller-manager, which spares none of them.
+ * Whether pods are due to be deleted, no running pod is protected, and no suspected failure keeps
+ * the node from its update. A conductor may not delete pods, so it leaves that to
+ * machine-controller-manager, which spares none of them and then updates the node.
  */
 function mayLeaveForceToGardener(
   rollout: ConductorRollout,

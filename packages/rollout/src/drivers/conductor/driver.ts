@@ -267,7 +267,10 @@ function describeOutages({ nodes, slots }: RolloutPool<ConductedNode>): readonly
     .map(({ name, outOfService }) => `${name} (${outOfService ?? 'selected'})`);
 }
 
-/** Whether `syncRecord` has begun a new rollout. Its record then lacks the stored progress. */
+/**
+ * Whether the stored progress belongs to a rollout that `syncRecord` has just replaced. The record
+ * of the new rollout then lacks that progress.
+ */
 const isNewRollout = ({ stored, record }: ConductorView): boolean =>
   runningRecord(stored)?.progress !== record?.progress;
 

@@ -11,12 +11,12 @@ import type { ConductorRecord } from './record.js';
 import type { ConductorSnapshot, ConductorWrite, DrainingWrite } from './types.js';
 import type { ConductorView } from './view.js';
 import {
+  endProtectionWrites,
   protectionWrites,
   recordWrite,
   selectionWrite,
   stagingWrites,
   straySelectionWrite,
-  endProtectionWrites,
 } from './writes.js';
 
 interface WritesInput {
@@ -41,8 +41,8 @@ export function planWrites(
 ): PlannedWrites {
   const wanted = listWantedWrites(view, rollout, input);
 
-  // No other write depends on one that is left out. A stray selection that is not removed still
-  // counts against the limit.
+  // A stray selection that is not removed still counts against the limit, so no other write depends
+  // on one that is left out.
   const isLeftOut = (write: DrainingWrite): boolean =>
     view.unwritable.has(patchedNodeName(write) ?? '');
   return {

@@ -237,13 +237,14 @@ function listNodesReliedOn(
 /**
  * Returns the earliest time at which the plan may change although no object does.
  *
- * @param statusDueAt when the pool's status changes, in milliseconds since the epoch
+ * @param stallDueAt when the pool will be stuck or its clock has to be stored, in milliseconds
+ *   since the epoch
  */
 function chooseRequeueTime(
   view: ConductorView,
   rollout: ConductorRollout,
   nodes: readonly ConductorNode[],
-  statusDueAt: number,
+  stallDueAt: number,
 ): string | undefined {
   const { record, started, deadlineMilliseconds } = view;
   const time = Date.parse(rollout.now);
@@ -251,7 +252,7 @@ function chooseRequeueTime(
 
   // A time that is not set is NaN or Infinity here.
   const dueTimes = [
-    statusDueAt,
+    stallDueAt,
     Date.parse(rollout.starts().requeueAt ?? ''),
     Date.parse(rollout.selectionBlocker()?.until ?? ''),
     ...nodes.map(({ blocker }) => Date.parse(blocker?.until ?? '')),

@@ -101,7 +101,7 @@ export function joinPolicy(
   const parts = [policy, morePolicy].filter((part) => part !== undefined);
   if (parts.length === 0) return {};
 
-  // If a part is not an object, the check refuses the null, and words the error.
+  // If a part is not an object, null is checked instead, so that the check supplies the message.
   const joined = parts.every(isRecord)
     ? Object.fromEntries(parts.flatMap(configuredEntries))
     : null;

@@ -1,5 +1,5 @@
 // The entries of a conductor's record. An update has a `ConductorSlot` while it counts against the
-// limit. If it succeeds, it remains as a `ConductedUpdate` in `finished`.
+// limit. If it succeeds and is not superseded, it remains as a `ConductedUpdate` in `finished`.
 import { amount, flag, moment, object, text } from '@gardener-inplace/node-state/internal';
 
 /** The update of one node, as a conductor saw it. Times are RFC 3339. */
@@ -78,7 +78,8 @@ export interface ConductorSlot extends ConductedUpdate {
    */
   readonly uid?: string | undefined;
   /**
-   * The only version of the node to which the patch that cordons or selects it applies.
+   * The only version of the node to which the patch that starts it applies. That patch cordons the
+   * node, or selects it if the conductor does not drain.
    *
    * Written by `drivers/conductor/slots.ts` when the node gets its slot. Removed only with the
    * slot.
@@ -105,7 +106,7 @@ export interface ConductorSlot extends ConductedUpdate {
    */
   readonly isDraining?: boolean | undefined;
   /**
-   * When that drain ended. The deadline counts from here.
+   * When that drain ended. The deadline counts from here, unless the update is retried.
    *
    * Written by `drivers/conductor/slots.ts` before the node is handed over, and again when the node
    * shows that the drain is over. Removed only with the slot.

@@ -25,7 +25,12 @@ import { type ConductedUpdate, type ConductorSlot, updateShape } from './record-
 
 export type { ConductedUpdate } from './record-slot.js'; // TEMPORARY
 
-/** The current or last rollout of a manual pool, as stored in the pool's Lease. */
+/**
+ * The current or last rollout of a manual pool, as stored in the pool's Lease.
+ *
+ * A conductor that stops leaves the settings as they are, so it does not count as "the conductor
+ * that wrote last" below.
+ */
 export interface ConductorRecord {
   /**
    * The version of the format. A record with another version cannot be read.
@@ -67,9 +72,9 @@ export interface ConductorRecord {
    */
   readonly canary?: { readonly nodes: number; readonly soakMilliseconds: number } | undefined;
   /**
-   * The policy of the conductor that wrote last. Absent if this version does not accept it.
-   * `planConductor` follows the policy that it is given, but also waits for the checks and hooks
-   * that are named here.
+   * The policy of the conductor that wrote last, without the definitions of its checks and hooks.
+   * Absent if this version does not accept it. `planConductor` follows the policy that it is given.
+   * Until the rollout ends, it also waits for the checks and hooks that are named here.
    *
    * Written by `drivers/conductor/running-policy.ts`, and never removed.
    */
@@ -82,18 +87,19 @@ export interface ConductorRecord {
    */
   readonly policyError?: string | undefined;
   /**
-   * The conductor that wrote last drains nodes before it selects them.
+   * The conductor whose plan last changed the record drains nodes before it selects them.
    *
-   * Written by `drivers/conductor/next-record.ts`. Removed when a conductor that only selects
-   * changes the record.
+   * Written by `drivers/conductor/next-record.ts`. Removed when the plan of a conductor that only
+   * selects changes the record. `runningPolicyWrites` leaves it as it is.
    */
   readonly drainsFirst?: boolean | undefined;
   /**
    * The updates that count against the limit.
    *
-   * Written by `drivers/conductor/slots.ts`. A slot is removed when its node is back in service,
-   * has left the pool, or is set aside so that it takes no slot. The slot of a waiting node is
-   * removed only once that Node has changed, which rules out a late patch.
+   * Written by `drivers/conductor/slots.ts`. A slot is removed when its node has left the pool, has
+   * registered again, or is set aside so that it takes no slot. Otherwise it is removed when the
+   * node is back in service or waits for its update, but never while the patch that starts the node
+   * can still arrive.
    */
   readonly slots: readonly ConductorSlot[];
   /**
@@ -122,7 +128,8 @@ export interface ConductorRecord {
    * How long the pool has waited without progress. Treat it as opaque.
    *
    * Written by `drivers/conductor/next-record.ts`, as `core/record/stall.ts` decides. Removed when
-   * the pool has no work left, and while the clock is stopped with nothing to remember.
+   * the pool has no work left, and while the clock is stopped with nothing to remember. The next
+   * rollout begins without it.
    */
   readonly stall?: unknown;
 }

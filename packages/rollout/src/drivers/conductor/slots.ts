@@ -87,7 +87,7 @@ function followSlot(
   observed: ObservedNode | undefined,
   settings: Settings,
 ): SlotOutcome {
-  // A node that has disappeared still counts against the limit, through its track in the progress.
+  // The gates decide from their progress whether a node that has disappeared still takes a slot.
   if (observed === undefined || !isSameNode(observed, slot.uid)) return { kind: 'freed' };
   if (takesNoSlot(settings.setAside, slot.node)) return { kind: 'freed' };
 
@@ -117,8 +117,8 @@ function followUpdate(
   observed: ObservedNode,
   clock: SlotClock,
 ): ConductorSlot {
-  const isDrainedByConductor = conductedSince(observed.node) !== undefined;
-  if (isDrainedByConductor) return { ...slot, isDraining: true, foreignRound: undefined };
+  const isConductorDraining = conductedSince(observed.node) !== undefined;
+  if (isConductorDraining) return { ...slot, isDraining: true, foreignRound: undefined };
 
   const slotAfterDrain =
     slot.isDraining === true ? { ...slot, isDraining: undefined, drainedAt: clock.now } : slot;

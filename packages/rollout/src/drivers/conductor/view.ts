@@ -50,7 +50,7 @@ export interface ConductorView {
   readonly record: ConductorRecord | undefined;
   /** The slots whose nodes have been cordoned or selected, by node name. */
   readonly started: ReadonlyMap<string, ConductorSlot>;
-  /** The nodes that have a slot, but have not been cordoned or selected yet. */
+  /** The nodes that have a slot and are not cordoned or selected yet, except the `stalled`. */
   readonly pending: ReadonlySet<string>;
   /**
    * Pending nodes that cannot be written to. A late patch may still select them, so they count as

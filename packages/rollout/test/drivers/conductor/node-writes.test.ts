@@ -2,7 +2,10 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { withdrawalWrites } from '../../../src/conductor.js';
+import { planDrainStep } from '../../../src/core/steps/drain.js';
+import { decideHandOver } from '../../../src/drivers/conductor/drain.js';
 import { observeNode } from '../../../src/drivers/conductor/observe.js';
+import { decideConductor } from '../../../src/drivers/conductor/plan.js';
 import { endProtectionWrites, protectionWrites } from '../../../src/drivers/conductor/writes.js';
 import { planConductor } from '../../../src/index.js';
 import { holdAnnotation } from '../../../src/node/hold.js';
@@ -136,6 +139,23 @@ describe('a conductor that may evict', () => {
     },
   ])('$rule', (row) => {
     expect(planFor(row, true)).toEqual(row.writes);
+  });
+});
+
+// The core plans no deletion while a protected pod is running, so no snapshot leads to the second
+// row. The conductor checks that itself, because Gardener would delete the protected pod too.
+describe('a node with a pod that is due to be deleted', () => {
+  it.each([
+    { rule: 'goes to Gardener if no pod is protected', hasProtectedPod: false, handOver: 'forced' },
+    { rule: 'is kept while another pod is protected', hasProtectedPod: true, handOver: 'not-yet' },
+  ])('$rule', ({ hasProtectedPod, handOver }) => {
+    const nodes = [cordonedNode({ ready: 'False' })];
+    const snapshot = { pool: 'gpu', lease: undefined, nodes, pods: [pod], budgets: [] };
+    const { rollout } = decideConductor({ ...snapshot, evictions: {} }, {}, now, { drains: true });
+    const member = rollout.nodes[0]!;
+    const drain = { ...planDrainStep(rollout, member)!, hasProtectedPod };
+
+    expect(decideHandOver(rollout, member, drain)).toBe(handOver);
   });
 });
 
