@@ -70,7 +70,8 @@ export { blockerCodes } from './objects/blocker-codes.js';
 export type { Blocker, BlockerAction } from './objects/blocker.js';
 export type { Unreadable } from './objects/read.js';
 export type { Decision, DecisionKind, Write } from './objects/write.js';
-export { checkPolicy, type PolicyError } from './policy/check.js';
+export { checkPolicy } from './policy/check.js';
+export type { PolicyError } from './policy/errors.js';
 export type { CandidateView, CanonicalPolicy, PoolPolicy, TimeWindow } from './policy/policy.js';
 export {
   forecastPool,
@@ -79,6 +80,6 @@ export {
 } from './public/forecast-pool.js';
 export { rolloutHistory } from './public/history.js';
 export { type NamedPool, type PoolObjects, poolSnapshots } from './public/pool-snapshots.js';
-export { setAsideWrite } from './public/rollouts.js';
+export { setAsideWrite } from './public/set-aside.js';
 export { retryWrite, selectWrite } from './public/steering.js';
 export type { Timeline, TimelineNode, TimelinePhase } from './public/timeline.js';

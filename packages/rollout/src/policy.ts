@@ -1,12 +1,8 @@
 // The entry point `/policy`. It exports the defaults, the schema and the windows of a policy.
 
 export type { Interval } from './objects/time.js';
-export {
-  policyWarnings,
-  type ResolvedPolicy,
-  resolvePolicy,
-  type RolloutSchedule,
-} from './policy/policy.js';
+export { type ResolvedPolicy, resolvePolicy, type RolloutSchedule } from './policy/policy.js';
 export { policySchema } from './policy/schema.js';
 export { timeText } from './policy/time-zones.js';
+export { policyWarnings } from './policy/warnings.js';
 export { windowIntervals } from './policy/windows.js';

@@ -9,7 +9,7 @@ export {
   awaitedWorkloads,
   evictedWorkloads,
   nodesInRecord,
-} from './public/rollouts.js';
+} from './public/snapshot-needs.js';
 export {
   type PodQuery,
   type PodQuestion,

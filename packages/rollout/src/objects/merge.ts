@@ -1,8 +1,6 @@
 // Computes JSON merge patches (RFC 7386).
 import { isRecord } from '@gardener-inplace/api';
-import { mergePatch, own } from '@gardener-inplace/api/helpers';
-
-export { mergePatch };
+import { own } from '@gardener-inplace/api/helpers';
 
 /**
  * Compares the old and the new value of a field. It is not called if the new value is an object, if

@@ -13,8 +13,6 @@ import { mapErrors, meaningErrors, timeZoneErrors } from './key-errors.js';
 import { type CanonicalPolicy, millisecondKeys, type PoolPolicy } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
 
-export type { PolicyError } from './errors.js'; // TEMPORARY
-
 type CheckResult = ReturnType<typeof checkPolicy>;
 
 /**

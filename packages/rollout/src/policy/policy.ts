@@ -14,7 +14,6 @@ export type {
   RolloutSchedule,
 } from './types.generated.js';
 export type { CandidateView, TimeWindow } from './values.js';
-export { policyWarnings } from './warnings.js'; // TEMPORARY
 
 /** The names of the keys that have a default of the given type. */
 type KeyWithDefault<Type = unknown> = {

@@ -23,7 +23,7 @@ import { readConductorRecord } from '../drivers/conductor/record.js';
 import { runningPolicy } from '../drivers/conductor/running-policy.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { createNodesRollout } from '../drivers/nodes/driver.js';
-import { forecastInPlacePool } from '../drivers/nodes/forecast.js';
+import { forecastInPlacePool } from '../drivers/nodes/in-place-pool/forecast.js';
 import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { readableBudget } from '../objects/read.js';
 import { parseTimeout } from '../objects/time.js';

@@ -3,7 +3,7 @@
 import { holdsSlot, type NodeMarks } from '@gardener-inplace/node-state';
 import type { Attempt } from '@gardener-inplace/node-state/agent';
 import type { NodeReport } from '../core/status/report.js';
-import type { ConductedUpdate } from '../drivers/conductor/record.js';
+import type { ConductedUpdate } from '../drivers/conductor/record-slot.js';
 import type { PoolNode } from '../node/pool-node.js';
 import { isoTime } from '../objects/time.js';
 import type { TimelineNode, TimelinePhase } from './timeline.js';

@@ -7,14 +7,14 @@ import { viewPool } from '../drivers/machines/view.js';
 import { type NodePool, nodePools } from '../drivers/conductor/node-pools.js';
 import { conductorLease } from '../drivers/conductor/record.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
-import { parseNodesRecord } from '../drivers/nodes/driver.js';
-import { judgeHostReport } from '../drivers/nodes/reports.js';
+import { parseNodesRecord } from '../drivers/nodes/record.js';
 import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { nameOf } from '../objects/helpers.js';
 import { readNodesLease } from '../public/nodes-lease.js';
 import { type NamedPool, type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
-import { conductorProgress } from '../public/rollouts.js';
+import { conductorProgress } from '../public/snapshot-needs.js';
 import { noProgress, type RolloutProgress } from '../core/record/progress.js';
+import { judgeHostReport } from '../drivers/nodes/in-place-pool/host-reports.js';
 
 type Lease = ConductorSnapshot['lease'];
 

@@ -118,9 +118,9 @@ export interface RolloutProgress {
    * slot, unless the node is to be removed instead of updated.
    *
    * Written by `gates/closing.ts` and `gates/closing-turns.ts`. An entry is removed when its node
-   * has started or loses its turn. `drivers/nodes/plan.ts` keeps that of a node which has left the
+   * has started or loses its turn. `drivers/nodes/departed-nodes.ts` keeps that of a node which has left the
    * pool until its taint is gone. A conductor that exits removes all of them
-   * (`drivers/conductor/closing.ts`).
+   * (`drivers/conductor/withdrawal.ts`).
    */
   readonly closed?: readonly ClosedNode[] | undefined;
 
@@ -166,7 +166,7 @@ export interface RolloutProgress {
    *
    * Written by `observe/workload-memory.ts` when nodes start. The oldest entries are removed beyond
    * 1,000. An InPlacePool without a record restores some from its nodes
-   * (`drivers/nodes/memory.ts`).
+   * (`drivers/nodes/in-place-pool/memory.ts`).
    */
   readonly wasReady?: Readonly<Record<string, number>> | undefined;
   /**
@@ -192,7 +192,7 @@ export interface RolloutProgress {
    *
    * Written by `observe/unhealthy-nodes.ts`. A node is removed when it is healthy again, or is no
    * longer judged. An InPlacePool without a record restores the names from its nodes
-   * (`drivers/nodes/memory.ts`).
+   * (`drivers/nodes/in-place-pool/memory.ts`).
    */
   readonly ill?: Readonly<Record<string, string>> | undefined;
   /**
@@ -332,7 +332,7 @@ export interface RolloutProgress {
    * that take part in the rollout. An InPlacePool stores the target of that soak under its own
    * name.
    *
-   * Written by `drivers/machines/targets.ts` and `drivers/nodes/pool.ts`. Removed with the rollout,
+   * Written by `drivers/machines/targets.ts` and `drivers/nodes/in-place-pool/rollout.ts`. Removed with the rollout,
    * or in an InPlacePool when that soak is over.
    */
   readonly targets?: Readonly<Record<string, string>> | undefined;
@@ -340,7 +340,7 @@ export interface RolloutProgress {
    * Since when some of these deployments have had a new template, while others have not. In an
    * InPlacePool, it is when the edit was first seen.
    *
-   * Written by `drivers/machines/targets.ts` and `drivers/nodes/pool.ts`. Removed when the pool no
+   * Written by `drivers/machines/targets.ts` and `drivers/nodes/in-place-pool/rollout.ts`. Removed when the pool no
    * longer waits for the other deployments, or for the soak.
    */
   readonly changingSince?: string | undefined;

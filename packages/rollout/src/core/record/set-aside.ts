@@ -36,7 +36,7 @@ export interface SetAside {
 
 /**
  * One entry of the annotation, which is a JSON object with the names of nodes and workloads as its
- * keys. `setAsideWrite` in `public/rollouts.ts` writes all fields of an entry together, and removes
+ * keys. `setAsideWrite` in `public/set-aside.ts` writes all fields of an entry together, and removes
  * the entry when a user undoes the decision. An entry that no longer applies is ignored, and is
  * removed with the next write of the annotation.
  */

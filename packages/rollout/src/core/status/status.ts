@@ -61,7 +61,8 @@ export interface PoolStatus {
   }[];
 }
 
-type PoolJudgment = {
+/** What `judgePool` concludes about a pool. */
+export interface PoolJudgment {
   /** Whether every node is done or set aside, and the pool has nothing else to wait for. */
   readonly isComplete: boolean;
   /** The clock of the pool's wait, for the driver to store. */
@@ -73,7 +74,7 @@ type PoolJudgment = {
   readonly requeueAt: number;
   /** Computes the status when it is first called. */
   readonly status: () => PoolStatus;
-};
+}
 
 /** What every plan finds out about a pool, whether or not it is asked for the status. */
 interface PoolFacts {

@@ -11,8 +11,6 @@ import type { ConductorWrite } from './types.js';
 import type { ConductorView } from './view.js';
 import { nodePatchWrite } from './writes.js';
 
-export { withdrawalWrites } from './withdrawal.js'; // TEMPORARY
-
 interface ClosingWrites {
   readonly open: readonly ConductorWrite[];
   readonly close: readonly ConductorWrite[];

@@ -38,8 +38,6 @@ import { isOnlyDrained, seemsAutomatic } from './slots.js';
 import type { DrainingSnapshot } from './types.js';
 import type { ConductorView } from './view.js';
 
-export { asConducted, type ConductedNode } from './conducted-nodes.js'; // TEMPORARY
-
 export type ConductorRollout = RolloutContext<ConductedNode>;
 
 /** What the conductor does before it selects a node. */

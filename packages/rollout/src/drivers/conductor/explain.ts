@@ -16,7 +16,8 @@ import {
   setAsideWarnings,
 } from '../../core/status/warnings.js';
 import { closedBy } from '../../node/closed.js';
-import { policyWarnings, type PoolPolicy } from '../../policy/policy.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import { policyWarnings } from '../../policy/warnings.js';
 import type { ConductorRollout } from './driver.js';
 import { reportNodes } from './explain-nodes.js';
 import { reportVersions } from './explain-versions.js';

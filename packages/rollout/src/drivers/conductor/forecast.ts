@@ -12,12 +12,8 @@ import {
 } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
-import {
-  asConducted,
-  type ConductedNode,
-  type ConductorRollout,
-  createConductorRollout,
-} from './driver.js';
+import { asConducted, type ConductedNode } from './conducted-nodes.js';
+import { type ConductorRollout, createConductorRollout } from './driver.js';
 import type { ConductorSnapshot } from './types.js';
 import { type ConductorView, viewConductor } from './view.js';
 

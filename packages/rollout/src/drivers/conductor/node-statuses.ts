@@ -9,9 +9,10 @@ import { planDrainStep } from '../../core/steps/drain.js';
 import { readAgentProblems } from '../../node/agent-problems.js';
 import { withFacts } from '../../objects/blocker.js';
 import { byName, quoted } from '../../objects/helpers.js';
-import { asConducted, type ConductedNode, type ConductorRollout } from './driver.js';
+import { asConducted, type ConductedNode } from './conducted-nodes.js';
+import type { ConductorRollout } from './driver.js';
 import { isWaiting, type ObservedNode } from './observe.js';
-import { findUpdateFailure } from './slots.js';
+import { findUpdateFailure } from './slot-failure.js';
 import type { BlockerOfConductor, ConductorNode } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 

@@ -18,13 +18,14 @@ import {
   drainsFirst,
 } from './driver.js';
 import { planNextRecord } from './next-record.js';
+import { describeNodes, withEvidence } from './node-statuses.js';
 import { isWaiting, type ObservedNode } from './observe.js';
 import { planWrites } from './plan-writes.js';
-import { judgeConducted } from './reasons.js';
+import { judgeConductedPool } from './pool-status.js';
 import { runningRecord } from './record.js';
 import { slotDeadline } from './slot-failure.js';
 import { quietMilliseconds, seemsAutomatic } from './slots.js';
-import { judgeConductorState, nodeStatuses, withEvidence } from './status.js';
+import { judgeConductorState } from './plan-state.js';
 import type {
   ConductorNode,
   ConductorPlan,
@@ -142,9 +143,9 @@ export function decideConductor(
   const rollout = createConductorRollout(view, snapshot, policy, now, abilities);
 
   const starts = rollout.starts();
-  const nodes = nodeStatuses(view, rollout);
+  const nodes = describeNodes(view, rollout);
   const conductorState = judgeConductorState(view, rollout, nodes);
-  const pool = judgeConducted(rollout, nodes, conductorState.blocker, starts.start);
+  const pool = judgeConductedPool(rollout, nodes, conductorState.blocker, starts.start);
 
   const drainWrites = planDrainWrites(view, rollout);
   const record = planNextRecord(view, rollout, { drainWrites, clock: pool.clock, policy });

@@ -1,9 +1,10 @@
 // Computes the `PoolStatus` of a conducted pool, which its plans and its reports share.
 import { createStatusLine, lostLines, type StatusLine } from '../../core/status/lines.js';
-import { judgePool } from '../../core/status/status.js';
+import { judgePool, type PoolJudgment } from '../../core/status/status.js';
 import { readPoolNode } from '../../node/pool-node.js';
 import { reasons } from '../../objects/reasons.js';
-import type { ConductedNode, ConductorRollout } from './driver.js';
+import type { ConductedNode } from './conducted-nodes.js';
+import type { ConductorRollout } from './driver.js';
 import { explainNodeWait } from './node-reasons.js';
 import { createReasonContext, type ReasonContext } from './reason-context.js';
 import type { BlockerOfConductor, ConductorNode } from './types.js';
@@ -19,7 +20,7 @@ export function judgeConductedPool(
   nodes: readonly ConductorNode[],
   blocker: BlockerOfConductor | undefined,
   starting?: readonly string[],
-): ReturnType<typeof judgePool> {
+): PoolJudgment {
   const context = createReasonContext(rollout, nodes, blocker);
   const lines = rollout.nodes.map((member) => describeNode(rollout, member, context));
   const starts = rollout.starts();

@@ -23,8 +23,6 @@ import type { CanonicalPolicy } from '../../policy/policy.js';
 import { joinPolicy, joinProgress, splitPolicy, splitProgress } from './record-additions.js';
 import { type ConductedUpdate, type ConductorSlot, updateShape } from './record-slot.js';
 
-export type { ConductedUpdate } from './record-slot.js'; // TEMPORARY
-
 /**
  * The current or last rollout of a manual pool, as stored in the pool's Lease.
  *

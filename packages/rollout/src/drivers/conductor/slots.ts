@@ -9,8 +9,6 @@ import type { ConductedUpdate, ConductorSlot } from './record-slot.js';
 import { type ConductorRecord, isRunning } from './record.js';
 import { followFailure, type SlotClock } from './slot-failure.js';
 
-export { findUpdateFailure } from './slot-failure.js'; // TEMPORARY
-
 /** A user selects a node now and then. This many rounds in a row point to a controller. */
 const roundsOfAutomaticPool = 3;
 /** How long such selections must have stopped before the pool counts as manual again. */

@@ -1,7 +1,8 @@
 // The order in which a scale-down deletes machines.
 import { type Machine, type MachineDeployment, marks } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
-import { isAutoPreserved, isJustMoved, isPreserved, preservedUntil } from './preserved.js';
+import { isJustMoved } from './machine-state.js';
+import { isAutoPreserved, isPreserved, preservedUntil } from './preserved.js';
 import { scaledDownMachines } from './scaled-down.js';
 
 const defaultPriority = 3;

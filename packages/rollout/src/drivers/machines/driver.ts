@@ -33,12 +33,13 @@ import { CheckedSnapshot, type PoolSnapshot, type SnapshotInput } from './snapsh
 import { markMachineUpdating, mirrorOnMachine } from './steps/machine-phase.js';
 import { judgeSuccess, whyUnconfirmed } from './success.js';
 import { followTargets } from './targets.js';
-import { hashOfSet, parseWantedSince } from './template.js';
+import { parseWantedSince } from './template.js';
 import {
   type DeploymentView,
   isLedByManager,
   type Member,
   type PoolView,
+  setWithHash,
   viewPool,
 } from './view.js';
 
@@ -193,14 +194,6 @@ function findMachineBlocker(facts: PoolFacts, member: Member): Cause | undefined
 function findCallerBlocker({ blockers }: PoolSnapshot, node: Node): Cause | undefined {
   const cause = own(blockers, nameOf(node));
   return cause === undefined ? undefined : { code: 'BLOCKED', cause };
-}
-
-/** Finds the set of a member's deployment that has this template hash. */
-export function setWithHash(
-  { deployment }: Member,
-  hash: string | undefined,
-): MachineSet | undefined {
-  return deployment.sets.find((set) => hashOfSet(set) === hash);
 }
 
 /**

@@ -20,10 +20,10 @@ import { computeDeploymentLimits, deploymentLimitBlocker } from './deployment-li
 import { getOrCreateContext } from './driver.js';
 import { rehearse } from './rehearse.js';
 import type { SnapshotInput } from './snapshot.js';
-import { distinctMembers, isLost } from './steps/machines.js';
+import { isLost } from './steps/machines.js';
 import { planRollbacks } from './steps/rollback.js';
 import { mayBeDeleted, chooseSurplus } from './steps/surplus.js';
-import type { DeploymentView, Member, PoolView } from './view.js';
+import { type DeploymentView, distinctMembers, type Member, type PoolView } from './view.js';
 
 /**
  * The decisions that change the course of a rollout: a rollback, the rejection of a result, and the

@@ -5,6 +5,7 @@ import { decodeNode } from '@gardener-inplace/node-state/internal';
 import { isHealthyNode } from '../../node/taints.js';
 import { isTerminating } from '../../objects/helpers.js';
 import { parseTimeout } from '../../objects/time.js';
+import { machinePhaseOf } from './machine-state.js';
 import { isPreserved } from './preserved.js';
 
 /** What `judgeHealth` needs to know about a machine and its pool. */
@@ -105,9 +106,4 @@ function whyReplacementWaits(input: HealthInput): string | undefined {
 function isBeingReplaced(machine: Machine, now: string): boolean {
   if (isTerminating(machine)) return true;
   return !steadyPhases.includes(machinePhaseOf(machine)) && !isPreserved(machine, now);
-}
-
-/** Returns the phase in a Machine's status, which is empty until its controller has set one. */
-export function machinePhaseOf(machine: Machine | undefined): MachinePhase {
-  return machine?.status?.currentStatus?.phase ?? '';
 }

@@ -75,13 +75,3 @@ export function mayBeAutoPreserved(machine: Machine, node: Node | undefined): bo
   const request = requestOn(machine);
   return request !== 'false' && !preservationRequests.includes(request);
 }
-
-/**
- * Whether machine-controller-manager marked the machine as just moved. It is never surplus while it
- * has that label, because its new set may not count it yet.
- *
- * @source machine-controller-manager, machineset.go
- */
-export function isJustMoved({ metadata }: Machine): boolean {
-  return metadata?.labels?.[marks.updateResult] === 'successful';
-}

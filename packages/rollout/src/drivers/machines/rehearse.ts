@@ -11,12 +11,12 @@ import {
   requireTimestamp,
   toPlain,
 } from '@gardener-inplace/api';
+import { mergePatch } from '@gardener-inplace/api/helpers';
 import { readableMetadata, strategicPatch } from '@gardener-inplace/node-state/internal';
 import { drainBlockers } from '../../drain/budgets.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain } from '../../drain/pods.js';
 import { isTerminating } from '../../objects/helpers.js';
-import { mergePatch } from '../../objects/merge.js';
 import type { Write } from '../../objects/write.js';
 import { type PoolSnapshot, readSnapshot } from './snapshot.js';
 

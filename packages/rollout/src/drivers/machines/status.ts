@@ -5,7 +5,7 @@ import { nameOf } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import type { Starts } from '../../core/outcome.js';
 import { phaseReason, recordedReason, whyNoNodeIsSelected } from '../../core/status/explain.js';
-import { judgePool } from '../../core/status/status.js';
+import { judgePool, type PoolJudgment } from '../../core/status/status.js';
 import { isFailedAndKept, type StepContext } from './context.js';
 import { managerReason, whyNoNode } from './explain-manager.js';
 import { whyPreserved } from './preservation.js';
@@ -13,7 +13,7 @@ import { judgeMemberHealth } from './steps/health.js';
 import { isLedByManager, type Member, memberNodeName, type PoolView } from './view.js';
 import { isPolicyMissing } from './warnings.js';
 
-interface MachinesJudgment extends ReturnType<typeof judgePool> {
+interface MachinesJudgment extends PoolJudgment {
   /** Returns what a machine or its node waits for. */
   readonly explainMember: (member: Member) => Blocker;
 }

@@ -147,3 +147,8 @@ export function readRevisionAnnotation({ metadata }: MachineSet): string {
 export function isGrowthOff(set: MachineSet): boolean {
   return set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;
 }
+
+/** Returns the revision of a set, or 0 if its annotation is missing or malformed. */
+export function parseRevision(set: MachineSet): number {
+  return Number.parseInt(readRevisionAnnotation(set), 10) || 0;
+}

@@ -17,9 +17,8 @@ import { startingTaint } from '../../node/taints.js';
 import { countWhere, groupBy, isReady, isTerminating, nameOf } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import { collectSlots, type PoolRecord, type Slot } from '../../core/record/record.js';
-import { machinePhaseOf } from './health.js';
+import { isJustMoved, machinePhaseOf } from './machine-state.js';
 import { controllerUidOf, creationSortKey, isDeleted, setsOwnedBy } from './ownership.js';
-import { isJustMoved } from './preserved.js';
 import { readRecords, recordHolder } from './record.js';
 import { scaledDownMachines } from './scaled-down.js';
 import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortSnapshot } from './snapshot.js';
@@ -291,3 +290,19 @@ export function showsAllMachines({ unreadable }: PoolView): boolean {
 
 /** Matches one object, such as `Machine/a`, or a whole list of the snapshot, such as `machines`. */
 const machineOrSetPattern = /^(Machine|MachineSet)\/|^machine(s|Sets)$/;
+
+/** Removes duplicates, because a machine that is listed twice must not look like a surplus. */
+export function distinctMembers(members: readonly Member[]): readonly Member[] {
+  const byUid = new Map(
+    members.map((member) => [member.machine.metadata?.uid ?? member.machine, member]),
+  );
+  return [...byUid.values()];
+}
+
+/** Finds the set of a member's deployment that has this template hash. */
+export function setWithHash(
+  { deployment }: Member,
+  hash: string | undefined,
+): MachineSet | undefined {
+  return deployment.sets.find((set) => hashOfSet(set) === hash);
+}

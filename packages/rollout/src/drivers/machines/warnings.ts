@@ -7,8 +7,9 @@ import {
   type PoolWarning,
 } from '../../core/status/warnings.js';
 import { nameOf } from '../../objects/helpers.js';
-import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
+import type { ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, resolveRules } from '../../policy/rules.js';
+import { policyWarnings } from '../../policy/warnings.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import { isBudgetRaised } from './budget.js';
 import type { StepContext } from './context.js';

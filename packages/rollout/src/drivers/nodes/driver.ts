@@ -24,8 +24,6 @@ import { type NodeReader, type ObservedSnapshot, observeSnapshot } from './snaps
 import { explainUnconfirmedSuccess, judgeNodeSuccess } from './success.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
-export { type NodesRecord, parseNodesRecord } from './record.js'; // TEMPORARY
-
 /** What an InPlacePool knows beyond the snapshot of `planNodes`. */
 export interface Overlay extends NodeReader {
   /** Overrides these fields of the pool. */

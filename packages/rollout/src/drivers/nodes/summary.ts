@@ -4,13 +4,17 @@ import type { Node } from '@gardener-inplace/api';
 import { isClosedBy } from '../../node/closed.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { lazy, nameOf } from '../../objects/helpers.js';
-import { policyWarnings } from '../../policy/policy.js';
 import type { RolloutNode } from '../../core/node.js';
 import { createBlockerEvidence } from '../../core/status/evidence.js';
 import { phaseReason, recordedReason, whyNoNodeIsSelected } from '../../core/status/explain.js';
 import { createStatusLine, lostLines, type StatusLine } from '../../core/status/lines.js';
 import { listDrainNotes, nodeReport, type NodeReport } from '../../core/status/report.js';
-import { judgePool, type PoolStatus, withNodeInText } from '../../core/status/status.js';
+import {
+  judgePool,
+  type PoolJudgment,
+  type PoolStatus,
+  withNodeInText,
+} from '../../core/status/status.js';
 import type { StatusInput } from '../../core/status/wait.js';
 import {
   closedWarnings,
@@ -20,11 +24,12 @@ import {
 } from '../../core/status/warnings.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
 import { type Selection, selectNodes } from '../../core/steps/select.js';
+import { policyWarnings } from '../../policy/warnings.js';
 import { type DepartedNodes, describeDepartureWait } from './departed-nodes.js';
 import type { NodesPlan } from './types.js';
 
 /** The selection of a plan, and the state of the pool that follows from it. */
-export interface Summary extends ReturnType<typeof judgePool> {
+export interface Summary extends PoolJudgment {
   readonly selection: Selection;
   /** The pool has no node, not even one that is lost or left alone. */
   readonly isEmpty: boolean;

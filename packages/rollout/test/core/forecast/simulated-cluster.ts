@@ -1,8 +1,8 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
+import { mergePatch } from '@gardener-inplace/api/helpers';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { nameOf } from '../../../src/objects/helpers.js';
-import { mergePatch } from '../../../src/objects/merge.js';
 import type { PoolPolicy } from '../../../src/policy/policy.js';
 import { resolveRules } from '../../../src/policy/rules.js';
 import { nodeInState } from '../../../src/core/node.js';

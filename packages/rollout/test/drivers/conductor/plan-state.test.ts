@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { judgeByNodes } from '../../../src/drivers/conductor/status.js';
+import { judgeByNodes } from '../../../src/drivers/conductor/plan-state.js';
 import type { BlockerOfConductor, ConductorNode } from '../../../src/drivers/conductor/types.js';
 import { blocked } from '../../../src/objects/blocker.js';
 

@@ -1,15 +1,14 @@
-// What becomes of a node with our marks that has left its pool, or whose pool was deleted.
+// What becomes of a node with our marks that has left its pool.
 import { marks, type Node } from '@gardener-inplace/api';
 import { poolAnnotation } from '@gardener-inplace/node-state/internal';
 import { describe, expect, it } from '@jest/globals';
 import { describeDepartureWait } from '../../../src/drivers/nodes/departed-nodes.js';
 import { createNodesRollout, type NodesRollout } from '../../../src/drivers/nodes/driver.js';
-import { planOrphanedNodes } from '../../../src/drivers/nodes/orphans.js';
 import { formatNodesRecord } from '../../../src/drivers/nodes/record.js';
 import { type NodesSnapshot, planNodes } from '../../../src/index.js';
 import { resolvePolicy } from '../../../src/policy/policy.js';
 import { candidate, since } from '../../support/builders.js';
-import { attemptAt, draining, failed, now, plainNode, updating } from './updating-nodes.js';
+import { draining, failed, now, plainNode, updating } from './updating-nodes.js';
 
 interface Situation extends Pick<NodesSnapshot, 'setAside' | 'unwritable'> {
   readonly node: Node;
@@ -107,55 +106,5 @@ describe('the wait for a departed node', () => {
     const { isAgentAtWork, chore, alert } = describeDepartureWait(rollout, left) ?? {};
 
     expect({ isAgentAtWork, chore: chore?.code, alert: alert?.code }).toEqual(wait);
-  });
-});
-
-describe('a node of a deleted InPlacePool', () => {
-  const target = 'pool:gone:abc:1';
-  const halfUpdated = draining({ target, annotations: attemptAt(target) });
-  const successor = {
-    metadata: { name: 'successor' },
-    spec: {
-      nodeSelector: { matchLabels: { pool: 'metal' } },
-      upToDate: ['ask'],
-      apply: ['update'],
-    },
-  };
-
-  it.each([
-    { rule: 'is released during its drain', node: draining({ target }), kind: 'release' },
-    { rule: 'is left alone while its agent is at work', node: updating({ target }) },
-    {
-      rule: 'is marked as failed if it waits to reboot',
-      node: updating({ target, annotations: asksToReboot }),
-      kind: 'repair',
-    },
-    { rule: 'is marked as failed if it is half updated', node: halfUpdated, kind: 'repair' },
-    { rule: 'is not marked if another pool selects it', node: halfUpdated, pools: [successor] },
-    { rule: 'stays cordoned if it has failed', node: failed({ target }) },
-    {
-      rule: 'is released in spite of that if a user asks',
-      node: failed({ target }),
-      releasesFailed: true,
-      kind: 'release',
-    },
-    {
-      rule: 'first returns to its load balancers if a user has uncordoned it',
-      node: { ...failed({ target, annotations: { [marks.drainNotBefore]: since } }), spec: {} },
-      kind: 'repair',
-    },
-    {
-      rule: 'loses the annotations of a finished update',
-      node: plainNode({ annotations: attemptAt(target, now) }),
-      kind: 'configure',
-    },
-    {
-      rule: 'stays marked as unhealthy',
-      node: plainNode({ annotations: { [marks.ill]: 'pool:gone' } }),
-    },
-  ])('$rule', ({ node: orphan, pools = [], releasesFailed, kind }) => {
-    const [decision] = planOrphanedNodes([orphan], pools, now, releasesFailed);
-
-    expect(decision?.kind).toBe(kind);
   });
 });

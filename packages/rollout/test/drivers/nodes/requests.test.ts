@@ -1,12 +1,15 @@
 import { type InPlacePoolSpec, marks } from '@gardener-inplace/api';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import { describe, expect, it } from '@jest/globals';
+import {
+  readInPlacePoolRecord,
+  readSetAsideNodes,
+} from '../../../src/drivers/nodes/in-place-pool/record.js';
 import { forecastPool } from '../../../src/index.js';
 import { planInPlacePool } from '../../../src/nodes.js';
 import { backedOff, podOf } from '../../core/health/rollouts.js';
 import { InPlace } from '../../stories/plain-pools.js';
 import { first, second, third } from '../../stories/world.js';
-import { readInPlacePoolRecord, readSetAsideNodes } from '../../../src/drivers/nodes/sharing.js';
 import { Cluster, complete, kubelet, label } from './in-place-pools.js';
 import { gpus } from './pool.js';
 

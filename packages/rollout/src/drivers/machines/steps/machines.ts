@@ -12,7 +12,7 @@ import {
 import type { StepContext } from '../context.js';
 import { pruneDeletionList } from '../scaled-down.js';
 import { isGrowthOff } from '../template.js';
-import { type DeploymentView, type Member, memberNodeName } from '../view.js';
+import { type DeploymentView, distinctMembers, type Member, memberNodeName } from '../view.js';
 import { createMachines, deleteMachines, hasCorrectSize } from './set-size.js';
 import { chooseSurplus, countsAsUp, mayBeDeleted } from './surplus.js';
 
@@ -111,14 +111,6 @@ export function isLost(member: Member, { preservation }: StepContext): boolean {
   const mustStay =
     member.phase === 'Updating' || preservation.kept.has(member) || member.isJustMoved;
   return !mustStay;
-}
-
-/** Removes duplicates, because a machine that is listed twice must not look like a surplus. */
-export function distinctMembers(members: readonly Member[]): readonly Member[] {
-  const byUid = new Map(
-    members.map((member) => [member.machine.metadata?.uid ?? member.machine, member]),
-  );
-  return [...byUid.values()];
 }
 
 function isPaused({ object }: DeploymentView): boolean {

@@ -5,9 +5,8 @@ import type { Decision, Write } from '../../../objects/write.js';
 import { findReachedTarget } from '../../../core/steps/release.js';
 import { isSetEmpty, numberOwned } from '../budget.js';
 import type { StepContext } from '../context.js';
-import { setWithHash } from '../driver.js';
 import { ownerReference } from '../ownership.js';
-import type { DeploymentView, Member } from '../view.js';
+import { type DeploymentView, type Member, setWithHash } from '../view.js';
 import { machinePatch, machineSetPatch } from '../writes.js';
 import { sizePatch } from './set-size.js';
 

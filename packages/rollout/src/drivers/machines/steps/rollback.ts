@@ -3,10 +3,9 @@ import { isRecord, type MachineSet, type MachineTemplate, marks } from '@gardene
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
-import { isSameTemplate } from '../template.js';
+import { isSameTemplate, parseRevision } from '../template.js';
 import type { DeploymentView } from '../view.js';
 import { deploymentPatch } from '../writes.js';
-import { parseRevision } from './sets.js';
 
 /**
  * Restores the template of an earlier revision, and clears the request in the same patch. If the

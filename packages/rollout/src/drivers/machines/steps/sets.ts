@@ -8,6 +8,7 @@ import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import {
   isGrowthOff,
+  parseRevision,
   parseWantedSince,
   readRevisionAnnotation,
   setNameOf,
@@ -149,9 +150,4 @@ function nextRevisionAnnotations(
   const revision = String(highestRevision + 1);
   const checksum = view.snapshot.expected?.checksum;
   return { [marks.revision]: revision, ...wantedNote(revision, now, checksum) };
-}
-
-/** Returns the revision of a set, or 0 if its annotation is missing or malformed. */
-export function parseRevision(set: MachineSet): number {
-  return Number.parseInt(readRevisionAnnotation(set), 10) || 0;
 }

@@ -8,7 +8,7 @@ import type { NodeFacts } from '../../../core/node.js';
 import { type Blocker, createBlocker } from '../../../objects/blocker.js';
 import { nameOf, own } from '../../../objects/helpers.js';
 import { reasons } from '../../../objects/reasons.js';
-import { poolsBefore } from '../after.js';
+import { poolsBefore } from './after.js';
 import type { PoolContext } from './context.js';
 import { whyUnknown } from './host-answers.js';
 

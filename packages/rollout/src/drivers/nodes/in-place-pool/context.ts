@@ -6,7 +6,7 @@ import { nameOf } from '../../../objects/helpers.js';
 import { checkPolicy } from '../../../policy/check.js';
 import type { CanonicalPolicy, PoolPolicy } from '../../../policy/policy.js';
 import { withPodHold } from '../../../policy/rules.js';
-import { awaitedPool } from '../after.js';
+import { awaitedPool } from './after.js';
 import type { InPlacePoolSnapshot } from '../types.js';
 import { agentNeeds, oldAgentBlocker } from './agent-levels.js';
 import { findForeignNodes } from './foreign-nodes.js';

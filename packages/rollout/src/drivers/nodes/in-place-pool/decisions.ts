@@ -20,7 +20,7 @@ import { isHalfUpdated } from '../../../node/history.js';
 import { type Blocker, needsManualAction } from '../../../objects/blocker.js';
 import { own } from '../../../objects/helpers.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../../objects/write.js';
-import { formatUnhealthyMark } from '../memory.js';
+import { formatUnhealthyMark } from './memory.js';
 import { findPauseReason, findRefusal } from './blockers.js';
 import type { PoolContext } from './context.js';
 import { findOverlap, whyUnknown } from './host-answers.js';

@@ -12,8 +12,8 @@ import type { PoolMemory } from '../../../core/record/progress.js';
 import type { SetAsideNodes } from '../../../core/record/set-aside.js';
 import { findCondition, nameOf } from '../../../objects/helpers.js';
 import { inOrder } from '../../../objects/read.js';
-import type { NodesRecord } from '../driver.js';
-import { memoryOnNodes } from '../memory.js';
+import { memoryOnNodes } from './memory.js';
+import type { NodesRecord } from '../record.js';
 import type { InPlacePoolSnapshot } from '../types.js';
 import type { WantedState } from './host-reports.js';
 import {

@@ -10,7 +10,7 @@ import {
   type StoredSetAside,
 } from '../../../core/record/set-aside.js';
 import { memoized, nameOf } from '../../../objects/helpers.js';
-import { type NodesRecord, parseNodesRecord } from '../driver.js';
+import { type NodesRecord, parseNodesRecord } from '../record.js';
 
 /** The progress of the current round, or the memory that a pool keeps between two rounds. */
 export type StoredProgress = Partial<RolloutProgress>;

@@ -15,7 +15,7 @@ import { takesNoSlot } from '../../../core/record/set-aside.js';
 import type { Blocker } from '../../../objects/blocker.js';
 import { nameOf, own } from '../../../objects/helpers.js';
 import type { PoolPolicy } from '../../../policy/policy.js';
-import type { NodesRecord } from '../driver.js';
+import type { NodesRecord } from '../record.js';
 import { useByOtherPool } from './foreign-nodes.js';
 import { whyUnknown } from './host-answers.js';
 import { wentDownLongAfterUpdate } from './host-reports.js';

@@ -4,7 +4,7 @@ import type { HostReport } from '@gardener-inplace/node-state/agent';
 import { revisionOf } from '@gardener-inplace/node-state/internal';
 import { noProgress, type RolloutProgress } from '../../../../src/core/record/progress.js';
 import type { StoredTrack } from '../../../../src/core/record/track.js';
-import type { NodesRecord } from '../../../../src/drivers/nodes/driver.js';
+import type { NodesRecord } from '../../../../src/drivers/nodes/record.js';
 import type { InPlacePoolSnapshot } from '../../../../src/nodes.js';
 
 export const now = '2026-12-01T12:00:00.000Z';

@@ -8,7 +8,7 @@ import { classifySoak, runningTrial } from '../../../../core/proof/state.js';
 import { collectSlots } from '../../../../core/record/record.js';
 import { startingTaint } from '../../../../node/taints.js';
 import { isReady, nameOf } from '../../../../objects/helpers.js';
-import type { NodesRecord } from '../../driver.js';
+import type { NodesRecord } from '../../record.js';
 import type { StoredProgress } from '../record.js';
 
 /** What a pool may be doing with a node. If several pools use a node, the earliest entry counts. */

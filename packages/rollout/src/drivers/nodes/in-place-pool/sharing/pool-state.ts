@@ -9,7 +9,7 @@ import { findActiveSetAside, type SetAsideNodes } from '../../../../core/record/
 import { findCondition, lazy, nameOf } from '../../../../objects/helpers.js';
 import { checkPolicy } from '../../../../policy/check.js';
 import type { PoolPolicy } from '../../../../policy/policy.js';
-import type { NodesRecord } from '../../driver.js';
+import type { NodesRecord } from '../../record.js';
 import {
   findUnhealthyOrDegraded,
   readInPlacePoolRecord,

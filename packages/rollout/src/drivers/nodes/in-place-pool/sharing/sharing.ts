@@ -5,7 +5,7 @@ import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/helpers';
 import type { Blocker } from '../../../../objects/blocker.js';
 import { lazy, nameOf } from '../../../../objects/helpers.js';
-import type { NodesRecord } from '../../driver.js';
+import type { NodesRecord } from '../../record.js';
 import { findSharingBlocker, prepareGate, type SharingGate } from './gate.js';
 import { isInService, type NodeUse } from './node-uses.js';
 import {

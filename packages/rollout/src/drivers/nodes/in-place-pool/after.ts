@@ -3,12 +3,12 @@ import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/helpers';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
-import { blocked, type Blocker } from '../../objects/blocker.js';
-import { findCondition, isReady, nameOf, quoted } from '../../objects/helpers.js';
-import { takesNoSlot } from '../../core/record/set-aside.js';
-import { hostStateOf, patchesAhead } from './reports.js';
-import { readSetAsideNodes } from './sharing.js';
-import type { InPlacePoolSnapshot } from './types.js';
+import { blocked, type Blocker } from '../../../objects/blocker.js';
+import { findCondition, isReady, nameOf, quoted } from '../../../objects/helpers.js';
+import { takesNoSlot } from '../../../core/record/set-aside.js';
+import { compareKubelet, hostStateOf } from './host-reports.js';
+import { readSetAsideNodes } from './record.js';
+import type { InPlacePoolSnapshot } from '../types.js';
 
 /** The wait for a pool that goes first. */
 interface WaitForPool {
@@ -58,7 +58,7 @@ function reportsComplete(pool: InPlacePool): boolean {
 /** Whether the agent says that the node is up to date, or it has a later patch than the pool. */
 function isUpToDate(pool: InPlacePool, node: Node): boolean {
   if (hostStateOf(poolView(node, nameOf(pool)).node) === 'up-to-date') return true;
-  return patchesAhead(node, pool.spec.kubernetesVersion) === 1;
+  return compareKubelet(node, pool.spec.kubernetesVersion) === 'later patch';
 }
 
 function waitForCompletion(earlier: InPlacePool): WaitForPool {

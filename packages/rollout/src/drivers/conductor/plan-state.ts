@@ -5,11 +5,10 @@ import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
 import { blocked, hasTrait, needsManualAction, retryAdvice } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
-import type { ConductedNode, ConductorRollout } from './driver.js';
+import type { ConductedNode } from './conducted-nodes.js';
+import type { ConductorRollout } from './driver.js';
 import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
 import type { ConductorView } from './view.js';
-
-export { describeNodes as nodeStatuses, withEvidence } from './node-statuses.js'; // TEMPORARY
 
 type Outcome = Pick<ConductorPlan, 'state' | 'blocker'>;
 

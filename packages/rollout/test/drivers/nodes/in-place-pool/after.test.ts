@@ -1,9 +1,9 @@
 // When an InPlacePool waits for a pool that it names in `spec.after`.
 import { type InPlacePool, marks } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
-import { awaitedPool } from '../../../src/drivers/nodes/after.js';
-import { since } from '../../support/builders.js';
-import { plainNode, succeeded, updating } from './updating-nodes.js';
+import { awaitedPool } from '../../../../src/drivers/nodes/in-place-pool/after.js';
+import { since } from '../../../support/builders.js';
+import { plainNode, succeeded, updating } from '../updating-nodes.js';
 
 const spec = {
   nodeSelector: { matchLabels: { pool: 'metal' } },

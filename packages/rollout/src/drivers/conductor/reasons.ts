@@ -1,1 +1,0 @@
-export { judgeConductedPool as judgeConducted } from './pool-status.js'; // TEMPORARY

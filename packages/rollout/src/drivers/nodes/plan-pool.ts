@@ -1,1 +1,0 @@
-export { planInPlacePool } from './in-place-pool/plan.js'; // TEMPORARY

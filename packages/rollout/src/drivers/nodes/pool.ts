@@ -1,1 +1,0 @@
-export { createInPlacePoolRollout } from './in-place-pool/rollout.js'; // TEMPORARY
