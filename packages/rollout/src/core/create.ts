@@ -5,7 +5,7 @@ import { hasDrainLimit, hasForceCondition } from '../drain/force.js';
 import { overriddenBudgets } from '../drain/override.js';
 import { indexPods, podsToDrain } from '../drain/pods.js';
 import { lazy, memoized } from '../objects/helpers.js';
-import { withRecorded } from '../policy/actions.js';
+import { withRecordedActions } from '../policy/actions.js';
 import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/policy.js';
 import { resolveRules } from '../policy/rules.js';
 import { mayStartBlockedDrain, observeUpdates } from './gates/budgets.js';
@@ -73,7 +73,7 @@ function resolveEffectivePolicy(rollout: RolloutContext): PoolPolicy {
 function addRecordedActions({ policy, record, cluster, driver }: RolloutContext): PoolPolicy {
   const makesCalls = cluster.answers !== undefined;
   if (makesCalls || driver.recordsAll) return policy;
-  return withRecorded(policy, recordedActions(record?.progress));
+  return withRecordedActions(policy, recordedActions(record?.progress));
 }
 
 function findControlPlane(rollout: RolloutContext): ControlPlane | undefined {

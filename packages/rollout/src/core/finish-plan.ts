@@ -2,7 +2,7 @@
 // say when to plan again.
 import { resources } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { endOfDelay } from '../node/load-balancers.js';
+import { loadBalancerDelayEnd } from '../node/load-balancers.js';
 import { memoized, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';
 import type { ClusterFacts, RolloutPool } from './types.js';
@@ -72,7 +72,9 @@ export function requeueDelay(
   now: string,
 ): number | undefined {
   const time = Date.parse(now);
-  const loadBalancerTimes = cluster.nodes.map(endOfDelay).filter((end) => end !== undefined);
+  const loadBalancerTimes = cluster.nodes
+    .map(loadBalancerDelayEnd)
+    .filter((end) => end !== undefined);
 
   // A time that has passed needs no further plan, because this one has acted on it.
   const delays = [...listEvictionRetryTimes(cluster), ...loadBalancerTimes]

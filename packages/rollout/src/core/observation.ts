@@ -1,7 +1,7 @@
 // Compares the stored progress with what the nodes and pods show now. Every gate reads the result.
 // Nothing here decides whether a node may start.
 import type { Pod } from '@gardener-inplace/api';
-import { inOrder } from '../objects/read.js';
+import { sortByNamespaceAndName } from '../objects/read.js';
 import { followAffectedNodes } from './observe/affected-nodes.js';
 import { withEffectiveStates } from './observe/effective-states.js';
 import {
@@ -111,7 +111,7 @@ function findUnplacedPod(
   if (!isRolloutEnding) return undefined;
 
   const unscheduled = pods.filter((pod) => !pod.spec?.nodeName && shouldBeReady(pod));
-  return inOrder(unscheduled).find(
+  return sortByNamespaceAndName(unscheduled).find(
     (pod) => workloadHealth.isMissed(pod) && !workloadHealth.isIgnored(pod, 'fails'),
   );
 }

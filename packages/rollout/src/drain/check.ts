@@ -1,7 +1,7 @@
 // The drain check, which predicts what the drain of a node would do to its pods. This file runs the
 // checks of `risks.ts`, `room/` and `jobs.ts` on the facts from `facts.ts`.
 import { type Input, type Node, type Pod, requireOptions } from '@gardener-inplace/api';
-import { groupBy, podName } from '../objects/helpers.js';
+import { groupByNonEmptyKey, podName } from '../objects/helpers.js';
 import { warnOfDroppedFeatures } from '../objects/read.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import type { PoolPolicy } from '../policy/policy.js';
@@ -107,7 +107,7 @@ function listLeavingPodsByNode(
   pods: readonly Pod[],
   drainPodSelector: string | undefined,
 ): ReadonlyMap<string, readonly Pod[]> {
-  const podsByNode = groupBy(pods, podNodeName);
+  const podsByNode = groupByNonEmptyKey(pods, podNodeName);
   const leavingPods = new Map<string, readonly Pod[]>();
   for (const name of nodeNames) {
     const podsOnNode = podsByNode.get(name) ?? [];
@@ -129,7 +129,10 @@ export function findPodRisks(pods: readonly Pod[], facts: DrainFacts): readonly 
  */
 export function summarizeRisks(risks: readonly DrainRisk[]): readonly string[] {
   const sentences: string[] = [];
-  for (const [first, ...others] of groupBy(risks, ({ kind, help }) => kind + help).values()) {
+  for (const [first, ...others] of groupByNonEmptyKey(
+    risks,
+    ({ kind, help }) => kind + help,
+  ).values()) {
     if (first === undefined) continue;
     const countOfOthers = others.length === 0 ? '' : ` (${others.length} more like it)`;
     sentences.push(`pod ${first.pod} ${first.detail}${countOfOthers}; ${first.help}`);

@@ -8,7 +8,7 @@ import {
   requireOptions,
 } from '@gardener-inplace/api';
 import { readableNode } from '@gardener-inplace/node-state/internal';
-import { inOrder, readableBudget, readablePod } from '../objects/read.js';
+import { readableBudget, readablePod, sortByNamespaceAndName } from '../objects/read.js';
 import { withEstimatedStatus } from './budget-status.js';
 import { readVolumes } from './local-volumes.js';
 
@@ -44,9 +44,11 @@ export function readNodeObjects(
   const namedNodes = nodes.map(readableNode).filter(({ metadata }) => metadata?.name);
   const distinctBudgets = withoutDuplicates(budgets.map(readableBudget));
   return {
-    nodes: inOrder(withoutDuplicates(namedNodes)),
+    nodes: sortByNamespaceAndName(withoutDuplicates(namedNodes)),
     pods: distinctPods,
-    budgets: inOrder(distinctBudgets).map((budget) => withEstimatedStatus(budget, distinctPods)),
+    budgets: sortByNamespaceAndName(distinctBudgets).map((budget) =>
+      withEstimatedStatus(budget, distinctPods),
+    ),
     volumes: readVolumes(volumes),
   };
 }

@@ -6,7 +6,7 @@ import {
   type PodDisruptionBudget,
   requireTimestamp,
 } from '@gardener-inplace/api';
-import { controllerOf, groupBy, isReady } from '../objects/helpers.js';
+import { controllerOf, groupByNonEmptyKey, isReady } from '../objects/helpers.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import { indexBudgets } from './budget-coverage.js';
 import { isHealthyForBudget } from './budget-status.js';
@@ -44,7 +44,7 @@ export function gatherDrainFacts(
 ): DrainFacts {
   const { drainTimeoutMilliseconds, now, requiredFeatures = noFeatures, policy } = options;
 
-  const podsByNode = groupBy(pods, podNodeName);
+  const podsByNode = groupByNonEmptyKey(pods, podNodeName);
   const evictions = indexEvictions({
     nodes,
     otherNodes: areAllNodesKnown(nodes) ? () => [] : undefined,
@@ -78,7 +78,10 @@ function isBlockerOverridden(eviction: Eviction | undefined, override: BudgetOve
 /** Returns a function that finds the ready replicas of a pod's workload. */
 function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
   const replicasByWorkload = new Map<string, ReadyReplicas>();
-  for (const [workload, replicas] of groupBy(pods.filter(isHealthyForBudget), workloadKeyOf)) {
+  for (const [workload, replicas] of groupByNonEmptyKey(
+    pods.filter(isHealthyForBudget),
+    workloadKeyOf,
+  )) {
     const nodes = new Set(replicas.map(podNodeName));
     replicasByWorkload.set(workload, { count: replicas.length, nodes });
   }

@@ -2,7 +2,13 @@
 // eviction throws away: pods that run to completion, or pods that only work as a group.
 import type { Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { controllerOf, groupBy, isTerminating, listed, podName } from '../objects/helpers.js';
+import {
+  controllerOf,
+  groupByNonEmptyKey,
+  isTerminating,
+  listed,
+  podName,
+} from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
 import { hasOurDoNotDisturbAnnotation } from './do-not-disturb.js';
 import { describeDevices } from './job-devices.js';
@@ -37,7 +43,7 @@ export function findJobRisks(
   now: string | undefined,
 ): readonly DrainRisk[] {
   const risks: DrainRisk[] = [];
-  for (const jobPods of groupBy(findJobPods(pods), jobKeyOf).values()) {
+  for (const jobPods of groupByNonEmptyKey(findJobPods(pods), jobKeyOf).values()) {
     const sortedPods = jobPods.toSorted((a, b) => (podName(a.pod) < podName(b.pod) ? -1 : 1));
     const evictedPod = sortedPods.find(({ nodeName }) => nodeNames.has(nodeName));
     if (evictedPod === undefined) continue;

@@ -11,7 +11,7 @@ import {
 } from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
 import { readPoolNode } from '../node/pool-node.js';
-import { isCordonOrConditionTaint, startingTaint } from '../node/taints.js';
+import { findStartupTaint, isCordonOrConditionTaint } from '../node/taints.js';
 import { findCondition, lazy, nameOf } from '../objects/helpers.js';
 import { replacementSelector } from './kueue.js';
 import { cordonTaint, tolerates } from './pods.js';
@@ -126,7 +126,7 @@ export function permanentTaints(node: Node): readonly Taint[] {
 
 /** Whether this is our taint against new jobs before a drain, or the node's startup taint. */
 const isTemporaryTaint = ({ key }: Taint, node: Node): boolean =>
-  key === marks.closed || key === startingTaint(node);
+  key === marks.closed || key === findStartupTaint(node);
 
 function isBeingUpdated(node: Node): boolean {
   const { away } = readPoolNode(node);

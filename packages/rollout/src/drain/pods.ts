@@ -1,8 +1,8 @@
 // Finds the pods of a node, and says what each means for the node's drain: whether it has to leave,
 // and whether its own controller is already moving it.
 import type { Pod, Taint, Toleration } from '@gardener-inplace/api';
-import { groupBy, lazy, memoized, podName } from '../objects/helpers.js';
-import { inOrder } from '../objects/read.js';
+import { groupByNonEmptyKey, lazy, memoized, podName } from '../objects/helpers.js';
+import { sortByNamespaceAndName } from '../objects/read.js';
 
 /** The kubelet sets this annotation on the mirror pod that represents a static pod. */
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
@@ -122,7 +122,9 @@ const noPods: readonly Pod[] = [];
  * the order of `pods` changes no plan.
  */
 export function indexPods(pods: readonly Pod[]): (node: string) => readonly Pod[] {
-  const podsByNode = lazy(() => groupBy(pods, ({ spec }) => spec?.nodeName));
-  const sortedPodsOn = memoized((node: string) => inOrder(podsByNode().get(node) ?? []));
+  const podsByNode = lazy(() => groupByNonEmptyKey(pods, ({ spec }) => spec?.nodeName));
+  const sortedPodsOn = memoized((node: string) =>
+    sortByNamespaceAndName(podsByNode().get(node) ?? []),
+  );
   return (node) => (podsByNode().has(node) ? sortedPodsOn(node) : noPods);
 }

@@ -7,10 +7,10 @@ import {
   type Exit,
   isDown,
   isRejected,
-  landedAt,
   lastRepeatedCrashTime,
   rebootExitCode,
   rejectionPrefix,
+  scheduledAt,
 } from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
 import { podPriority } from './critical-pods.js';
@@ -38,7 +38,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
   // Plans need the start time of a pod that started long after its creation, and of a pod whose
   // do-not-disturb annotation is a duration, which counts from the start.
   const hasStartedLate =
-    status !== undefined && landedAt({ metadata, status }) !== landedAt({ metadata });
+    status !== undefined && scheduledAt({ metadata, status }) !== scheduledAt({ metadata });
   const hasExpiringAnnotation = doNotDisturb !== undefined && doNotDisturb.end < Infinity;
 
   // Absent fields are undefined rather than omitted, which gives all pods one compact layout in

@@ -3,7 +3,7 @@ import { type Input, type Node, requireTime, timeOf } from '@gardener-inplace/ap
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
-import { shownTime, timestamp } from '../objects/time.js';
+import { formatTime, timestamp } from '../objects/time.js';
 
 /**
  * Node annotation, set by you. Leaves the node out of rollouts, as `kubectl inplace hold` does. The
@@ -91,7 +91,7 @@ export function holdBlocker(node: Node, now: string): Blocker<'HELD'> | undefine
   if (hold === undefined) return undefined;
 
   const { until, reason } = hold;
-  const end = until === undefined ? 'it is released' : shownTime(until);
+  const end = until === undefined ? 'it is released' : formatTime(until);
   const remark = reason ? ` (${reason})` : '';
   return blocked('HELD', `held until ${end}${remark}`, {
     ...advice({ type: 'release', node: nameOf(node), intro: 'to end the hold,' }),

@@ -9,7 +9,7 @@ import { whyBeingRemoved } from './taints.js';
  * Returns when the node's wait for its load balancers ends or ended, in milliseconds. Returns
  * undefined if the node has had no such wait.
  */
-export function endOfDelay(node: Node): number | undefined {
+export function loadBalancerDelayEnd(node: Node): number | undefined {
   const stored = annotationsOf(node)[marks.drainNotBefore];
   return stored !== undefined && isMoment(stored) ? Date.parse(stored) : undefined;
 }

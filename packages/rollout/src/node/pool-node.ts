@@ -5,7 +5,7 @@ import { decodeNode } from '@gardener-inplace/node-state/internal';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { conductedSince, phaseUnderGardenlet } from './other-programs.js';
 import { lastUpdateTimes } from './history.js';
-import { startingTaint } from './taints.js';
+import { findStartupTaint } from './taints.js';
 
 /**
  * Why a node counts as unavailable. `starting`: a startup taint such as
@@ -118,7 +118,7 @@ function findUnavailableReason(
   if (selected) return 'selected';
   if (!isReady(node)) return 'not-ready';
   if (cordoned) return 'cordoned';
-  return startingTaint(node) === undefined ? undefined : 'starting';
+  return findStartupTaint(node) === undefined ? undefined : 'starting';
 }
 
 /** Returns when the node's last update ended, RFC 3339, if it was successful. */

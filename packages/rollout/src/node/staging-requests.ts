@@ -15,13 +15,13 @@ export const withdrawnChecksum = 'withdrawn';
 export const agentResponseMilliseconds = minute;
 
 /** Returns when the agent was asked to stage the config that it reports on, in milliseconds. */
-export function askedAt({ report, request }: Staging): number | undefined {
+export function stagingRequestedAt({ report, request }: Staging): number | undefined {
   if (request === undefined || request.checksum !== report?.checksum) return undefined;
   return Date.parse(request.since);
 }
 
 /** Returns the value of a request. By default, it is for the config that the node reports on. */
-export function requestText(
+export function formatStagingRequest(
   node: Node,
   owner: string,
   since: string,
@@ -36,6 +36,6 @@ export function isUnanswered(node: Node, now: string): boolean {
   if (staging.report?.state !== 'waiting') return false;
   if (staging.request?.checksum === withdrawnChecksum) return true;
 
-  const since = askedAt(staging);
+  const since = stagingRequestedAt(staging);
   return since !== undefined && Date.parse(now) >= since + agentResponseMilliseconds;
 }

@@ -23,7 +23,7 @@ export function isCordonOrConditionTaint(key: string | undefined): boolean {
  * Returns the key of a startup taint that still keeps pods off the node. Such a node counts as
  * unavailable.
  */
-export function startingTaint(node: Node): string | undefined {
+export function findStartupTaint(node: Node): string | undefined {
   return node.spec?.taints?.find((taint) => isHardTaint(taint) && isStartupTaint(taint))?.key;
 }
 
@@ -45,7 +45,7 @@ function isStartupTaint({ key }: Taint): boolean {
  *
  * @param wanted the taints that the node is meant to have. Their shape has not been checked.
  */
-export function taintOfUpdate(
+export function findTaintOfUpdate(
   node: Node,
   nodeMarks: NodeMarks,
   wanted: unknown,
@@ -126,5 +126,5 @@ export function parseProblemConditions(configured: string | undefined): readonly
 export function describeNodeOutage(node: Node): string {
   if (isTerminating(node)) return 'being deleted';
   if (!isReady(node)) return 'not ready';
-  return node.spec?.unschedulable ? 'cordoned' : `tainted ${startingTaint(node) ?? ''}`;
+  return node.spec?.unschedulable ? 'cordoned' : `tainted ${findStartupTaint(node) ?? ''}`;
 }

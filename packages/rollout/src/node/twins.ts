@@ -1,7 +1,7 @@
 // Finds the second Node object of a machine that has registered under two names.
 import type { Node } from '@gardener-inplace/api';
-import { groupBy, isReady, lazy, nameOf } from '../objects/helpers.js';
-import { inOrder } from '../objects/read.js';
+import { groupByNonEmptyKey, isReady, lazy, nameOf } from '../objects/helpers.js';
+import { sortByNamespaceAndName } from '../objects/read.js';
 
 /** Another Node object of the same machine. */
 export interface Twin {
@@ -14,8 +14,8 @@ export interface Twin {
  * Node when an update changes its host name.
  */
 export function indexTwins(nodes: readonly Node[]): (node: Node) => Twin | undefined {
-  const byProviderID = lazy(() => groupBy(inOrder(nodes), providerIDOf));
-  const bySystemUUID = lazy(() => groupBy(nodes, systemUUIDOf));
+  const byProviderID = lazy(() => groupByNonEmptyKey(sortByNamespaceAndName(nodes), providerIDOf));
+  const bySystemUUID = lazy(() => groupByNonEmptyKey(nodes, systemUUIDOf));
 
   return (node) => {
     if (isReady(node)) return undefined;

@@ -109,7 +109,7 @@ export function blocked<Code extends BlockerCode>(
 }
 
 /** Creates a blocker that follows from another one, and keeps that one's own advice. */
-export function because<Code extends BlockerCode>(
+export function derivedBlocker<Code extends BlockerCode>(
   code: Code,
   cause: string,
   original: Blocker,

@@ -1,6 +1,6 @@
 // Small helpers for Kubernetes objects, lists and messages. Many of them run for every node or pod.
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
-import { fnv32a, groupBy as groupByKey, nameOf } from '@gardener-inplace/api/helpers';
+import { fnv32a, groupBy, nameOf } from '@gardener-inplace/api/helpers';
 
 export {
   controllerOf,
@@ -70,11 +70,10 @@ export function shortHash(name: string): string {
 }
 
 /** Groups items by a key, and leaves out those whose key is missing or empty. */
-export const groupBy = <T>(
+export const groupByNonEmptyKey = <T>(
   items: readonly T[],
   keyOf: (item: T) => string | undefined,
-): ReadonlyMap<string, readonly [T, ...T[]]> =>
-  groupByKey(items, (item) => keyOf(item) || undefined);
+): ReadonlyMap<string, readonly [T, ...T[]]> => groupBy(items, (item) => keyOf(item) || undefined);
 
 /** Returns a function that computes its value when it is first called. */
 export function lazy<T>(compute: () => T): () => T {

@@ -34,7 +34,7 @@ export function wasEndedByReboot({ exitCode, reason = 'Unknown' }: Exit = {}): b
  * Returns when a pod got its node, in milliseconds since the epoch. Most pods get one at once. For
  * those, the time of their creation is used, so that a cache need not keep their `startTime`.
  */
-export function landedAt({ metadata, status }: Pod): number | undefined {
+export function scheduledAt({ metadata, status }: Pod): number | undefined {
   const created = parseTime(metadata?.creationTimestamp);
   const started = parseTime(status?.startTime);
   if (created === undefined || started === undefined) return created;

@@ -173,7 +173,7 @@ type Named = { readonly metadata?: ObjectMeta };
  * Sorts objects as the API server lists them. A cache has another order, and that must not change a
  * plan.
  */
-export function inOrder<T extends Named>(objects: readonly T[]): readonly T[] {
+export function sortByNamespaceAndName<T extends Named>(objects: readonly T[]): readonly T[] {
   const isSorted = objects.every(
     (object, index) =>
       index === 0 || byNamespaceAndName(objects[index - 1]!.metadata, object.metadata) <= 0,

@@ -34,7 +34,7 @@ export function refusesWrites(
 }
 
 /** Returns the blocker of a node if writes to it keep failing. */
-export function refusedWrites(
+export function writeFailureBlocker(
   unwritable: WriteFailures | undefined,
   name: string,
 ): Blocker<'NODES_SKIPPED'> | undefined {

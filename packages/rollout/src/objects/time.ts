@@ -29,7 +29,7 @@ export function parseTime(text: string | undefined): number | undefined {
 }
 
 /** Formats a time for a message: in UTC, without milliseconds. A malformed time stays as it is. */
-export function shownTime(time: string | number): string {
+export function formatTime(time: string | number): string {
   const date = new Date(time);
   return Number.isNaN(date.getTime()) ? String(time) : date.toISOString().replace(/\.\d+/, '');
 }

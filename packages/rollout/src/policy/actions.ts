@@ -19,7 +19,7 @@ export function actionsAt(actions: readonly Check[] = [], moment: Moment): reado
 }
 
 /** Returns the timeout of an action in milliseconds. The policy must have been checked. */
-export function timeoutOfAction({ timeout = '10s' }: Check): number {
+export function actionTimeout({ timeout = '10s' }: Check): number {
   return Math.ceil(readDuration(timeout)!);
 }
 
@@ -59,7 +59,7 @@ function toStoredActions({ name, when, notification }: Check): readonly Check[] 
  * Adds the actions that a record names and the policy lacks. Those cannot be called, so the rollout
  * waits for them.
  */
-export function withRecorded<Policy extends Actions>(
+export function withRecordedActions<Policy extends Actions>(
   policy: Policy,
   recorded: Actions = {},
 ): Policy {

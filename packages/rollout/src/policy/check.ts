@@ -9,7 +9,7 @@ import {
   schemaErrors,
   type Unchecked,
 } from './errors.js';
-import { mapErrors, meaningErrors, timeZoneErrors } from './key-errors.js';
+import { meaningErrors, plainObjectErrors, timeZoneErrors } from './key-errors.js';
 import { type CanonicalPolicy, millisecondKeys, type PoolPolicy } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
 
@@ -69,7 +69,7 @@ function check(written: unknown, source: PolicySource): CheckResult {
   const errors = keepFirstOfEachField([
     ...spellingErrors,
     ...timeZoneErrors(fields, source),
-    ...mapErrors(writtenFields),
+    ...plainObjectErrors(writtenFields),
     ...schemaErrors(policy),
     ...actionErrors(fields, source),
     ...meaningErrors(fields),
@@ -112,7 +112,7 @@ export function formatErrors(errors: readonly PolicyError[]): string {
 }
 
 /** Throws a TypeError if the policy of a Gardener pool lets pods stay during an update. */
-export function refuseStayingPods({ drainPodSelector }: PoolPolicy): void {
+export function refuseDrainPodSelector({ drainPodSelector }: PoolPolicy): void {
   if (drainPodSelector !== undefined) {
     throw new TypeError(
       "policy.drainPodSelector is not allowed for Gardener's pools: GEP-0031 updates only drained nodes. Remove it.",

@@ -37,7 +37,7 @@ export function* timeZoneErrors(
 }
 
 /** Refuses a `Map` of limits. The schema sees no keys in it, so it would pass for no limit. */
-export function* mapErrors({ maxUnavailablePer }: Unchecked): Generator<PolicyError> {
+export function* plainObjectErrors({ maxUnavailablePer }: Unchecked): Generator<PolicyError> {
   if (maxUnavailablePer instanceof Map) {
     yield invalid('maxUnavailablePer', 'must be a plain object');
   }

@@ -13,19 +13,15 @@ export interface Rules {
   /** The number of canaries. */
   readonly canary: number;
   readonly soak: number;
-  /** The value of `pauseBetweenWaves`. */
-  readonly pause: number;
-  /** The value of `podHoldTimeout`. */
-  readonly podHold: number;
-  /** How long one node is expected to take: `expectedNodeDuration` plus `loadBalancerDelay`. */
-  readonly expected: number;
+  readonly pauseBetweenWaves: number;
+  readonly podHoldTimeout: number;
+  /** Unlike the key of the policy, this includes `loadBalancerDelay`. */
+  readonly expectedNodeDuration: number;
   readonly loadBalancerDelay: number;
   /** Whether nodes start only when no other is being updated. */
   readonly hasWaves: boolean;
-  /** The value of `compareWithBaseline`. */
-  readonly isCompared: boolean;
-  /** The value of `recoveryTimeout`. */
-  readonly recovery: number;
+  readonly comparesWithBaseline: boolean;
+  readonly recoveryTimeout: number;
   /** Whether an update may change the resource, taint, condition or workload of that name. */
   readonly mayChange: (name: string) => boolean;
   /** Whether the workloads of a namespace can stop the rollout. */
@@ -57,19 +53,20 @@ export function resolveRules(written: PoolPolicy): Rules {
 
   const policy = canonicalPolicy(written) as CanonicalPolicy;
   const soak = resolveSoak(policy);
-  const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
+  const pauseBetweenWaves = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
   const loadBalancerDelay = Math.ceil(millisecondsOf(policy, 'loadBalancerDelay'));
   return {
     policy,
     canary: policy.canary ?? (soak > 0 ? 1 : 0),
     soak,
-    pause,
-    podHold: Math.ceil(millisecondsOf(policy, 'podHoldTimeout')),
-    expected: Math.ceil(millisecondsOf(policy, 'expectedNodeDuration')) + loadBalancerDelay,
+    pauseBetweenWaves,
+    podHoldTimeout: Math.ceil(millisecondsOf(policy, 'podHoldTimeout')),
+    expectedNodeDuration:
+      Math.ceil(millisecondsOf(policy, 'expectedNodeDuration')) + loadBalancerDelay,
     loadBalancerDelay,
-    hasWaves: pause > 0 || settingOf(policy, 'waitForPods'),
-    isCompared: settingOf(policy, 'compareWithBaseline'),
-    recovery: Math.ceil(millisecondsOf(policy, 'recoveryTimeout')),
+    hasWaves: pauseBetweenWaves > 0 || settingOf(policy, 'waitForPods'),
+    comparesWithBaseline: settingOf(policy, 'compareWithBaseline'),
+    recoveryTimeout: Math.ceil(millisecondsOf(policy, 'recoveryTimeout')),
     mayChange: createNameMatcher(policy.mayChange ?? []),
     countsWorkloadsIn: createNameMatcher(policy.workloadNamespaces ?? ['*']),
     hasCalls: Boolean(policy.checks?.length || policy.hooks?.length),

@@ -1,7 +1,7 @@
 // Checks the names of time zones, and converts between local times and UTC with the help of `Intl`.
 import { nearestName, requireTime } from '@gardener-inplace/api';
 import { own } from '@gardener-inplace/api/helpers';
-import { day, minute, shownTime, timestamp } from '../objects/time.js';
+import { day, formatTime, minute, timestamp } from '../objects/time.js';
 
 /** Turns a local time into the moment at which the zone's wall clocks show it. */
 export type TimeZone = (local: number) => number;
@@ -157,7 +157,7 @@ export function parseOffset(text: string): number {
 export function timeText(time: string | Date, timeZone = 'UTC'): string {
   const at = requireTime(time, 'timeText: time');
   if (timeZone === 'UTC' || isAmbiguousZone(timeZone) || !isKnownZone(timeZone)) {
-    return shownTime(at);
+    return formatTime(at);
   }
 
   const offsetAt = createOffsetLookup(timeZone);
@@ -166,9 +166,9 @@ export function timeText(time: string | Date, timeZone = 'UTC'): string {
 
 /** Formats a time as RFC 3339 with the given offset, without milliseconds. */
 export function formatWithOffset(time: number, offset: number): string {
-  if (offset === 0) return shownTime(time);
+  if (offset === 0) return formatTime(time);
 
   const sign = offset < 0 ? '-' : '+';
   const hoursAndMinutes = timestamp(Math.abs(offset)).slice(11, 16);
-  return shownTime(time + offset).replace('Z', sign + hoursAndMinutes);
+  return formatTime(time + offset).replace('Z', sign + hoursAndMinutes);
 }

@@ -200,7 +200,7 @@ export function windowOpenSince(calendar: WindowCalendar): number | undefined {
  * Returns when the last window closed. The result is undefined if a window is open now, or if none
  * has been open since the given time or within the last year.
  */
-export function closedSince(calendar: WindowCalendar, since: number): number | undefined {
+export function windowClosedAt(calendar: WindowCalendar, since: number): number | undefined {
   if (isAlwaysOpen(calendar.rules.policy)) return undefined;
 
   const now = Date.parse(calendar.now);

@@ -5,7 +5,7 @@ import { fnv32a } from '@gardener-inplace/api/helpers';
 import { decodeNode, readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { isGardenerNode } from '../drivers/nodes/labelled-pool.js';
 import type { NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
-import { compareStrings, groupBy, nameOf } from '../objects/helpers.js';
+import { compareStrings, groupByNonEmptyKey, nameOf } from '../objects/helpers.js';
 import { withoutDefinitions } from '../policy/actions.js';
 import { checkPolicyInUse } from '../policy/check.js';
 import { type CanonicalPolicy, configuredEntries, type PoolPolicy } from '../policy/policy.js';
@@ -125,7 +125,7 @@ const hashNodeNames = (nodes: readonly Node[]): number => fnv32a(nodes.map(nameO
 /** Merges the refusals that have the same code and cause. */
 function groupRefusals(refusalsByNode: PoolToDescribe['refusals']): readonly StoredRefusal[] {
   const sorted = [...refusalsByNode].sort(([a], [b]) => compareStrings(a, b));
-  const groups = groupBy(sorted, ([, { code, cause }]) => `${code} ${cause}`);
+  const groups = groupByNonEmptyKey(sorted, ([, { code, cause }]) => `${code} ${cause}`);
 
   return [...groups.values()].map((group) => {
     const [, { code, cause, help, until }] = group[0];

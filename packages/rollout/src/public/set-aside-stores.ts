@@ -21,7 +21,7 @@ import { nameOf } from '../objects/helpers.js';
 import type { Write } from '../objects/write.js';
 import type { LeasedPool } from './nodes-lease.js';
 import type { NamedPool } from './pool-snapshots.js';
-import { conductorProgress } from './snapshot-needs.js';
+import { readConductorProgress } from './snapshot-needs.js';
 
 type Lease = ConductorSnapshot['lease'];
 type Annotations = Readonly<Record<string, string>>;
@@ -141,7 +141,7 @@ function readDeploymentStore(
 
 function readConductorStore(poolName: string, lease: Lease, known: KnownNodes): SetAsideStore {
   const metadata = lease && readableMetadata(lease);
-  const progress = conductorProgress(lease);
+  const progress = readConductorProgress(lease);
   return {
     ...known,
     entries: findActiveSetAside([metadata], known.nodes, progress),

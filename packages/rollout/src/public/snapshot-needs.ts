@@ -45,7 +45,7 @@ export function awaitedNamespaces(
     return namespacesWithStops(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
   }
   if ('lease' in pool) {
-    return namespacesWithStops(conductorProgress(pool.lease)?.failedWorkloads);
+    return namespacesWithStops(readConductorProgress(pool.lease)?.failedWorkloads);
   }
   const { memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
   return namespacesWithStops((progress ?? memory)?.failedWorkloads);
@@ -101,10 +101,14 @@ export function awaitedWorkloads(
 const readStoredProgress = (
   pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>,
 ): RolloutProgress | undefined =>
-  'lease' in pool ? conductorProgress(pool.lease) : parseNodesRecord(pool.record ?? '')?.progress;
+  'lease' in pool
+    ? readConductorProgress(pool.lease)
+    : parseNodesRecord(pool.record ?? '')?.progress;
 
 /** Returns the progress in a conductor's Lease, or undefined if it is missing or damaged. */
-export function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress | undefined {
+export function readConductorProgress(
+  lease: ConductorSnapshot['lease'],
+): RolloutProgress | undefined {
   const stored = readConductorRecord(lease);
   return stored.ok ? parseProgress(stored.value?.progress) : undefined;
 }

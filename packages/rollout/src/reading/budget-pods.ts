@@ -3,7 +3,7 @@ import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-in
 import { indexBudgets } from '../drain/budget-coverage.js';
 import { allowedDisruptions } from '../drain/budget-status.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
-import { groupBy, own } from '../objects/helpers.js';
+import { groupByNonEmptyKey, own } from '../objects/helpers.js';
 import { type PodLists, podsInLongList, usualReplicas } from './pod-lists.js';
 import { buildPodQuery, type PodQuery, splitIntoBatches } from './pod-query.js';
 
@@ -81,7 +81,7 @@ function findNamespacesWithTiedPods(
 /** Finds the pairs of budgets that may cover the same pod. */
 function findOverlappingPairs(budgets: readonly PodDisruptionBudget[]): readonly BudgetPair[] {
   const pairs: BudgetPair[] = [];
-  for (const inNamespace of groupBy(budgets, namespaceOf).values()) {
+  for (const inNamespace of groupByNonEmptyKey(budgets, namespaceOf).values()) {
     for (const [index, first] of inNamespace.entries()) {
       for (const second of inNamespace.slice(index + 1)) {
         if (mayOverlap(first, second)) pairs.push([first, second]);
@@ -105,7 +105,7 @@ function buildOverlapQuery([first, second]: BudgetPair): PodQuery {
 
 /** Builds the queries for the pods of budgets. Those that select by the same keys may share one. */
 function buildBudgetQueries(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[] {
-  const budgetsByKeys = groupBy([...new Set(budgets)], (budget) =>
+  const budgetsByKeys = groupByNonEmptyKey([...new Set(budgets)], (budget) =>
     JSON.stringify(Object.keys(matchLabelsOf(budget)).sort()),
   );
   return [...budgetsByKeys.values()].flatMap(splitIntoBatches).flatMap(buildBatchQueries);

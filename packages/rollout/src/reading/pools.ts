@@ -12,7 +12,7 @@ import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { nameOf } from '../objects/helpers.js';
 import { readNodesLease } from '../public/nodes-lease.js';
 import { type NamedPool, type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
-import { conductorProgress } from '../public/snapshot-needs.js';
+import { readConductorProgress } from '../public/snapshot-needs.js';
 import { noProgress, type RolloutProgress } from '../core/record/progress.js';
 import { judgeHostReport } from '../drivers/nodes/in-place-pool/host-reports.js';
 
@@ -91,7 +91,7 @@ function outlineMachinePool({ name, snapshot }: NamedPool, leases: readonly Leas
 function listConductorProgress(pool: string, leases: readonly Lease[]): readonly RolloutProgress[] {
   return leases
     .filter((lease) => readableMetadata(lease).name === conductorLease(pool).name)
-    .flatMap((lease) => asList(conductorProgress(lease)));
+    .flatMap((lease) => asList(readConductorProgress(lease)));
 }
 
 function outlineInPlacePool(

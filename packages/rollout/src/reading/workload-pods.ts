@@ -6,7 +6,7 @@ import { isHealthyForBudget } from '../drain/budget-status.js';
 import { workloadKeyOf } from '../drain/facts.js';
 import { staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';
-import { groupBy } from '../objects/helpers.js';
+import { groupByNonEmptyKey } from '../objects/helpers.js';
 import { type PodLists, type PodSourceInput, usualReplicas } from './pod-lists.js';
 import { buildPodQuery, type PodQuery, splitIntoBatches } from './pod-query.js';
 
@@ -66,7 +66,7 @@ function withoutVaryingLabels({ matchLabels = {}, ...rest }: LabelSelector): Lab
 
 /** Reads a ready replica on another node for each of these pods, if there is one. */
 export async function readReplicasElsewhere(lists: PodLists, pods: readonly Pod[]): Promise<void> {
-  const podsByWorkload = groupBy(pods.filter(isServingReplica), workloadKeyOf);
+  const podsByWorkload = groupByNonEmptyKey(pods.filter(isServingReplica), workloadKeyOf);
 
   // A few pods with the same labels nearly always include such a replica.
   for (const limit of [1, usualReplicas]) {
@@ -92,7 +92,7 @@ function findLonePods(
 ): readonly Pod[] {
   if (lists.isComplete) return [];
 
-  const readyByWorkload = groupBy(lists.pods.filter(isHealthyForBudget), workloadKeyOf);
+  const readyByWorkload = groupByNonEmptyKey(lists.pods.filter(isHealthyForBudget), workloadKeyOf);
   return [...podsByWorkload].flatMap(([workload, [pod]]) => {
     const ready = readyByWorkload.get(workload);
     const isAlone = ready?.every(({ spec }) => spec?.nodeName === pod.spec?.nodeName);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { because, blocked } from '../../src/objects/blocker.js';
+import { blocked, derivedBlocker } from '../../src/objects/blocker.js';
 
 describe('a blocker that follows from another one', () => {
   it.each([
@@ -16,6 +16,6 @@ describe('a blocker that follows from another one', () => {
       detail: 'a failed',
     },
   ])('$rule', ({ original, help, detail }) => {
-    expect(because('FAILED', 'a failed', original)).toMatchObject({ help, detail });
+    expect(derivedBlocker('FAILED', 'a failed', original)).toMatchObject({ help, detail });
   });
 });

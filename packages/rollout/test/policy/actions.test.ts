@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy } from '../../src/index.js';
-import { withoutDefinitions, withRecorded } from '../../src/policy/actions.js';
+import { withoutDefinitions, withRecordedActions } from '../../src/policy/actions.js';
 import { checkPolicyInUse } from '../../src/policy/check.js';
 
 const url = 'https://prometheus.example';
@@ -153,6 +153,6 @@ describe('a record', () => {
     },
   ])('$rule', ({ recorded, hooks }) => {
     const policy = { hooks: [{ name: 'a', url }] };
-    expect(withRecorded(policy, { hooks: [{ name: recorded }] })).toEqual({ hooks });
+    expect(withRecordedActions(policy, { hooks: [{ name: recorded }] })).toEqual({ hooks });
   });
 });

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { inPlacePoolDefinition, isRecord } from '@gardener-inplace/api';
 import { mergePatch, parseJson } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
-import { agentNeeds } from '../../src/drivers/nodes/in-place-pool/agent-levels.js';
+import { listAgentNeeds } from '../../src/drivers/nodes/in-place-pool/agent-levels.js';
 import type { PoolPolicy } from '../../src/index.js';
 import { policySchema, resolvePolicy } from '../../src/policy.js';
-import { timeoutOfAction } from '../../src/policy/actions.js';
+import { actionTimeout } from '../../src/policy/actions.js';
 import { resolveRules } from '../../src/policy/rules.js';
 import { Caller, url } from '../core/calls/caller.js';
 import { kinds } from '../stories/kinds.js';
@@ -77,7 +77,7 @@ function writtenOut(given: PoolPolicy, defaults: Readonly<Record<string, unknown
 }
 
 it('no printed default asks for a newer agent', () => {
-  expect(agentNeeds({ upToDate: ['ask'] }, writtenOut({}, ofPools).policy)).toEqual([]);
+  expect(listAgentNeeds({ upToDate: ['ask'] }, writtenOut({}, ofPools).policy)).toEqual([]);
 });
 
 function refusesEvictions(pool: Rollout): void {
@@ -163,7 +163,7 @@ function settingsOf(policy: PoolPolicy) {
       countsWorkloadsIn: undefined,
     },
     resolved: Object.keys(resolvePolicy({})).map((key) => [key, Reflect.get(resolved, key)]),
-    timeouts: [...(policy.checks ?? []), ...(policy.hooks ?? [])].map(timeoutOfAction),
+    timeouts: [...(policy.checks ?? []), ...(policy.hooks ?? [])].map(actionTimeout),
   };
 }
 

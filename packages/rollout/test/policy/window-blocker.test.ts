@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../src/index.js';
 import { minute } from '../../src/objects/time.js';
 import { resolveRules } from '../../src/policy/rules.js';
-import { closedSince, windowBlocker } from '../../src/policy/windows.js';
+import { windowBlocker, windowClosedAt } from '../../src/policy/windows.js';
 
 const calendarAtNoon = (policy: PoolPolicy) => ({
   rules: resolveRules(policy),
@@ -68,6 +68,6 @@ describe('at noon, the window of a drain that began at 10:00', () => {
     { rule: 'has closed if it ends just now', window: '09:00-12:00', closedAt: today('12:00') },
     { rule: 'does not count if it ended earlier', window: '08:00-09:00', closedAt: undefined },
   ])('$rule', ({ window, closedAt }) => {
-    expect(closedSince(calendarAtNoon({ window }), today('10:00'))).toBe(closedAt);
+    expect(windowClosedAt(calendarAtNoon({ window }), today('10:00'))).toBe(closedAt);
   });
 });

@@ -25,7 +25,7 @@ const wordsOf = ({ properties = {}, items, enum: values = [] }: Schema): readonl
 ];
 
 // If this fails, give the new key's row an `agentLevel`. For a new field or value, extend
-// `agentNeeds`.
+// `listAgentNeeds`.
 it('exactly the keys that the agent of 19d03a0 knows need no newer agent, and their later fields are known', () => {
   const known = readFileSync(new URL('19d03a0/policy-words.golden.txt', import.meta.url), 'utf8');
   const later = ['checks headers', 'hooks headers', 'hooks body', 'hooks notification'];

@@ -3,7 +3,7 @@
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
-import { actionsAt, type Moment, timeoutOfAction } from '../../policy/actions.js';
+import { actionsAt, actionTimeout, type Moment } from '../../policy/actions.js';
 import type { Check } from '../../policy/values.js';
 import type { CallAnswer, CheckResult } from '../record/calls.js';
 import type { StartContext } from '../types.js';
@@ -71,7 +71,7 @@ function isFresh(answer: CallAnswer, check: Check, time: number): boolean {
   // The age may be negative, because a caller may read the time first and its answers later.
   const age = time - answeredAt;
   if (age <= -checkResultLifetimeMilliseconds) return false;
-  return age <= checkResultLifetimeMilliseconds + timeoutOfAction(check);
+  return age <= checkResultLifetimeMilliseconds + actionTimeout(check);
 }
 
 /** The detail of a call's answer is stored, so it is kept short and on one line. */

@@ -2,7 +2,7 @@
 // have to learn about: its latest event, and the hooks that have yet to succeed for that event.
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countWhere, nameOf, own } from '../../objects/helpers.js';
-import { actionsAt, type Moment, timeoutOfAction } from '../../policy/actions.js';
+import { actionsAt, actionTimeout, type Moment } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import type { UnreleasedSlot } from '../outcome.js';
@@ -173,7 +173,7 @@ export function hookCall(facts: HookFacts, entries: readonly HookedNode[]): Call
     action,
     othersAway: countWhere(others, (other) => isUnavailableForHook(facts, other, action.name)),
   };
-  const timeoutMilliseconds = timeoutOfAction(action);
+  const timeoutMilliseconds = actionTimeout(action);
   if (event === 'before') return { ...call, timeoutMilliseconds };
   return { ...call, outcome: event, timeoutMilliseconds };
 }

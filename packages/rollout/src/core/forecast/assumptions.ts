@@ -79,7 +79,7 @@ function estimateTimePerNode(
   if (minutesPerNode !== undefined) return minutesPerNode * minute + rules.loadBalancerDelay;
 
   const median = durations.toSorted((a, b) => a - b)[Math.floor(durations.length / 2)];
-  return median ?? rules.expected;
+  return median ?? rules.expectedNodeDuration;
 }
 
 /**

@@ -3,7 +3,7 @@
 // take quadratic time.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
-import { groupBy, zoneOf } from '../../objects/helpers.js';
+import { groupByNonEmptyKey, zoneOf } from '../../objects/helpers.js';
 import { orderCandidates } from '../gates/order.js';
 import { hasOnlyJobs, lastPodMarkEnd } from '../gates/pod-marks.js';
 import { computeGraceTime } from '../gates/window.js';
@@ -32,7 +32,7 @@ export class Queues {
   ) {
     const groups = [...new Set(waiting.map(({ group }) => group))];
     const ordered = sortByPolicy(waiting, context);
-    const nodesByKey = groupBy(ordered, (member) => queueKey(member, context, groups));
+    const nodesByKey = groupByNonEmptyKey(ordered, (member) => queueKey(member, context, groups));
     this.queues = [...nodesByKey.values()].map((nodes) => new Queue(nodes, budgets));
   }
 

@@ -14,7 +14,7 @@ import { hasDrainLimit } from '../../drain/force.js';
 import type { BudgetShortage } from '../../drain/reservations.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, listed, podName } from '../../objects/helpers.js';
-import { isoTime, minute, shownTime } from '../../objects/time.js';
+import { formatTime, isoTime, minute } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import { unplacedClause } from './canceled-drains.js';
@@ -134,7 +134,7 @@ function recoveringBudgetBlocker(
     const cause =
       `pod ${podName(eviction.pod)}: its disruption budget ${budgetName(budget)} ` +
       `has not recovered from the update of ${update.name}`;
-    const help = `the node waits at most until ${shownTime(until)}`;
+    const help = `the node waits at most until ${formatTime(until)}`;
     return blocked('BUDGET_IN_USE', cause, { help, until });
   }
   return undefined;

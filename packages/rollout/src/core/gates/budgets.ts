@@ -15,7 +15,7 @@ import {
 } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { memoized } from '../../objects/helpers.js';
-import { isoTime, parseTime, shownTime } from '../../objects/time.js';
+import { formatTime, isoTime, parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { RecentUpdates, RolloutContext, RolloutPool } from '../types.js';
 import {
@@ -147,7 +147,7 @@ export function otherHostsBlocker(
   if (reasonToGoLast === undefined || !rollout.nodes.some(mayStillAsk)) return undefined;
 
   const until = isoTime(waitEndsAt);
-  const cause = `${reasonToGoLast.cause}, and the other hosts have until ${shownTime(until)} to ask`;
+  const cause = `${reasonToGoLast.cause}, and the other hosts have until ${formatTime(until)} to ask`;
   return blocked('BUDGET_IN_USE', cause, { ...reasonToGoLast, until, shownAs: 'ASKING' });
 }
 

@@ -4,7 +4,7 @@
 // answers.
 import { blocked } from '../../objects/blocker.js';
 import { countWhere, listed } from '../../objects/helpers.js';
-import { isCallable, timeoutOfAction } from '../../policy/actions.js';
+import { actionTimeout, isCallable } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { Check } from '../../policy/values.js';
 import {
@@ -209,7 +209,7 @@ function checkCall(
       running,
       ({ name }) => name !== node && nodeNamed(name)?.state !== 'done',
     ),
-    timeoutMilliseconds: timeoutOfAction(action),
+    timeoutMilliseconds: actionTimeout(action),
   };
 }
 

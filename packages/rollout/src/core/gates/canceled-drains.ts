@@ -8,7 +8,7 @@ import { hasForceCondition } from '../../drain/force.js';
 import { backoffUntil, formatRefusal, parseDrainRefusal } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
-import { isoTime, shownTime } from '../../objects/time.js';
+import { formatTime, isoTime } from '../../objects/time.js';
 import { type CanceledDrain, hasManualSelection, type RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import {
@@ -88,7 +88,7 @@ function describeWait(
   const { name, at, reason, obstacle } = canceledDrain;
   const cause =
     name === candidate.name
-      ? `${reason}; the drain was canceled at ${shownTime(at)}`
+      ? `${reason}; the drain was canceled at ${formatTime(at)}`
       : `its drain would be canceled for the same reason as that of ${name} (${reason})`;
   const howToRetry = `to try again now, remove the annotation ${marks.drainRefused} from ${name}`;
 
@@ -99,7 +99,7 @@ function describeWait(
       return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
     case 'end-of-backoff': {
       const until = isoTime(backoffUntil(canceledDrain));
-      const nextTry = `the next try is when that has changed, or after ${shownTime(until)}`;
+      const nextTry = `the next try is when that has changed, or after ${formatTime(until)}`;
       const remedy =
         findBudgetRemedy(rollout, candidate, obstacle) ?? 'check the pod and what refused it';
       const help = `${remedy}; ${howToRetry}`;

@@ -78,7 +78,7 @@ function rescheduleTurn(
   // During a long wait, the node takes pods. It is closed again early enough for them to finish,
   // because a window may be shorter than a job.
   if (isScheduled(wait)) {
-    const closesAt = Date.parse(wait.until) - rules.podHold;
+    const closesAt = Date.parse(wait.until) - rules.podHoldTimeout;
     if (closesAt > time) return { name, since: timestamp(closesAt) };
   }
 

@@ -5,7 +5,7 @@ import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
 import { blocked } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
-import { minute, shownTime, timestamp } from '../../objects/time.js';
+import { formatTime, minute, timestamp } from '../../objects/time.js';
 import { hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { ClosedNode, RolloutProgress } from '../record/progress.js';
@@ -208,13 +208,13 @@ function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): Blocke
   const until = timestamp(jobDeadline(context, turn));
 
   if (!isDueToClose(turn, context.time)) {
-    const closesAt = shownTime(turn.since);
+    const closesAt = formatTime(turn.since);
     const help = `the node takes pods until ${closesAt}, and is then tainted NoSchedule again`;
     return blocked('HELD_BY_POD', cause, { help, until });
   }
 
   const state = closedBy(node) === undefined ? 'is next' : 'is tainted NoSchedule';
-  const wait = `waits for its do-not-disturb pods until ${shownTime(until)} at most`;
+  const wait = `waits for its do-not-disturb pods until ${formatTime(until)} at most`;
   const help = `the node ${state}, and ${wait}`;
   return blocked('HELD_BY_POD', cause, { help, until });
 }

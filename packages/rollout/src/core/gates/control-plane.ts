@@ -5,7 +5,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { conductedSince } from '../../node/other-programs.js';
-import { because, blocked, type Blocker } from '../../objects/blocker.js';
+import { blocked, type Blocker, derivedBlocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
@@ -192,7 +192,7 @@ export function rebootBlocker(
   const blocker = quorumBlocker(rollout, member, mayBeVoting) ?? staleLeaseBlocker(rollout, member);
   if (blocker === undefined) return undefined;
 
-  return because(blocker.code, `${member.name} waits to reboot: ${blocker.cause}`, blocker);
+  return derivedBlocker(blocker.code, `${member.name} waits to reboot: ${blocker.cause}`, blocker);
 }
 
 /** Waits for a peer that is not known to have renewed its Lease since we saw the request. */

@@ -9,11 +9,11 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
-import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
+import { findStartupTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker, type Cause, createBlocker } from '../../objects/blocker.js';
 import { isReady, nameOf, zoneOf } from '../../objects/helpers.js';
-import { reasons, refusedWrites } from '../../objects/reasons.js';
-import { shownTime, timestamp } from '../../objects/time.js';
+import { reasons, writeFailureBlocker } from '../../objects/reasons.js';
+import { formatTime, timestamp } from '../../objects/time.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import { hasManualSelection, type RolloutNode, type SelectedBy } from '../node.js';
 import { isTracked, wasUnhealthy } from '../observe/nodes.js';
@@ -118,7 +118,7 @@ export function findObstacleWithoutStaging(
   return (
     driverBlocker(rollout, member) ??
     userRequestGate(member.node, rollout) ??
-    refusedWrites(rollout.cluster.unwritable, member.name) ??
+    writeFailureBlocker(rollout.cluster.unwritable, member.name) ??
     askCallerGates(rollout, member) ??
     nodeStateBlocker(rollout, member) ??
     silenceBlocker(rollout, member)
@@ -233,7 +233,7 @@ function criticalComponentsNotReady(node: Node, facts: NodeGateFacts): Cause | u
   // If the last update keeps the node's critical components from starting, only the next one helps.
   if (facts.isTracked) return undefined;
 
-  const taint = startingTaint(node);
+  const taint = findStartupTaint(node);
   if (taint === undefined) return undefined;
   return {
     code: 'NODE_TAINTED',
@@ -301,7 +301,7 @@ export function podMarkGate(
 
   const until = timestamp(end);
   return blocked('HELD_BY_POD', cause, {
-    help: `the node waits for the pod to finish or lose the annotation, until ${shownTime(until)} at most`,
+    help: `the node waits for the pod to finish or lose the annotation, until ${formatTime(until)} at most`,
     until,
   });
 }

@@ -2,7 +2,7 @@
 // how much has to be wrong. table.ts says where each one holds.
 import { blocked } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
-import { minute, shownTime, timestamp } from '../../objects/time.js';
+import { formatTime, minute, timestamp } from '../../objects/time.js';
 import { showsFailure } from '../observe/pod-problems.js';
 import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import type { Observation } from '../observation.js';
@@ -119,7 +119,7 @@ export function podUnplaced({
 
   const until = timestamp(end);
   return blocked('PODS_NOT_READY', `pod ${podName(unplaced)} has no node yet`, {
-    help: `the rollout waits until ${shownTime(until)} at most`,
+    help: `the rollout waits until ${formatTime(until)} at most`,
     until,
   });
 }

@@ -3,7 +3,7 @@
 import { lastUpdateTimes } from '../../node/history.js';
 import { blocked } from '../../objects/blocker.js';
 import { findCondition } from '../../objects/helpers.js';
-import { farFuture, shownTime, timestamp } from '../../objects/time.js';
+import { farFuture, formatTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext } from '../types.js';
@@ -58,6 +58,6 @@ export function minReadyWait(
   if (end <= Date.parse(now)) return undefined;
 
   const until = timestamp(end);
-  const cause = `${member.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`;
+  const cause = `${member.name} is updated, but counts as unavailable until ${formatTime(until)} because of minReadySeconds`;
   return blocked('MIN_READY', cause, { until });
 }

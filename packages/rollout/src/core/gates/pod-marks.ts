@@ -45,7 +45,7 @@ function findFirstMark(context: PodMarkContext, node: Node): PodMark | undefined
 
 function readMark({ rules, time }: PodMarkContext, pod: Pod): PodMark | undefined {
   // `podHoldTimeout: 0s` turns all marks off.
-  if (rules.podHold <= 0) return undefined;
+  if (rules.podHoldTimeout <= 0) return undefined;
 
   // Annotations that were set for an autoscaler must not slow down a pool whose owner has not asked
   // for that.
@@ -93,7 +93,7 @@ export function lastPodMarkEnd(context: StartContext, node: Node): number {
  * began, or when the last mark ends, whichever is earlier.
  */
 export function podHoldEnd(context: StartContext, node: Node, since: string): number {
-  return Math.min(Date.parse(since) + context.rules.podHold, lastPodMarkEnd(context, node));
+  return Math.min(Date.parse(since) + context.rules.podHoldTimeout, lastPodMarkEnd(context, node));
 }
 
 /**

@@ -1,8 +1,14 @@
 // The gates of the rollout policy: failures, canaries, waves and windows. table.ts says where each
 // one holds. The end of the file has what other parts of the planner ask about the same rules.
-import { because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
+import {
+  blocked,
+  type Blocker,
+  derivedBlocker,
+  hasTrait,
+  retryAdvice,
+} from '../../objects/blocker.js';
 import { countWhere, listed, nameOf } from '../../objects/helpers.js';
-import { minute, shownTime, timestamp } from '../../objects/time.js';
+import { formatTime, minute, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
@@ -30,7 +36,7 @@ export function tooManyFailures(observation: Observation): BlockerOfPolicy | und
   // A node that has failed by being degraded or lost has a cause and advice of its own.
   const slotBlocker = findUnreleasedSlotAmong(observation, failed);
   if (slotBlocker === undefined) return blocked('TOO_MANY_FAILURES', cause, retryAdvice());
-  return because('TOO_MANY_FAILURES', `${cause}: ${slotBlocker.cause}`, slotBlocker);
+  return derivedBlocker('TOO_MANY_FAILURES', `${cause}: ${slotBlocker.cause}`, slotBlocker);
 }
 
 /**
@@ -73,7 +79,7 @@ export function canaryFailed(observation: Observation): BlockerOfPolicy | undefi
   const blocker =
     findUnreleasedSlotAmong(observation, [canary]) ??
     blocked('FAILED', `${canary} failed`, retryAdvice(canary));
-  return because('CANARY_FAILED', `canary ${blocker.cause}`, blocker);
+  return derivedBlocker('CANARY_FAILED', `canary ${blocker.cause}`, blocker);
 }
 
 /** Blocks while a canary keeps its slot because it is degraded or lost. */
@@ -82,7 +88,7 @@ export function canaryUnavailable(observation: Observation): BlockerOfPolicy | u
 
   const blocker = findUnreleasedSlotAmong(observation, observation.progress.canaries);
   if (blocker === undefined) return undefined;
-  return because('CANARY_UNHEALTHY', `canary ${blocker.cause}`, blocker);
+  return derivedBlocker('CANARY_UNHEALTHY', `canary ${blocker.cause}`, blocker);
 }
 
 /** Blocks the next wave until no node of the current one is being updated. */
@@ -125,7 +131,7 @@ export function podsNotReady({
 
   const cause = `${waveProblem.cause}, and cannot be read to see if it was scaled down`;
   return blocked('PODS_NOT_READY', cause, {
-    help: `the rollout waits until ${shownTime(until)} at most`,
+    help: `the rollout waits until ${formatTime(until)} at most`,
     until,
   });
 }
@@ -140,7 +146,7 @@ export function pauseBetweenWaves({
 }: Observation): BlockerOfPolicy | undefined {
   if (!rules.hasWaves || lastEndedAt === undefined) return undefined;
 
-  const end = Date.parse(lastEndedAt) + rules.pause;
+  const end = Date.parse(lastEndedAt) + rules.pauseBetweenWaves;
   if (time >= end) return undefined;
 
   const until = timestamp(end);
@@ -170,7 +176,7 @@ export function outsideWindow(
 export function estimateNodeDuration(context: CalendarContext, progress: RolloutProgress): number {
   const durations = progress.netDurations ?? progress.durations;
   const [longest, secondLongest] = durations.toSorted((a, b) => b - a);
-  if (longest === undefined) return context.rules.expected;
+  if (longest === undefined) return context.rules.expectedNodeDuration;
   if (secondLongest === undefined || secondLongest === longest) return longest;
 
   // A single update that fits no window is an outlier. If it counted, no node would start, and so

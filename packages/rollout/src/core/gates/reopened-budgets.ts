@@ -6,7 +6,7 @@ import { covers } from '../../drain/budget-coverage.js';
 import { allowedDisruptions, allowsEvictionsSince } from '../../drain/budget-status.js';
 import { needsReplacement } from '../../drain/evictions.js';
 import { clockSkewMilliseconds } from '../../drain/pods.js';
-import { landedAt } from '../../objects/pod-status.js';
+import { scheduledAt } from '../../objects/pod-status.js';
 import { minute, parseTime } from '../../objects/time.js';
 import type { CanceledDrain } from '../node.js';
 import type { RolloutContext } from '../types.js';
@@ -51,7 +51,7 @@ export function wouldCloseAgain(
 
 /** Whether a long-running pod was placed on the node right after the uncordon. */
 function hasReturned(pod: Pod, uncordonedAt: number): boolean {
-  const placedAt = landedAt(pod);
+  const placedAt = scheduledAt(pod);
   if (placedAt === undefined || !needsReplacement(pod)) return false;
 
   const delay = placedAt - uncordonedAt;

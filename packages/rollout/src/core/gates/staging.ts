@@ -3,7 +3,7 @@
 // whose agent reports nothing has nothing to stage, but may still wait for a canary that has.
 import { marks, type Node } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
-import { agentResponseMilliseconds, askedAt } from '../../node/staging-requests.js';
+import { agentResponseMilliseconds, stagingRequestedAt } from '../../node/staging-requests.js';
 import { blocked, hasTrait } from '../../objects/blocker.js';
 import { countWhere, nameOf } from '../../objects/helpers.js';
 import { isoTime } from '../../objects/time.js';
@@ -88,7 +88,7 @@ export function mayHaveStagedOs(node: Node): boolean {
 
 /** Whether the node's agent has been asked to stage the config that it reports on. */
 export function isAskedToStage(node: Node): boolean {
-  return askedAt(stagingOf(node)) !== undefined;
+  return stagingRequestedAt(stagingOf(node)) !== undefined;
 }
 
 /** Says why a node whose turn has come is not drained yet. The node keeps its turn. */
@@ -101,7 +101,7 @@ function stagingWait(
   if (report === undefined) return undefined;
 
   // An agent that has not been asked yet is asked by this plan.
-  const since = askedAt(staging) ?? Date.parse(now);
+  const since = stagingRequestedAt(staging) ?? Date.parse(now);
 
   if (report.state === 'staging') {
     const detail = report.detail ? `: ${report.detail}` : '';
@@ -179,7 +179,7 @@ export function stagingFailure(
   if (report?.state !== 'staging') return undefined;
 
   // The timeout runs only from our request.
-  const since = askedAt(staging);
+  const since = stagingRequestedAt(staging);
   if (since === undefined || Date.parse(now) < stagingDeadline(policy, since)) return undefined;
 
   const removal = `remove the annotation ${marks.staging} if another agent runs there now`;

@@ -3,7 +3,7 @@
 import type { Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
-import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
+import { actionsAt, actionTimeout } from '../../policy/actions.js';
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { Call } from '../record/calls.js';
@@ -80,6 +80,6 @@ function listNotifications(
       target: context.nodeNamed(node)?.target,
       othersAway: progress.running.length,
       action,
-      timeoutMilliseconds: timeoutOfAction(action),
+      timeoutMilliseconds: actionTimeout(action),
     }));
 }

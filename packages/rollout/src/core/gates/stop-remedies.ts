@@ -1,7 +1,7 @@
 // Writes the help of a version's stop: what the pool waits for, and what a user can do about it.
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
-import { shownTime } from '../../objects/time.js';
+import { formatTime } from '../../objects/time.js';
 import { automaticNodes, hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { hasRecoveredThere } from '../observe/failed-workloads.js';
@@ -164,7 +164,7 @@ function formatAllNames(
 function announceLapse(workload: FailedWorkload): string | undefined {
   if (workload.goneSince === undefined) return undefined;
 
-  const time = shownTime(lapsesAt(workload));
+  const time = formatTime(lapsesAt(workload));
   return `unless the workload runs again, it stops blocking later versions at ${time}`;
 }
 
@@ -172,5 +172,5 @@ function announceOtherHost(observation: Observation): string | undefined {
   const allowedAt = otherHostAllowedAt(observation);
   if (allowedAt === undefined) return undefined;
 
-  return `every host with the version is gone or set aside, so one other host may be updated from ${shownTime(allowedAt)}`;
+  return `every host with the version is gone or set aside, so one other host may be updated from ${formatTime(allowedAt)}`;
 }

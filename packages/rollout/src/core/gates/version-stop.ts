@@ -2,7 +2,7 @@
 // blocks it. Only a fix may start then (see `fixes.ts`). If no fix is under way for ten minutes,
 // the stop needs manual action, and `stop-alerts.ts` raises an alert.
 import { advice, blocked } from '../../objects/blocker.js';
-import { minute, parseTime, shownTime, timestamp } from '../../objects/time.js';
+import { formatTime, minute, parseTime, timestamp } from '../../objects/time.js';
 import type { Observation } from '../observation.js';
 import { lapsesAt } from '../observe/lapse.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
@@ -58,7 +58,7 @@ function describePastFailure(workload: FailedWorkload): string {
     wellSince === undefined
       ? 'has not run on an updated node since'
       : 'has only just begun to run on an updated node';
-  return `${workloadTitle(workload)} failed at ${shownTime(seenAt)} (${description}), and ${sinceThen}`;
+  return `${workloadTitle(workload)} failed at ${formatTime(seenAt)} (${description}), and ${sinceThen}`;
 }
 
 /**
@@ -76,7 +76,7 @@ export function stabilizingWorkload(observation: Observation): BlockerOfPolicy |
 
     const until = timestamp(stableAt);
     const cause = `on updated node ${workload.nodes[0]}, ${workloadTitle(workload)} has only just stopped failing`;
-    const help = `the rollout goes on at ${shownTime(until)} if that lasts`;
+    const help = `the rollout goes on at ${formatTime(until)} if that lasts`;
     return asPolicyBlocker(blocked('PODS_NOT_STARTING', cause, { help, until }));
   }
   return undefined;
@@ -96,8 +96,8 @@ function describeLapse(workload: FailedWorkload): WindowWarning {
     code: 'WORKLOAD_GONE',
     // Only a stop that has a `goneSince` can lapse.
     detail:
-      `${workloadTitle(workload)} failed on an earlier version at ${shownTime(seenAt)} (${description}), ` +
-      `and had no pod, or failed on old nodes too, for seven days from ${shownTime(goneSince!)}`,
+      `${workloadTitle(workload)} failed on an earlier version at ${formatTime(seenAt)} (${description}), ` +
+      `and had no pod, or failed on old nodes too, for seven days from ${formatTime(goneSince!)}`,
     help: 'later versions go on, and begin with a canary; if you deploy or repair it, check that it runs',
     nodes,
   };

@@ -6,7 +6,7 @@ import { wayBackOwner } from '@gardener-inplace/node-state/internal';
 import { indexHosts } from '../../drain/placement.js';
 import { toleratesCordon } from '../../drain/pods.js';
 import { controllerOf, isReady, nameOf, podName } from '../../objects/helpers.js';
-import { inOrder } from '../../objects/read.js';
+import { sortByNamespaceAndName } from '../../objects/read.js';
 import { hasWayBackCordon, mayBeCanceled, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
@@ -86,7 +86,9 @@ function planPodMove(
   // A pod that works stays, because it may hold a quorum or have its volume on that node.
   const hasToLeave = (pod: Pod): boolean =>
     isActive(pod) && isPodOf(workload, pod) && hasProblem(pod, workload.trouble, time);
-  const pods = inOrder(suspectNodes.flatMap(({ name }) => podsOn(name).filter(hasToLeave)));
+  const pods = sortByNamespaceAndName(
+    suspectNodes.flatMap(({ name }) => podsOn(name).filter(hasToLeave)),
+  );
 
   // If all of these pods are only slow, they may still be loading.
   if (!pods.some((pod) => isFailing(pod, time))) return undefined;

@@ -40,7 +40,7 @@ export function compareWithBaseline(
   { rules, resourceSlices }: StartContext,
 ): readonly Regression[] {
   const before = baseline.node;
-  if (before === undefined || !rules.isCompared) return [];
+  if (before === undefined || !rules.comparesWithBaseline) return [];
   if (!isReady(member.node)) return [notReady];
 
   return [

@@ -38,7 +38,7 @@ export function captureBaseline(context: StartContext, member: RolloutNode): Bas
   const unreadyNames = new Set(unreadyDaemons(context.podsOn(member.name)).map(stableNameOf));
   const unready = fitIntoBaseline([...unreadyNames].sort());
 
-  if (!context.rules.isCompared) return { unready };
+  if (!context.rules.comparesWithBaseline) return { unready };
   return { node: captureNode(context, member), unready };
 }
 

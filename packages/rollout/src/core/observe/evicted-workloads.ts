@@ -6,13 +6,13 @@ import type { Blocker } from '../../objects/blocker.js';
 import {
   controllerOf,
   countWhere,
-  groupBy,
+  groupByNonEmptyKey,
   isReady,
   itemsThatFit,
   own,
   podName,
 } from '../../objects/helpers.js';
-import { inOrder } from '../../objects/read.js';
+import { sortByNamespaceAndName } from '../../objects/read.js';
 import { hasRunningUpdate } from '../node.js';
 import { noProgress, type RolloutProgress, type WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
@@ -121,11 +121,11 @@ function readEvictedWorkloads(
 ): readonly EvictedWorkload[] {
   if (workloads.length === 0) return [];
 
-  const podsByWorkload = groupBy(allPods.filter(isActive), workloadOf);
+  const podsByWorkload = groupByNonEmptyKey(allPods.filter(isActive), workloadOf);
   return workloads.map(([uid, readyBefore], index) => ({
     uid,
     readyBefore,
-    pods: inOrder(podsByWorkload.get(uid) ?? []),
+    pods: sortByNamespaceAndName(podsByWorkload.get(uid) ?? []),
     ...workloadFacts[index],
   }));
 }
@@ -233,7 +233,7 @@ export function addEvictedWorkloads(
     (pod) => shouldBeReady(pod) && !belongsToNode(pod),
   );
   const storedCount = new Set(stored.workloads.map(([uid]) => uid)).size;
-  const added = [...groupBy(evictedPods, workloadOf)].slice(
+  const added = [...groupByNonEmptyKey(evictedPods, workloadOf)].slice(
     0,
     maximumEvictedWorkloads - storedCount,
   );
@@ -242,7 +242,7 @@ export function addEvictedWorkloads(
   const workloads = [...stored.workloads];
   const facts = workloads.map((_, index) => stored.workloadFacts?.[index] ?? {});
 
-  const podsByWorkload = groupBy(allPods, workloadOf);
+  const podsByWorkload = groupByNonEmptyKey(allPods, workloadOf);
   for (const [uid, [evictedPod]] of added) {
     const pods = podsByWorkload.get(uid) ?? [];
     workloads.push([uid, countWhere(pods, isActiveAndReady)]);

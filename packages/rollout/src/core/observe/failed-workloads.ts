@@ -1,7 +1,7 @@
 // Keeps the record's list of workloads that have failed on updated nodes. A stop is stored by
 // workload, and not by pod or node, so that removing pods or nodes does not end it.
 import type { Pod } from '@gardener-inplace/api';
-import { byName, groupBy, isReady, lazy } from '../../objects/helpers.js';
+import { byName, groupByNonEmptyKey, isReady, lazy } from '../../objects/helpers.js';
 import { faultsSinceUpdate, hasWayBackCordon, type RolloutNode } from '../node.js';
 import { type FailedWorkload, hasLapsed, workloadNamespace } from '../record/failed-workload.js';
 import type { PastFault } from '../record/past-fault.js';
@@ -39,7 +39,7 @@ export function followFailedWorkloads(
   stored: readonly FailedWorkload[],
   facts: WorkloadHealthFacts,
 ): readonly FailedWorkload[] {
-  const regressions = groupBy(facts.findings.filter(isObservedRegression), ({ pod }) =>
+  const regressions = groupByNonEmptyKey(facts.findings.filter(isObservedRegression), ({ pod }) =>
     workloadTitle(identifyWorkload(pod)),
   );
 
@@ -100,7 +100,9 @@ function createEvidenceGatherer(
   regressionsByWorkload: RegressionsByWorkload,
   facts: WorkloadHealthFacts,
 ): (workload: FailedWorkload) => PodEvidence {
-  const podsByNamespace = lazy(() => groupBy(context.pods ?? [], (pod) => pod.metadata?.namespace));
+  const podsByNamespace = lazy(() =>
+    groupByNonEmptyKey(context.pods ?? [], (pod) => pod.metadata?.namespace),
+  );
 
   return (workload) => {
     const regressions = regressionsByWorkload.get(workloadTitle(workload)) ?? [];

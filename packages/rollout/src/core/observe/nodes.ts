@@ -4,9 +4,9 @@ import type { Node } from '@gardener-inplace/api';
 import { holdsSlot, type NodeState } from '@gardener-inplace/node-state';
 import { hasAttemptEndedSinceClaim } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes } from '../../node/history.js';
-import { endOfDelay } from '../../node/load-balancers.js';
+import { loadBalancerDelayEnd } from '../../node/load-balancers.js';
 import { conductedSince } from '../../node/other-programs.js';
-import { isHealthyNode, startingTaint } from '../../node/taints.js';
+import { findStartupTaint, isHealthyNode } from '../../node/taints.js';
 import { isReady, own } from '../../objects/helpers.js';
 import { farFuture, minute, timestamp } from '../../objects/time.js';
 import type { NodeFacts, RolloutNode, UpdateState } from '../node.js';
@@ -69,7 +69,7 @@ function deriveStateAfterRelease({ record }: PoolWithRecord, facts: NodeFacts): 
   const isRecordedAsRunning = record?.progress?.running.some((entry) => entry.name === name);
 
   // The update is over only when the node takes pods again.
-  if (isRecordedAsRunning && startingTaint(node) !== undefined) {
+  if (isRecordedAsRunning && findStartupTaint(node) !== undefined) {
     return { state: 'updating', isReturning: true };
   }
 
@@ -152,7 +152,7 @@ export function drainStartOf({ selection, node, marks }: NodeFacts): string | un
  */
 export function earliestEvictionTime(facts: NodeFacts, since: string, time: number): number {
   const drainStart = Date.parse(since);
-  const delayEnd = endOfDelay(facts.node) ?? drainStart;
+  const delayEnd = loadBalancerDelayEnd(facts.node) ?? drainStart;
 
   // A node that is down does not wait for load balancers, so its drain may be running although
   // that delay has not ended yet.

@@ -3,7 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
 import { findCondition, isReady } from '../../objects/helpers.js';
-import { landedAt } from '../../objects/pod-status.js';
+import { scheduledAt } from '../../objects/pod-status.js';
 import { parseTime } from '../../objects/time.js';
 import { faultsSinceUpdate, hasHadFault, kernelOf, type RolloutNode } from '../node.js';
 import { faultsAwaitingCanary } from '../record/past-fault.js';
@@ -183,7 +183,7 @@ function addProvenWorkloads(
 /** Whether the pod has been healthy for the proving time since it landed and the update ended. */
 function wasHealthyLongEnough({ time, rules }: StartContext, pod: Pod, updatedAt: number): boolean {
   const healthyUntil = findLastHealthyTime(pod, time);
-  const landingTime = landedAt(pod);
+  const landingTime = scheduledAt(pod);
   if (healthyUntil === undefined || landingTime === undefined) return false;
 
   return healthyUntil - Math.max(landingTime, updatedAt) >= provingTime(rules);

@@ -119,7 +119,7 @@ function addDurations(
   // The pods may have used only a part of their grace period. So subtracting it must not make an
   // update look faster than expected.
   const addedNet = measured.map(({ duration, grace }) =>
-    Math.max(duration - grace, Math.min(duration, rules.expected)),
+    Math.max(duration - grace, Math.min(duration, rules.expectedNodeDuration)),
   );
 
   // `netDurations` is stored only while it differs from `durations`.
@@ -139,6 +139,7 @@ export function carryDurations(
   { rules }: StartContext,
   stored: RolloutProgress,
 ): Pick<RolloutProgress, 'durations' | 'netDurations' | 'expected'> {
-  const { durations, netDurations } = stored.expected === rules.expected ? stored : noProgress;
-  return { durations, netDurations, expected: rules.expected };
+  const { durations, netDurations } =
+    stored.expected === rules.expectedNodeDuration ? stored : noProgress;
+  return { durations, netDurations, expected: rules.expectedNodeDuration };
 }

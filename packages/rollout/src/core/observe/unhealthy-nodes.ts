@@ -2,7 +2,7 @@
 // rollout does not end.
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker, type Cause } from '../../objects/blocker.js';
-import { shownTime, timestamp } from '../../objects/time.js';
+import { formatTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import { asPolicyBlocker, type BlockerOfPolicy } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
@@ -217,7 +217,7 @@ function adviseRepair({ node, pod }: Finding) {
 
 function adviseWaiting(finding: Finding): Pick<Cause, 'help' | 'until' | 'shownAs'> {
   const until = finding.failsAt === undefined ? undefined : timestamp(finding.failsAt);
-  const deadline = until === undefined ? '' : `, and decides at ${shownTime(until)} at the latest`;
+  const deadline = until === undefined ? '' : `, and decides at ${formatTime(until)} at the latest`;
   const shownAs = finding.stage === 'starting' ? 'STARTING' : undefined;
   return { help: `the rollout waits for that${deadline}`, until, shownAs };
 }

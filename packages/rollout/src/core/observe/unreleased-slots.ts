@@ -3,7 +3,7 @@
 // told about an unreleased slot.
 import { successTime } from '../../node/history.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { minute, parseTime, shownTime, timestamp } from '../../objects/time.js';
+import { formatTime, minute, parseTime, timestamp } from '../../objects/time.js';
 import { actionsAt } from '../../policy/actions.js';
 import { buildProbes, failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { awaitedHook } from '../calls/hooks.js';
@@ -40,7 +40,7 @@ export function keepSlotAfterUpdate(
 ): Required<TrackOutcome> {
   const hadKeptSlot = stored.state === 'worse';
   const since = hadKeptSlot ? (stored.since ?? context.now) : context.now;
-  const timeout = Date.parse(since) + context.rules.recovery;
+  const timeout = Date.parse(since) + context.rules.recoveryTimeout;
   const deadline = Math.max(timeout, notBefore ?? timeout);
 
   // A failure is never taken back while the node is degraded, so that readers and conductors with
@@ -157,10 +157,10 @@ export function unreleasedSlotBlocker(
   if (until === undefined) return blocked(code, cause, adviseOnFailedNode(name, slot));
 
   if (slot.isStarting === true) {
-    const help = `it has until ${shownTime(until)} for that`;
+    const help = `it has until ${formatTime(until)} for that`;
     return blocked(code, cause, { shownAs: 'STARTING', help, until });
   }
-  const help = `it counts as unavailable, and as failed from ${shownTime(until)}`;
+  const help = `it counts as unavailable, and as failed from ${formatTime(until)}`;
   return blocked(code, cause, { help, until });
 }
 

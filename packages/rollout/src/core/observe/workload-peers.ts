@@ -1,7 +1,7 @@
 // Finds the peers of a pod, and sums up how they are doing on old nodes and on updated ones. Peers
 // are the active pods with the same controller, and in a StatefulSet with the same revision too.
 import type { Pod } from '@gardener-inplace/api';
-import { countWhere, groupBy, isReady, lazy, memoized } from '../../objects/helpers.js';
+import { countWhere, groupByNonEmptyKey, isReady, lazy, memoized } from '../../objects/helpers.js';
 import { day } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { PoolMemory } from '../record/progress.js';
@@ -77,9 +77,9 @@ export function createPeerFinder(
   versions: KnownVersions,
 ): (pod: Pod) => Peers {
   const { pods = [] } = context;
-  const podsByOwner = lazy(() => groupBy(pods.filter(isActive), workloadOf));
+  const podsByOwner = lazy(() => groupByNonEmptyKey(pods.filter(isActive), workloadOf));
   const templatesOfOwner = memoized((owner: string) =>
-    groupBy(podsByOwner().get(owner) ?? [], templateName),
+    groupByNonEmptyKey(podsByOwner().get(owner) ?? [], templateName),
   );
   const summarize = memoized((peers: readonly Pod[]) => summarizePeers(context, versions, peers));
 
@@ -148,7 +148,7 @@ export function groupOldPodsByTemplate(
   versions: KnownVersions,
 ): ReadonlyMap<string, readonly Pod[]> {
   const oldPods = pods.filter((pod) => isActive(pod) && versions.isOld(nodeNameOf(pod)));
-  return groupBy(oldPods, templateKey);
+  return groupByNonEmptyKey(oldPods, templateKey);
 }
 
 /** Whether at least half of a template's pods on old nodes have failed with such a problem. */

@@ -4,7 +4,7 @@ import { isRecord, type Node, type ObjectMeta } from '@gardener-inplace/api';
 import { readPoolNode } from '../../node/pool-node.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { parseJson } from '../../objects/helpers.js';
-import { shownTime } from '../../objects/time.js';
+import { formatTime } from '../../objects/time.js';
 import type { RolloutProgress } from './progress.js';
 
 /**
@@ -215,7 +215,7 @@ export function setAsideBlocker(
 
 /** For example `waiting for repair since 2026-12-01T12:00:00Z (new mainboard)`. */
 export function setAsideText({ as, reason, at }: AppliedSetAside): string {
-  const since = at === undefined ? '' : ` since ${shownTime(at)}`;
+  const since = at === undefined ? '' : ` since ${formatTime(at)}`;
   const remark = reason ? ` (${reason})` : '';
   return `${setAsideKinds[as]}${since}${remark}`;
 }

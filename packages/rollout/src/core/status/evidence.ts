@@ -11,7 +11,7 @@ import { indexTwins, type Twin } from '../../node/twins.js';
 import { blockerCodes } from '../../objects/blocker-codes.js';
 import { type Blocker, type BlockerCode, createBlocker, withFacts } from '../../objects/blocker.js';
 import { findCondition, memoized, nameOf, quoted } from '../../objects/helpers.js';
-import { parseTime, shownTime } from '../../objects/time.js';
+import { formatTime, parseTime } from '../../objects/time.js';
 import { diagnosePod } from '../observe/pod-problems.js';
 import type { ClusterFacts } from '../types.js';
 import { describeBudget, indexUsedUpBudgets, type UsedUpBudget } from './used-up-budgets.js';
@@ -115,13 +115,13 @@ function wentDownAfterDrain(node: Node): boolean {
 }
 
 function describeReboot(node: Node, ready: Condition): string {
-  const since = quoted(shownTime(ready.lastTransitionTime ?? ''));
+  const since = quoted(formatTime(ready.lastTransitionTime ?? ''));
   return `${nameOf(node)} has been offline since ${since}, as during a reboot`;
 }
 
 function describeCondition(node: Node, condition: Condition): string {
   const { type, status, reason, message, lastTransitionTime: since } = condition;
-  const state = since ? `has been ${status} since ${shownTime(since)}` : `is ${status}`;
+  const state = since ? `has been ${status} since ${formatTime(since)}` : `is ${status}`;
   const summary = `condition ${quoted(type)} of ${nameOf(node)} ${quoted(state)}`;
 
   const why = quoted([reason, message].filter(Boolean).join(': '));
@@ -147,7 +147,7 @@ function describeCordon(node: Node): string | undefined {
   if (!owner && !since) return undefined;
 
   const byWhom = owner ? ` by ${quoted(owner)}` : '';
-  const when = since ? ` at ${shownTime(since)}` : '';
+  const when = since ? ` at ${formatTime(since)}` : '';
   return `${nameOf(node)} was cordoned${byWhom}${when}`;
 }
 

@@ -5,7 +5,7 @@ import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { hasShownLife } from '../../node/heartbeats.js';
 import { taintWaitEnd } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { reasons, refusedWrites } from '../../objects/reasons.js';
+import { reasons, writeFailureBlocker } from '../../objects/reasons.js';
 import { isoTime } from '../../objects/time.js';
 import { minReadyWait } from '../gates/min-ready.js';
 import { isAboutHealth } from '../gates/policy.js';
@@ -113,7 +113,7 @@ function refusedWritesReason(
   member: RolloutNode | undefined,
 ): Blocker | undefined {
   if (member?.phase === 'Failed' || starts?.unreleasedSlots.has(name)) return undefined;
-  return refusedWrites(unwritableNodes(rollout), name);
+  return writeFailureBlocker(unwritableNodes(rollout), name);
 }
 
 /** Returns the pool's blocker about the health of updated nodes, if this node should show it. */

@@ -8,7 +8,7 @@ import { isLeftForLast } from '../../drain/pod-step.js';
 import { clockSkewMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { blocked, type Blocker, type BlockerCode } from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
-import { parseTime, shownTime } from '../../objects/time.js';
+import { formatTime, parseTime } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { unplacedClause } from '../gates/canceled-drains.js';
 import type { RolloutNode } from '../node.js';
@@ -64,7 +64,7 @@ function describeOutlook(rollout: RolloutContext, member: RolloutNode, drain: Dr
   const { asksUntil } = drain.plan;
   if (asksUntil === undefined) return { timeoutClause: forceClause, advice: undefined };
 
-  const cancelClause = `; without progress, the drain is canceled at ${shownTime(asksUntil)}`;
+  const cancelClause = `; without progress, the drain is canceled at ${formatTime(asksUntil)}`;
   return { timeoutClause: cancelClause, advice: undefined };
 }
 

@@ -6,9 +6,15 @@ import { isUnreachable } from '../../drain/force.js';
 import { permanentDrainBlocker } from '../../drain/override.js';
 import { holdBlocker } from '../../node/hold.js';
 import { readyMarkSince } from '../../node/other-programs.js';
-import { advice, because, blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
+import {
+  advice,
+  blocked,
+  type Blocker,
+  derivedBlocker,
+  retryAdvice,
+} from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
-import { farFuture, parseTime, parseTimeout, shownTime, timestamp } from '../../objects/time.js';
+import { farFuture, formatTime, parseTime, parseTimeout, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
@@ -114,7 +120,7 @@ export function updateReason(
   // updating.
   const cause =
     phase === 'Updating' && marks.attempt !== undefined
-      ? `${updater} has been updating since ${shownTime(marks.attempt.started)}`
+      ? `${updater} has been updating since ${formatTime(marks.attempt.started)}`
       : `waiting for ${updater}`;
 
   const until = futureDeadline(readyMarkSince(marks), timeoutMilliseconds, now);
@@ -165,11 +171,15 @@ export function notReadyReason(member: Pick<RolloutNode, 'marks'>, now: string):
 /** Says that a node is up to date, and what would get in the way of its next update. */
 export function doneReason(rollout: RolloutContext, { name, node }: RolloutNode): Blocker {
   const hold = holdBlocker(node, rollout.now);
-  if (hold !== undefined) return because('DONE', `up to date, and ${hold.cause}`, hold);
+  if (hold !== undefined) return derivedBlocker('DONE', `up to date, and ${hold.cause}`, hold);
 
   const stall = budgetReason(rollout, name);
   if (stall === undefined) return blocked('DONE', 'up to date');
-  return because('DONE', `up to date, but its next drain may stall on ${stall.cause}`, stall);
+  return derivedBlocker(
+    'DONE',
+    `up to date, but its next drain may stall on ${stall.cause}`,
+    stall,
+  );
 }
 
 /** Names a disruption budget that blocks the node's drain however long the drain waits. */

@@ -7,7 +7,7 @@ import { evictionBlocker } from '../../drain/budgets.js';
 import { schedulingFailure } from '../../drain/placement.js';
 import { hasFinished } from '../../drain/pods.js';
 import {
-  groupBy,
+  groupByNonEmptyKey,
   isTerminating,
   lazy,
   listed,
@@ -16,7 +16,7 @@ import {
   quoted,
 } from '../../objects/helpers.js';
 import type { ContainerStatus } from '../../objects/pod-status.js';
-import { inOrder } from '../../objects/read.js';
+import { sortByNamespaceAndName } from '../../objects/read.js';
 import type { ClusterFacts } from '../types.js';
 
 export interface UsedUpBudget {
@@ -60,7 +60,7 @@ function groupUnhealthyPods(
   const entries = pods
     .filter((pod) => !isHealthyForBudget(pod) && !hasFinished(pod))
     .flatMap((pod) => budgetsOf(pod).map((budget) => ({ budget, pod })));
-  return groupBy(entries, ({ budget }) => budgetName(budget));
+  return groupByNonEmptyKey(entries, ({ budget }) => budgetName(budget));
 }
 
 const maxPodsShown = 3;
@@ -72,7 +72,7 @@ export function describeBudget({ budget, unhealthyPods }: UsedUpBudget): readonl
   const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
   if (currentHealthy >= expectedPods) return [];
 
-  const pods = inOrder(unhealthyPods);
+  const pods = sortByNamespaceAndName(unhealthyPods);
   const notFound = expectedPods - currentHealthy - pods.length;
   const lacking: string[] = [];
   if (pods.length > 0) lacking.push(listed(pods.map(describeUnhealthyPod), maxPodsShown));

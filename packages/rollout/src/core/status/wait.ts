@@ -1,7 +1,7 @@
 // Decides what a pool waits for, and whether that wait is planned. Only an unplanned wait can make
 // a pool count as stuck.
 import { holdBlocker } from '../../node/hold.js';
-import { endOfDelay } from '../../node/load-balancers.js';
+import { loadBalancerDelayEnd } from '../../node/load-balancers.js';
 import { type Blocker, hasTrait } from '../../objects/blocker.js';
 import { hasManualSelection } from '../node.js';
 import type { Starts } from '../outcome.js';
@@ -93,7 +93,7 @@ function mayDrainWaitAsPlanned(rollout: RolloutContext, line: StatusLine): boole
 
 function isLeavingLoadBalancers({ now }: RolloutContext, { phase, member }: StatusLine): boolean {
   if (phase !== 'Draining' || member === undefined) return false;
-  const delayEndsAt = endOfDelay(member.node);
+  const delayEndsAt = loadBalancerDelayEnd(member.node);
   return delayEndsAt !== undefined && delayEndsAt > Date.parse(now);
 }
 

@@ -3,7 +3,7 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
 import { successTime } from '../../node/history.js';
-import { groupBy, listed, nameOf } from '../../objects/helpers.js';
+import { groupByNonEmptyKey, listed, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import { diagnosePod, nothingStarts } from '../observe/pod-problems.js';
 import { isActiveAndReady } from '../observe/pods.js';
@@ -192,7 +192,7 @@ export function setAsideWarnings(
 export function closedWarnings(
   members: readonly { readonly node: Node }[],
 ): readonly PoolWarning[] {
-  const byOwner = groupBy(members, ({ node }) => closedBy(node));
+  const byOwner = groupByNonEmptyKey(members, ({ node }) => closedBy(node));
   return [...byOwner].map(([owner, closed]) => {
     const names = closed.map(({ node }) => nameOf(node)).sort();
     const remedy = `start it again or remove the taint ${marks.closed}`;

@@ -8,7 +8,7 @@ import {
   hasOwnExclusion,
   nodePatch,
 } from '@gardener-inplace/node-state/internal';
-import { endOfDelay, takesTraffic } from '../../node/load-balancers.js';
+import { loadBalancerDelayEnd, takesTraffic } from '../../node/load-balancers.js';
 import { leaderClockSkewMilliseconds, timestamp } from '../../objects/time.js';
 import { annotateNode, type Write } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
@@ -48,7 +48,7 @@ export function planLoadBalancerWait(
     return { until: undefined, writes: [excludeFromLoadBalancers(node, endOfFullDelay)] };
   }
 
-  const storedEnd = endOfDelay(node);
+  const storedEnd = loadBalancerDelayEnd(node);
   if (storedEnd === undefined || storedEnd <= time) return undefined;
 
   // If a user has shortened the delay in the policy, a wait that has begun is shortened too.
@@ -70,7 +70,7 @@ export function planExclusionAfterDrain(
   if (!hasDelay) return [];
 
   // If the annotation is still there, the label is either in place or was removed by another party.
-  if (endOfDelay(member.node) !== undefined) return [];
+  if (loadBalancerDelayEnd(member.node) !== undefined) return [];
   if (!needsExclusion(rollout, member)) return [];
 
   return [excludeFromLoadBalancers(member.node, Date.parse(rollout.now))];
@@ -83,7 +83,7 @@ function shouldBeginWait(
 ): boolean {
   // A drain sets the label only once. If we put back a label that another program has removed, the
   // two could undo each other's writes forever.
-  const storedEnd = endOfDelay(member.node);
+  const storedEnd = loadBalancerDelayEnd(member.node);
   const hasBegunInThisDrain = storedEnd !== undefined && storedEnd > Date.parse(drainSince);
   return !hasBegunInThisDrain && needsExclusion(rollout, member);
 }
@@ -94,7 +94,7 @@ function needsExclusion(rollout: RolloutContext, member: RolloutNode): boolean {
 
   // A label that another party has set needs no wait. Ours needs one if it has no valid end time.
   const hasLabel = exclusionOf(node) !== undefined;
-  if (hasLabel) return hasOwnExclusion(node) && endOfDelay(node) === undefined;
+  if (hasLabel) return hasOwnExclusion(node) && loadBalancerDelayEnd(node) === undefined;
 
   // One node must always stay in the load balancers. That is why the label follows the cordon in a
   // write of its own: if several nodes start together, in any pools, the last one to be cordoned

@@ -4,7 +4,7 @@ import type { Node } from '@gardener-inplace/api';
 import type { Effect } from '@gardener-inplace/node-state';
 import { readMarks } from '@gardener-inplace/node-state/internal';
 import { hasShownLife } from '../../node/heartbeats.js';
-import { taintOfUpdate } from '../../node/taints.js';
+import { findTaintOfUpdate } from '../../node/taints.js';
 import { nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
@@ -61,7 +61,7 @@ export function findAwaitedTaint(rollout: UpdateContext, member: RolloutNode): s
   // A node with a baseline does not wait here. It is compared with its baseline after the release.
   if (hasNodeBaseline(rollout, member)) return undefined;
 
-  return taintOfUpdate(member.node, member.marks, member.settings.wantedTaints, rollout.now);
+  return findTaintOfUpdate(member.node, member.marks, member.settings.wantedTaints, rollout.now);
 }
 
 function releaseUpdatedNode(rollout: UpdateContext, member: RolloutNode): Decision | undefined {

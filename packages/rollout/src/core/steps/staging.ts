@@ -2,7 +2,11 @@
 // download it before the drain. gates/staging.ts decides which agents are asked.
 import { marks } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
-import { isUnanswered, requestText, withdrawnChecksum } from '../../node/staging-requests.js';
+import {
+  formatStagingRequest,
+  isUnanswered,
+  withdrawnChecksum,
+} from '../../node/staging-requests.js';
 import { annotateNode, decideEach, type Decision } from '../../objects/write.js';
 import { isAskedToStage } from '../gates/staging.js';
 import type { RolloutNode } from '../node.js';
@@ -53,7 +57,7 @@ function withdrawUnansweredRequest(
   if (driver.isRecurring !== true || !isUnanswered(member.node, now)) return undefined;
 
   return changeRequest(rollout, member, {
-    value: requestText(member.node, policy.owner, now, withdrawnChecksum),
+    value: formatStagingRequest(member.node, policy.owner, now, withdrawnChecksum),
     why: 'the agent has not answered the request to stage',
   });
 }
@@ -66,7 +70,7 @@ function requestStagingIfDue(rollout: UpdateContext, member: RolloutNode): Decis
   if (!toStage?.includes(member.name)) return undefined;
 
   const decision = changeRequest(rollout, member, {
-    value: requestText(member.node, rollout.policy.owner, rollout.now),
+    value: formatStagingRequest(member.node, rollout.policy.owner, rollout.now),
     why: 'the node stages its update before the drain',
   });
   // If a soak has just ended, the request depends on the health of the canaries, as a start does.

@@ -3,7 +3,7 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { countWhere, isTerminating, memoized } from '../../objects/helpers.js';
-import { isBackedOff, landedAt } from '../../objects/pod-status.js';
+import { isBackedOff, scheduledAt } from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';
 import { allowedDisruptions, isHealthyForBudget } from '../budget-status.js';
 import { needsBudgetConsent } from '../budgets.js';
@@ -174,8 +174,8 @@ function isStarting(pod: Pod, now: string | undefined): boolean {
   if (!pod.spec?.nodeName) return false;
   if (pod.status?.containerStatuses?.some(isBackedOff)) return false;
 
-  const scheduledAt = landedAt(pod);
-  if (now === undefined || scheduledAt === undefined) return true;
-  const isOverdue = Date.parse(now) - scheduledAt > longestStartMilliseconds;
+  const since = scheduledAt(pod);
+  if (now === undefined || since === undefined) return true;
+  const isOverdue = Date.parse(now) - since > longestStartMilliseconds;
   return !isOverdue;
 }

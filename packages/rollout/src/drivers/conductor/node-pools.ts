@@ -3,7 +3,7 @@ import { type Input, marks } from '@gardener-inplace/api';
 import { type NodeObjects, readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/pods.js';
 import { type PoolNode, readPoolNode } from '../../node/pool-node.js';
-import { byName, groupBy, nameOf } from '../../objects/helpers.js';
+import { byName, groupByNonEmptyKey, nameOf } from '../../objects/helpers.js';
 
 /** The nodes that share a value of the label `worker.gardener.cloud/pool`. */
 export interface NodePool {
@@ -29,7 +29,10 @@ export interface NodePool {
 export function nodePools(objects: Input<NodeObjects>): readonly NodePool[] {
   const cluster = readNodeObjects('nodePools', objects);
   const podsOn = indexPods(cluster.pods);
-  const nodesByPool = groupBy(cluster.nodes, ({ metadata }) => metadata?.labels?.[marks.pool]);
+  const nodesByPool = groupByNonEmptyKey(
+    cluster.nodes,
+    ({ metadata }) => metadata?.labels?.[marks.pool],
+  );
 
   const pools = [...nodesByPool].map(([name, nodes]): NodePool => {
     const members = nodes.map((node) => readPoolNode(node, podsOn(nameOf(node))));

@@ -10,9 +10,9 @@ import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
 import { conductedSince, readyMarkSince } from '../../node/other-programs.js';
 import type { PoolNode } from '../../node/pool-node.js';
-import { startingTaint } from '../../node/taints.js';
+import { findStartupTaint } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { reasons, refusedWrites } from '../../objects/reasons.js';
+import { reasons, writeFailureBlocker } from '../../objects/reasons.js';
 import { gardenerDrainReason, riskReason } from './drain-reasons.js';
 import type { ReasonContext } from './reason-context.js';
 import type { BlockerOfConductor, ConductorNode } from './types.js';
@@ -30,7 +30,7 @@ export function explainNodeWait(member: PoolNode, context: ReasonContext): Block
   const reasonOfConductor =
     setAsideBlocker(context.setAside, name) ??
     healthReason(member, context) ??
-    (isFailed ? undefined : refusedWrites(context.unwritable, name));
+    (isFailed ? undefined : writeFailureBlocker(context.unwritable, name));
   if (reasonOfConductor !== undefined) return reasonOfConductor;
 
   const reason = reasonByPhase(member, context);
@@ -123,7 +123,7 @@ function unavailableReason(member: PoolNode, now: string): Blocker | undefined {
         help: 'uncordon it when it can take pods',
       });
     case 'starting':
-      return blocked('NODE_TAINTED', `the taint ${startingTaint(member.node)} keeps pods off`, {
+      return blocked('NODE_TAINTED', `the taint ${findStartupTaint(member.node)} keeps pods off`, {
         shownAs: isJustBack(member, Date.parse(now)) ? 'STARTING' : undefined,
         help: "if it stays, check the node's DaemonSet pods",
       });

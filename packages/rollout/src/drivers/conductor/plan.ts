@@ -8,7 +8,7 @@ import { blocked } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { factShapes } from '../../objects/shapes.js';
 import { timestamp } from '../../objects/time.js';
-import { withRecorded } from '../../policy/actions.js';
+import { withRecordedActions } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { planDrainWrites } from './drain.js';
 import {
@@ -139,7 +139,7 @@ export function decideConductor(
 ): ConductorDecision {
   const view = viewConductor('planConductor', snapshot, configuredPolicy, now);
   // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
-  const policy = withRecorded(configuredPolicy, runningRecord(view.stored)?.policy);
+  const policy = withRecordedActions(configuredPolicy, runningRecord(view.stored)?.policy);
   const rollout = createConductorRollout(view, snapshot, policy, now, abilities);
 
   const starts = rollout.starts();

@@ -11,7 +11,7 @@ import {
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
-import { refuseStayingPods, requireValidPolicy } from '../../policy/check.js';
+import { refuseDrainPodSelector, requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { resolvePolicyLimit } from '../../core/gates/limit.js';
 import { parseProgress } from '../../core/record/progress-format.js';
@@ -75,7 +75,7 @@ export function viewConductor(
 ): ConductorView {
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
   requireValidPolicy(caller, policy);
-  refuseStayingPods(policy);
+  refuseDrainPodSelector(policy);
 
   const { nodes: allNodes, pods, budgets, volumes } = readNodeObjects(caller, snapshot);
   const isInPool = (node: Node): boolean => node.metadata?.labels?.[marks.pool] === snapshot.pool;

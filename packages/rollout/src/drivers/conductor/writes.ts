@@ -2,7 +2,7 @@
 // the object that the plan has read.
 import { marks, type ObjectMeta, resources } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
-import { requestText } from '../../node/staging-requests.js';
+import { formatStagingRequest } from '../../node/staging-requests.js';
 import type { ObservedNode } from './observe.js';
 import {
   conductorLease,
@@ -118,7 +118,7 @@ export function stagingWrites(
   if (request?.owner === owner && hasNothingToStage) return [stagingRequestWrite(observed, null)];
 
   if (!toStage.includes(observed.name)) return [];
-  return [stagingRequestWrite(observed, requestText(observed.node, owner, now))];
+  return [stagingRequestWrite(observed, formatStagingRequest(observed.node, owner, now))];
 }
 
 /** Sets the request to stage an update. Null removes it. */

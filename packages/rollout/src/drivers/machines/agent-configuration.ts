@@ -3,7 +3,7 @@
 import { marks } from '@gardener-inplace/api';
 import { minute } from '../../objects/time.js';
 import type { PoolSnapshot } from './snapshot.js';
-import { isGrowthOff, parseWantedSince, templateVersionOf } from './template.js';
+import { isScaleUpDisabled, parseWantedSince, templateVersionOf } from './template.js';
 import type { DeploymentView, Member } from './view.js';
 
 /**
@@ -71,7 +71,7 @@ function mayBeOfFormerTemplate(
   { expected }: PoolSnapshot,
   now: string,
 ): boolean {
-  if (newSet === undefined || isGrowthOff(newSet)) return true;
+  if (newSet === undefined || isScaleUpDisabled(newSet)) return true;
 
   const wanted = parseWantedSince(newSet);
   if (wanted === undefined) return true;

@@ -4,7 +4,7 @@ import { type MachineDeployment, type MachineSet, marks, type Node } from '@gard
 import type { ObjectName } from '@gardener-inplace/node-state';
 import { readableMetadata, readMarks } from '@gardener-inplace/node-state/internal';
 import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortSnapshot } from './snapshot.js';
-import { hasTemplateOf, isGrowthOff } from './template.js';
+import { hasTemplateOf, isScaleUpDisabled } from './template.js';
 
 /**
  * Returns the name of the Secret with the configuration of a pool's agents. Pass its annotation
@@ -65,5 +65,5 @@ function hasNewTemplate(deployment: MachineDeployment, allSets: readonly Machine
   const sets = allSets.filter((set) =>
     set.metadata?.ownerReferences?.some(({ uid }) => uid === deployment.metadata?.uid),
   );
-  return !sets.some((set) => !isGrowthOff(set) && hasTemplateOf(deployment, set));
+  return !sets.some((set) => !isScaleUpDisabled(set) && hasTemplateOf(deployment, set));
 }

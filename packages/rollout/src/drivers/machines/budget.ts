@@ -10,8 +10,8 @@ import {
   takesNoSlot,
 } from '../../core/record/set-aside.js';
 import type { Budget } from '../../core/types.js';
-import { atLeastOne, type Fenceposts, resolveDeploymentLimits } from './fenceposts.js';
-import { isDeleted } from './ownership.js';
+import { effectiveMaxUnavailable, type Fenceposts, resolveDeploymentLimits } from './fenceposts.js';
+import { isDeletedWithMachines } from './ownership.js';
 import {
   type DeploymentView,
   type Member,
@@ -50,7 +50,7 @@ export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
  */
 export function maxUnavailableOf(view: PoolView, policy: ResolvedPolicy): number {
   const limits = resolvePoolLimits(view, policy);
-  return limits === undefined ? 0 : Math.min(atLeastOne(limits), view.replicas);
+  return limits === undefined ? 0 : Math.min(effectiveMaxUnavailable(limits), view.replicas);
 }
 
 /** Whether both limits resolve to 0, so that 1 applies instead. */
@@ -81,7 +81,7 @@ function resolvePoolLimits(view: PoolView, policy: ResolvedPolicy): Fenceposts |
 export function isWorking(view: PoolView, member: Member): boolean {
   if (!member.isAvailable) return false;
 
-  const isAboutToBeDeleted = member.isScaledDown || isDeleted(member.deployment.object);
+  const isAboutToBeDeleted = member.isScaledDown || isDeletedWithMachines(member.deployment.object);
   return !isAboutToBeDeleted && !memberHasSlot(view, member);
 }
 
@@ -109,42 +109,42 @@ export const surgeOf = ({ object: deployment }: DeploymentView): number =>
   resolveDeploymentLimits(deployment)?.surge ?? 0;
 
 function countExcessMachines(deployment: DeploymentView): number {
-  return Math.max(0, numberLiving(deployment) - wantedMachines(deployment));
+  return Math.max(0, countLiving(deployment) - countWantedMachines(deployment));
 }
 
 /**
  * Returns how many machines a deployment should have now. Surge machines are created first, and
  * stay until enough machines are updated.
  */
-export function wantedMachines(deployment: DeploymentView): number {
+export function countWantedMachines(deployment: DeploymentView): number {
   return deployment.replicas + (isRolling(deployment) ? surgeOf(deployment) : 0);
 }
 
 /** Whether a deployment has old machines, and fewer updated ones than its replicas. */
 export function isRolling(deployment: DeploymentView): boolean {
-  if (isLeaving(deployment)) return false;
+  if (isDeploymentTerminating(deployment)) return false;
 
   const hasOldMachines = deployment.members.some(({ isUpdated }) => !isUpdated);
-  return hasOldMachines && numberUpdated(deployment) < deployment.replicas;
+  return hasOldMachines && countUpdated(deployment) < deployment.replicas;
 }
 
 /** Whether a deployment is being deleted. Its running updates may finish, and no other begins. */
-export function isLeaving({ object }: DeploymentView): boolean {
+export function isDeploymentTerminating({ object }: DeploymentView): boolean {
   return isTerminating(object);
 }
 
 /** Counts the machines of a deployment that are not being deleted. */
-export function numberLiving({ owned }: DeploymentView): number {
+export function countLiving({ owned }: DeploymentView): number {
   return sum([...owned.values()]);
 }
 
 /** Counts the machines with the desired template that are not being deleted. */
-export function numberUpdated(deployment: DeploymentView): number {
-  return numberOwned(deployment, deployment.newSet);
+export function countUpdated(deployment: DeploymentView): number {
+  return countOwned(deployment, deployment.newSet);
 }
 
 /** Counts the machines of a set that are not being deleted, whatever its `replicas` says. */
-export function numberOwned({ owned }: DeploymentView, set: MachineSet | undefined): number {
+export function countOwned({ owned }: DeploymentView, set: MachineSet | undefined): number {
   return (set && owned.get(set)) ?? 0;
 }
 

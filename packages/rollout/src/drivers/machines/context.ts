@@ -7,7 +7,7 @@ import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../../core/node.js';
 import { withUpdateState } from '../../core/observe/nodes.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
-import { isLeaving, isWorking } from './budget.js';
+import { isDeploymentTerminating, isWorking } from './budget.js';
 import type { Preservation } from './preservation.js';
 import type { Member, PoolView } from './view.js';
 
@@ -47,7 +47,7 @@ export function buildMachineNode(view: PoolView, member: Member): MachineNode | 
     isUpdated: isUpdated && !mustBeUpdatedBack(member, state.marks),
     selection: deployment.isAuto ? 'ours' : 'by-user',
     isPaused: spec.paused === true,
-    isLeaving: isLeaving(deployment),
+    isLeaving: isDeploymentTerminating(deployment),
     isBeingDeleted: isGoing,
     isReady: member.isReady,
     isAvailable,

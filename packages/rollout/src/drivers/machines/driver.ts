@@ -7,13 +7,13 @@ import { blocked, type Cause } from '../../objects/blocker.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
 import { parseTimeout } from '../../objects/time.js';
-import { refuseStayingPods } from '../../policy/check.js';
+import { refuseDrainPodSelector } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createPoolDisruptions, createRollout } from '../../core/create.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Driver, RolloutPool } from '../../core/types.js';
 import { judgeAppliedConfiguration } from './agent-configuration.js';
-import { budgetOf, findSetAsideNodes, numberOwned } from './budget.js';
+import { budgetOf, countOwned, findSetAsideNodes } from './budget.js';
 import {
   buildMachineNode,
   isFailedAndKept,
@@ -36,10 +36,10 @@ import { followTargets } from './targets.js';
 import { parseWantedSince } from './template.js';
 import {
   type DeploymentView,
+  findSetWithHash,
   isLedByManager,
   type Member,
   type PoolView,
-  setWithHash,
   viewPool,
 } from './view.js';
 
@@ -81,7 +81,7 @@ function createContext(
   configuredPolicy: PoolPolicy,
   now: string,
 ): StepContext {
-  refuseStayingPods(configuredPolicy);
+  refuseDrainPodSelector(configuredPolicy);
   const view = viewPool(snapshot);
   const policy = resolvePolicy(configuredPolicy);
 
@@ -136,7 +136,7 @@ function createMachinesDriver(
     // What they are updated to.
     followTargets: (rules) => followTargets(view, rules, now),
     isKnownTarget: ({ member }, target) =>
-      target === member.deployment.hash || setWithHash(member, target) !== undefined,
+      target === member.deployment.hash || findSetWithHash(member, target) !== undefined,
     staging: { checksum: snapshot.expected?.checksum },
 
     // How they are drained.
@@ -212,7 +212,7 @@ function findRolloutStart({ deployments }: PoolView): number {
 /** Lists the sets whose templates have been a target of the deployment's current rollout. */
 function listSetsOfRollout(deployment: DeploymentView): readonly MachineSet[] {
   const { oldSets, newSet } = deployment;
-  const oldSetsInUse = oldSets.filter((set) => numberOwned(deployment, set) > 0);
+  const oldSetsInUse = oldSets.filter((set) => countOwned(deployment, set) > 0);
   if (oldSetsInUse.length === 0 || newSet === undefined) return [];
 
   // The oldest set has the template from before the rollout.
@@ -221,7 +221,7 @@ function listSetsOfRollout(deployment: DeploymentView): readonly MachineSet[] {
 
 /** Whether the machine has moved to the set of `target`, or no longer can. */
 function isMoveFinished(member: Member, target: string): boolean {
-  const set = setWithHash(member, target);
+  const set = findSetWithHash(member, target);
   if (set !== undefined) return set === member.set;
 
   // The set of the current template may not be in the cache yet, but that of an older template may

@@ -14,7 +14,7 @@ import {
   withDrainDeadline,
 } from '../../core/status/reasons.js';
 import type { MachineNode, StepContext } from './context.js';
-import { atLeastOne, resolveDeploymentLimits } from './fenceposts.js';
+import { effectiveMaxUnavailable, resolveDeploymentLimits } from './fenceposts.js';
 import { type DeploymentView, type Member, memberNodeName, type PoolView } from './view.js';
 
 /** A message names at most this many unavailable nodes. */
@@ -148,7 +148,7 @@ function selectsAnotherNode(deployment: DeploymentView): boolean {
   const newReplicas = newSet.spec.replicas ?? 0;
   if (oldReplicas === 0 || selected + newReplicas >= replicas) return false;
 
-  const minAvailable = replicas - Math.min(atLeastOne(limits), replicas);
+  const minAvailable = replicas - Math.min(effectiveMaxUnavailable(limits), replicas);
   const newRunning = countWhere(members, (member) => member.isUpdated && isRunning(member));
   const newUnavailable = Math.max(0, newReplicas - newRunning);
   const spareReplicas = oldReplicas + newReplicas - minAvailable - newUnavailable - selected;

@@ -42,11 +42,14 @@ export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {
 
   const resolved = resolveLimits(limits);
   if (!resolved.ok) return resolved;
-  return { ok: true, value: { ...resolved.value, unavailable: atLeastOne(resolved.value) } };
+  return {
+    ok: true,
+    value: { ...resolved.value, unavailable: effectiveMaxUnavailable(resolved.value) },
+  };
 }
 
 /**
- * Returns a deployment's limits as numbers, before `atLeastOne` is applied. A manual pool has no
+ * Returns a deployment's limits as numbers, before `effectiveMaxUnavailable` is applied. A manual pool has no
  * surge. The result is undefined for the strategy `Recreate`.
  */
 export function resolveDeploymentLimits(deployment: MachineDeployment): Fenceposts | undefined {
@@ -74,7 +77,7 @@ export function readConfiguredLimits({ spec }: MachineDeployment): StatedLimits 
 }
 
 /** Returns `maxUnavailable`, or 1 if both limits are 0. The rollout could not start otherwise. */
-export function atLeastOne({ surge, unavailable }: Fenceposts): number {
+export function effectiveMaxUnavailable({ surge, unavailable }: Fenceposts): number {
   return surge === 0 && unavailable === 0 ? 1 : unavailable;
 }
 

@@ -14,15 +14,20 @@ import {
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
 import { planUpdates } from '../../core/steps/update.js';
-import { isLeaving, maxUnavailableOf, surgeOf, wantedMachines } from './budget.js';
+import {
+  countWantedMachines,
+  isDeploymentTerminating,
+  maxUnavailableOf,
+  surgeOf,
+} from './budget.js';
 import type { StepContext } from './context.js';
 import { computeDeploymentLimits, deploymentLimitBlocker } from './deployment-limits.js';
 import { getOrCreateContext } from './driver.js';
 import { rehearse } from './rehearse.js';
 import type { SnapshotInput } from './snapshot.js';
-import { isLost } from './steps/machines.js';
+import { isReplaceable } from './steps/machines.js';
 import { planRollbacks } from './steps/rollback.js';
-import { mayBeDeleted, chooseSurplus } from './steps/surplus.js';
+import { chooseSurplus, mayDeleteScaledDown } from './steps/surplus.js';
 import { type DeploymentView, distinctMembers, type Member, type PoolView } from './view.js';
 
 /**
@@ -93,10 +98,10 @@ function listStayingMembers(context: StepContext, deployment: DeploymentView): r
   if (context.view.isUnclear) return living;
 
   const remaining = living
-    .filter((member) => !isLost(member, context))
-    .filter((member) => !(member.isScaledDown && mayBeDeleted(member, context)));
+    .filter((member) => !isReplaceable(member, context))
+    .filter((member) => !(member.isScaledDown && mayDeleteScaledDown(member, context)));
   const size = countWhere(remaining, ({ isScaledDown }) => !isScaledDown);
-  const excess = size - wantedMachines(deployment);
+  const excess = size - countWantedMachines(deployment);
   if (excess <= 0) return remaining;
 
   const surplus = new Set(chooseSurplus(context, deployment, remaining, excess, Infinity));
@@ -129,10 +134,10 @@ function countJoiningNodes(
 ): number {
   const members = deployment.members.filter((member) => staying.has(member));
   const starting = countWhere(members, isMachineStarting);
-  if (view.isUnclear || isLeaving(deployment)) return starting;
+  if (view.isUnclear || isDeploymentTerminating(deployment)) return starting;
 
   const { replicas, object } = deployment;
-  const wanted = object.spec.paused === true ? replicas : wantedMachines(deployment);
+  const wanted = object.spec.paused === true ? replicas : countWantedMachines(deployment);
   const updated = countWhere(members, ({ isUpdated }) => isUpdated);
   const missing = Math.min(wanted - members.length, replicas - updated);
   return starting + Math.max(0, missing);

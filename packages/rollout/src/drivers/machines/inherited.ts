@@ -31,7 +31,7 @@ const quantityMaps: readonly string[] = ['capacity', 'virtualCapacity'];
  * Returns the merge patch that copies the parent's settings to `spec`, or undefined if it has them
  * already. Settings that the parent omits are kept.
  */
-export function inheritedChange(
+export function buildInheritedPatch(
   spec: MachineSpec,
   parent: MachineSpec,
   configuredFields = listConfiguredFields(parent),

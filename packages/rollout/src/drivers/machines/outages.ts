@@ -4,11 +4,11 @@ import { describeNodeOutage } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, nameOf } from '../../objects/helpers.js';
 import {
+  countLiving,
+  countWantedMachines,
   isRolling,
   listUncountedMembers,
-  numberLiving,
   surgeOf,
-  wantedMachines,
 } from './budget.js';
 import { type DeploymentView, type Member, memberHasSlot, type PoolView } from './view.js';
 
@@ -44,7 +44,7 @@ export function surgeBlocker(view: PoolView): Blocker<'WAITING_FOR_SURGE'> | und
 function isWaitingForSurge(view: PoolView, deployment: DeploymentView): boolean {
   const needsSurge = surgeOf(deployment) > 0 && isRolling(deployment);
   if (!needsSurge) return false;
-  if (numberLiving(deployment) < wantedMachines(deployment)) return true;
+  if (countLiving(deployment) < countWantedMachines(deployment)) return true;
 
   return deployment.members.some(
     (member) => isUpdatedButDown(member) && !listUncountedMembers(view).includes(member),

@@ -26,7 +26,7 @@ export function hasFinalizer({ metadata }: ObjectWithMetadata, name = managerFin
 }
 
 /** Whether a deployment or set is being deleted, and waits for its machines to be deleted too. */
-export function isDeleted(object: MachineDeployment | MachineSet): boolean {
+export function isDeletedWithMachines(object: MachineDeployment | MachineSet): boolean {
   if (!isTerminating(object)) return false;
 
   // `kubectl delete --cascade=orphan` asks to keep the machines.

@@ -4,9 +4,9 @@ import { type Machine, marks } from '@gardener-inplace/api';
 import type { Cause } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { Decision } from '../../objects/write.js';
-import { shownTime } from '../../objects/time.js';
+import { formatTime } from '../../objects/time.js';
 import { deletionOrder } from './deletion-order.js';
-import { creationSortKey, isDeleted } from './ownership.js';
+import { creationSortKey, isDeletedWithMachines } from './ownership.js';
 import { autoPreserved, isAutoPreserved, isKept, mayBeAutoPreserved } from './preserved.js';
 import type { Member, PoolView } from './view.js';
 import { machinePatch } from './writes.js';
@@ -32,7 +32,7 @@ export interface Preservation {
  */
 export function decidePreservation(view: PoolView, now: string): Preservation {
   const living = view.members.filter(
-    ({ isGoing, deployment }) => !isGoing && !isDeleted(deployment.object),
+    ({ isGoing, deployment }) => !isGoing && !isDeletedWithMachines(deployment.object),
   );
   const kept = living.filter(({ machine, node }) => isKept(machine, node, now));
   const keptAutomatically = kept.filter(({ machine }) => isAutoPreserved(machine));
@@ -95,7 +95,7 @@ function planAnnotation({ machine }: Member, value: string | null, why: string):
 /** Explains that a failed machine is kept, and how to have it replaced. */
 export function whyPreserved({ machine, node }: Member): Cause {
   const expiry = machine.status?.currentStatus?.preserveExpiryTime;
-  const untilClause = expiry === undefined ? '' : ` until ${shownTime(expiry)}`;
+  const untilClause = expiry === undefined ? '' : ` until ${formatTime(expiry)}`;
   const kind = node === undefined ? 'Machine' : 'Node';
   return {
     code: 'PRESERVED',

@@ -25,7 +25,7 @@ import { volumeListShape } from '../../drain/local-volumes.js';
 import type { EvictionAnswer } from '../../drain/plan-types.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import { compareStrings } from '../../objects/helpers.js';
-import { inOrder, readList, type Unreadable } from '../../objects/read.js';
+import { readList, sortByNamespaceAndName, type Unreadable } from '../../objects/read.js';
 import { factShapes } from '../../objects/shapes.js';
 import type { CallAnswer } from '../../core/record/calls.js';
 
@@ -281,10 +281,10 @@ function readFacts(objects: Partial<SnapshotObjects>): {
 export function sortSnapshot(snapshot: PoolSnapshot): PoolSnapshot {
   return {
     ...snapshot,
-    deployments: inOrder(snapshot.deployments),
-    machineSets: inOrder(snapshot.machineSets),
-    machines: inOrder(snapshot.machines),
-    nodes: inOrder(snapshot.nodes),
-    ...(snapshot.budgets && { budgets: inOrder(snapshot.budgets) }),
+    deployments: sortByNamespaceAndName(snapshot.deployments),
+    machineSets: sortByNamespaceAndName(snapshot.machineSets),
+    machines: sortByNamespaceAndName(snapshot.machines),
+    nodes: sortByNamespaceAndName(snapshot.nodes),
+    ...(snapshot.budgets && { budgets: sortByNamespaceAndName(snapshot.budgets) }),
   };
 }

@@ -3,10 +3,10 @@
 import { beginAgain, classifySoak } from '../../core/proof/state.js';
 import { blocked } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
-import { minute, shownTime, timestamp } from '../../objects/time.js';
+import { formatTime, minute, timestamp } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 import type { Targets } from '../../core/types.js';
-import { isLeaving } from './budget.js';
+import { isDeploymentTerminating } from './budget.js';
 import type { DeploymentView, Member, PoolView } from './view.js';
 
 /**
@@ -60,7 +60,8 @@ function waitForUnchangedDeployments(
   now: string,
 ): Targets['changing'] {
   const unchanged = view.deployments.filter(
-    (deployment) => storedHashOf(view, deployment) === deployment.hash && !isLeaving(deployment),
+    (deployment) =>
+      storedHashOf(view, deployment) === deployment.hash && !isDeploymentTerminating(deployment),
   );
   const [firstUnchanged] = unchanged;
   if (firstUnchanged === undefined) return undefined;
@@ -101,7 +102,7 @@ function waitForDeployment(
   const help =
     until === undefined
       ? 'if this lasts, change it too'
-      : `the rollout waits until ${shownTime(until)} at most`;
+      : `the rollout waits until ${formatTime(until)} at most`;
   return { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) };
 }
 

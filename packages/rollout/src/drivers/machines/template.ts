@@ -115,7 +115,7 @@ export interface WantedSince {
 }
 
 /** Builds the annotation `wanted-since` for a set that gets this revision. */
-export function wantedNote(
+export function buildWantedSinceAnnotation(
   revision: string,
   since: string,
   checksum: string | undefined,
@@ -144,7 +144,7 @@ export function readRevisionAnnotation({ metadata }: MachineSet): string {
  * Whether a set must not be scaled up, as is the case for old sets. When a template returns, the
  * patch that renews `wanted-since` enables its set again.
  */
-export function isGrowthOff(set: MachineSet): boolean {
+export function isScaleUpDisabled(set: MachineSet): boolean {
   return set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;
 }
 

@@ -13,12 +13,23 @@ import {
 import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-state';
 import { decodeNode, decodeUnclaimed } from '@gardener-inplace/node-state/internal';
 import { indexPods } from '../../drain/pods.js';
-import { startingTaint } from '../../node/taints.js';
-import { countWhere, groupBy, isReady, isTerminating, nameOf } from '../../objects/helpers.js';
+import { findStartupTaint } from '../../node/taints.js';
+import {
+  countWhere,
+  groupByNonEmptyKey,
+  isReady,
+  isTerminating,
+  nameOf,
+} from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import { collectSlots, type PoolRecord, type Slot } from '../../core/record/record.js';
 import { isJustMoved, machinePhaseOf } from './machine-state.js';
-import { controllerUidOf, creationSortKey, isDeleted, setsOwnedBy } from './ownership.js';
+import {
+  controllerUidOf,
+  creationSortKey,
+  isDeletedWithMachines,
+  setsOwnedBy,
+} from './ownership.js';
 import { readRecords, recordHolder } from './record.js';
 import { scaledDownMachines } from './scaled-down.js';
 import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortSnapshot } from './snapshot.js';
@@ -153,7 +164,7 @@ function indexPool(snapshot: PoolSnapshot): PoolIndex {
 
   return {
     machineSets: snapshot.machineSets,
-    machinesBySetUid: groupBy(snapshot.machines, controllerUidOf),
+    machinesBySetUid: groupByNonEmptyKey(snapshot.machines, controllerUidOf),
     nodesByName,
     decode: isLedByManager({ snapshot }) ? decodeUnclaimed : decodeNode,
   };
@@ -173,7 +184,7 @@ function viewDeployment(object: MachineDeployment, index: PoolIndex): Deployment
     deployment: object,
     hash: newSet === undefined ? templateHashOf(object) : hashOfSet(newSet),
     isAuto: orchestrationTypeOf(object).value !== 'Manual',
-    replicas: isDeleted(object) ? 0 : Math.max(0, object.spec.replicas ?? 0),
+    replicas: isDeletedWithMachines(object) ? 0 : Math.max(0, object.spec.replicas ?? 0),
     scaledDown: scaledDownMachines(object),
     newSet,
     oldSets: sets.filter((set) => set !== newSet),
@@ -240,7 +251,7 @@ function isUp(node: Node): boolean {
 }
 
 function acceptsPods(node: Node): boolean {
-  return !node.spec?.unschedulable && startingTaint(node) === undefined;
+  return !node.spec?.unschedulable && findStartupTaint(node) === undefined;
 }
 
 function findSlots(
@@ -300,7 +311,7 @@ export function distinctMembers(members: readonly Member[]): readonly Member[] {
 }
 
 /** Finds the set of a member's deployment that has this template hash. */
-export function setWithHash(
+export function findSetWithHash(
   { deployment }: Member,
   hash: string | undefined,
 ): MachineSet | undefined {

@@ -16,7 +16,7 @@ import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, nameOf } from '../../objects/helpers.js';
-import { refusedWrites } from '../../objects/reasons.js';
+import { writeFailureBlocker } from '../../objects/reasons.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../../core/node.js';
 import { noProgress, type RolloutProgress } from '../../core/record/progress.js';
@@ -173,7 +173,7 @@ function isOverdue({ policy, now }: RolloutContext, departed: DepartedNode): boo
 /** Returns the blocker of the first node whose writes keep failing. */
 function findRefusedWrite(rollout: RolloutContext, departed: DepartedNodes): Blocker | undefined {
   for (const { node } of departed) {
-    const refusal = refusedWrites(unwritableNodes(rollout), nameOf(node));
+    const refusal = writeFailureBlocker(unwritableNodes(rollout), nameOf(node));
     if (refusal !== undefined) return withNodeInText(refusal, nameOf(node));
   }
   return undefined;

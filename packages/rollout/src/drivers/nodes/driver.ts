@@ -31,11 +31,11 @@ export interface Overlay extends NodeReader {
   /** Overrides these members of the driver. */
   readonly driver: Partial<UpdateDriver>;
   /** Corrects the facts of a node by what its agent reports, and by what other pools do with it. */
-  readonly node: (member: NodeFacts) => NodeFacts;
+  readonly completeNodeFacts: (member: NodeFacts) => NodeFacts;
   /** The nodes that another pool has claimed first. Our slots for them are void. */
-  readonly lost: readonly string[];
+  readonly claimedElsewhere: readonly string[];
   /** Whether a node has the claim of a pool that does not know it. */
-  readonly isUnbacked: (node: Node) => boolean;
+  readonly hasUnbackedClaim: (node: Node) => boolean;
   /** The records of the other pools. */
   readonly otherRecords: readonly string[];
   /**
@@ -53,9 +53,9 @@ export interface NodesRollout {
   /** Whether a success label alone can end an update. See `bare-results.ts`. */
   readonly takesBareSuccess: boolean;
   /** The nodes that have left the pool, and still have its marks. */
-  readonly left: DepartedNodes;
-  /** Those of `left` that were only candidates, and have no slot. */
-  readonly leftWaiting: DepartedNodes;
+  readonly departed: DepartedNodes;
+  /** Those of `departed` that were only candidates, and have no slot. */
+  readonly departedCandidates: DepartedNodes;
 }
 
 /** The arguments of `createNodesRollout`, and what it has read from the snapshot. */
@@ -88,8 +88,8 @@ export function createNodesRollout(
     record,
     // The agents of an InPlacePool name their target, and `isUpdated` knows more than a label does.
     takesBareSuccess: overlay === undefined && options.isUpdated === undefined,
-    left: [...departed, ...departedCandidates],
-    leftWaiting: departedCandidates,
+    departed: [...departed, ...departedCandidates],
+    departedCandidates,
   };
 }
 
@@ -102,7 +102,7 @@ function describePool(sources: RolloutSources): RolloutPool {
   const factSources = { slots, podsOn, isAuto, policy, options };
   const nodes = sources.members
     .map((decoded) => buildNodeFacts(factSources, decoded))
-    .map((facts) => withUpdateState({ slots, record }, overlay?.node(facts) ?? facts));
+    .map((facts) => withUpdateState({ slots, record }, overlay?.completeNodeFacts(facts) ?? facts));
 
   return {
     nodes,
@@ -123,7 +123,7 @@ function findSlots(sources: RolloutSources): RolloutPool['slots'] {
   const holders = [...members.filter(({ phase }) => holdsSlot(phase)), ...departed];
 
   const slots = new Map(collectSlots(record, (name) => nodesByName.get(name), holders));
-  for (const name of overlay?.lost ?? []) slots.delete(name);
+  for (const name of overlay?.claimedElsewhere ?? []) slots.delete(name);
   return slots;
 }
 
@@ -156,7 +156,7 @@ function findUnavailableElsewhere({ otherNodes, overlay }: RolloutSources): read
   const updating = otherNodes.filter((node) => {
     const { phase } = readPoolNode(node);
     const isUpdating = holdsSlot(phase) && phase !== 'Failed';
-    return isUpdating && overlay?.isUnbacked(node) !== true;
+    return isUpdating && overlay?.hasUnbackedClaim(node) !== true;
   });
   return [...new Set([...updating.map(nameOf), ...(overlay?.awayElsewhere ?? [])])];
 }

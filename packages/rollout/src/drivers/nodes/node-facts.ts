@@ -4,7 +4,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
 import { podsToDrain } from '../../drain/pods.js';
-import { startingTaint } from '../../node/taints.js';
+import { findStartupTaint } from '../../node/taints.js';
 import { isReady, isTerminating, nameOf } from '../../objects/helpers.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import type { PoolPolicy } from '../../policy/policy.js';
@@ -49,7 +49,7 @@ export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): Node
 
 /** Whether no cordon, startup taint or update keeps pods off the node. */
 function isInService({ node, phase, marks: nodeMarks }: DecodedNode): boolean {
-  return !nodeMarks.cordoned && startingTaint(node) === undefined && !holdsSlot(phase);
+  return !nodeMarks.cordoned && findStartupTaint(node) === undefined && !holdsSlot(phase);
 }
 
 function isUpdated(decoded: DecodedNode, options: NodesOptions): boolean {

@@ -64,7 +64,7 @@ export function planNodes(
   requireValidPolicy('planNodes', policy);
 
   const nodesRollout = createNodesRollout(snapshot, resolvePolicy(policy), now, options);
-  const summary = summarizePool(nodesRollout.rollout, nodesRollout.left);
+  const summary = summarizePool(nodesRollout.rollout, nodesRollout.departed);
   const poolStatus = summary.status();
 
   return {
@@ -127,7 +127,7 @@ function isRolloutOver({ slots }: UpdateContext, { isComplete, isEmpty }: Summar
 
 /** Builds the next record, without its stall clock and the fields of an InPlacePool. */
 function buildNextRecord(
-  { rollout, record, left }: NodesRollout,
+  { rollout, record, departed }: NodesRollout,
   target: string,
   summary: Summary,
 ): NodesRecord {
@@ -142,7 +142,7 @@ function buildNextRecord(
   );
 
   // A node that has left or is set aside may be a candidate although the rollout is over.
-  const mayHaveCandidates = !isOver || left.length > 0 || rollout.setAside.size > 0;
+  const mayHaveCandidates = !isOver || departed.length > 0 || rollout.setAside.size > 0;
   const needsMemory = rollout.driver.isRecurring === true && progress === undefined;
 
   return {
@@ -156,7 +156,7 @@ function buildNextRecord(
 }
 
 function planNodeDecisions(
-  { rollout, left, takesBareSuccess }: NodesRollout,
+  { rollout, departed, takesBareSuccess }: NodesRollout,
   selection: Selection,
 ): readonly Decision[] {
   const judgedByLabel = takesBareSuccess ? rollout.nodes : [];
@@ -164,7 +164,7 @@ function planNodeDecisions(
   return dropConflictingDecisions(rollout, [
     ...decideEach(judgedByLabel, planReplacedTarget),
     ...planRepairs(rollout),
-    ...planDepartures(rollout, left),
+    ...planDepartures(rollout, departed),
     ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planCanceledDrains(rollout),

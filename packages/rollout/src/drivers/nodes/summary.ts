@@ -35,8 +35,8 @@ export interface Summary extends PoolJudgment {
   readonly isEmpty: boolean;
   /** Returns the reports of the nodes, and the warnings. They are computed on the first call. */
   readonly report: () => Pick<NodesPlan, 'nodes' | 'warnings'>;
-  /** Returns the blocker to show in place of the pool's. See `explainQueue`. */
-  readonly behind: (blocker: Blocker | undefined) => Blocker | undefined;
+  /** Returns the blocker to show in place of the pool's. See `explainQueue` below. */
+  readonly explainQueue: (blocker: Blocker | undefined) => Blocker | undefined;
 }
 
 /** What an InPlacePool adds to the summary. */
@@ -85,7 +85,7 @@ export function summarizePool(
 
   return {
     ...judgment,
-    behind: (blocker) => explainQueue(lines, blocker),
+    explainQueue: (blocker) => explainQueue(lines, blocker),
     selection,
     isEmpty: lines.length === 0,
     report: lazy(() => ({

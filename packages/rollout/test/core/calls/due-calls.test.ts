@@ -5,7 +5,7 @@ import { decideCalls, recordedActions } from '../../../src/core/gates/calls.js';
 import { observe } from '../../../src/core/observation.js';
 import type { UnreleasedSlot } from '../../../src/core/outcome.js';
 import type { CallAnswer, CheckResult, HookedNode } from '../../../src/core/record/calls.js';
-import { withRecorded } from '../../../src/policy/actions.js';
+import { withRecordedActions } from '../../../src/policy/actions.js';
 import { resolveRules } from '../../../src/policy/rules.js';
 import { member, minutesAgo, now, poolContext, type PoolTraits } from '../start-builders.js';
 
@@ -265,6 +265,6 @@ it('a record names each check and each due hook once', () => {
 });
 
 it('a recorded hook with an empty name is refused before any gate sees it', () => {
-  const policy = withRecorded({}, recordedActions({ hooks: [entry('updated', [''])] }));
+  const policy = withRecordedActions({}, recordedActions({ hooks: [entry('updated', [''])] }));
   expect(() => resolveRules(policy)).toThrow('policy.hooks[0].name must be a name');
 });

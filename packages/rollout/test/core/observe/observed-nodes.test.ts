@@ -411,7 +411,7 @@ describe('a failed workload', () => {
 });
 
 describe('the progress', () => {
-  const { expected } = resolveRules({});
+  const expected = resolveRules({}).expectedNodeDuration;
   const running = { expected, running: [{ name: 'a', since: minutesAgo(60) }] };
 
   it.each<Row<Record<string, unknown>>>([

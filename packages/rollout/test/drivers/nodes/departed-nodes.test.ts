@@ -50,9 +50,9 @@ describe('a node that the caller no longer names', () => {
     },
     { rule: 'keeps its failure if it is set aside', node: failed(), setAside, is: isIgnored },
   ])('$rule', ({ is, rule: _, ...situation }) => {
-    const { rollout, left } = observe(situation);
+    const { rollout, departed } = observe(situation);
 
-    expect({ members: rollout.nodes.length, departed: left.length }).toEqual(is);
+    expect({ members: rollout.nodes.length, departed: departed.length }).toEqual(is);
   });
 });
 
@@ -102,8 +102,8 @@ describe('the wait for a departed node', () => {
     },
     { rule: 'ends when a user sets the node aside', node: updating(), setAside, wait: {} },
   ])('$rule', ({ wait, rule: _, ...situation }) => {
-    const { rollout, left } = observe(situation);
-    const { isAgentAtWork, chore, alert } = describeDepartureWait(rollout, left) ?? {};
+    const { rollout, departed } = observe(situation);
+    const { isAgentAtWork, chore, alert } = describeDepartureWait(rollout, departed) ?? {};
 
     expect({ isAgentAtWork, chore: chore?.code, alert: alert?.code }).toEqual(wait);
   });

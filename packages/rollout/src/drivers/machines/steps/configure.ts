@@ -4,7 +4,7 @@ import { marks } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
-import { inheritedChange, listConfiguredFields } from '../inherited.js';
+import { buildInheritedPatch, listConfiguredFields } from '../inherited.js';
 import type { DeploymentView, Member } from '../view.js';
 import { machinePatch, machineSetPatch } from '../writes.js';
 
@@ -25,7 +25,7 @@ function configureCurrentSet({ object: deployment, newSet }: DeploymentView): re
   if (newSet === undefined) return [];
 
   const { template } = newSet.spec;
-  const specPatch = template && inheritedChange(template.spec, deployment.spec.template.spec);
+  const specPatch = template && buildInheritedPatch(template.spec, deployment.spec.template.spec);
   const { autoPreserveFailedMachineMax = 0 } = deployment.spec;
   const hasPreserveLimitChanged =
     (newSet.spec.autoPreserveFailedMachineMax ?? 0) !== autoPreserveFailedMachineMax;
@@ -59,7 +59,7 @@ function configureMachines({ members, sets }: DeploymentView): readonly Decision
     if (fields.length === 0 && !member.isJustMoved) return undefined;
 
     const { template } = member.set.spec;
-    const specPatch = template && inheritedChange(member.machine.spec, template.spec, fields);
+    const specPatch = template && buildInheritedPatch(member.machine.spec, template.spec, fields);
     return configureMachine(member, specPatch);
   });
 }

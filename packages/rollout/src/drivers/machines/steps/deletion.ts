@@ -9,7 +9,12 @@ import {
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
-import { controllerUidOf, managerFinalizer, hasFinalizer, isDeleted } from '../ownership.js';
+import {
+  controllerUidOf,
+  hasFinalizer,
+  isDeletedWithMachines,
+  managerFinalizer,
+} from '../ownership.js';
 import { formerHolders } from '../record.js';
 import { type PoolView, showsAllMachines } from '../view.js';
 import {
@@ -28,9 +33,9 @@ import {
  */
 export function planDeletion({ view }: StepContext): readonly Decision[] {
   const { snapshot } = view;
-  const deployments = snapshot.deployments.filter(isDeleted);
+  const deployments = snapshot.deployments.filter(isDeletedWithMachines);
   const sets = snapshot.machineSets.filter(
-    (set) => isDeleted(set) || deployments.some((deployment) => owns(deployment, set)),
+    (set) => isDeletedWithMachines(set) || deployments.some((deployment) => owns(deployment, set)),
   );
   if (deployments.length === 0 && sets.length === 0) return [];
 
@@ -57,7 +62,7 @@ function deleteAllMachines({ snapshot }: PoolView, set: MachineSet): Decision | 
   const guard = set.spec.replicas
     ? machineSetPatch(set, { spec: { replicas: 0 } })
     : checkUnchanged(resources.machineSets, set);
-  const deletedOwner = isDeleted(set) ? 'set' : 'deployment';
+  const deletedOwner = isDeletedWithMachines(set) ? 'set' : 'deployment';
   return {
     kind: 'delete-surplus',
     subject: `MachineSet/${nameOf(set)}`,
@@ -68,7 +73,7 @@ function deleteAllMachines({ snapshot }: PoolView, set: MachineSet): Decision | 
 
 /** Removes the finalizer of a deleted set once its machines are gone. */
 function finalizeSet(view: PoolView, set: MachineSet): Decision | undefined {
-  if (!isDeleted(set) || hasMachines(view, set)) return undefined;
+  if (!isDeletedWithMachines(set) || hasMachines(view, set)) return undefined;
 
   return {
     kind: 'delete-set',

@@ -1,7 +1,7 @@
 // Decides the conditions `Available` and `Progressing` of a MachineDeployment, and merges them into
 // the conditions that its status has.
 import type { Condition } from '@gardener-inplace/api';
-import { maxUnavailableOf, numberLiving } from '../budget.js';
+import { countLiving, maxUnavailableOf } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { isLimitShared } from '../deployment-limits.js';
 import type { DeploymentView } from '../view.js';
@@ -93,7 +93,7 @@ export function updateConditions(
  * cannot create or delete a machine, and Gardener treats the pool as unhealthy until it is removed.
  */
 function isObsolete({ type }: Condition, deployment: DeploymentView): boolean {
-  return type === 'ReplicaFailure' && numberLiving(deployment) === deployment.replicas;
+  return type === 'ReplicaFailure' && countLiving(deployment) === deployment.replicas;
 }
 
 /** Decides `Available`. A rollout that keeps to `maxUnavailable` leaves a deployment available. */

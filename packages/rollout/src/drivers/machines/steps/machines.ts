@@ -3,18 +3,18 @@ import { type MachineSet, marks } from '@gardener-inplace/api';
 import { countWhere } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
 import {
-  isLeaving,
+  countLiving,
+  countOwned,
+  countWantedMachines,
+  isDeploymentTerminating,
   maxUnavailableOf,
-  numberLiving,
-  numberOwned,
-  wantedMachines,
 } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { pruneDeletionList } from '../scaled-down.js';
-import { isGrowthOff } from '../template.js';
+import { isScaleUpDisabled } from '../template.js';
 import { type DeploymentView, distinctMembers, type Member, memberNodeName } from '../view.js';
 import { createMachines, deleteMachines, hasCorrectSize } from './set-size.js';
-import { chooseSurplus, countsAsUp, mayBeDeleted } from './surplus.js';
+import { chooseSurplus, countsAsUp, mayDeleteScaledDown } from './surplus.js';
 
 /** What a deployment does about its machines. A plan makes at most one change per deployment. */
 type Change =
@@ -69,19 +69,19 @@ function decideChange(
   if (!mayChangeMachines(deployment)) return undefined;
 
   const { members, replicas } = deployment;
-  const failed = members.filter((member) => !member.isGoing && isLost(member, context));
+  const failed = members.filter((member) => !member.isGoing && isReplaceable(member, context));
   if (failed.length > 0) return { action: 'delete', reason: 'failed', members: failed };
 
   const scaledDown = distinctMembers(
-    members.filter((member) => member.isScaledDown && mayBeDeleted(member, context)),
+    members.filter((member) => member.isScaledDown && mayDeleteScaledDown(member, context)),
   );
   if (scaledDown.length > 0) return { action: 'delete', reason: 'scaledDown', members: scaledDown };
 
-  const wanted = isPausedInOneSet(deployment) ? replicas : wantedMachines(deployment);
+  const wanted = isPausedInOneSet(deployment) ? replicas : countWantedMachines(deployment);
   const set = findSetToGrow(deployment);
   // However large the surge, one template never has more machines than `replicas`.
-  const roomInSet = replicas - numberOwned(deployment, set ?? deployment.newSet);
-  const missing = Math.min(wanted - numberLiving(deployment), roomInSet);
+  const roomInSet = replicas - countOwned(deployment, set ?? deployment.newSet);
+  const missing = Math.min(wanted - countLiving(deployment), roomInSet);
   if (missing > 0) {
     if (set === undefined || !mayGrow(set)) return undefined;
     return { action: 'create', set, count: missing };
@@ -92,7 +92,7 @@ function decideChange(
 }
 
 function mayChangeMachines(deployment: DeploymentView): boolean {
-  if (isLeaving(deployment)) return false;
+  if (isDeploymentTerminating(deployment)) return false;
 
   // Unless the deployment is paused, the set for its new template is created first.
   if (deployment.newSet === undefined && !isPaused(deployment)) return false;
@@ -105,7 +105,7 @@ function mayChangeMachines(deployment: DeploymentView): boolean {
  * Whether a machine has failed permanently and may be replaced. A machine stays while it is being
  * updated, is preserved, or has just been moved.
  */
-export function isLost(member: Member, { preservation }: StepContext): boolean {
+export function isReplaceable(member: Member, { preservation }: StepContext): boolean {
   if (member.machinePhase !== 'Failed') return false;
 
   const mustStay =
@@ -135,7 +135,7 @@ function findSetToGrow(deployment: DeploymentView): MachineSet | undefined {
 
 function mayGrow(set: MachineSet): boolean {
   const isFrozen = set.metadata?.labels?.[marks.freeze]?.toLowerCase() === 'true';
-  return !isGrowthOff(set) && !isFrozen;
+  return !isScaleUpDisabled(set) && !isFrozen;
 }
 
 /** Returns the machines beyond `wanted` that can be deleted now. */

@@ -3,10 +3,10 @@ import { type Machine, type MachineSet, marks } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import type { Decision, Write } from '../../../objects/write.js';
 import { findReachedTarget } from '../../../core/steps/release.js';
-import { isSetEmpty, numberOwned } from '../budget.js';
+import { countOwned, isSetEmpty } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
-import { type DeploymentView, type Member, setWithHash } from '../view.js';
+import { type DeploymentView, findSetWithHash, type Member } from '../view.js';
 import { machinePatch, machineSetPatch } from '../writes.js';
 import { sizePatch } from './set-size.js';
 
@@ -53,7 +53,7 @@ function findDestination(context: StepContext, member: Member): MachineSet | und
   if (context.policy.vocabulary === 'shipped' && lacksSuccess) return undefined;
 
   const machineNode = context.nodeOf(member);
-  const set = machineNode && setWithHash(member, findReachedTarget(context, machineNode));
+  const set = machineNode && findSetWithHash(member, findReachedTarget(context, machineNode));
   return set === member.set ? undefined : set;
 }
 
@@ -70,7 +70,7 @@ function moveToSet(
     const leaving = members.filter(({ set }) => set === from);
     return [
       ...leaving.map(({ machine }) => movePatch(machine, from, to)),
-      sizePatch(deployment, from, numberOwned(deployment, from) - leaving.length),
+      sizePatch(deployment, from, countOwned(deployment, from) - leaving.length),
     ];
   });
 

@@ -4,7 +4,7 @@ import { nameOf } from '../../../objects/helpers.js';
 import { minute } from '../../../objects/time.js';
 import type { Decision } from '../../../objects/write.js';
 import { isSetEmpty } from '../budget.js';
-import { hashOfSet, isGrowthOff, parseWantedSince } from '../template.js';
+import { hashOfSet, isScaleUpDisabled, parseWantedSince } from '../template.js';
 import type { DeploymentView } from '../view.js';
 import { deleteRequest } from '../writes.js';
 
@@ -47,7 +47,7 @@ export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now
 
   // If the deployment has just returned to an earlier template, that set's annotation still says
   // when it became the current one before.
-  const currentSince = isGrowthOff(newSet)
+  const currentSince = isScaleUpDisabled(newSet)
     ? now
     : (parseWantedSince(newSet)?.since ?? newSet.metadata?.creationTimestamp);
   return (Date.parse(currentSince ?? '') || 0) + oldSetKeptMilliseconds;

@@ -3,7 +3,7 @@
 import { type Machine, type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision, type Write } from '../../../objects/write.js';
-import { numberOwned } from '../budget.js';
+import { countOwned } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import { machineNameOf } from '../template.js';
@@ -37,7 +37,7 @@ export function planSizes({ view }: StepContext): readonly Decision[] {
       const why = whyResize(deployment, set);
       if (why === undefined) return undefined;
 
-      const write = sizePatch(deployment, set, numberOwned(deployment, set));
+      const write = sizePatch(deployment, set, countOwned(deployment, set));
       return { kind: 'size', subject: `MachineSet/${nameOf(set)}`, why, writes: [write] };
     }),
   );
@@ -45,7 +45,7 @@ export function planSizes({ view }: StepContext): readonly Decision[] {
 
 function whyResize(deployment: DeploymentView, set: MachineSet): string | undefined {
   const { replicas } = deployment;
-  const owned = numberOwned(deployment, set);
+  const owned = countOwned(deployment, set);
   if (!hasCorrectSize(deployment, set)) return `the set owns ${owned} machines`;
   if (owned === 0) return undefined;
 
@@ -56,7 +56,7 @@ function whyResize(deployment: DeploymentView, set: MachineSet): string | undefi
 
 /** Whether the size of a set equals the number of machines that it owns. */
 export function hasCorrectSize(deployment: DeploymentView, set: MachineSet): boolean {
-  return (set.spec.replicas ?? 0) === numberOwned(deployment, set);
+  return (set.spec.replicas ?? 0) === countOwned(deployment, set);
 }
 
 /**

@@ -3,17 +3,17 @@
 import { type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
 import { decide, type Decision, type Write } from '../../../objects/write.js';
-import { isLeaving } from '../budget.js';
+import { isDeploymentTerminating } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import {
-  isGrowthOff,
+  buildWantedSinceAnnotation,
+  isScaleUpDisabled,
   parseRevision,
   parseWantedSince,
   readRevisionAnnotation,
   setNameOf,
   templateHashOf,
-  wantedNote,
 } from '../template.js';
 import type { DeploymentView } from '../view.js';
 import { machineSetPatch } from '../writes.js';
@@ -43,10 +43,10 @@ function switchToCurrentTemplate(
   deployment: DeploymentView,
 ): Decision | undefined {
   const { object, newSet, oldSets } = deployment;
-  if (isLeaving(deployment) || object.spec.paused === true) return undefined;
+  if (isDeploymentTerminating(deployment) || object.spec.paused === true) return undefined;
 
   const subject = `MachineDeployment/${nameOf(object)}`;
-  const oldSetPatches = oldSets.filter((set) => !isGrowthOff(set)).map(disableScaleUp);
+  const oldSetPatches = oldSets.filter((set) => !isScaleUpDisabled(set)).map(disableScaleUp);
   if (newSet !== undefined) {
     return decide('start', subject, 'old sets must not create new machines', oldSetPatches);
   }
@@ -106,7 +106,7 @@ function reactivateCurrentSet(
   context: StepContext,
   { newSet, oldSets }: DeploymentView,
 ): Decision | undefined {
-  if (newSet === undefined || !isGrowthOff(newSet)) return undefined;
+  if (newSet === undefined || !isScaleUpDisabled(newSet)) return undefined;
 
   const metadata = {
     labels: { [marks.scaleUpDisabled]: null },
@@ -130,9 +130,9 @@ function annotateCurrentSet(
 ): Decision | undefined {
   const checksum = view.snapshot.expected?.checksum;
   if (checksum === undefined || newSet === undefined) return undefined;
-  if (isGrowthOff(newSet) || parseWantedSince(newSet) !== undefined) return undefined;
+  if (isScaleUpDisabled(newSet) || parseWantedSince(newSet) !== undefined) return undefined;
 
-  const annotations = wantedNote(readRevisionAnnotation(newSet), now, checksum);
+  const annotations = buildWantedSinceAnnotation(readRevisionAnnotation(newSet), now, checksum);
   return {
     kind: 'start',
     subject: `MachineSet/${nameOf(newSet)}`,
@@ -149,5 +149,5 @@ function nextRevisionAnnotations(
   const highestRevision = Math.max(0, ...oldSets.map(parseRevision));
   const revision = String(highestRevision + 1);
   const checksum = view.snapshot.expected?.checksum;
-  return { [marks.revision]: revision, ...wantedNote(revision, now, checksum) };
+  return { [marks.revision]: revision, ...buildWantedSinceAnnotation(revision, now, checksum) };
 }

@@ -1,9 +1,9 @@
 // Writes the status of MachineSets and MachineDeployments as machine-controller-manager would,
 // because Gardener reads it. deployment-conditions.ts decides the conditions.
 import type { FailedMachine, Machine, MachineSet } from '@gardener-inplace/api';
-import { byName, countWhere, groupBy, nameOf } from '../../../objects/helpers.js';
+import { byName, countWhere, groupByNonEmptyKey, nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
-import { numberLiving } from '../budget.js';
+import { countLiving } from '../budget.js';
 import { isFailedAndKept, type StepContext } from '../context.js';
 import { controllerUidOf, setsOwnedBy } from '../ownership.js';
 import { isAutoPreserved } from '../preserved.js';
@@ -35,7 +35,7 @@ const phasesOfUnfitMachines: readonly string[] = ['Pending', 'CrashLoopBackOff',
  */
 export function planStatus(context: StepContext): readonly Decision[] {
   const { deployments, snapshot } = context.view;
-  const machinesByOwner = groupBy(snapshot.machines, controllerUidOf);
+  const machinesByOwner = groupByNonEmptyKey(snapshot.machines, controllerUidOf);
 
   const decisions: (Decision | undefined)[] = [];
   for (const deployment of deployments) {
@@ -150,7 +150,7 @@ function buildDeploymentNumbers(deployment: DeploymentView, counts: MachineCount
     updatedReplicas: counts.updated,
     // This includes the machines that are not created yet. Gardener does not compare `replicas`
     // with the spec, and waits only for this number.
-    unavailableReplicas: Math.max(replicas, numberLiving(deployment)) - counts.available,
+    unavailableReplicas: Math.max(replicas, countLiving(deployment)) - counts.available,
     observedGeneration: object.metadata?.generation ?? 0,
   };
 }

@@ -3,7 +3,7 @@
 import type { Phase } from '@gardener-inplace/node-state';
 import { countWhere } from '../../../objects/helpers.js';
 import { isFitForRelease } from '../../../core/observe/nodes.js';
-import { isWorking, numberUpdated, surgeOf } from '../budget.js';
+import { countUpdated, isWorking, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { deletionOrder, hasLowPriority } from '../deletion-order.js';
 import { type DeploymentView, memberHasSlot, type Member } from '../view.js';
@@ -158,7 +158,7 @@ function isHeldBackByGates(member: Member, context: StepContext): boolean {
   if (!isReady || phase === 'Failed') return false;
 
   const isReplacedBySurge =
-    surgeOf(deployment) > 0 && numberUpdated(deployment) >= deployment.replicas;
+    surgeOf(deployment) > 0 && countUpdated(deployment) >= deployment.replicas;
   if (!isReplacedBySurge) return false;
 
   const { blocker, skipped } = context.starts();
@@ -177,7 +177,7 @@ export function countsAsUp(member: Member, { view, preservation }: StepContext):
  * Whether a machine that the autoscaler chose can be deleted now. The machine stays while it is
  * being updated or moved. A preserved machine stays too, unless the deployment is scaled to 0.
  */
-export function mayBeDeleted(member: Member, { preservation }: StepContext): boolean {
+export function mayDeleteScaledDown(member: Member, { preservation }: StepContext): boolean {
   if (member.isGoing || member.isJustMoved) return false;
   if (phasesOfRunningUpdate.includes(member.phase)) return false;
   return !preservation.kept.has(member) || member.deployment.replicas === 0;

@@ -11,7 +11,7 @@ import {
 } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
-import { numberOwned, surgeOf } from '../budget.js';
+import { countOwned, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
 import type { DeploymentView } from '../view.js';
 import {
@@ -44,7 +44,7 @@ function isFreeze({ type }: Condition): boolean {
 }
 
 function hasTooManyMachines(deployment: DeploymentView, set: MachineSet): boolean {
-  return numberOwned(deployment, set) > deployment.replicas + surgeOf(deployment) + 1;
+  return countOwned(deployment, set) > deployment.replicas + surgeOf(deployment) + 1;
 }
 
 function unfreezeSet(set: MachineSet): Decision {

@@ -11,14 +11,14 @@ import { readSetAsideNodes } from './record.js';
 import type { InPlacePoolSnapshot } from '../types.js';
 
 /** The wait for a pool that goes first. */
-interface WaitForPool {
+export interface WaitForPool {
   readonly blocker: Blocker;
   /** Set for as long as the other pool can end the wait without manual action. */
   readonly isPlanned?: true;
 }
 
 /** Returns the wait for the first pool of `spec.after` that is not done, if there is one. */
-export function awaitedPool(
+export function findWaitForEarlierPool(
   { pool, pools }: InPlacePoolSnapshot,
   nodes: readonly Node[],
 ): WaitForPool | undefined {

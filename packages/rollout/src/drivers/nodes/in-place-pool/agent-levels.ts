@@ -38,7 +38,7 @@ export function oldAgentBlocker(
 }
 
 /** Lists the features of a pool that agents of the first level do not know. */
-export function agentNeeds(
+export function listAgentNeeds(
   { upToDate, prepare = [], apply = [] }: Pick<InPlacePoolSpec, 'upToDate' | 'prepare' | 'apply'>,
   policy: PoolPolicy = {},
 ): readonly AgentNeed[] {

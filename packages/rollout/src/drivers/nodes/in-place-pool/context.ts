@@ -6,9 +6,9 @@ import { nameOf } from '../../../objects/helpers.js';
 import { checkPolicy } from '../../../policy/check.js';
 import type { CanonicalPolicy, PoolPolicy } from '../../../policy/policy.js';
 import { withPodHold } from '../../../policy/rules.js';
-import { awaitedPool } from './after.js';
+import { findWaitForEarlierPool, type WaitForPool } from './after.js';
 import type { InPlacePoolSnapshot } from '../types.js';
-import { agentNeeds, oldAgentBlocker } from './agent-levels.js';
+import { listAgentNeeds, oldAgentBlocker } from './agent-levels.js';
 import { findForeignNodes } from './foreign-nodes.js';
 import { readHostAnswers } from './host-answers.js';
 import { chooseMembers, type PoolMembers } from './members.js';
@@ -36,7 +36,7 @@ export interface PoolContext extends ObservedPool, CheckedPool, PoolMembers {
   /** By the name of a member: why its agent is too old for the pool, if it is. */
   readonly oldAgents: ReadonlyMap<string, Blocker | undefined>;
   /** Set while the pool waits for one that it names in `spec.after`. */
-  readonly earlierPool: ReturnType<typeof awaitedPool>;
+  readonly earlierPool: WaitForPool | undefined;
 }
 
 export function readPoolContext(snapshot: InPlacePoolSnapshot, now: string): PoolContext {
@@ -56,7 +56,7 @@ export function readPoolContext(snapshot: InPlacePoolSnapshot, now: string): Poo
     foreignNodes: findForeignNodes(observed, members),
     round: observeRound(observed, members, policy),
     oldAgents: findOldAgents(facts, members, policy),
-    earlierPool: awaitedPool(snapshot, facts.allNodes),
+    earlierPool: findWaitForEarlierPool(snapshot, facts.allNodes),
   };
 }
 
@@ -86,7 +86,7 @@ function findOldAgents(
   members: readonly Node[],
   policy: PoolPolicy | undefined,
 ): PoolContext['oldAgents'] {
-  const needs = agentNeeds(pool.spec, policy);
+  const needs = listAgentNeeds(pool.spec, policy);
   return new Map(
     members.map((node) => [nameOf(node), oldAgentBlocker(poolView(node, name).node, needs)]),
   );

@@ -141,7 +141,7 @@ function waitForPools({ spec }: InPlacePool, until: string | undefined): Blocker
 }
 
 function buildForecastInput(
-  { rollout, unknown }: PoolRollout,
+  { rollout, whyUnknown }: PoolRollout,
   poolBlocker: Blocker | undefined,
 ): ForecastInput {
   // A node whose agent has not said whether it needs the update is left out of the round, but the
@@ -151,7 +151,7 @@ function buildForecastInput(
   );
 
   const input = forecastInput({ ...rollout, nodes }, ({ name, phase }) => {
-    const obstacle = holdsSlot(phase) ? undefined : unknown(name);
+    const obstacle = holdsSlot(phase) ? undefined : whyUnknown(name);
     return obstacle === undefined ? {} : { state: 'waiting', obstacle };
   });
   return { ...input, simulatedGates: withPoolBlocker(input.simulatedGates, poolBlocker) };

@@ -8,7 +8,7 @@ import { readMarks, withoutConflicts } from '@gardener-inplace/node-state/intern
 import { readAgentProblems } from '../../../node/agent-problems.js';
 import { blocked, type Blocker } from '../../../objects/blocker.js';
 import { lazy, listed, nameOf } from '../../../objects/helpers.js';
-import { agentLevels, agentNeeds, oldAgentBlocker } from './agent-levels.js';
+import { agentLevels, listAgentNeeds, oldAgentBlocker } from './agent-levels.js';
 import { compareKubelet, type HostAnswer, judgeHostReport } from './host-reports.js';
 import type { PoolFacts } from './pool-facts.js';
 
@@ -26,7 +26,7 @@ export function readHostAnswers(facts: PoolFacts): HostAnswers {
     selectedNodes.some((node) => compareKubelet(node, wanted.kubernetesVersion) === 'same'),
   );
   // An agent that does not replace a variable of `upToDate` has answered another question.
-  const needsOfQuestion = agentNeeds({ upToDate: pool.spec.upToDate });
+  const needsOfQuestion = listAgentNeeds({ upToDate: pool.spec.upToDate });
 
   function judge(node: Node): HostAnswer {
     const overlap = overlapBlocker(facts, node);

@@ -9,7 +9,7 @@ import { successTime } from '../../../node/history.js';
 import { isUnanswered } from '../../../node/staging-requests.js';
 import { blocked, type Blocker } from '../../../objects/blocker.js';
 import { findCondition, nameOf, quoted } from '../../../objects/helpers.js';
-import { minute, shownTime } from '../../../objects/time.js';
+import { formatTime, minute } from '../../../objects/time.js';
 
 /** An agent renews its report every six hours, or after each interval if that is longer. */
 const reportLifetime = 24 * 60 * minute;
@@ -77,7 +77,7 @@ function silentAgentBlocker(
 
   // The distance counts in both directions, because a report from the future would never expire.
   if (Math.abs(time - Date.parse(report.at)) > reportLifetime) {
-    return blocked('NO_REPORT', `the agent on ${name} last reported at ${shownTime(report.at)}`, {
+    return blocked('NO_REPORT', `the agent on ${name} last reported at ${formatTime(report.at)}`, {
       help: 'check that it runs, and its clock',
     });
   }

@@ -33,7 +33,7 @@ export function formatUnhealthyMark(
 }
 
 /** Restores the memory of a pool that has no record. Returns undefined if no node is marked. */
-export function memoryOnNodes(nodes: readonly Node[]): PoolMemory | undefined {
+export function readMemoryFromNodes(nodes: readonly Node[]): PoolMemory | undefined {
   const unhealthy = nodes.filter((node) => marks.ill in annotationsOf(node));
   if (unhealthy.length === 0) return undefined;
 

@@ -11,8 +11,8 @@ import {
 import type { PoolMemory } from '../../../core/record/progress.js';
 import type { SetAsideNodes } from '../../../core/record/set-aside.js';
 import { findCondition, nameOf } from '../../../objects/helpers.js';
-import { inOrder } from '../../../objects/read.js';
-import { memoryOnNodes } from './memory.js';
+import { sortByNamespaceAndName } from '../../../objects/read.js';
+import { readMemoryFromNodes } from './memory.js';
 import type { NodesRecord } from '../record.js';
 import type { InPlacePoolSnapshot } from '../types.js';
 import type { WantedState } from './host-reports.js';
@@ -58,13 +58,13 @@ export function readPoolFacts(snapshot: InPlacePoolSnapshot, now: string): PoolF
   const name = nameOf(pool);
   const otherPools = pools.filter((each) => nameOf(each) !== name);
   const allPools = [pool, ...otherPools];
-  const allNodes = inOrder(nodes.map(readableNode));
+  const allNodes = sortByNamespaceAndName(nodes.map(readableNode));
   const selectedNodes = allNodes.filter((node) => selectsNode(pool, node));
 
   const revision = revisionOf(pool);
   const { kubernetesVersion } = pool.spec;
   const record = readInPlacePoolRecord(pool);
-  const memory = record === undefined ? memoryOnNodes(selectedNodes) : record.memory;
+  const memory = record === undefined ? readMemoryFromNodes(selectedNodes) : record.memory;
 
   return {
     snapshot,

@@ -32,7 +32,7 @@ export interface PoolRollout extends NodesRollout {
   /** The nodes that the pool selects, but that take no part in its rollout. */
   readonly leftAlone: readonly Node[];
   /** Returns why the pool does not know whether the node with this name needs the update. */
-  readonly unknown: (name: string) => Blocker | undefined;
+  readonly whyUnknown: (name: string) => Blocker | undefined;
 }
 
 export function createInPlacePoolRollout(snapshot: InPlacePoolSnapshot, now: string): PoolRollout {
@@ -51,7 +51,7 @@ export function createInPlacePoolRollout(snapshot: InPlacePoolSnapshot, now: str
     policy: context.policy,
     invalid: context.invalid,
     leftAlone: [...context.leftAlone.keys()],
-    unknown: (name) => whyUnknown(context, name),
+    whyUnknown: (name) => whyUnknown(context, name),
   };
 }
 
@@ -81,10 +81,10 @@ function buildOverlay(context: PoolContext): Overlay {
     pool: { id: poolId(name), isPaused: pool.spec.paused === true },
     driver: buildDriver(context),
     decodeForPool: (node) => decodeForPool(name, foreignNodes, node),
-    node: (member) => completeNodeFacts(context, member),
-    lost: listForeignNodes(context, ['claimed', 'failed']),
+    completeNodeFacts: (member) => completeNodeFacts(context, member),
+    claimedElsewhere: listForeignNodes(context, ['claimed', 'failed']),
     hasClaimed: (node) => isClaimedByPool(context, node),
-    isUnbacked: context.hasUnbackedClaim,
+    hasUnbackedClaim: context.hasUnbackedClaim,
     otherRecords: otherPools.flatMap(({ status }) => status?.record ?? []),
     awayElsewhere: [
       ...otherPools.flatMap((other) => listPossiblyUnavailable(other, allNodes)),

@@ -44,10 +44,14 @@ export function summarizeInPlacePool(poolRollout: PoolRollout): Summary {
  * so any node could pose as one that has left. The pool therefore waits for a candidate only if the
  * server refuses to give it back, which a node cannot bring about.
  */
-function listAwaitedDepartures({ left, leftWaiting, context }: PoolRollout): DepartedNodes {
-  return left.filter(
-    (departed) =>
-      !leftWaiting.includes(departed) || refusesWrites(context.snapshot, nameOf(departed.node)),
+function listAwaitedDepartures({
+  departed,
+  departedCandidates,
+  context,
+}: PoolRollout): DepartedNodes {
+  return departed.filter(
+    (state) =>
+      !departedCandidates.includes(state) || refusesWrites(context.snapshot, nameOf(state.node)),
   );
 }
 
@@ -83,7 +87,7 @@ export function buildStatus(
   const { counts, blocker } = poolStatus;
   const generation = generationOf(pool);
   const pendingKubernetesVersion = findPendingVersion(context, summary.selection, poolStatus);
-  const shownStatus = { ...poolStatus, blocker: summary.behind(blocker) };
+  const shownStatus = { ...poolStatus, blocker: summary.explainQueue(blocker) };
 
   return {
     observedGeneration: generation,

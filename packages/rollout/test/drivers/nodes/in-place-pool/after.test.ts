@@ -1,7 +1,7 @@
 // When an InPlacePool waits for a pool that it names in `spec.after`.
 import { type InPlacePool, marks } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
-import { awaitedPool } from '../../../../src/drivers/nodes/in-place-pool/after.js';
+import { findWaitForEarlierPool } from '../../../../src/drivers/nodes/in-place-pool/after.js';
 import { since } from '../../../support/builders.js';
 import { plainNode, succeeded, updating } from '../updating-nodes.js';
 
@@ -69,7 +69,7 @@ it.each([
   const review = { errors: [], refusals: {} };
   const snapshot = { pool, pools: [first, pool], nodes: [member], pods: [], budgets: [], review };
 
-  const wait = awaitedPool(snapshot, [member]);
+  const wait = findWaitForEarlierPool(snapshot, [member]);
 
   expect(wait && { cause: wait.blocker.cause, isPlanned: wait.isPlanned }).toEqual(row.wait);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import {
-  agentNeeds,
+  listAgentNeeds,
   oldAgentBlocker,
 } from '../../../../src/drivers/nodes/in-place-pool/agent-levels.js';
 import {
@@ -71,6 +71,6 @@ describe('variables in the arguments of a command', () => {
     { rule: 'are not looked for in a script', apply: ['sh', '-c', '$(TARGET)'], agentLevel: 3 },
   ])('$rule', ({ apply, agentLevel, code }) => {
     const node = buildNode('a', { report: { agentLevel } });
-    expect(oldAgentBlocker(node, agentNeeds({ upToDate: ['ask'], apply }))?.code).toBe(code);
+    expect(oldAgentBlocker(node, listAgentNeeds({ upToDate: ['ask'], apply }))?.code).toBe(code);
   });
 });

@@ -6,7 +6,7 @@ import { decodeNode, poolNamedIn } from '@gardener-inplace/node-state/internal';
 import { listClosedNodes } from '../../../../core/gates/closing.js';
 import { classifySoak, runningTrial } from '../../../../core/proof/state.js';
 import { collectSlots } from '../../../../core/record/record.js';
-import { startingTaint } from '../../../../node/taints.js';
+import { findStartupTaint } from '../../../../node/taints.js';
 import { isReady, nameOf } from '../../../../objects/helpers.js';
 import type { NodesRecord } from '../../record.js';
 import type { StoredProgress } from '../record.js';
@@ -61,7 +61,7 @@ export function comesBack(use: NodeUse | undefined): boolean {
 
 /** Whether the node exists and takes pods. */
 export function isInService(node: Node | undefined): boolean {
-  return node !== undefined && !isDown(node) && startingTaint(node) === undefined;
+  return node !== undefined && !isDown(node) && findStartupTaint(node) === undefined;
 }
 
 export const isDown = (node: Node): boolean => !isReady(node) || node.spec?.unschedulable === true;
