@@ -37,7 +37,7 @@ export {
   hasLostExclusion,
   hasOwnExclusion,
 } from './node/load-balancers.js';
-export { hasRetryRequest, readMarks } from './node/marks.js';
+export { claimStartOf, hasRetryRequest, readMarks } from './node/marks.js';
 export { nodePatch } from './node/patch.js';
 export { poolNamedIn, suffixedKeys } from './node/pool-notes.js';
 export { stagingOf } from './node/staging.js';
@@ -45,6 +45,7 @@ export {
   hasSoftTaint,
   hasTaintOfRollout,
   isHardTaint,
+  noTaintOwner,
   poolAnnotation,
   taintedBy,
   taintOwnerOf,

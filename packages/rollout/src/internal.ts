@@ -6,6 +6,7 @@ export {
   drainPolicyForMachine,
   isDrainedByGardener,
 } from './drivers/machines/who-acts.js';
+export { nodesRecordAnnotation, updatingAnnotation } from './drivers/nodes/lease-annotations.js';
 export { mergeConductorReport } from './public/merge-reports.js';
 
 // For `runConductor`.

@@ -15,6 +15,7 @@ import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { readConductorRecord } from '@gardener-inplace/rollout/conductor';
+import { updatingAnnotation } from '@gardener-inplace/rollout/internal';
 import { readRecord } from '@gardener-inplace/rollout/machines';
 import { type PodSource, readNeededPods } from '@gardener-inplace/rollout/reading';
 import {
@@ -189,7 +190,7 @@ function isAnyPoolRolling(objects: ClusterObjects): boolean {
 }
 
 const hasUpdatingNodes = ({ metadata }: Lease): boolean =>
-  metadata?.annotations?.['inplace.gardener.cloud/nodes-updating'] !== undefined;
+  metadata?.annotations?.[updatingAnnotation] !== undefined;
 
 function hasOpenConductorRecord(lease: Lease): boolean {
   const record = readConductorRecord(lease);

@@ -10,6 +10,7 @@ import {
   type RolloutForecast,
   type SetAside,
 } from '@gardener-inplace/rollout';
+import { nodesRecordAnnotation } from '@gardener-inplace/rollout/internal';
 import type { PoolKind } from '../command-line/command.js';
 import type { Commands } from './advised-commands.js';
 import { nodeNameOf } from './node-report.js';
@@ -225,7 +226,7 @@ const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
     'RECORD_UNREADABLE',
     (help, { pool }) =>
       pool.kind === 'lease'
-        ? `it is the annotation inplace.gardener.cloud/nodes-record of the pool's Lease; ${help}`
+        ? `it is the annotation ${nodesRecordAnnotation} of the pool's Lease; ${help}`
         : help,
   ],
   [

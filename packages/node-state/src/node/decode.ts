@@ -3,7 +3,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { Attempt } from './attempt.js';
 import { hasGardenerBegunDrain } from './gardener-components.js';
-import { claimId, isLastUpdateFor, type NodeMarks, readMarks } from './marks.js';
+import { claimId, claimStartOf, isLastUpdateFor, type NodeMarks, readMarks } from './marks.js';
 import type { Phase } from './phase.js';
 
 /** The phase of a node, and the marks that it was derived from. */
@@ -134,8 +134,7 @@ export function hasOpenAttempt(nodeMarks: NodeMarks): boolean {
 
 /** Reads the time of `last-update`, which has the form `TARGET@SINCE`. It is 0 if there is none. */
 function startOfLastUpdate({ lastUpdate = '' }: NodeMarks): number {
-  const since = lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1);
-  return Date.parse(since) || 0;
+  return Date.parse(claimStartOf(lastUpdate)) || 0;
 }
 
 /**

@@ -92,6 +92,9 @@ export function readMarks(node: Node): NodeMarks {
  */
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
 
+/** Returns the `SINCE` of a `claimId`, such as the one in the annotation `last-update`. */
+export const claimStartOf = (id: string): string => id.slice(id.lastIndexOf('@') + 1);
+
 /** Whether the annotation `last-update` names a claim for this target. */
 export const isLastUpdateFor = (
   { lastUpdate = '' }: NodeMarks,

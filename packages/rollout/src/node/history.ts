@@ -2,7 +2,11 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { isMoment } from '@gardener-inplace/api/helpers';
 import type { NodeMarks, NodeState } from '@gardener-inplace/node-state';
-import { hasOpenAttempt, isRequestTarget } from '@gardener-inplace/node-state/internal';
+import {
+  claimStartOf,
+  hasOpenAttempt,
+  isRequestTarget,
+} from '@gardener-inplace/node-state/internal';
 import { isoTime, minute } from '../objects/time.js';
 
 /** Milliseconds since the epoch. */
@@ -36,7 +40,7 @@ export function lastUpdateTimes(nodeMarks: NodeMarks): UpdateTimes | undefined {
 
 /** Reads the time in `last-update`, which has the form `TARGET@SINCE`. Empty if there is none. */
 function lastClaimTime({ lastUpdate = '' }: NodeMarks): string {
-  return lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1);
+  return claimStartOf(lastUpdate);
 }
 
 /** Returns when the last update of a released node ended, in milliseconds, if that is known. */

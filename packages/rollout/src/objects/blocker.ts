@@ -147,6 +147,11 @@ export function needsManualAction({ code }: Blocker): boolean {
   return findCodeEntry(code)?.needs === 'person';
 }
 
+/** Whether the blocker is about an updated node that is degraded or lost. */
+export function isDegradedOrLost(blocker: Blocker | undefined): boolean {
+  return blocker?.code === 'NODE_WORSE' || blocker?.code === 'NODE_LOST';
+}
+
 export function hasTrait(blocker: Blocker | undefined, trait: Trait): boolean {
   return blocker !== undefined && findCodeEntry(blocker.code)?.traits?.includes(trait) === true;
 }

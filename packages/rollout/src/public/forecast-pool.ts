@@ -15,7 +15,7 @@ import { withEstimatedStatus } from '../drain/budget-status.js';
 import { type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { isBudgetRaised } from '../drivers/machines/budget.js';
 import { planRollout } from '../drivers/machines/forecast.js';
-import { type PoolView, viewPool } from '../drivers/machines/view.js';
+import { isLedByManager, type PoolView, viewPool } from '../drivers/machines/view.js';
 import type { ExplainNodePoolOptions } from '../drivers/conductor/explain.js';
 import { forecastConductor } from '../drivers/conductor/forecast.js';
 import type { NodePool } from '../drivers/conductor/node-pools.js';
@@ -232,7 +232,7 @@ function listCaveats(
 
   // Our controller stores `expected`, the duration of a node's update according to its policy.
   const hasRunUnderPolicy = view.record?.progress?.expected !== undefined;
-  if (view.isAuto && view.snapshot.leader === 'machine-controller-manager') {
+  if (view.isAuto && isLedByManager(view)) {
     caveats.push('POLICY_IGNORED');
   } else if (hasRunUnderPolicy && options.policy === undefined) {
     caveats.push('POLICY_UNKNOWN');

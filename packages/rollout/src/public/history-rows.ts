@@ -2,6 +2,7 @@
 // conductor's record. Any of these times may be missing.
 import { holdsSlot, type NodeMarks } from '@gardener-inplace/node-state';
 import type { Attempt } from '@gardener-inplace/node-state/agent';
+import { claimStartOf } from '@gardener-inplace/node-state/internal';
 import type { NodeReport } from '../core/status/report.js';
 import type { ConductedUpdate } from '../drivers/conductor/record-slot.js';
 import type { PoolNode } from '../node/pool-node.js';
@@ -110,8 +111,7 @@ function listFinishedPhases(
 ): readonly TimelinePhase[] {
   if (updatedAt === undefined) return [];
 
-  // The mark of the last update has the form `target@start`.
-  const startedAt = update?.startedAt ?? marks.lastUpdate?.split('@').at(-1);
+  const startedAt = update?.startedAt ?? (marks.lastUpdate && claimStartOf(marks.lastUpdate));
   const attempt = findAttemptSince(marks, startedAt);
   // A failure is left out if it came after the start of the attempt that succeeded.
   const failedAt = isAtOrAfter(update?.failedAt, attempt?.started) ? undefined : update?.failedAt;

@@ -3,7 +3,7 @@
 import { isRecord } from '@gardener-inplace/api';
 import { isMoment } from '@gardener-inplace/api/helpers';
 import type { Gate } from '../core/gate.js';
-import { setAsideKinds } from '../core/record/set-aside.js';
+import { isSetAsideEntry, isTarget } from '../drivers/nodes/input.js';
 import type { NodesSnapshot } from '../drivers/nodes/types.js';
 import { parseJson } from '../objects/helpers.js';
 
@@ -53,10 +53,7 @@ function isDescription(value: unknown): value is PoolDescription {
 }
 
 function isSetAside(value: unknown): boolean {
-  if (!isRecord(value)) return false;
-
-  const { as, reason } = value;
-  return Object.hasOwn(setAsideKinds, String(as)) && isString(reason ?? '');
+  return isSetAsideEntry(value) && isString(value['reason'] ?? '');
 }
 
 function isRefusal(value: unknown): boolean {
@@ -66,10 +63,6 @@ function isRefusal(value: unknown): boolean {
   const isUntilValid = until === undefined || (isString(until) && isMoment(until));
   return [code, cause, help].every(isString) && isListOf(nodes, isString) && isUntilValid;
 }
-
-/** Returns whether `planNodes` accepts the target: 1 to 200 ASCII characters without spaces. */
-export const isTarget = (value: unknown): value is string =>
-  isString(value) && /^[!-~]{1,200}$/.test(value);
 
 const isString = (value: unknown): value is string => typeof value === 'string';
 

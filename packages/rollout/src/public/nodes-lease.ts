@@ -3,7 +3,10 @@
 import { type Input, marks, type Node, type ObjectMeta, type Result } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { decodeNode, readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
+import { isTarget } from '../drivers/nodes/input.js';
 import { isGardenerNode } from '../drivers/nodes/labelled-pool.js';
+import { nodesRecordAnnotation, targetAnnotation } from '../drivers/nodes/lease-annotations.js';
+import { reachedTargetOf } from '../drivers/nodes/node-facts.js';
 import type { NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { compareStrings, groupByNonEmptyKey, nameOf } from '../objects/helpers.js';
 import { withoutDefinitions } from '../policy/actions.js';
@@ -11,14 +14,11 @@ import { checkPolicyInUse } from '../policy/check.js';
 import { type CanonicalPolicy, configuredEntries, type PoolPolicy } from '../policy/policy.js';
 import {
   type GateRefusal,
-  isTarget,
   parseDescription,
   type PoolDescription,
   type StoredRefusal,
 } from './nodes-lease-format.js';
 
-const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
-const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
 /** The API server allows 256 KiB of annotations, and the record takes up to 200 kB. */
 const maxDescriptionBytes = 24_000;
 
@@ -116,8 +116,7 @@ function askIsUpdated(pool: PoolToDescribe): Pick<PoolDescription, 'asked' | 'ou
 /** Judges a node by its marks alone. A program makes every outdated node a candidate. */
 function looksUpdated(node: Node, target: string): boolean {
   const { phase } = decodeNode(node);
-  const reachedTarget = node.metadata?.annotations?.[marks.reachedTarget];
-  return phase === 'Idle' || (phase === 'Succeeded' && reachedTarget === target);
+  return phase === 'Idle' || (phase === 'Succeeded' && reachedTargetOf(node) === target);
 }
 
 const hashNodeNames = (nodes: readonly Node[]): number => fnv32a(nodes.map(nameOf).sort().join());
@@ -179,7 +178,7 @@ export function readNodesLease(
   const pool = {
     labels,
     target,
-    record: annotations[recordAnnotation],
+    record: annotations[nodesRecordAnnotation],
     steering: description.isSteered === true ? annotations : undefined,
     setAside,
     nodes,

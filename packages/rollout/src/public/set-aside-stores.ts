@@ -12,10 +12,15 @@ import { findActiveSetAside, readSetAside, type StoredSetAside } from '../core/r
 import type { NodePool } from '../drivers/conductor/node-pools.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { leaseWrite } from '../drivers/conductor/writes.js';
-import { memberNodeName, type PoolView, viewPool } from '../drivers/machines/view.js';
+import {
+  isLedByManager,
+  memberNodeName,
+  type PoolView,
+  viewPool,
+} from '../drivers/machines/view.js';
 import { deploymentPatch } from '../drivers/machines/writes.js';
 import { isNodeOfPool, readSetAsideNodes } from '../drivers/nodes/in-place-pool/record.js';
-import { parseNodesRecord } from '../drivers/nodes/record.js';
+import { parseNodesRecord, progressOrMemoryOf } from '../drivers/nodes/record.js';
 import type { InPlacePoolSnapshot } from '../drivers/nodes/types.js';
 import { nameOf } from '../objects/helpers.js';
 import type { Write } from '../objects/write.js';
@@ -60,7 +65,7 @@ export function findSetAsideStores(
 function readInPlacePoolStore(snapshot: InPlacePoolSnapshot): SetAsideStore {
   const { pool } = snapshot;
   const record = parseNodesRecord(pool.status?.record ?? '');
-  const progress = record?.progress ?? record?.memory;
+  const progress = progressOrMemoryOf(record);
   const allNodes = snapshot.nodes.map(readableNode);
   const nodes = allNodes.filter((node) => isNodeOfPool(pool, progress, node));
   const address = { resource: resources.inPlacePools, object: { name: nameOf(pool) } };
@@ -111,7 +116,7 @@ function findMachinePoolStores(
   lease: Lease,
 ): readonly SetAsideStore[] {
   const view = viewPool(pool.snapshot);
-  const { nodes, deployments, leader } = view.snapshot;
+  const { nodes, deployments } = view.snapshot;
   const known = { nodes, nodeNames: [...nodes.map(nameOf), ...view.members.map(memberNodeName)] };
   const leaseStore = readConductorStore(pool.name, lease, known);
   if (view.holder === undefined) return [leaseStore];
@@ -119,7 +124,7 @@ function findMachinePoolStores(
   const withEntry = deployments.find((deployment) => hasEntry(deployment, name));
   const deploymentStore = readDeploymentStore(withEntry ?? view.holder, view, known);
   if (view.isAuto) return [deploymentStore];
-  if (leader === 'machine-controller-manager' && withEntry === undefined) return [leaseStore];
+  if (isLedByManager(view) && withEntry === undefined) return [leaseStore];
   return [leaseStore, deploymentStore];
 }
 

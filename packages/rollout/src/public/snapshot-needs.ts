@@ -10,7 +10,7 @@ import { followedNodes } from '../core/record/record.js';
 import { readConductorRecord } from '../drivers/conductor/record.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
-import { parseNodesRecord } from '../drivers/nodes/record.js';
+import { parseNodesRecord, progressOrMemoryOf } from '../drivers/nodes/record.js';
 import type { NodesSnapshot } from '../drivers/nodes/types.js';
 import { readablePod } from '../objects/read.js';
 import { poolRecordOf } from './machines.js';
@@ -47,8 +47,8 @@ export function awaitedNamespaces(
   if ('lease' in pool) {
     return namespacesWithStops(readConductorProgress(pool.lease)?.failedWorkloads);
   }
-  const { memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
-  return namespacesWithStops((progress ?? memory)?.failedWorkloads);
+  const record = parseNodesRecord(pool.record ?? '');
+  return namespacesWithStops(progressOrMemoryOf(record)?.failedWorkloads);
 }
 
 /**

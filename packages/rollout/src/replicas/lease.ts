@@ -1,41 +1,15 @@
-// The annotations of the Lease that the replicas of `runNodeRollout` share: what they mean, how
-// they are read, and how a plan is stored in them.
+// Reads the Lease that the replicas of `runNodeRollout` share, and stores a plan in it.
 import { maxSlots } from '../core/gates/limit.js';
+import {
+  answeredAnnotation,
+  nodesRecordAnnotation,
+  questionAnnotation,
+  replacedAnnotation,
+  stoppedAnnotation,
+  targetAnnotation,
+  updatingAnnotation,
+} from '../drivers/nodes/lease-annotations.js';
 import type { NodesPlan } from '../drivers/nodes/types.js';
-
-/** Lease annotation, set by `runNodeRollout`. The stored state of the rollout. */
-const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
-/**
- * Lease annotation, set by `runNodeRollout`. The target that the stored state of the rollout
- * belongs to.
- */
-const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
-/**
- * Lease annotation, set by `runNodeRollout`. While a rollout runs, the nodes that are not back in
- * service.
- */
-const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
-/**
- * Lease annotation, set by `runNodeRollout`. A standby replica with another target asks whether the
- * active replica still runs. The value is the standby's target.
- */
-export const questionAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
-/**
- * Lease annotation, set by `runNodeRollout`. The last `nodes-rival-target` that the active replica
- * answered. It shows that a replaced replica exists. The active replica removes the annotation when
- * it stops.
- */
-export const answeredAnnotation = 'inplace.gardener.cloud/nodes-answered-target';
-/**
- * Lease annotation, set by `runNodeRollout`. The last 20 targets that were replaced, separated by
- * spaces. A process that starts with one of them first asks whether the active replica still runs.
- */
-export const replacedAnnotation = 'inplace.gardener.cloud/nodes-replaced-targets';
-/**
- * Lease annotation, set by `runNodeRollout`. The target of an active replica that has stopped. Any
- * other active replica removes it.
- */
-export const stoppedAnnotation = 'inplace.gardener.cloud/nodes-stopped-target';
 
 export interface Lease {
   readonly metadata?: {
@@ -47,7 +21,7 @@ export interface Lease {
 /** The annotations of a merge patch. Null removes an annotation. */
 export type AnnotationChanges = Readonly<Record<string, string | null | undefined>>;
 
-/** What the Lease says. The annotations above describe the fields. */
+/** What the Lease says. `drivers/nodes/lease-annotations.ts` describes the fields. */
 export interface LeaseState {
   readonly record: string | undefined;
   readonly target: string | undefined;
@@ -64,7 +38,7 @@ export interface LeaseState {
 export function readSharedLease(lease: Lease | undefined): LeaseState {
   const { annotations = {}, resourceVersion = '' } = lease?.metadata ?? {};
   return {
-    record: annotations[recordAnnotation],
+    record: annotations[nodesRecordAnnotation],
     target: annotations[targetAnnotation],
     isRunning: annotations[updatingAnnotation] !== undefined,
     question: annotations[questionAnnotation],
@@ -92,7 +66,7 @@ export function annotateRecord(
   // Null removes the annotation in a patch, but a new Lease would store it as an empty string.
   const removal = lease === undefined ? undefined : null;
   return {
-    [recordAnnotation]: plan.record,
+    [nodesRecordAnnotation]: plan.record,
     [targetAnnotation]: target,
     [updatingAnnotation]: isOver ? removal : findUnavailableNodes(plan).join(),
   };

@@ -1,14 +1,12 @@
 // What one replica of `runNodeRollout` remembers about the others, and what it writes to the Lease
 // for them while it is active. `turns.ts` describes the protocol, and decides which one is active.
 import {
-  type AnnotationChanges,
   answeredAnnotation,
-  type Lease,
   questionAnnotation,
-  readSharedLease,
   replacedAnnotation,
   stoppedAnnotation,
-} from './lease.js';
+} from '../drivers/nodes/lease-annotations.js';
+import { type AnnotationChanges, type Lease, readSharedLease } from './lease.js';
 import type { Silence } from './silence.js';
 
 /** The memory of one process. A process that restarts begins again with `newReplica`. */

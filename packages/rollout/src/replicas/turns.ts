@@ -6,13 +6,8 @@
 // Lease, which the active replica removes. If the question stays for too long, the active replica
 // counts as gone. Waiting never brings a replaced target back. Only a process that is started anew
 // does, and only if no other replica answers it.
-import {
-  type AnnotationChanges,
-  type Lease,
-  type LeaseState,
-  questionAnnotation,
-  readSharedLease,
-} from './lease.js';
+import { questionAnnotation } from '../drivers/nodes/lease-annotations.js';
+import { type AnnotationChanges, type Lease, type LeaseState, readSharedLease } from './lease.js';
 import type { Replica, Standby } from './replica.js';
 import { measureSilence } from './silence.js';
 

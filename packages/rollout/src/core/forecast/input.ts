@@ -131,7 +131,7 @@ export function forecastInput<N extends RolloutNode>(
     gates: driver.gates,
     isNewRollout: isNewRollout ?? isNewTargetDue,
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
-    budgets: hasRolloutBegun(rollout) ? cluster.budgets?.map(recoveredBudget) : cluster.budgets,
+    budgets: forecastBudgets(rollout),
     drains: rollout.disruptions.facts,
     durations: measureDurations(rollout),
   };
@@ -232,6 +232,12 @@ function manualNodeObstacle(rollout: RolloutContext, member: RolloutNode): Block
 
   // A user may select a node that is not ready, but such a node is not expected to come back.
   return member.isReady ? undefined : reasons.notReady;
+}
+
+/** Returns the disruption budgets as a forecast expects them to be. */
+export function forecastBudgets(rollout: RolloutContext): ForecastInput['budgets'] {
+  const { budgets } = rollout.cluster;
+  return hasRolloutBegun(rollout) ? budgets?.map(recoveredBudget) : budgets;
 }
 
 /**

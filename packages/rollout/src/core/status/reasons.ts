@@ -11,6 +11,7 @@ import {
   blocked,
   type Blocker,
   derivedBlocker,
+  isDegradedOrLost,
   retryAdvice,
 } from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
@@ -194,7 +195,7 @@ export function budgetReason({ disruptions }: RolloutContext, name: string): Blo
  * the waiting node only lacks a free slot.
  */
 export function asReasonOfWaitingNode(blocker: Blocker): Blocker {
-  const isAboutOtherNode = blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST';
+  const isAboutOtherNode = isDegradedOrLost(blocker);
   return isAboutOtherNode ? { ...blocker, code: 'NO_FREE_SLOT' } : blocker;
 }
 

@@ -4,15 +4,13 @@ import {
   type ExtraEffect,
   hasSoftTaint,
   hasTaintOfRollout,
+  noTaintOwner,
   taintOwnerOf,
 } from '@gardener-inplace/node-state/internal';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import { takesNoSlot } from '../record/set-aside.js';
 import { markNode, type UpdateContext } from './driver.js';
-
-/** The value of the annotation `tainted-by` on a candidate that has no soft taint of ours. */
-const noTaintOwner = '';
 
 interface TaintChange {
   readonly effect: ExtraEffect;

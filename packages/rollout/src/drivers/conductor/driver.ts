@@ -31,8 +31,8 @@ import {
   conductorLease,
   type ConductorRecord,
   conductorRecordAnnotation,
+  findRunningRecord,
   isRunning,
-  runningRecord,
 } from './record.js';
 import { isOnlyDrained, seemsAutomatic } from './slots.js';
 import type { DrainingSnapshot } from './types.js';
@@ -107,7 +107,7 @@ function readProgressForGates({
   record,
   byName,
 }: ConductorView): RolloutProgress | undefined {
-  const previous = runningRecord(stored);
+  const previous = findRunningRecord(stored);
   if (previous === undefined || record === undefined) return undefined;
 
   const progress = parseProgress(previous.progress);
@@ -270,7 +270,7 @@ function describeOutages({ nodes, slots }: RolloutPool<ConductedNode>): readonly
  * of the new rollout then lacks that progress.
  */
 const isNewRollout = ({ stored, record }: ConductorView): boolean =>
-  runningRecord(stored)?.progress !== record?.progress;
+  findRunningRecord(stored)?.progress !== record?.progress;
 
 /** Says why the tracked node with this name and UID is leaving or has left, if that is known. */
 function classifyRemoval(
@@ -293,6 +293,6 @@ function classifyRemoval(
 
 /** Whether the stored record proves that the node with this name and UID was not handed over. */
 function wasOnlyDrained({ stored }: ConductorView, name: string, uid: string): boolean {
-  const slots = runningRecord(stored)?.slots ?? [];
+  const slots = findRunningRecord(stored)?.slots ?? [];
   return slots.some((slot) => slot.node === name && slot.uid === uid && isOnlyDrained(slot));
 }

@@ -5,14 +5,9 @@ import { absentNodeReport, type NodeReport, nodeReport } from '../../core/status
 import { findPodRisks, summarizeRisks } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { PoolNode } from '../../node/pool-node.js';
+import { isDegradedOrLost } from '../../objects/blocker.js';
 import type { NodePool } from './node-pools.js';
-import {
-  explainNodeWait,
-  isDegradedOrLost,
-  isTimedOut,
-  needsUpdate,
-  type UnreleasedNode,
-} from './node-reasons.js';
+import { explainNodeWait, isTimedOut, needsUpdate, type UnreleasedNode } from './node-reasons.js';
 import type { ReasonContext } from './reason-context.js';
 
 interface ReportContext extends ReasonContext {

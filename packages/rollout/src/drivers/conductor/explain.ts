@@ -26,8 +26,7 @@ import { keepsSlot, type UnreleasedNode } from './node-reasons.js';
 import { decideConductor } from './plan.js';
 import { judgeConductedPool } from './pool-status.js';
 import { createReasonContext } from './reason-context.js';
-import { type ConductorRecord, readConductorRecord } from './record.js';
-import { findRunningRecord } from './running-policy.js';
+import { type ConductorRecord, findRunningRecord, readConductorRecord } from './record.js';
 import type { BlockerOfConductor, ConductorSnapshot, DrainingPlan } from './types.js';
 
 /** Options of `explainNodePool`. */

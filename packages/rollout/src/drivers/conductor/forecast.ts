@@ -3,11 +3,11 @@ import { type Input, requireTimestamp } from '@gardener-inplace/api';
 import { sharedStartInput } from '../../core/gates/plan-starts.js';
 import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { recoveredBudget, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
+import type { RolloutAssumptions } from '../../core/forecast/assumptions.js';
 import { forecastGates } from '../../core/forecast/gates.js';
 import {
+  forecastBudgets,
   type ForecastNode,
-  hasRolloutBegun,
   permanentObstacle,
 } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
@@ -37,7 +37,7 @@ export function forecastConductor(
     ...sharedStartInput(rollout),
     nodes: rollout.nodes.map((member) => toForecastNode(rollout, member)),
     pods: view.pods,
-    budgets: hasRolloutBegun(rollout) ? view.budgets.map(recoveredBudget) : view.budgets,
+    budgets: forecastBudgets(rollout),
     drains: rollout.disruptions.facts,
     maxUnavailable: view.maxUnavailable,
     simulatedGates: forecastGates(rollout),

@@ -11,7 +11,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { conductedSince, readyMarkSince } from '../../node/other-programs.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { findStartupTaint } from '../../node/taints.js';
-import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { advice, blocked, type Blocker, isDegradedOrLost } from '../../objects/blocker.js';
 import { reasons, writeFailureBlocker } from '../../objects/reasons.js';
 import { gardenerDrainReason, riskReason } from './drain-reasons.js';
 import type { ReasonContext } from './reason-context.js';
@@ -49,10 +49,6 @@ function healthReason({ name, phase }: PoolNode, context: ReasonContext): Blocke
 
 export function keepsSlot(node: ConductorNode): node is UnreleasedNode {
   return isDegradedOrLost(node.blocker);
-}
-
-export function isDegradedOrLost(blocker: Blocker | undefined): boolean {
-  return blocker?.code === 'NODE_WORSE' || blocker?.code === 'NODE_LOST';
 }
 
 function hasFailedInPlan({ name }: PoolNode, { plannedNodes }: ReasonContext): boolean {

@@ -10,7 +10,7 @@ import { readAgentProblems } from '../../node/agent-problems.js';
 import { withFacts } from '../../objects/blocker.js';
 import { byName, quoted } from '../../objects/helpers.js';
 import { asConducted, type ConductedNode } from './conducted-nodes.js';
-import type { ConductorRollout } from './driver.js';
+import { type ConductorRollout, drainsFirst } from './driver.js';
 import { isWaiting, type ObservedNode } from './observe.js';
 import { findUpdateFailure } from './slot-failure.js';
 import type { BlockerOfConductor, ConductorNode } from './types.js';
@@ -37,7 +37,7 @@ export function describeNodes(
     nodes.set(name, { ...nodes.get(name)!, isAway: true });
   }
   for (const name of starts.start) {
-    const state = rollout.disruptions.facts.canGiveBack ? 'draining' : 'selected';
+    const state = drainsFirst(rollout) ? 'draining' : 'selected';
     nodes.set(name, { name, zone: nodes.get(name)?.zone, state, isAway: true });
   }
 

@@ -22,7 +22,7 @@ import { describeNodes, withEvidence } from './node-statuses.js';
 import { isWaiting, type ObservedNode } from './observe.js';
 import { planWrites } from './plan-writes.js';
 import { judgeConductedPool } from './pool-status.js';
-import { runningRecord } from './record.js';
+import { findRunningRecord } from './record.js';
 import { slotDeadline } from './slot-failure.js';
 import { quietMilliseconds, seemsAutomatic } from './slots.js';
 import { judgeConductorState } from './plan-state.js';
@@ -139,7 +139,7 @@ export function decideConductor(
 ): ConductorDecision {
   const view = viewConductor('planConductor', snapshot, configuredPolicy, now);
   // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
-  const policy = withRecordedActions(configuredPolicy, runningRecord(view.stored)?.policy);
+  const policy = withRecordedActions(configuredPolicy, findRunningRecord(view.stored)?.policy);
   const rollout = createConductorRollout(view, snapshot, policy, now, abilities);
 
   const starts = rollout.starts();

@@ -216,7 +216,7 @@ function parseRecord(json: string): ConductorRecord | undefined {
 }
 
 /** Returns the record that was read, unless it is unreadable or its rollout has ended. */
-export function runningRecord(
+export function findRunningRecord(
   stored: Result<ConductorRecord | undefined>,
 ): ConductorRecord | undefined {
   return stored.ok && isRunning(stored.value) ? stored.value : undefined;

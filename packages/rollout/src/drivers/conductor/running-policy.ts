@@ -1,11 +1,16 @@
 // Reads the policy of a running rollout from the conductor's Lease, and stores a changed one.
-import type { Result } from '@gardener-inplace/api';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { withoutDefinitions } from '../../policy/actions.js';
 import { type CanonicalPolicy, type PoolPolicy, withParsedWindow } from '../../policy/policy.js';
 import { resolveRules } from '../../policy/rules.js';
 import { canonicalPolicy } from '../../policy/spellings.js';
-import { type ConductorRecord, readConductorRecord, trimRecord } from './record.js';
+import {
+  type ConductorRecord,
+  findRunningRecord,
+  isRunning,
+  readConductorRecord,
+  trimRecord,
+} from './record.js';
 import type { ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
 import { recordWrite } from './writes.js';
 
@@ -42,14 +47,6 @@ export function runningPolicy(
   };
 }
 
-/** Returns the stored record if it is readable and its rollout has not ended. */
-export function findRunningRecord(
-  stored: Result<ConductorRecord | undefined>,
-): ConductorRecord | undefined {
-  if (!stored.ok) return undefined;
-  return stored.value?.endedAt === undefined ? stored.value : undefined;
-}
-
 /**
  * Returns the write that stores a changed policy in the Lease, if the plan does not.
  * `planConductor` stores it only along with other changes, so a soak that is raised while the
@@ -65,8 +62,7 @@ export function runningPolicyWrites(
   policy: PoolPolicy,
 ): readonly ConductorWrite[] {
   const { record, maxUnavailable } = plan;
-  const isRunning = record !== undefined && record.endedAt === undefined;
-  if (!snapshot.lease || !isRunning) return [];
+  if (!snapshot.lease || !isRunning(record)) return [];
   if (hasPolicy(record, policy)) return [];
 
   const leaseMetadata = readableMetadata(snapshot.lease);

@@ -2,6 +2,7 @@
 import { type Machine, type MachineDeployment, marks } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { isJustMoved } from './machine-state.js';
+import { creationSortKey } from './ownership.js';
 import { isAutoPreserved, isPreserved, preservedUntil } from './preserved.js';
 import { scaledDownMachines } from './scaled-down.js';
 
@@ -54,15 +55,14 @@ export function hasLowPriority(machine: Machine): boolean {
 }
 
 function buildSortKey(machine: Machine, scaledDown: ReadonlySet<string>, now: string): SortKey {
-  const name = nameOf(machine);
   return [
     rankByPreservation(machine, now),
     preservedUntil(machine, now) ?? 0,
-    scaledDown.has(name) ? 0 : 1,
+    scaledDown.has(nameOf(machine)) ? 0 : 1,
     parsePriority(machine),
     markedForDeletionAt(machine),
     rankByHealth(machine),
-    `${machine.metadata?.creationTimestamp ?? ''}/${name}`,
+    creationSortKey(machine),
   ];
 }
 

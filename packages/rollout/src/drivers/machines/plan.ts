@@ -34,7 +34,7 @@ import { planSizes } from './steps/set-size.js';
 import { planSets } from './steps/sets.js';
 import { planStatus } from './steps/status.js';
 import { planUnfreezing } from './steps/unfreeze.js';
-import { type Member, type PoolView, viewPool } from './view.js';
+import { isLedByManager, type Member, type PoolView, viewPool } from './view.js';
 
 type PlanningStep = (context: StepContext) => readonly Decision[];
 
@@ -124,8 +124,8 @@ export function planMachineDecisions(context: StepContext): readonly Decision[] 
 }
 
 /** Whether all deployments can be read, and machine-controller-manager does not manage the pool. */
-function mayPlan({ isUnclear, snapshot }: PoolView): boolean {
-  return !isUnclear && snapshot.leader !== 'machine-controller-manager';
+function mayPlan(view: PoolView): boolean {
+  return !view.isUnclear && !isLedByManager(view);
 }
 
 /**

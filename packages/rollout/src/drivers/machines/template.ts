@@ -34,14 +34,19 @@ export function hasTemplateOf(deployment: MachineDeployment, { spec }: MachineSe
  * @source machine-controller-manager, deployment_util.go
  */
 function formatTemplateIdentity(template: MachineTemplate): string {
-  const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
   const { apiGroup, name } = template.spec.class;
   return toCanonicalJson({
-    labels,
+    labels: labelsWithoutHash(template),
     annotations: template.metadata?.annotations,
     providerID: template.spec.providerID,
     class: { apiGroup, name },
   });
+}
+
+/** Returns the labels of a template, without the hash that the template of a set has. */
+export function labelsWithoutHash(template: MachineTemplate): Readonly<Record<string, string>> {
+  const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
+  return labels;
 }
 
 /** Formats a value as JSON with sorted keys, and without null or empty fields. */

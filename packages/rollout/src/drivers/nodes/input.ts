@@ -69,7 +69,7 @@ function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
   }
 
   const { target, record } = snapshot;
-  if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target)) {
+  if (!isTarget(target)) {
     yield '"target" must be 1 to 200 ASCII characters without spaces';
   }
   if (record !== undefined && typeof record !== 'string') {
@@ -78,6 +78,11 @@ function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
 
   yield* listMistakes(snapshot);
   yield* mapMistakes(snapshot);
+}
+
+/** Whether `planNodes` accepts the target: 1 to 200 ASCII characters without spaces. */
+export function isTarget(value: unknown): value is string {
+  return typeof value === 'string' && /^[!-~]{1,200}$/.test(value);
 }
 
 function* listMistakes(snapshot: NodesSnapshot): Generator<string> {
@@ -109,7 +114,8 @@ function* mapMistakes(snapshot: NodesSnapshot): Generator<string> {
   }
 }
 
-function isSetAsideEntry(entry: unknown): boolean {
+/** Whether an entry of `setAside` is an object whose `as` is a known kind. */
+export function isSetAsideEntry(entry: unknown): entry is Readonly<Record<string, unknown>> {
   return isRecord(entry) && Object.hasOwn(setAsideKinds, String(entry['as']));
 }
 

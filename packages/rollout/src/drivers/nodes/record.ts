@@ -6,7 +6,7 @@ import { isMoment } from '@gardener-inplace/api/helpers';
 import { list, object, text } from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
 import { readProgress } from '../../core/record/progress-format.js';
-import { noProgress, type PoolMemory } from '../../core/record/progress.js';
+import { noProgress, type PoolMemory, type RolloutProgress } from '../../core/record/progress.js';
 import {
   formatRecord,
   type PoolRecord,
@@ -67,6 +67,13 @@ export interface NodesRecord extends PoolRecord {
         readonly behind: readonly string[];
       }
     | undefined;
+}
+
+/** Returns the progress of the current rollout, or else the memory that is kept between rounds. */
+export function progressOrMemoryOf(
+  record: NodesRecord | undefined,
+): Partial<RolloutProgress> | undefined {
+  return record?.progress ?? record?.memory;
 }
 
 const formatVersion = 1;

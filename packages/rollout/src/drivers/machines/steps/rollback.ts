@@ -1,9 +1,9 @@
 // Handles `spec.rollbackTo` of a MachineDeployment, which asks for the template of an earlier set.
-import { isRecord, type MachineSet, type MachineTemplate, marks } from '@gardener-inplace/api';
+import { isRecord, type MachineSet, type MachineTemplate } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
-import { isSameTemplate, parseRevision } from '../template.js';
+import { isSameTemplate, labelsWithoutHash, parseRevision } from '../template.js';
 import type { DeploymentView } from '../view.js';
 import { deploymentPatch } from '../writes.js';
 
@@ -46,7 +46,7 @@ function findSetByRevision(
 }
 
 function withoutHashLabel(template: MachineTemplate): MachineTemplate {
-  const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
+  const labels = labelsWithoutHash(template);
   return { ...template, metadata: { ...template.metadata, labels } };
 }
 

@@ -2,7 +2,12 @@
 // report cannot be relied on.
 import { type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
 import { type HostReport, hostReportOf } from '@gardener-inplace/node-state/agent';
-import { decodeNode, hasOpenAttempt, readMarks } from '@gardener-inplace/node-state/internal';
+import {
+  claimStartOf,
+  decodeNode,
+  hasOpenAttempt,
+  readMarks,
+} from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { wasUpForADay } from '../../../core/observe/known-versions.js';
 import { successTime } from '../../../node/history.js';
@@ -107,8 +112,7 @@ export function unacknowledgedSince(node: Node): number | undefined {
   const latestClaim = claim === undefined ? (lastUpdate ?? '') : claimId(claim);
   if (acknowledged === latestClaim) return undefined;
 
-  const since = latestClaim.slice(latestClaim.lastIndexOf('@') + 1);
-  return Date.parse(since) || undefined;
+  return Date.parse(claimStartOf(latestClaim)) || undefined;
 }
 
 /** Returns what the host has said about itself. `requests.ts` decides what a request changes. */

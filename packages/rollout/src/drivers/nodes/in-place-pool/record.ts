@@ -10,7 +10,7 @@ import {
   type StoredSetAside,
 } from '../../../core/record/set-aside.js';
 import { memoized, nameOf } from '../../../objects/helpers.js';
-import { type NodesRecord, parseNodesRecord } from '../record.js';
+import { type NodesRecord, parseNodesRecord, progressOrMemoryOf } from '../record.js';
 
 /** The progress of the current round, or the memory that a pool keeps between two rounds. */
 export type StoredProgress = Partial<RolloutProgress>;
@@ -31,7 +31,7 @@ export function readSetAsideNodes(
   nodes: readonly Node[],
 ): ReadonlyMap<string, StoredSetAside> {
   const record = readInPlacePoolRecord(pool);
-  const progress = record?.progress ?? record?.memory;
+  const progress = progressOrMemoryOf(record);
   return findActiveSetAside([pool.metadata], nodes, progress, (node) =>
     isNodeOfPool(pool, progress, node),
   );

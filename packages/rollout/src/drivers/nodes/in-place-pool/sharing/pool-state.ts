@@ -9,7 +9,7 @@ import { findActiveSetAside, type SetAsideNodes } from '../../../../core/record/
 import { findCondition, lazy, nameOf } from '../../../../objects/helpers.js';
 import { checkPolicy } from '../../../../policy/check.js';
 import type { PoolPolicy } from '../../../../policy/policy.js';
-import type { NodesRecord } from '../../record.js';
+import { type NodesRecord, progressOrMemoryOf } from '../../record.js';
 import {
   findUnhealthyOrDegraded,
   readInPlacePoolRecord,
@@ -78,7 +78,7 @@ export function readPoolState(
     suspects,
     // Across pools, limits go by names. So any Node with the name of one that is gone takes its
     // place here, even a Node outside the pool.
-    setAside: findActiveSetAside([pool.metadata], allNodes, record?.progress ?? record?.memory),
+    setAside: findActiveSetAside([pool.metadata], allNodes, progressOrMemoryOf(record)),
     isComplete: findCondition(pool, 'Complete')?.status === 'True',
     isManual,
     untriedCanaries: untriedCanaries(record?.progress),
