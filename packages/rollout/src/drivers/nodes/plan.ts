@@ -66,18 +66,25 @@ export function planNodes(
   const nodesRollout = createNodesRollout(snapshot, resolvePolicy(policy), now, options);
   const summary = summarizePool(nodesRollout.rollout, nodesRollout.departed);
   const poolStatus = summary.status();
+  const report = summary.report();
+  const actions = buildNodesPlan(nodesRollout, snapshot, summary);
 
   return {
-    ...summary.report(),
+    ...report,
     isComplete: summary.isComplete,
     blocker: poolStatus.blocker,
     poolStatus,
-    ...buildNodesPlan(nodesRollout, snapshot, summary),
+    ...actions,
+    // The policy is valid here, so only a record that exists can make the pool unreadable.
+    record: actions.record!,
   };
 }
 
 /** The part of a plan that the caller has to carry out. */
-type PlanActions = Pick<NodesPlan, 'record' | 'decisions' | 'reliesOn' | 'calls' | 'requeueAfter'>;
+interface PlanActions extends Pick<NodesPlan, 'decisions' | 'reliesOn' | 'calls' | 'requeueAfter'> {
+  /** Undefined for an invalid InPlacePool that has no record yet. */
+  readonly record: string | undefined;
+}
 
 /**
  * Builds the next record, the decisions and the calls of a plan.
@@ -99,7 +106,7 @@ export function buildNodesPlan(
   if (rollout.driver.unreadable !== undefined) {
     const decisions = dropConflictingDecisions(rollout, planCancellationsByHold(rollout));
     const reliesOn = collectNodesReliedOn(selection, decisions);
-    return { record: snapshot.record!, decisions, reliesOn, requeueAfter };
+    return { record: snapshot.record, decisions, reliesOn, requeueAfter };
   }
 
   const next = { ...buildNextRecord(nodesRollout, snapshot.target, summary), ...poolFields };
