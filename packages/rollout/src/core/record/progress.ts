@@ -118,8 +118,8 @@ export interface RolloutProgress {
    * slot, unless the node is to be removed instead of updated.
    *
    * Written by `gates/closing.ts` and `gates/closing-turns.ts`. An entry is removed when its node
-   * has started or loses its turn. `drivers/nodes/departed-nodes.ts` keeps that of a node which has left the
-   * pool until its taint is gone. A conductor that exits removes all of them
+   * has started or loses its turn. `drivers/nodes/departed-nodes.ts` keeps that of a node which has
+   * left the pool until its taint is gone. A conductor that exits removes all of them
    * (`drivers/conductor/withdrawal.ts`).
    */
   readonly closed?: readonly ClosedNode[] | undefined;
@@ -332,16 +332,16 @@ export interface RolloutProgress {
    * that take part in the rollout. An InPlacePool stores the target of that soak under its own
    * name.
    *
-   * Written by `drivers/machines/targets.ts` and `drivers/nodes/in-place-pool/rollout.ts`. Removed with the rollout,
-   * or in an InPlacePool when that soak is over.
+   * Written by `drivers/machines/targets.ts` and `drivers/nodes/in-place-pool/rollout.ts`. Removed
+   * with the rollout, or in an InPlacePool when that soak is over.
    */
   readonly targets?: Readonly<Record<string, string>> | undefined;
   /**
    * Since when some of these deployments have had a new template, while others have not. In an
    * InPlacePool, it is when the edit was first seen.
    *
-   * Written by `drivers/machines/targets.ts` and `drivers/nodes/in-place-pool/rollout.ts`. Removed when the pool no
-   * longer waits for the other deployments, or for the soak.
+   * Written by `drivers/machines/targets.ts` and `drivers/nodes/in-place-pool/rollout.ts`. Removed
+   * when the pool no longer waits for the other deployments, or for the soak.
    */
   readonly changingSince?: string | undefined;
 

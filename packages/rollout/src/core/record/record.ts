@@ -11,9 +11,10 @@
 //     stall              stall.ts             how long the pool has waited without progress
 //
 // Each driver stores it in its own place. `machines` writes it as it is, into an annotation of a
-// MachineDeployment. `nodes` adds the fields of `NodesRecord`. A conductor has slots of its own in
-// `ConductorRecord`, and stores the same progress and stall clock beside them. The paths in this
-// folder's comments are relative to `core/`, except those that begin with `drivers/`.
+// MachineDeployment. `nodes` adds the fields of `NodesRecord` (`drivers/nodes/record.ts`). A
+// conductor has slots of its own in `ConductorRecord` (`drivers/conductor/record.ts`), and stores
+// the same progress and stall clock beside them. The paths in this folder's comments are relative
+// to `core/`, except those that begin with `drivers/` or `public/`.
 import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { nameOf } from '../../objects/helpers.js';

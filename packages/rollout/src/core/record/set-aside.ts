@@ -36,9 +36,9 @@ export interface SetAside {
 
 /**
  * One entry of the annotation, which is a JSON object with the names of nodes and workloads as its
- * keys. `setAsideWrite` in `public/set-aside.ts` writes all fields of an entry together, and removes
- * the entry when a user undoes the decision. An entry that no longer applies is ignored, and is
- * removed with the next write of the annotation.
+ * keys. `setAsideWrite` in `public/set-aside.ts` writes all fields of an entry together, and
+ * removes the entry when a user undoes the decision. An entry that no longer applies is ignored,
+ * and is removed with the next write of the annotation.
  */
 export interface StoredSetAside extends SetAside {
   /** When the user decided, RFC 3339. For a damaged entry, a phrase that says it is unknown. */

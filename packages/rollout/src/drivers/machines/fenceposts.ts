@@ -49,8 +49,8 @@ export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {
 }
 
 /**
- * Returns a deployment's limits as numbers, before `effectiveMaxUnavailable` is applied. A manual pool has no
- * surge. The result is undefined for the strategy `Recreate`.
+ * Returns a deployment's limits as numbers, before `effectiveMaxUnavailable` is applied. A manual
+ * pool has no surge. The result is undefined for the strategy `Recreate`.
  */
 export function resolveDeploymentLimits(deployment: MachineDeployment): Fenceposts | undefined {
   const configured = readConfiguredLimits(deployment);

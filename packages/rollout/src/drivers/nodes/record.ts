@@ -40,8 +40,8 @@ export interface NodesRecord extends PoolRecord {
   /**
    * The round of an InPlacePool is over, and only requested updates keep the rollout open.
    *
-   * Written by `drivers/nodes/in-place-pool/plan.ts`. Removed when the pool is complete, or when a round has
-   * work again, for example because a host reports that it is outdated.
+   * Written by `drivers/nodes/in-place-pool/plan.ts`. Removed when the pool is complete, or when a
+   * round has work again, for example because a host reports that it is outdated.
    */
   readonly onlyRequests?: true | undefined;
   /**
@@ -55,8 +55,8 @@ export interface NodesRecord extends PoolRecord {
    * The place of an InPlacePool in the queue for a slot that other pools are using. The pool that
    * has waited longest goes first.
    *
-   * Written by `drivers/nodes/in-place-pool/plan.ts`. Removed when a node gets a slot, or the pool is
-   * paused. It is also removed when no node waits for another pool any more, but not while the
+   * Written by `drivers/nodes/in-place-pool/plan.ts`. Removed when a node gets a slot, or the pool
+   * is paused. It is also removed when no node waits for another pool any more, but not while the
    * checks and hooks before a start are running and no hook has failed.
    */
   readonly queued?:
