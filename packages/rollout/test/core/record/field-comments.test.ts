@@ -1,15 +1,24 @@
-// The record is meant to be understood from its own folder. These tests keep a new field from
+// A record is meant to be understood from its own comments. These tests keep a new field from
 // lacking its explanation, and a moved file from leaving a wrong path behind.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
 
 const source = new URL('../../../src/', import.meta.url);
-const folder = new URL('core/record/', source);
+const readSource = (file: string): string => readFileSync(new URL(file, source), 'utf8');
+
+const records = [
+  { file: 'core/record/record.ts', type: 'PoolRecord' },
+  { file: 'core/record/progress.ts', type: 'RolloutProgress' },
+  { file: 'drivers/nodes/record.ts', type: 'NodesRecord' },
+  { file: 'drivers/conductor/record.ts', type: 'ConductorRecord' },
+  { file: 'drivers/conductor/record-slot.ts', type: 'ConductedUpdate' },
+  { file: 'drivers/conductor/record-slot.ts', type: 'ConductorSlot' },
+];
 
 /** Returns the fields of an interface, each with the comments between it and the field before. */
 function readFields(file: string, type: string): readonly { name: string; comment: string }[] {
-  const text = readFileSync(new URL(file, folder), 'utf8');
-  const [body = ''] = new RegExp(`^export interface ${type} \\{$.*?^\\}$`, 'ms').exec(text) ?? [];
+  const declaration = new RegExp(`^export interface ${type} .*?^\\}$`, 'ms');
+  const [body = ''] = declaration.exec(readSource(file)) ?? [];
 
   return [...body.matchAll(/(.*?)^ {2}readonly (\w+)/gms)].map(([, comment = '', name = '']) => ({
     name,
@@ -17,20 +26,24 @@ function readFields(file: string, type: string): readonly { name: string; commen
   }));
 }
 
-it.each([
-  { file: 'record.ts', type: 'PoolRecord' },
-  { file: 'progress.ts', type: 'RolloutProgress' },
-])('each field of $type says who writes it, and when it is removed', ({ file, type }) => {
-  const fields = readFields(file, type);
-  const unexplained = fields.filter(({ comment }) => !/Written by .*remove/is.test(comment));
+it.each(records)(
+  'each field of $type says who writes it, and when it is removed',
+  ({ file, type }) => {
+    const fields = readFields(file, type);
+    const unexplained = fields.filter(({ comment }) => !/Written by .*remove/is.test(comment));
 
-  expect(fields).not.toEqual([]);
-  expect(unexplained.map(({ name }) => name)).toEqual([]);
-});
+    expect(fields).not.toEqual([]);
+    expect(unexplained.map(({ name }) => name)).toEqual([]);
+  },
+);
 
-it('every file that the comments of the record name exists', () => {
-  const paths = readdirSync(folder).flatMap(
-    (file) => readFileSync(new URL(file, folder), 'utf8').match(/(?<=`)[\w/-]+\.ts(?=`)/g) ?? [],
+it('every file that the comments of a record name exists', () => {
+  const coreFiles = readdirSync(new URL('core/record/', source)).map(
+    (name) => `core/record/${name}`,
+  );
+  const files = new Set([...coreFiles, ...records.map(({ file }) => file)]);
+  const paths = [...files].flatMap(
+    (file) => readSource(file).match(/(?<=`)[\w/-]+\.ts(?=`)/g) ?? [],
   );
   const exists = (path: string): boolean =>
     existsSync(new URL(path, source)) || existsSync(new URL(`core/${path}`, source));

@@ -1,5 +1,4 @@
-// What becomes of the slots in a conductor's record, and what that record's comments must say.
-import { existsSync, readFileSync } from 'node:fs';
+// What becomes of the slots in a conductor's record.
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { type ObservedNode, observeNode } from '../../../src/drivers/conductor/observe.js';
@@ -188,29 +187,5 @@ describe('with 30 minutes for an update, the slot at 12:00', () => {
       ...stored,
       ...changes,
     });
-  });
-});
-
-describe.each([
-  { file: 'record.ts', type: 'ConductorRecord' },
-  { file: 'record-slot.ts', type: 'ConductedUpdate' },
-  { file: 'record-slot.ts', type: 'ConductorSlot' },
-])('the comments of $type', ({ file, type }) => {
-  const source = new URL('../../../src/', import.meta.url);
-  const text = readFileSync(new URL(`drivers/conductor/${file}`, source), 'utf8');
-  const [body = ''] = new RegExp(`^export interface ${type} .*?^\\}$`, 'ms').exec(text) ?? [];
-
-  it('say who writes each field, and when it is removed', () => {
-    const fields = [...body.matchAll(/(.*?)^ {2}readonly (\w+)/gms)];
-    const unexplained = fields.filter(([, comment = '']) => !/Written by .*remove/is.test(comment));
-
-    expect(fields).not.toEqual([]);
-    expect(unexplained.map(([, , name]) => name)).toEqual([]);
-  });
-
-  it('name only files that exist', () => {
-    const paths = body.match(/(?<=`)[\w/-]+\.ts(?=`)/g) ?? [];
-
-    expect(paths.filter((path) => !existsSync(new URL(path, source)))).toEqual([]);
   });
 });
