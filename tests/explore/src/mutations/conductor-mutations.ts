@@ -33,8 +33,8 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor counts only its own slots',
     breaks: 'limit',
     file: 'rollout/drivers/conductor/view.ts',
-    find: 'isUnavailable(observed) || started',
-    replace: 'started',
+    find: 'isUnavailable(observed) || hasSlot',
+    replace: 'hasSlot',
     shownBy: conducted({}, 'cordon'),
   },
   {
@@ -98,8 +98,8 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor judges a canary by its cache',
     breaks: 'canary',
     file: 'rollout/drivers/conductor/plan.ts',
-    find: ': gate.reliesOn',
-    replace: ': []',
+    find: 'reliesOn: listNodesReliedOn(rollout, writes)',
+    replace: 'reliesOn: []',
     shownBy: alone({ soak: true }, 'pod crash'),
   },
   {
@@ -139,7 +139,7 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor leaves its canary protected from the autoscaler',
     breaks: 'progress',
     file: 'rollout/drivers/conductor/writes.ts',
-    find: 'replaced === undefined) return []',
+    find: 'previousValue === undefined) return []',
     replace: 'true) return []',
     shownBy: alone({ soak: true, faults: 0 }),
   },
@@ -162,9 +162,9 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor annotates an unwritable canary',
     breaks: 'unwritable',
-    file: 'rollout/drivers/conductor/plan.ts',
-    find: "!view.unwritable.has(patchedNodeName(write) ?? '')",
-    replace: 'true',
+    file: 'rollout/drivers/conductor/plan-writes.ts',
+    find: "view.unwritable.has(patchedNodeName(write) ?? '')",
+    replace: 'false',
     shownBy: alone({ soak: true, unwritable: true }),
   },
   {

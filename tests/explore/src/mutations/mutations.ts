@@ -100,7 +100,7 @@ export const mutations: readonly Mutation[] = [
     'spend a surplus machine in two deployments',
     '1 budget',
     'rollout/drivers/machines/steps/machines.ts',
-    ['spare -= working(members);', ''],
+    ['spare -= countUp(change.members, context);', ';'],
     {
       nodes: 2,
       deployments: 2,

@@ -21,7 +21,7 @@ export const nodesMutations: readonly Mutation[] = [
   mutation(
     'planNodes takes a cordoned node for available',
     '1 limit',
-    driver,
+    'rollout/drivers/nodes/node-facts.ts',
     ['!nodeMarks.cordoned &&', ''],
     pool({ nodes: 2 }),
   ),
@@ -30,8 +30,8 @@ export const nodesMutations: readonly Mutation[] = [
     '4 target',
     'rollout/drivers/nodes/success.ts',
     [
-      "isNamed ? { is: 'confirmed', target: claimed }",
-      "isNamed ? { is: 'confirmed', target: target! }",
+      "hasFinishedClaim ? { is: 'confirmed', target: claimed }",
+      "hasFinishedClaim ? { is: 'confirmed', target: target! }",
     ],
     pool({}),
   ),
@@ -53,7 +53,7 @@ export const nodesMutations: readonly Mutation[] = [
     'planNodes keeps a node that left the pool',
     '9 progress',
     plan,
-    ['decideEach(left, ', 'decideEach([], '],
+    ['planDepartures(rollout, departed)', 'planDepartures(rollout, [])'],
     pool({}),
   ),
   mutation(
@@ -74,7 +74,7 @@ export const nodesMutations: readonly Mutation[] = [
     'planNodes judges a canary by the cache',
     '11 canary',
     plan,
-    ['reliesOn: [', 'reliesOn: [] ?? ['],
+    ['return [...new Set(', 'return [] ?? [...new Set('],
     pool({ nodes: 2, lag: 1, soak: true }),
   ),
 ];
