@@ -73,8 +73,9 @@ export class ForecastRecorder {
 
     const end = Date.parse(blocker.until);
     if (blocker.code === 'SOAKING') this.soaks.push([end - this.rules.soak, end]);
-    if (blocker.code === 'PAUSE_BETWEEN_WAVES')
+    if (blocker.code === 'PAUSE_BETWEEN_WAVES') {
       this.pauses.push([end - this.rules.pauseBetweenWaves, end]);
+    }
   }
 
   /** Builds the forecast, once the simulation has ended. */

@@ -3,12 +3,12 @@ import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/helpers';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
+import { takesNoSlot } from '../../../core/record/set-aside.js';
 import { blocked, type Blocker } from '../../../objects/blocker.js';
 import { findCondition, isReady, nameOf, quoted } from '../../../objects/helpers.js';
-import { takesNoSlot } from '../../../core/record/set-aside.js';
+import type { InPlacePoolSnapshot } from '../types.js';
 import { compareKubelet, hostStateOf } from './host-reports.js';
 import { readSetAsideNodes } from './record.js';
-import type { InPlacePoolSnapshot } from '../types.js';
 
 /** The wait for a pool that goes first. */
 export interface WaitForPool {

@@ -5,18 +5,18 @@ import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, readableNode, revisionOf } from '@gardener-inplace/node-state/internal';
-import { blocked, type Blocker } from '../../../objects/blocker.js';
-import { byName, listed, nameOf } from '../../../objects/helpers.js';
-import type { CanonicalPolicy } from '../../../policy/policy.js';
 import type { RolloutAssumptions } from '../../../core/forecast/assumptions.js';
 import { withPoolBlocker } from '../../../core/forecast/gates.js';
 import { type ForecastInput, forecastInput } from '../../../core/forecast/input.js';
 import { simulate } from '../../../core/forecast/simulate.js';
 import type { NodeForecast, RolloutForecast } from '../../../core/forecast/types.js';
 import { withUpdateState } from '../../../core/observe/nodes.js';
+import { blocked, type Blocker } from '../../../objects/blocker.js';
+import { byName, listed, nameOf } from '../../../objects/helpers.js';
+import type { CanonicalPolicy } from '../../../policy/policy.js';
+import type { InPlacePoolSnapshot } from '../types.js';
 import { planInPlacePool } from './plan.js';
 import { createInPlacePoolRollout, type PoolRollout } from './rollout.js';
-import type { InPlacePoolSnapshot } from '../types.js';
 
 interface InPlacePoolForecast {
   readonly rollout: RolloutForecast;

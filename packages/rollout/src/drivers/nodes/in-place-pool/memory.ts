@@ -4,9 +4,9 @@
 // was on the node, and READY is its entry in `wasReady`.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { isReady, nameOf, own } from '../../../objects/helpers.js';
 import { templateKey } from '../../../core/observe/workload-names.js';
 import type { PoolMemory } from '../../../core/record/progress.js';
+import { isReady, nameOf, own } from '../../../objects/helpers.js';
 
 const maximumTemplateKeys = 20;
 const maximumMarkLength = 1000;

@@ -10,16 +10,16 @@ import {
   readableNode,
   suffixedKeys,
 } from '@gardener-inplace/node-state/internal';
-import { isHalfUpdated } from '../../../node/history.js';
-import { isExclusionLeftOver } from '../../../node/load-balancers.js';
-import { annotateNode, decide, decideEach, type Decision } from '../../../objects/write.js';
-import { nameOf } from '../../../objects/helpers.js';
-import { resolvePolicy } from '../../../policy/policy.js';
 import { rebootRequest } from '../../../core/gates/control-plane.js';
 import { planNodeOpening } from '../../../core/steps/closing.js';
 import { markNode } from '../../../core/steps/driver.js';
 import { releaseInAnyPhase } from '../../../core/steps/release.js';
 import type { RolloutContext } from '../../../core/types.js';
+import { isHalfUpdated } from '../../../node/history.js';
+import { isExclusionLeftOver } from '../../../node/load-balancers.js';
+import { nameOf } from '../../../objects/helpers.js';
+import { annotateNode, decide, decideEach, type Decision } from '../../../objects/write.js';
+import { resolvePolicy } from '../../../policy/policy.js';
 
 /** What the cleanup of a node needs to know. It stands in for the rollout of the deleted pool. */
 interface Cleanup extends Pick<RolloutContext, 'now' | 'policy'> {

@@ -12,10 +12,10 @@ import type { PoolMemory } from '../../../core/record/progress.js';
 import type { SetAsideNodes } from '../../../core/record/set-aside.js';
 import { findCondition, nameOf } from '../../../objects/helpers.js';
 import { sortByNamespaceAndName } from '../../../objects/read.js';
-import { readMemoryFromNodes } from './memory.js';
 import type { NodesRecord } from '../record.js';
 import type { InPlacePoolSnapshot } from '../types.js';
 import type { WantedState } from './host-reports.js';
+import { readMemoryFromNodes } from './memory.js';
 import {
   createUnbackedClaimCheck,
   readInPlacePoolRecord,
