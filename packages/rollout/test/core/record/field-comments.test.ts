@@ -42,12 +42,17 @@ it('every file that the comments of a record name exists', () => {
     (name) => `core/record/${name}`,
   );
   const files = new Set([...coreFiles, ...records.map(({ file }) => file)]);
-  const paths = [...files].flatMap(
-    (file) => readSource(file).match(/(?<=`)[\w/-]+\.ts(?=`)/g) ?? [],
-  );
-  const exists = (path: string): boolean =>
-    existsSync(new URL(path, source)) || existsSync(new URL(`core/${path}`, source));
+  const mentions = [...files].flatMap((file) => readPaths(file).map((path) => ({ file, path })));
 
-  expect(paths).toContain('proof/soak.ts');
-  expect(paths.filter((path) => !exists(path))).toEqual([]);
+  expect(mentions).toContainEqual({ file: 'core/record/progress.ts', path: 'proof/soak.ts' });
+  expect(mentions.filter(({ file, path }) => !exists(file, path))).toEqual([]);
 });
+
+function readPaths(file: string): readonly string[] {
+  return readSource(file).match(/(?<=`)[\w/-]+\.ts(?=`)/g) ?? [];
+}
+
+/** A path is relative to `src/`, to `core/`, or to the file that names it. */
+function exists(file: string, path: string): boolean {
+  return ['.', 'core/', file].some((base) => existsSync(new URL(path, new URL(base, source))));
+}
