@@ -261,3 +261,12 @@ describe('a drain', () => {
     expect({ steps }).toMatchObject({ steps: expected });
   });
 });
+
+it('an idle pool is planned again after ten minutes, because reports expire', () => {
+  const pool = { ...buildPool('os'), status: {} };
+  const nodes = [buildNode('a', { report: upToDate })];
+
+  const plan = planInPlacePool({ ...buildSnapshot({}), pool, pools: [pool], nodes }, now);
+
+  expect(plan).toMatchObject({ isComplete: true, requeueAfter: 600_000 });
+});
