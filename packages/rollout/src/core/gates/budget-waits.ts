@@ -45,8 +45,9 @@ export function impossibleDrainBlocker(
 
 /**
  * Whether the drain may be left to machine-controller-manager, which deletes the pods that it
- * cannot evict. Such a drain begins only while none of its budgets is used up. So a timeout that is
- * configured for a conductor never applies to a budget that was used up before the drain.
+ * cannot evict. That is so if we cannot give the node back, or if a conductor hands it over when
+ * its drain reaches a limit, such as a timeout. Such a drain begins only while none of its budgets
+ * is used up, so the timeout never overrides a budget that was used up before the drain.
  */
 function mayEndInDeletionByManager(
   { disruptions, policy }: RolloutContext,
@@ -159,7 +160,8 @@ export function unplacedReplicaBlocker(
     if (!isReplica || eviction.blocker === undefined) continue;
 
     const clause = unplacedClause(rollout, eviction);
-    if (clause === '') continue;
+    const hasUnplacedPod = clause !== '';
+    if (!hasUnplacedPod) continue;
 
     const cause = `${describeDrainBlocker(eviction.blocker)}${clause}`;
     return blocked('BUDGET_IN_USE', cause, { help: makeRoomHelp });

@@ -112,7 +112,10 @@ export function mayStartBlockedDrain(rollout: RolloutContext): boolean {
   return !rollout.nodes.some((member) => canStartSoon(rollout, member));
 }
 
-/** Whether the node is in the limited wait for a budget to recover from a finished update. */
+/**
+ * Whether the node waits for a budget to recover from a finished update. Of the blockers of
+ * `usedByUpdatesBlocker`, only that one has an `until`.
+ */
 function canStartSoon(rollout: RolloutContext, member: RolloutNode): boolean {
   if (member.state !== 'waiting') return false;
 
@@ -129,8 +132,9 @@ function canStartSoon(rollout: RolloutContext, member: RolloutNode): boolean {
 const hostReportMilliseconds = 30_000;
 
 /**
- * Returns why a node that goes last must not become the canary yet. The hosts of a recurring pool
- * ask for their update at different times, so each of the others first gets its turn to ask.
+ * Returns why a node that goes last must not become the canary yet. In a pool whose hosts check for
+ * updates themselves, it may merely be the first to have asked for one. So it waits for one check
+ * interval, in which a host that is easier to drain may ask too.
  */
 export function otherHostsBlocker(
   rollout: RolloutContext,
@@ -159,13 +163,13 @@ function mayStillAsk({ phase, isOfThisRollout }: RolloutNode): boolean {
  * Yields the candidates whose pods the budgets allow to be evicted together, in the order in which
  * they should start.
  *
- * @param take is called for each node that fits, when its turn has come. A node that it rejects
- *   uses up no budget.
+ * @param mayStart is asked about each node that fits, after the earlier nodes have been yielded. A
+ *   node that it accepts is yielded at once, and one that it rejects uses up no budget.
  */
 export function* admitWithinBudgets(
   rollout: RolloutContext,
   candidates: readonly RolloutNode[],
-  take: (member: RolloutNode) => boolean,
+  mayStart: (member: RolloutNode) => boolean,
 ): Iterable<Node> {
   const reservations = rollout.disruptions.reservations();
   let isFirst = true;
@@ -173,7 +177,7 @@ export function* admitWithinBudgets(
   for (const { member, goesLast } of sortByTurn(rollout, candidates)) {
     // The first node needs no check. It has passed `budgetBlocker`, and its drain may be forced.
     const fits = isFirst || (!goesLast && reservations.shortage(member.name) === undefined);
-    if (!fits || !take(member)) continue;
+    if (!fits || !mayStart(member)) continue;
 
     reservations.reserve(member.name);
     isFirst = false;
@@ -205,6 +209,7 @@ function rankCandidate({ node }: RolloutNode, goesLast: boolean): number {
   // The node is nearly empty already, so it gets one turn ahead once its obstacle has gone.
   if (!goesLast && drainNoteOf(node).obstacle !== undefined) return ranks.obstacleGone;
 
+  // In milliseconds, that time is above all `ranks`. An unreadable time gives the usual rank.
   return Date.parse(refusal.at) || usualRank;
 }
 

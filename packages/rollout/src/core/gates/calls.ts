@@ -2,6 +2,9 @@
 // Then the due hooks are stored in the record, and once they have succeeded, the node starts.
 // A plan only lists the calls that it needs. The caller makes them, and later plans read the
 // answers.
+//
+// A probe is one check for one node, with its latest result. A node is announced once the record
+// lists it for the hooks that run before its start.
 import { blocked } from '../../objects/blocker.js';
 import { countWhere, listed } from '../../objects/helpers.js';
 import { actionTimeout, isCallable } from '../../policy/actions.js';
@@ -34,7 +37,7 @@ export interface CallGate {
   /** Those of the next nodes that may start now. */
   readonly start: readonly string[];
   readonly calls: readonly Call[];
-  /** It keeps the rollout from ending, and comes before any other blocker. */
+  /** A check or hook that is missing or still due. It is shown before any other blocker. */
   readonly unfinished?: BlockerOfPolicy | undefined;
   /** Why the next nodes wait. */
   readonly blocker?: BlockerOfPolicy | undefined;
@@ -98,7 +101,7 @@ export function decideCalls(
   };
 }
 
-/** Lists the checks of the nodes that are back, and keep their slots until those checks pass. */
+/** Lists the checks of the updated nodes that keep their slots until those checks pass. */
 function probeReturnedNodes({ context, unreleasedSlots, tracks }: Observation): readonly Probe[] {
   return [...unreleasedSlots]
     .filter(([, slot]) => slot.isCheck === true)
@@ -218,7 +221,10 @@ function dueHookBlocker(hooks: readonly HookedNode[]): BlockerOfPolicy | undefin
   return entry === undefined ? undefined : hookBlocker(entry);
 }
 
-/** A node that has failed by a check is checked again before a run ends because of it. */
+/**
+ * Waits for a new result if a node counts as failed because of a check whose result is out of date.
+ * Otherwise the caller could give up on a node that would pass now.
+ */
 function recheckBlocker(
   { driverView, unreleasedSlots }: HookFacts,
   ofReturnedNodes: readonly Probe[],
@@ -240,7 +246,7 @@ function findPassedProbes({ driverView, context }: HookFacts): readonly Probe[] 
     .filter(({ state }) => state === 'passed');
 }
 
-/** Lists the checks and due hooks that a record names. It does not hold their definitions. */
+/** Lists the checks and due hooks that a record names. The record lacks their definitions. */
 export function recordedActions(
   progress: Partial<RolloutProgress> = {},
 ): Pick<PoolPolicy, 'checks' | 'hooks'> {

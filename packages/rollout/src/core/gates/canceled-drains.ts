@@ -53,7 +53,8 @@ function chooseWait(
   canceledDrain: CanceledDrain,
   candidate: RolloutNode,
 ): Wait | undefined {
-  if (canceledDrain.obstacle?.room !== undefined) return 'more-room';
+  const didPodsLackRoom = canceledDrain.obstacle?.room !== undefined;
+  if (didPodsLackRoom) return 'more-room';
   if (isInBackoff(canceledDrain, rollout.now)) return 'end-of-backoff';
   if (keepsItsTurn(rollout, canceledDrain, candidate)) return 'other-node';
   return undefined;

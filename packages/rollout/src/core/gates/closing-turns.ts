@@ -1,5 +1,9 @@
-// Follows the turns that closing.ts has given to nodes with marked jobs: whether a node keeps its
-// turn, when it is closed to new pods, and until when it waits for its jobs.
+// A node with do-not-disturb ("marked") jobs is not drained when its turn comes. It is first closed
+// to new pods with a taint, so that the jobs can finish. closing.ts stores that as a turn, whose
+// `since` is when the node is closed. While that time is in the future, the node is open.
+//
+// This file follows the stored turns: whether a node keeps its turn, when it is closed, and until
+// when it waits for its jobs.
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
 import { hasTrait, needsManualAction } from '../../objects/blocker.js';
@@ -16,7 +20,7 @@ import { readWindows, windowWait } from './window.js';
 export type Turns = ReadonlyMap<string, ClosedNode>;
 
 /**
- * Returns the stored turns that still hold, each with the time at which its node is closed.
+ * Returns the stored turns that go on, each with the time at which its node is closed.
  *
  * @param wanted the waiting nodes that are neither held nor set aside
  * @param poolBlocker why no node of the pool may start
@@ -46,6 +50,7 @@ function waitsForUser(
   { isStopped, freeSlots, nodes }: StartContext,
   poolBlocker: BlockerOfPolicy | undefined,
 ): boolean {
+  // `isStopped` is about the state of the pool, and `poolBlocker` about its policy and its health.
   if (isStopped === true) return true;
   if (poolBlocker !== undefined && needsManualAction(poolBlocker)) return true;
 
@@ -70,8 +75,8 @@ function rescheduleTurn(
   const isOpen = !isDueToClose(turn, time);
   if (isOpen && isScheduled(poolBlocker)) return turn;
 
-  // A job that ends needs no grace period, so the node's own window counts only once its jobs have
-  // had their time.
+  // A node may need a later window than the pool, because its pods have long grace periods. A job
+  // that finishes uses no grace period, so that counts only once the jobs have had their time.
   const ignoresOwnWindow = isScheduled(poolBlocker) || isTurnRunning(context, turn);
   const wait = ignoresOwnWindow ? poolBlocker : windowWait(readWindows(context, progress), member);
 

@@ -1,6 +1,10 @@
 // Jobs keep landing on a node that takes pods, so waiting for them would never end. When the turn
 // of such a node comes, it is closed to new pods instead of started. It stays a waiting node: no
 // deadline of an update runs, and it has to pass every gate again to be drained.
+//
+// To close a node is to taint it `NoSchedule`. A job is a do-not-disturb pod that ends by itself,
+// or whose annotation expires. A turn is the node's entry in the record's `closed`. It uses a slot,
+// unless the node is to be removed, and lasts until the node starts or loses it.
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
 import { blocked } from '../../objects/blocker.js';
@@ -59,7 +63,7 @@ interface Allotment {
   /** The chosen nodes that get a slot, either to start or to be closed. */
   readonly withSlot: readonly string[];
   /** The nodes that were not chosen, but whose turn uses a slot all the same. */
-  readonly idle: readonly string[];
+  readonly unchosenWithTurn: readonly string[];
 }
 
 /** Closes the chosen nodes that run marked jobs, and lets the others through. */
@@ -73,14 +77,14 @@ export function closeForJobs(context: StartContext, turns: Turns, choice: Choice
   }
 
   const surplus = findSurplusNodes(context, withJobs, choice);
-  const { closed, withSlot, idle } = allotTurns(context, turns, choice, surplus);
+  const { closed, withSlot, unchosenWithTurn } = allotTurns(context, turns, choice, surplus);
 
   const unfinished = closed.filter((turn) => hasTimeLeft(context, turn));
   const waits: Turns = new Map(unfinished.map((turn) => [turn.name, turn]));
   const picked = chosen.filter(({ name }) => withSlot.includes(name) && !waits.has(name));
 
   const waitingChosen = chosen.map(({ name }) => name).filter((name) => waits.has(name));
-  const slotHolders = [...idle, ...waitingChosen].sort();
+  const slotHolders = [...unchosenWithTurn, ...waitingChosen].sort();
   const isRoomUnused = room > 0 && picked.length === 0;
 
   return {
@@ -100,6 +104,7 @@ function findSurplusNodes(
   nodes: readonly Node[],
   { blocker }: Choice,
 ): readonly string[] {
+  // No free slot is needed, but a negative number means that no node of the pool may go.
   const mayNodesGo = blocker === undefined && freeSlots >= 0;
   if (!mayNodesGo) return [];
 
@@ -121,12 +126,12 @@ function allotTurns(
   const mayGoNow = new Set([...chosen, ...surplus]);
   const kept = keepTurns(context, turns, choice, mayGoNow);
 
-  // A node that is not working counts against the limit already.
-  const idle = kept
+  // A node that is not `isWorking`, such as a cordoned one, counts against the limit already.
+  const unchosenWithTurn = kept
     .map(({ name }) => name)
     .filter((name) => !mayGoNow.has(name) && nodeNamed(name)!.isWorking);
-  const returning = chosen.filter((name) => turns.has(name));
-  const roomLeft = Math.max(0, choice.room - returning.length - idle.length);
+  const chosenWithTurn = chosen.filter((name) => turns.has(name));
+  const roomLeft = Math.max(0, choice.room - chosenWithTurn.length - unchosenWithTurn.length);
   const newcomers = chosen.filter((name) => !turns.has(name)).slice(0, roomLeft);
 
   const begun = [...newcomers, ...surplus]
@@ -135,8 +140,8 @@ function allotTurns(
 
   return {
     closed: [...kept, ...begun].sort(byName),
-    withSlot: [...returning, ...newcomers],
-    idle,
+    withSlot: [...chosenWithTurn, ...newcomers],
+    unchosenWithTurn,
   };
 }
 

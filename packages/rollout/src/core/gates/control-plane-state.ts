@@ -114,7 +114,8 @@ function readOtherRecords({ otherRecords = [] }: ClusterFacts): readonly PoolRec
 export type Tracks = Iterable<Omit<Track, 'baseline'>>;
 
 /**
- * Returns the problems that the tracks of control plane nodes show, by node name.
+ * Returns the problems that the tracks of control plane nodes show, by node name. A track is what a
+ * pool's record knows about a node since the start of its update.
  *
  * @param isKnown whether a control plane node of this name is known
  */
@@ -124,6 +125,7 @@ export function findTrackProblems(
 ): ReadonlyMap<string, ControlPlaneProblem> {
   const problems = new Map<string, ControlPlaneProblem>();
   for (const { name, state, isControlPlane } of tracks) {
+    // `back`: updated and Ready. `waiting`: in line for another update.
     if (state === 'back' || state === 'waiting') continue;
 
     if (!isKnown(name)) {
@@ -132,7 +134,8 @@ export function findTrackProblems(
     } else if (state === 'updating') {
       problems.set(name, peerProblems.updating);
     } else if (state !== 'unhealthy') {
-      // An `unhealthy` node has come back, so its present state decides.
+      // The node is degraded, has yet to pass its checks, or was lost and exists again. An
+      // `unhealthy` one has finished its update, so `findProblem` judges it by its present state.
       problems.set(name, peerProblems.notYetHealthy);
     }
   }

@@ -88,6 +88,7 @@ function findPeerProblem(peers: Peers, name: string): ControlPlaneProblem | unde
   return peers.trackProblems.get(name);
 }
 
+/** Whether the node is about to start: it is selected, or closed to new pods for its turn. */
 function isNext({ controlPlane, closedNodes }: Peers, name: string): boolean {
   return controlPlane.get(name)?.isSelected === true || closedNodes.includes(name);
 }
@@ -170,8 +171,11 @@ export function quorumBlocker(
 }
 
 /**
- * Returns the state of the agent's request to reboot: `asked` if it is new, and afterwards the time
- * at which we saw it. Returns undefined unless the agent waits for permission.
+ * Returns the state of the agent's request to reboot, which an annotation stores:
+ *
+ * - `'asked'`: the agent has asked, and we have yet to note the time.
+ * - a time: when we saw the request. The annotation is then `seen TIME`.
+ * - undefined: the agent does not wait for permission.
  */
 export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | undefined {
   const annotation = node.metadata?.annotations?.[marks.reboot] ?? '';
@@ -208,6 +212,7 @@ function staleLeaseBlocker(
   const areLeasesKnown = names.some((name) => own(heartbeats, name) !== undefined);
   if (!areLeasesKnown) return undefined;
 
+  // While the request is still `asked`, it has no time, so every peer counts as silent.
   const requestSeenAt = parseTime(rebootRequest(member));
   const hasRenewedSinceRequest = (name: string): boolean => {
     const aliveAfter = parseTime(own(heartbeats, name)?.aliveAfter);
@@ -231,7 +236,7 @@ export function findEtcdOutageBlocker(
 }
 
 /**
- * Returns why a node that has started stops before its ready mark or its reboot, if the reason is
+ * Returns why a node that has started waits before its ready mark or its reboot, if the reason is
  * that no user has accepted the etcd outage.
  */
 export function etcdOutageBlocker(

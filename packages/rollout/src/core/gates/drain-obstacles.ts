@@ -1,6 +1,13 @@
 // Identifies the obstacle at which a drain is canceled: a disruption budget, a pod that does not
 // leave, or a lack of room for the evicted pods. Later plans check here whether that obstacle is
 // still there, and whether the drain of another node would meet it too.
+//
+// The fields of a stored `Obstacle` say which kind it is. It always names a `pod`.
+//
+// - No `budget`: the pod did not leave. `workload` is set if the pod's siblings count as well.
+// - `budget`: that budget refused the eviction.
+// - `budget` and `isSelfMade`: the drain itself used the budget up.
+// - Those two and `room`: also, a pod of the budget found no node. `room` is the capacity then.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import type { CapacitySummary, Obstacle } from '@gardener-inplace/node-state/internal';

@@ -8,11 +8,13 @@ import { takesFix } from './fixes.js';
 import { blockerFor } from './table.js';
 
 export function decideDrainOrders(observation: Observation): DrainOrders {
+  // A blocker for `drain` cancels the drains. One for `update` only makes a drained node wait.
   const cancelReason = blockerFor('drain', observation)?.cause;
   const suspectedFailure = blockerFor('update', observation);
 
+  const hasUnhealthyNode = observation.ill !== undefined;
   const hasProblem =
-    cancelReason !== undefined || suspectedFailure !== undefined || observation.ill !== undefined;
+    cancelReason !== undefined || suspectedFailure !== undefined || hasUnhealthyNode;
   const fixes = hasProblem ? listRunningFixes(observation) : [];
   const workloadTrial = findContinuingWorkloadTrial(observation);
 

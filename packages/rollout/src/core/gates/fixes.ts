@@ -1,5 +1,8 @@
 // Decides which nodes may start while an unhealthy node or a failed workload stops the pool. The
 // update of such a node is called a fix, because it may bring a version that ends the stop.
+//
+// In a recurring pool, hosts ask for updates again and again, and each update may bring a later
+// version. A node is affected if it has the version on which a workload failed, or a later one.
 import { own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
@@ -12,7 +15,7 @@ import { takesNoSlot } from '../record/set-aside.js';
 
 /** Whether the node's update would be a fix. */
 export function takesFix(observation: Observation, member: RolloutNode): boolean {
-  // A requested update brings no new version.
+  // An update that was only requested for this one node brings no new version.
   if (member.isOnRequest === true) return false;
 
   if (mayBringLaterVersion(observation, member)) return true;
@@ -93,7 +96,7 @@ export function otherHostAllowedAt({ context, progress, stops }: Observation): n
   if (hasAffectedHost) return undefined;
 
   // That other host may disappear too, so each update starts the week again. The pool may know only
-  // when the last update ended, or only when it began.
+  // when the last update ended, or only by when it began (`accused.until`). An unknown time is 0.
   const lastUpdateEnd = parseTime(progress.lastEndedAt) ?? 0;
   const lastUpdateStarts = stops.map(({ accused }) => accused?.until ?? 0);
   const failureTimes = stops.map(({ seenAt }) => Date.parse(seenAt));
@@ -103,7 +106,8 @@ export function otherHostAllowedAt({ context, progress, stops }: Observation): n
 /** Returns how many nodes may take a fix at the same time, or infinity for no limit. */
 export function maximumParallelFixes(observation: Observation): number {
   // Only unhealthy nodes may take a fix together, because they have nothing to lose.
-  const isFixForHealthyNode = observation.stops.length > 0 && observation.ill === undefined;
+  const hasUnhealthyNode = observation.ill !== undefined;
+  const isFixForHealthyNode = observation.stops.length > 0 && !hasUnhealthyNode;
   return isFixForHealthyNode || awaitsOnlyLaterVersion(observation) ? 1 : Infinity;
 }
 

@@ -84,7 +84,7 @@ const slotGates: readonly PoolGate[] = [
   unlessSelectedByUser(noFreeSlotBlocker),
 ];
 
-/** Users who select nodes set their own limits, so such a gate does not hold for their nodes. */
+/** Users who select nodes set their own limits, so such a gate does not apply to their nodes. */
 function unlessSelectedByUser(
   gate: (
     rollout: RolloutContext,
@@ -230,7 +230,8 @@ function notReady(node: Node, { selection }: NodeGateFacts): Cause | undefined {
 function criticalComponentsNotReady(node: Node, facts: NodeGateFacts): Cause | undefined {
   if (facts.selection !== 'handed-over') return undefined;
 
-  // If the last update keeps the node's critical components from starting, only the next one helps.
+  // The record still tracks the node's last update, which may be what keeps its critical components
+  // from starting. Only the next update would help then.
   if (facts.isTracked) return undefined;
 
   const taint = findStartupTaint(node);
@@ -254,6 +255,7 @@ export function silenceBlocker(rollout: RolloutContext, member: RolloutNode): Bl
   return isEmpty ? undefined : blocker;
 }
 
+/** Whether a user has selected the node, or the record still tracks it or lists it as unhealthy. */
 function mayBeRepair(rollout: RolloutContext, member: RolloutNode): boolean {
   const isUnhealthy = wasUnhealthy(rollout.record?.progress, member.name);
   return hasManualSelection(member) || isTracked(rollout, member) || isUnhealthy;

@@ -1,5 +1,8 @@
 // The gates about the health of updated nodes. Most of them read the same findings, and differ in
-// how much has to be wrong. table.ts says where each one holds.
+// how much has to be wrong. table.ts says where each one applies.
+//
+// A finding is a problem of an updated node or of a pod on it. Its `stage` is `starting` while it
+// may be an ordinary start, then `slow`, and `failed` once it is confirmed.
 import { blocked } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { formatTime, minute, timestamp } from '../../objects/time.js';
@@ -37,7 +40,7 @@ export function unhealthyNodes({
 }
 
 /**
- * Blocks while a canary that is back is unhealthy, or will be if its problem lasts. The pool's
+ * Blocks while an updated canary is unhealthy, or will be if its problem lasts. The pool's
  * target may then not be a fix.
  */
 export function unhealthyCanaries({

@@ -12,7 +12,7 @@ import { takesNoSlot } from '../record/set-aside.js';
 import type { Budget, NodeGroup, RolloutContext } from '../types.js';
 
 interface LimitCounts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'selected'> {
-  /** The nodes that work or are set aside. */
+  /** The nodes that are in service without a slot, or are set aside. */
   readonly available: number;
   /** How many nodes beyond `replicas` are wanted during the rollout. Default: 0. */
   readonly wantedSurge?: number;

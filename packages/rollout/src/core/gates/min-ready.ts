@@ -16,6 +16,7 @@ type PoolAtTime = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
  */
 export function findNodesNotBack(pool: PoolAtTime): ReadonlySet<string> {
   const tracks = pool.record?.progress?.tracked ?? [];
+  // `worse`: the node is degraded, or has not passed its checks yet.
   const openTracks = tracks.filter(({ state }) => state === 'updating' || state === 'worse');
   const notYetHealthy = new Set(openTracks.map(({ name }) => name));
 

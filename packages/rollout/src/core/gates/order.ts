@@ -20,11 +20,13 @@ const ranks = {
   // A node that was announced to the hooks or closed to new pods keeps its turn.
   announced: 0,
   closed: 1,
-  // The record still tracks a node that an earlier update has left behind. Little is lost on such a
-  // node, and it shows whether this version is the fix.
+  // The record still tracks the node's last update, for example because it left the node degraded.
+  // Little is lost on such a node, and it shows whether this version is the fix.
   tracked: 2,
+  // Its drain would be the trial of the canaries.
   triesCanary: 3,
   ordinary: 4,
+  // It has a do-not-disturb pod.
   hasMarkedPod: 5,
   // Someone else's cordon stays after the update, and a canary has to take pods.
   cordonedCanary: 6,

@@ -16,7 +16,7 @@ import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { RolloutContext, StartInput } from '../types.js';
 import { otherHostsBlocker } from './budgets.js';
 import { poolBlocker } from './gates.js';
-import { admitNodes, findSurplusNodes, hasRoomInGroup } from './group-limits.js';
+import { admitNodes, findSurplusNodes, groupLimitAllows } from './group-limits.js';
 import { isAlreadyCounted, listSlotHolders } from './limit.js';
 import { minReadyWaits } from './min-ready.js';
 import { isEmptyMemory } from './pool-memory.js';
@@ -30,7 +30,7 @@ interface Capacity {
   readonly minReadyWaits: readonly BlockerOfPolicy[];
   /** The candidates that we select. */
   readonly automatic: readonly RolloutNode[];
-  /** The automatic candidates whose group has room for them. */
+  /** The automatic candidates that the `maxUnavailable` of their group would let start. */
   readonly withRoom: readonly RolloutNode[];
   /** The automatic candidates that need no free slot, because they are unavailable already. */
   readonly alreadyCounted: ReadonlySet<Node>;
@@ -58,7 +58,7 @@ export function planStarts(rollout: RolloutContext): Starts {
 function measureCapacity(rollout: RolloutContext): Capacity {
   const freeSlots = countFreeSlots(rollout);
   const candidates = automaticNodes(rollout.candidates());
-  const withRoom = candidates.filter((member) => hasRoomInGroup(rollout, member));
+  const withRoom = candidates.filter((member) => groupLimitAllows(rollout, member));
   const alreadyCounted = candidates.filter((member) => isAlreadyCounted(rollout, member));
 
   return {
@@ -83,12 +83,16 @@ function countFreeSlots(rollout: RolloutContext): number {
   // later than the nodes that were waiting, so they must not take its slot meanwhile.
   if (rollout.nodes.some((member) => isDueForRepair(rollout, member))) return noNodeMayStart;
 
-  // The blocker may be about the limits of the groups, while the pool's own has slots to spare.
+  // Only `NO_FREE_SLOT` gets here. It may be about the limits of the groups, so no slot counts as
+  // free even if the pool's own limit has some to spare.
   const { free } = rollout.driver.limit;
   return blocker === undefined ? free : Math.min(free, 0);
 }
 
-/** Whether a node that is still tracked from its last update is about to become a candidate. */
+/**
+ * Whether a node is about to become a candidate while the record still tracks its last update, for
+ * example because that update left it degraded.
+ */
 function isDueForRepair(rollout: RolloutContext, member: RolloutNode): boolean {
   if (member.selection !== 'ours' || member.phase !== 'Idle' || member.isUpdated) return false;
 
@@ -162,6 +166,7 @@ function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInpu
     unavailableNodes: rollout.unavailableNodes(),
     gates: driver.gates,
     isSurplus: (node: Node) => surplus().has(node),
+    // This is wider than the stop of a version: any blocker that needs a user counts.
     isStopped: selectionBlocker !== undefined && needsManualAction(selectionBlocker),
     restartsHoldOfOpenNodes: driver.restartsHoldOfOpenNodes ?? true,
     now: rollout.now,
@@ -211,7 +216,8 @@ function withoutHistory(
   const memory = extractMemory({ isRecurring: false }, progress);
 
   const followsNodes = tracked !== undefined || podHoldSince !== undefined || closed !== undefined;
-  // Until its first node starts, a recurring pool stores the health of its workloads as its memory.
+  // `memory` is the part of the progress that is about health. A recurring pool, whose hosts ask
+  // for updates again and again, stores it outside the progress until its first node starts.
   const storesMemoryApart =
     rollout.driver.isRecurring === true && rollout.targets().progress === undefined;
   if (!followsNodes && (storesMemoryApart || isEmptyMemory(memory))) return undefined;

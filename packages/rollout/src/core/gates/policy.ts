@@ -1,5 +1,5 @@
 // The gates of the rollout policy: failures, canaries, waves and windows. table.ts says where each
-// one holds. The end of the file has what other parts of the planner ask about the same rules.
+// one applies. The end of the file has what other parts of the planner ask about the same rules.
 import {
   blocked,
   type Blocker,

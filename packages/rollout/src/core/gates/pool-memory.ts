@@ -1,5 +1,6 @@
 // Decides what a pool remembers while it has no rollout: everything about its health for as long as
-// that matters, and afterwards only what the next rollout has to know.
+// that matters, and afterwards only what the next rollout has to know. This "memory" is the part of
+// the record that is about health: failed workloads, unhealthy nodes and past faults (`harms`).
 import { successTime } from '../../node/history.js';
 import type { Observation } from '../observation.js';
 import { isOfLastDay } from '../observe/known-versions.js';
@@ -36,7 +37,8 @@ function needsWholeMemory(observation: Observation, memory: PoolMemory): boolean
   );
   if (hasRecentUpdate) return true;
 
-  const hasProblem = stops.length > 0 || memory.ill !== undefined;
+  const hasUnhealthyNode = memory.ill !== undefined;
+  const hasProblem = stops.length > 0 || hasUnhealthyNode;
   return hasProblem || pauseBetweenWaves(observation) !== undefined;
 }
 

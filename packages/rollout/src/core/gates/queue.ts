@@ -25,7 +25,10 @@ export interface Queue {
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
   /** The free slots under the limit. If negative, not even an unavailable node may start. */
   readonly freeSlots: number;
-  /** How many nodes may be picked now. */
+  /**
+   * How many nodes may be picked now. The policy may allow fewer than `freeSlots`, and nodes that
+   * are unavailable already may start without a free slot.
+   */
   readonly room: number;
   /** Why the pool may not start its next node, or may not end. No stage changes it. */
   readonly selectionBlocker: BlockerOfPolicy | undefined;
@@ -35,7 +38,7 @@ export interface Queue {
   readonly isWorkloadTrial?: boolean;
   /** How many more nodes may stage an operating system before the soak has ended. */
   readonly stagingPlaces: number;
-  /** The nodes whose turn has come, and whose marked pods may finish first. */
+  /** The nodes whose turn has come, and whose do-not-disturb pods may finish first. */
   readonly turns: Turns;
   /** The nodes that wait for a later window, by name. */
   readonly late: ReadonlyMap<string, BlockerOfPolicy>;
@@ -45,7 +48,7 @@ export interface Queue {
   readonly trialNodes?: ReadonlySet<Node>;
   /** The lost nodes that have registered again and start now. If there are any, none is picked. */
   readonly reregistered: readonly string[];
-  /** The nodes that start once their checks and hooks have passed, each as its new track. */
+  /** The nodes that start once their checks and hooks have passed, each as its record entry. */
   readonly picked: readonly Track[];
   /** The nodes that were picked, but have to stage the update first, by name. */
   readonly staging: ReadonlyMap<string, BlockerOfPolicy>;

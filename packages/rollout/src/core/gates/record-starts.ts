@@ -61,10 +61,10 @@ function rememberWorkloadHealth(
   started: readonly string[],
 ): Partial<RolloutProgress> {
   const alreadyTracked = new Set(context.progress?.tracked?.map(({ name }) => name));
-  const adopted = [...tracks.values()]
+  const startedByOthers = [...tracks.values()]
     .map(({ name }) => name)
     .filter((name) => !alreadyTracked.has(name) && context.nodeNamed(name)?.runsOldVersion);
 
-  const disturbed = [...started, ...adopted];
+  const disturbed = [...started, ...startedByOthers];
   return disturbed.length === 0 ? {} : workloadHealth.remember(disturbed);
 }

@@ -24,7 +24,8 @@ export function findRecovery(observation: Observation): Recovery {
 
 /** Whether the workload runs on an updated node, or is starting on one and fails on none. */
 function isRecovering({ context, updated }: Observation, workload: FailedWorkload): boolean {
-  if (workload.wellSince !== undefined) return true;
+  const runsOnUpdatedNode = workload.wellSince !== undefined;
+  if (runsOnUpdatedNode) return true;
 
   let hasStartingPod = false;
   for (const { name, node } of updated) {

@@ -34,6 +34,7 @@ function isTryingUpdatedNodes(progress: RolloutProgress): boolean {
   if (runningTrial(progress) !== undefined) return true;
 
   const { failedWorkloads = [] } = progress;
+  // `stands`: it blocks the version. `wellSince`: it runs on an updated node, and fails on none.
   return failedWorkloads.some(({ stands, wellSince }) => stands && wellSince !== undefined);
 }
 

@@ -33,8 +33,8 @@ export function wouldCloseAgain(
 
   // If replacements may run only on this node, or nothing shows when the budget opened, no
   // replacement can be counted on. The budget must then allow all pods to leave at once.
-  const needsThisNode =
-    obstacle?.room !== undefined || returnedPods.some((pod) => covers(budget, pod));
+  const didPodsLackRoom = obstacle?.room !== undefined;
+  const needsThisNode = didPodsLackRoom || returnedPods.some((pod) => covers(budget, pod));
   if (needsThisNode || openedAt === undefined) {
     const podsToEvict = rollout.disruptions.coveredOn(name).get(budget) ?? [];
     return exceedsBudget(podsToEvict, budget);

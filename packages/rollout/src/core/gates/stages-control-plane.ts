@@ -59,6 +59,7 @@ function hasToGoLast(
   if (!goesAfterWorkers(context, name)) return false;
 
   const hasTurnBegun = isAnnounced(context, name) || turns.has(name);
+  // A waiting node has a track only if the record still follows an earlier update of it.
   const needsRepair = tracks.has(name) || wasUnhealthy(progress, name);
   return !hasTurnBegun && !needsRepair;
 }
@@ -93,7 +94,7 @@ function canStartAny({ admit }: StartContext, nodes: readonly Node[]): boolean {
   return first !== undefined;
 }
 
-/** The agents of a recurring pool report one by one, so a worker's request may be on its way. */
+/** If hosts ask for their updates themselves, a worker's request may still be on its way. */
 function awaitWorkerAgents(
   { time, members = [] }: StartContext,
   node: Node,

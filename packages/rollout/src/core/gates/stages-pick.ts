@@ -23,7 +23,7 @@ import {
 import { blockerFor } from './table.js';
 import { missesWindow } from './window.js';
 
-/** Picks the nodes that start, and creates their tracks. */
+/** Picks the nodes that start, and creates the tracks by which the record follows their updates. */
 export function pickNodes(
   queue: Queue,
   observation: Observation,
@@ -96,6 +96,7 @@ export function restartLostNodes(
   observation: Observation,
   driverView: StartContext,
 ): Partial<Queue> {
+  // They need no free slot, but a negative number means that no node may start at all.
   if (queue.freeSlots < 0 || observation.unreleasedSlots.size === 0) return {};
 
   const quorumGate = createQuorumGate(queue, observation, driverView);

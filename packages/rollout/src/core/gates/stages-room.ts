@@ -1,6 +1,9 @@
 // The stages that decide how many nodes may start now (`room`), and whether only certain nodes may
-// (`restrictedTo`). They hold the exceptions by which a node starts although the pool is blocked or
+// (`restrictedTo`). They have the exceptions by which a node starts although the pool is blocked or
 // has no free slot. stages.ts has their order.
+//
+// An exception applies only while `room` is not positive, so the first one that makes room wins.
+// With a `freeSlots` of zero, a node that is unavailable already may start. Below zero, none may.
 import type { Node } from '@gardener-inplace/api';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
@@ -50,13 +53,18 @@ export function allowRepairs(
   };
 }
 
-/** Whether the node still has a version that the pool has left in the middle of its rollout. */
+/**
+ * Whether the record says that the node needs another update: the pool has got a new target since
+ * its last one, or it is still degraded from that.
+ */
 function isLeftBehind({ tracks }: Observation, { node }: RolloutNode): boolean {
   return tracks.get(nameOf(node))?.state === 'waiting';
 }
 
 /** Whether a waiting node counts against the limit already, so that it needs no free slot. */
 function usesSlotAlready({ isCounted }: StartContext, { node, isWorking }: RolloutNode): boolean {
+  // The limit counts every node that is not `isWorking`. If it is Ready and uncordoned all the
+  // same, something else keeps it out of service, such as a startup taint.
   const isReadyAndUncordoned = isReady(node) && node.spec?.unschedulable !== true;
   if (!isWorking && isReadyAndUncordoned) return true;
   return isCounted?.(node) ?? false;
@@ -144,7 +152,7 @@ export function preferTrialNodes(queue: Queue, observation: Observation): Partia
   return { room: 1, trialNodes: new Set(preferred.map(({ node }) => node)) };
 }
 
-/** Applies the gates of table.ts that hold even for a node that a user has selected. */
+/** Applies the gates of table.ts that remain even for a node that a user has selected. */
 export function allowUserSelection(queue: Queue, observation: Observation): Partial<Queue> {
   const blockerForFixes = blockerFor('byUserFix', observation);
   const blockerForOthers = blockerFor('byUser', observation);

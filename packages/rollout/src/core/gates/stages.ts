@@ -102,8 +102,9 @@ function restoreTurns(queue: Queue, { context, progress }: Observation): Partial
 /**
  * Skips the nodes of other zones, and those that wait for a canary that has begun to stage.
  *
- * Such a canary decides the zone, and gives way to repairs. Otherwise the canary and the other
- * nodes would wait for each other.
+ * The zone is chosen among the nodes that need not wait for such a canary. And if only repairs may
+ * start, a canary that is not one of them is ignored. Otherwise the canary and the other nodes
+ * would wait for each other.
  */
 function applyZonesAndCanaryPlaces(
   queue: Queue,
@@ -174,7 +175,7 @@ function applyWindows(queue: Queue, { context, progress }: Observation): Partial
     eligibleNodes(queue),
   );
 
-  // While a blocker stops the whole pool, the waits of single nodes are not reported.
+  // While the whole pool is blocked, the waits of single nodes are not reported.
   const isPoolBlocked = queue.selectionBlocker !== undefined && room <= 0;
   const reportsLateNodes = late.size > 0 && !isPoolBlocked;
 

@@ -14,8 +14,16 @@ import { countUsableSlots, mayHaveStagedOs } from './staging.js';
 /** After this many failures, no further node is asked to stage the operating system. */
 const maximumFailures = 3;
 
+// How many nodes may be at risk at once (see `isAtRisk`): two for each slot, but at least three.
+const atRiskPerSlot = 2;
+const smallestAtRiskLimit = 3;
+
+/**
+ * The two fields act separately. `gate` takes nodes out of the queue, and tells users why. `left`
+ * limits the nodes that stay in it, so it can be used up although `gate` refuses none.
+ */
 interface CanaryPlaces {
-  /** How many more nodes may begin to stage the operating system. It may be negative. */
+  /** How many more nodes may begin to stage the operating system. Zero or less means none. */
   readonly left: number;
   /** Refuses the nodes that have to wait for those that have begun. */
   readonly gate: NodeGate;
@@ -40,10 +48,10 @@ export function canaryPlaces(
   const failed = atRisk.filter(({ node }) => stagingOf(node).report?.state === 'failed');
   if (failed.length >= maximumFailures) return stopAsking(failed);
 
-  // The order changes while hosts are still answering. Without this limit, each new first in line
-  // would be asked before any has failed.
+  // Hosts report one by one that they need the update, so the first node in line keeps changing.
+  // If each of them were asked, a failing command could reach the whole pool before one has failed.
   const usableSlots = countUsableSlots(context, context.freeSlots);
-  const maximumAtRisk = Math.max(maximumFailures, 2 * usableSlots);
+  const maximumAtRisk = Math.max(smallestAtRiskLimit, atRiskPerSlot * usableSlots);
 
   const { left, gate } = reserveForCanaries(waiting, missingCanaries);
   return { left: Math.min(left, maximumAtRisk - atRisk.length), gate };
@@ -78,6 +86,9 @@ function reserveForCanaries(
   missingCanaries: number | undefined,
 ): CanaryPlaces {
   if (missingCanaries === undefined) return { left: Infinity, gate: refuseNone };
+
+  // All canaries have started, so no other node may stage before their soak has passed. The gate
+  // has no waiting canary to name, and `canariesUnproven` in table.ts keeps the other nodes back.
   if (missingCanaries <= 0) return { left: missingCanaries, gate: refuseNone };
 
   const canaries = waiting.map(({ node }) => node).filter(mayHaveStagedOs);

@@ -30,7 +30,7 @@ interface Selection {
   readonly inOrder: (nodes: readonly Node[]) => readonly Node[];
   /** How many more nodes may begin to stage an operating system. See `canaryPlaces`. */
   readonly places: number;
-  /** Under the limit that applies to these nodes. If negative, the pool starts none. */
+  /** The free slots under the limit of these nodes. If negative, the pool starts none. */
   readonly freeSlots: number;
   /** Why no node of the pool may start. */
   readonly blocker: BlockerOfPolicy | undefined;
@@ -59,7 +59,8 @@ export function stageFirst(context: StartContext, selection: Selection): Staging
   for (const track of selection.picked) {
     const { node } = context.nodeNamed(track.name)!;
 
-    // A node that may have staged the operating system has its place already.
+    // A node that may have staged the operating system is counted in `places` already. Any other
+    // picked node needs one of them, or it neither starts nor stages in this plan.
     if (!mayHaveStagedOs(node)) {
       if (placesLeft <= 0) continue;
       placesLeft -= 1;

@@ -1,5 +1,9 @@
 // Decides which nodes of a pool start their update now, and why the others wait. Every driver and
 // the forecast decide through `decideStarts`.
+//
+// The progress is the part of the record that lasts for one rollout. The memory is what it says
+// about health. A recurring pool, whose hosts ask for updates again and again, keeps that memory
+// between its rounds.
 import { indexPods } from '../../drain/pods.js';
 import { lazy } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
@@ -120,8 +124,9 @@ function watchEarlierRounds(observation: Observation): Starts {
 }
 
 /**
- * Counts the slots that degraded or lost nodes keep, and that the caller takes to be free. It has
- * already counted every node that is not working, and `missingCount` of the missing ones.
+ * Counts the slots that degraded or lost nodes keep, and that the caller takes to be free. The
+ * caller overlooks a node that seems to be in service (`isWorking`), such as one that is Ready but
+ * has lost a GPU. Of the nodes that no longer exist, it has counted only `missingCount`.
  */
 function countOverlookedSlots(
   { nodeNamed, missingCount = 0 }: StartContext,
@@ -257,7 +262,7 @@ function chooseShownBlocker(
 ): BlockerOfPolicy | undefined {
   if (callGate.unfinished !== undefined) return callGate.unfinished;
 
-  // The selection blocker need not hold for a node that a user has selected, but a check does.
+  // The selection blocker need not apply to a node that a user has selected, but a check does.
   const hasUserSelection = pool.freeForUsers !== undefined;
   if (hasUserSelection && callGate.blocker !== undefined) return callGate.blocker;
 

@@ -64,6 +64,7 @@ function whyFixWaits(observation: Observation): string | undefined {
   const windowBlocker = windowClosed(observation);
   if (windowBlocker !== undefined) return `the fix waits, because ${windowBlocker.cause}`;
 
+  // A node that is not `isWorking` counts against the limit already, so it may need no free slot.
   if (freeSlots === 0 && nextFix.isWorking) {
     return 'the fix waits until the unavailable nodes that use up maxUnavailable are back in service';
   }
@@ -76,14 +77,15 @@ function listNextSteps(
   failures: readonly Finding[],
 ): readonly string[] {
   const cordonedFixes = observation.context.nodes.filter((member) =>
-    isFixHeldByCordon(observation, member),
+    isFixBlockedByCordon(observation, member),
   );
   if (cordonedFixes.length > 0) {
     return [`a fix waits until you uncordon ${formatAllNames(cordonedFixes)} (${seeExplain})`];
   }
 
   const wait = `the other nodes wait until ${workload.name} has run on an updated node`;
-  if (workload.wellSince !== undefined) {
+  const runsOnUpdatedNode = workload.wellSince !== undefined;
+  if (runsOnUpdatedNode) {
     return [
       `${wait} for a minute, and ten minutes since its last crash, so no action is needed if it keeps running`,
     ];
@@ -100,7 +102,7 @@ function listNextSteps(
 }
 
 /** Whether the node would take a fix if it were not cordoned. */
-function isFixHeldByCordon(observation: Observation, member: RolloutNode): boolean {
+function isFixBlockedByCordon(observation: Observation, member: RolloutNode): boolean {
   if (member.state !== 'waiting' || !member.marks.cordoned) return false;
   if (!takesFix(observation, member)) return false;
 

@@ -1,6 +1,6 @@
 // The table of the gates about the policy and about the health of updated nodes. A row is a gate,
 // and a column is a purpose for which the planner asks, such as starting the next node. A cell says
-// whether that gate holds for that purpose.
+// whether that gate applies to that purpose.
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import {
@@ -48,7 +48,7 @@ export const purposes = [
 
   // Is the pool complete?
   'end', // No node is left to start.
-  'idle', // A recurring pool is between two rounds.
+  'idle', // A pool whose hosts ask for updates again and again is between two rounds.
 ] as const;
 
 export type Purpose = (typeof purposes)[number];
@@ -58,14 +58,14 @@ type Cells<Columns extends readonly Purpose[]> = { readonly [Index in keyof Colu
 /** A row that lacks a cell does not compile. */
 type Row = readonly [
   gate: (observation: Observation) => BlockerOfPolicy | undefined,
-  ...holds: Cells<typeof purposes>,
+  ...applies: Cells<typeof purposes>,
 ];
 
 const X = true;
 const _ = false;
 
 /**
- * `X`: the gate holds. Users see the first blocker of a column, so failures come before planned
+ * `X`: the gate applies. Users see the first blocker of a column, so failures come before planned
  * waits.
  *
  * The five rows from `unhealthyNodes` on ask about the same findings, more or less strictly, so a
@@ -97,7 +97,7 @@ const rows: readonly Row[] = [
   [windowClosed,           X,    X,   X,             _,      _,         X,            X,                 _,     _,                  _,        _,   _],
 ];
 
-/** Asks the gates that hold for a purpose from top to bottom, and returns the first blocker. */
+/** Asks the gates that apply to a purpose from top to bottom, and returns the first blocker. */
 export function blockerFor(
   purpose: Purpose,
   observation: Observation,

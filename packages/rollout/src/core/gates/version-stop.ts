@@ -14,7 +14,7 @@ import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import { otherHostAllowedAt } from './fixes.js';
 import { hasFindings, listRemedies } from './stop-remedies.js';
 
-/** The gate that holds while a workload blocks the version. */
+/** Returns the blocker of a stop, for as long as a workload blocks the version. */
 export function versionStop(observation: Observation): BlockerOfPolicy | undefined {
   const { stops } = observation;
   const workload = findStopWithFindings(observation, stops) ?? stops[0];
@@ -62,14 +62,15 @@ function describePastFailure(workload: FailedWorkload): string {
 }
 
 /**
- * The gate that holds for a workload which has only just stopped failing, before its failure became
+ * Waits for a workload that has only just recovered, and whose failure did not last until it became
  * a stop. It has to keep running for a while, because a container without a readiness probe is
  * ready between two crashes.
  */
 export function stabilizingWorkload(observation: Observation): BlockerOfPolicy | undefined {
   for (const workload of observation.failedWorkloads) {
     const healthySince = parseTime(workload.wellSince);
-    if (workload.stands === true || healthySince === undefined) continue;
+    const isStop = workload.stands === true;
+    if (isStop || healthySince === undefined) continue;
 
     const stableAt = healthySince + shortestRun;
     if (observation.context.time >= stableAt) continue;

@@ -17,7 +17,11 @@ interface WindowTurns {
   readonly firstInWindow: ReadonlySet<Node>;
   /** The shortest wait, if every node that could start is late. */
   readonly blocker: BlockerOfPolicy | undefined;
-  /** Returns the `lateSince` to store, given how many nodes could start and how many do. */
+  /**
+   * Returns the `lateSince` to store, given how many nodes could start and how many do. That is
+   * when a node that fits no window was first passed over although a slot was free. It lets such a
+   * node start at any time of a later window, and is removed as soon as any node starts.
+   */
   readonly lateSince: (room: number, started: number) => string | undefined;
 }
 
