@@ -70,6 +70,10 @@ function faultsOfDownNodes(
     .map(({ name }) => ({ node: name }));
 }
 
+/**
+ * Whether the update has only just ended, and no plan has seen the node in service since. `worse`
+ * is the state of a node that is updated, but is degraded or has not passed its checks.
+ */
 function isStillStarting(
   { time }: StartContext,
   { tracked = [] }: RolloutProgress,
@@ -134,7 +138,10 @@ function faultsOfWorkloads(
     .flatMap(({ name, nodes }) => nodes.map((node) => ({ node, subject: name })));
 }
 
-/** An unhealthy node that has just been updated again gets time to recover. */
+/**
+ * An unhealthy node that has just been updated again gets time to recover. A fault without a node
+ * gets the empty name here, which matches no node.
+ */
 function isRecoveringAfterFix(
   { nodeNamed, time }: StartContext,
   stored: RolloutProgress,

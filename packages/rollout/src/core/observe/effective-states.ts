@@ -34,8 +34,8 @@ export function withEffectiveStates(
 }
 
 /**
- * A node that is left out takes no slot, so it counts as waiting. It stays done only if it has
- * finished its update, and its track shows no problem.
+ * A node that is set aside as gone or for a repair takes no slot, so it counts as waiting. It stays
+ * done only if it has finished its update, and was last seen healthy (`back`) or has no track.
  */
 function overrideSetAsideNodes(
   { setAside, nodeNamed }: StartContext,

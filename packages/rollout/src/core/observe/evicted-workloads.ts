@@ -57,7 +57,12 @@ interface EvictedWorkload extends WorkloadFacts {
 /** Why the pods of the last wave do not count as ready again. */
 export interface RecoveryProblem {
   readonly cause: string;
-  /** Pods do not exist. `wanted`: their workload asks for them. `unseen`: it cannot be read. */
+  /**
+   * Set if pods do not exist at all. Absent if the problem is a pod that is down.
+   *
+   * - `wanted`: the workload still asks for the missing pods.
+   * - `unseen`: its desired replicas cannot be read, so it may just have been scaled down.
+   */
   readonly missing?: 'wanted' | 'unseen';
 }
 
@@ -209,7 +214,8 @@ export function listAwaitedWorkloads(
   selectionBlocker: Blocker | undefined,
   started: readonly string[],
 ): Pick<RolloutProgress, 'workloads' | 'workloadFacts' | 'unseenSince'> {
-  // A fix may start while pods of the last wave are still missing. Those stay on the list.
+  // Each wave normally begins with an empty list. But the update to a fixed version may start while
+  // the pool still waits for the pods of the last wave. Those workloads then stay on the list.
   const earlier = selectionBlocker?.code === 'PODS_NOT_READY' ? progress : noProgress;
 
   const awaited =

@@ -1,5 +1,9 @@
 // Keeps the record's list of workloads that have failed on updated nodes. A stop is stored by
 // workload, and not by pod or node, so that removing pods or nodes does not end it.
+//
+// An entry first only counts for how long its workload has failed. It then becomes a stop
+// (`stands`), and a stop that lapses becomes a warning. A recurring pool is one whose hosts ask for
+// updates again and again, such as for reboots.
 import type { Pod } from '@gardener-inplace/api';
 import { byName, groupByNonEmptyKey, isReady, lazy } from '../../objects/helpers.js';
 import { faultsSinceUpdate, hasWayBackCordon, type RolloutNode } from '../node.js';
@@ -128,6 +132,8 @@ function findPodsOnVersion(
   // the pool has gone back to what that host runs.
   const countsEveryHost =
     context.isRecurring !== true || isVersionReplaced(context, workload, facts);
+
+  // For a stop, the record lists the nodes that have the failed version or a later one.
   const hasVersion = (member: RolloutNode): boolean =>
     workload.stands === true ? facts.isAffected(member.name) : facts.workloadHealth.isNew(member);
 
@@ -160,8 +166,8 @@ function isVersionReplaced(
 }
 
 /**
- * Whether the workload has recovered on this node before, and now fails on others. That host may no
- * longer have the version.
+ * Whether the workload had a fault on this node earlier, while its present entry is about other
+ * nodes. A user may have downgraded this host, so a pod that runs here proves nothing.
  */
 export function hasRecoveredThere(
   faults: readonly PastFault[],
@@ -195,8 +201,8 @@ function followWorkload(
     ? followWarning(context, before, facts.isAffected)
     : followFailure(context, { ...before, nodes }, evidence, facts);
 
-  // The entry drops accepted nodes, but `whyStopEnds` has to see them. A warning is about earlier
-  // versions, so no pod that runs now ends it.
+  // `whyStopEnds` gets the accepted nodes too, because a stop ends once all its nodes are accepted.
+  // It gets no pods for a warning: that is about earlier versions, so no pod that runs now ends it.
   const end = whyStopEnds(
     context,
     { ...workload, nodes: allNodes },
@@ -207,9 +213,9 @@ function followWorkload(
 }
 
 /**
- * Whether the workload fails on old nodes too, so that the version is not at fault. A failure that
- * does not block the version yet may be the beginning of an outage. Once it does, a failure on old
- * nodes may be a second fault.
+ * Whether the workload fails on old nodes too, so that the version is not at fault. That excuses
+ * only an entry that is still counting, whose failure may be the beginning of a general outage.
+ * After a stop, the failure on old nodes may be a second fault, and so excuses nothing.
  */
 export function isExplainedByOldNodes(
   workloadHealth: WorkloadHealth,
@@ -220,8 +226,8 @@ export function isExplainedByOldNodes(
 }
 
 /**
- * Lower ranks stay in the record when the list is full. Within a rank the older entry stays, so
- * that its time adds up.
+ * The order in which entries stay when the list is full: stops, workloads that fail now, warnings,
+ * and workloads that failed earlier. Within a rank the older entry stays, so that its time adds up.
  */
 function rankWorkload(workload: FailedWorkload): number {
   if (workload.stands === true) return 0;

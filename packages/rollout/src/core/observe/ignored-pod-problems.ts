@@ -33,6 +33,7 @@ export function isIgnored(
 /** Whether the pod's workload has been healthy for long enough on the version of the pod's node. */
 export function isProven(health: HealthContext, pod: Pod): boolean {
   const { context, memory, versions } = health;
+  // By pod template, `proven` has a time: the proof covers the nodes that were updated up to then.
   if (memory.proven === undefined) return false;
 
   const provenUpTo = own(memory.proven, templateKey(pod));
@@ -41,11 +42,12 @@ export function isProven(health: HealthContext, pod: Pod): boolean {
   const member = context.nodeNamed(nodeNameOf(pod));
   if (member === undefined) return false;
 
-  // Time on other nodes shows that the version works. It does not show that this node has come back
-  // intact.
+  // A DaemonSet pod or static pod also tests its own node. Its healthy time on other nodes shows
+  // that the version works, but not that this node has returned intact.
   if (belongsToNode(pod) && isNodeUntested(health, member.name)) return false;
 
-  // A node that only looks like the updated ones is treated like the one that was updated last.
+  // A node that seems to have the version without a recent update of ours, such as one that has
+  // joined with it, is treated like the node that was updated last.
   const updatedAt = versions.mayBeNew(member) ? health.lastUpdateTime() : successTime(member.marks);
   return updatedAt !== undefined && updatedAt <= provenUpTo;
 }

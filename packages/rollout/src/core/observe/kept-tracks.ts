@@ -1,5 +1,8 @@
 // Decides which tracks stay in the record: in every plan, when further nodes start, and when a new
 // rollout begins. tracks.ts adds the tracks, and follow-node.ts changes them.
+//
+// A track is the record's entry for a node whose update the rollout follows. Its state `back` means
+// that the node has returned to service, and is healthy.
 import type { RolloutProgress } from '../record/progress.js';
 import { type Track, unpackTracks } from '../record/track.js';
 import type { StartContext } from '../types.js';

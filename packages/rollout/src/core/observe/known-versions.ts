@@ -1,5 +1,12 @@
 // What is known about the version on a node. We know which nodes we have updated, and when, but not
 // what any of them runs now.
+//
+// So the answers rest on clues: the record, the times of updates, and kernels. If they do not
+// decide, a node is neither old nor new.
+//
+// A recurring pool is one whose hosts ask for updates again and again, such as for reboots. There,
+// the state `done` may only mean that a host has not asked yet. A requested update is one that was
+// asked for on a single node, and brings no new version.
 import type { Node } from '@gardener-inplace/api';
 import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
@@ -91,34 +98,40 @@ const needsNoUpdate = ({ state }: RolloutNode): boolean => state === 'done' || s
 const creationTimeOf = ({ node }: RolloutNode): number =>
   parseTime(node.metadata?.creationTimestamp) ?? 0;
 
+/**
+ * Whether the node is known to be without the update, so that its pods can serve as a comparison.
+ */
 function isOld(clues: VersionClues, name: string): boolean {
   const member = clues.membersByName().get(name);
-  if (member === undefined || !isUnsuspected(clues, member)) return false;
-  if (needsNoUpdate(member)) return hasYetToAsk(clues, member);
+  if (member === undefined || !isReadyAndUnchanged(clues, member)) return false;
+  if (needsNoUpdate(member)) return mayNotHaveAskedYet(clues, member);
 
   // A node that waits only for a requested update may have the version already.
   if (member.isOnRequest === true) return false;
   return member.state === 'waiting' || member.runsOldVersion === true;
 }
 
+/** Whether the node is in service, and is known to have the version. */
 function isNew(clues: VersionClues, member: RolloutNode): boolean {
   if (member.state !== 'done' || isOld(clues, member.name)) return false;
   if (clues.context.isRecurring !== true) return true;
 
   // In a recurring pool, a host can be done without having got the version.
   if (hasUnknownVersion(clues, member)) return false;
+
+  // A host whose last update was only a requested one counts while no host has got a new version.
   const hasHadOnlyRequest = member.isOnRequest === true && member.isOfThisRollout !== true;
   return !(hasHadOnlyRequest && clues.hasNewVersion());
 }
 
 /** Whether the node is up to date without a recent update of ours. It may have either version. */
 function hasUnknownVersion(clues: VersionClues, member: RolloutNode): boolean {
-  if (member.state !== 'done' || !isUnsuspected(clues, member)) return false;
-  return !wasRecentlyUpdated(clues.context, member) && !hasYetToAsk(clues, member);
+  if (member.state !== 'done' || !isReadyAndUnchanged(clues, member)) return false;
+  return !wasRecentlyUpdated(clues.context, member) && !mayNotHaveAskedYet(clues, member);
 }
 
 /** Whether the node is ready, and the record does not suggest that an update has changed it. */
-function isUnsuspected(clues: VersionClues, { name, node }: RolloutNode): boolean {
+function isReadyAndUnchanged(clues: VersionClues, { name, node }: RolloutNode): boolean {
   return (
     isReady(node) &&
     !clues.pastUpdate.has(name) &&
@@ -128,10 +141,11 @@ function isUnsuspected(clues: VersionClues, { name, node }: RolloutNode): boolea
 }
 
 /**
- * In a recurring pool that names no version, a host that says it is up to date may just not have
- * asked for the update yet.
+ * Whether a host that says it is up to date counts as old all the same. In a recurring pool that
+ * names no version, it may just not have asked for the update yet. That is assumed unless it was
+ * updated recently, may have joined with the version, or has the new kernel.
  */
-function hasYetToAsk(clues: VersionClues, member: RolloutNode): boolean {
+function mayNotHaveAskedYet(clues: VersionClues, member: RolloutNode): boolean {
   const { context } = clues;
   const isVersionUnnamed = context.isRecurring === true && context.configuredVersion === undefined;
   if (!isVersionUnnamed || wasRecentlyUpdated(context, member)) return false;
@@ -139,6 +153,7 @@ function hasYetToAsk(clues: VersionClues, member: RolloutNode): boolean {
   return !mayHaveJoinedWithVersion(clues, member) && !showsNewKernel(clues, member);
 }
 
+/** Whether we have never updated the node, and it is younger than one that needed the update. */
 function mayHaveJoinedWithVersion(clues: VersionClues, member: RolloutNode): boolean {
   if (successTime(member.marks) !== undefined) return false;
   const oldestOutdatedAt = clues.oldestOutdatedAt();

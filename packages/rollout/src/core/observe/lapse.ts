@@ -45,7 +45,8 @@ export function cannotClearVersion(
   const podsOfRelease = oldPods.filter((pod) => templateKey(pod) === workload.witness);
   const compared = podsOfRelease.length > 0 ? podsOfRelease : oldPods;
 
-  // Some pods that are not Ready may be standbys, but not all.
+  // Whatever problem caused the stop, the workload is down if none of these pods is Ready: some may
+  // be standbys, but not all. Otherwise at least half of them must have that same problem.
   if (compared.every((pod) => hasProblem(pod, 'unready', time))) return true;
   return holdsForHalf(compared, (pod) => hasProblem(pod, workload.trouble, time));
 }

@@ -1,6 +1,18 @@
 // Follows which versions a stop is about, and decides whether the pool has gone on to a later one.
 // A version is known by its target and its kernel. A recurring pool may name no version, so there
 // the start times of the updates have to show that a host has got another one.
+//
+// A recurring pool is one whose hosts ask for updates again and again, such as for reboots.
+//
+// A stop keeps the result in `accused`:
+//
+// - `targets`, `kernels`: hashes of the versions on which the workload has failed.
+// - `until`: an update that began up to this time may have brought such a version.
+// - `isLeft`: a host that had such a version has since been updated to another one.
+//
+// For example, a workload fails on a host that rebooted on Monday. On Tuesday that host reboots
+// into another kernel. That update began after `until`, so `isLeft` is set. If a host then reboots
+// into Monday's kernel on Wednesday, `isLeft` is removed.
 import { isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes, successTime } from '../../node/history.js';
 import { shortHash } from '../../objects/helpers.js';
@@ -50,16 +62,16 @@ function addFailedVersions(
   { accused, hasNewTarget }: StopVersions,
   nodes: readonly RolloutNode[],
 ): FailedVersions {
-  // The workload has not failed on a new target, nor on one that its node is still waiting for.
+  // A failure counts against the pool's target only on a node that has it. A waiting node does not,
+  // and `hasNewTarget` says that the target is newer than the failure.
   const nodesWithTarget =
     hasNewTarget === true ? [] : nodes.filter(({ state }) => state !== 'waiting');
   const failedTargets = nodesWithTarget.map((member) => identifyTargetVersion(context, member));
 
   const targets = addHashes(accused?.targets ?? [], failedTargets);
   const kernels = addHashes(accused?.kernels ?? [], nodes.map(kernelOf));
-  if (accused !== undefined && findLatestClaimTime(nodes) <= accused.until) {
-    return { ...accused, targets, kernels };
-  }
+  const isFromKnownUpdates = accused !== undefined && findLatestClaimTime(nodes) <= accused.until;
+  if (isFromKnownUpdates) return { ...accused, targets, kernels };
 
   // The failure is new, or comes from a later update. Any update so far may have brought it.
   return { targets, kernels, until: findLatestClaimTime(context.nodes) };
@@ -113,6 +125,7 @@ function followLeavingOfVersion(
   const unaffectedNodes = context.nodes.filter(({ name }) => !wasAffected(name));
   const until = Math.max(versions.until, findLatestUpdateStart(unaffectedNodes));
 
+  // A host has left the version if an update began after all those that may have brought it.
   const lastFailedUpdate = Math.max(until, findLatestUpdateToFailedKernel(context, versions));
   const lastUpdate = findLatestUpdateStart(context.nodes.filter(isOfThisRollout));
   if (lastUpdate > lastFailedUpdate) return { ...versions, until: lastFailedUpdate, isLeft: true };
@@ -171,6 +184,7 @@ export function hasLaterVersion(
   const namesNoVersion = context.isRecurring === true && context.configuredVersion === undefined;
   if (namesNoVersion) return accused.isLeft === true;
 
+  // The pool needs a new target, and must not have gone back to one that has failed.
   const hasFailedTarget = (member: RolloutNode): boolean =>
     includesVersion(accused.targets, identifyTargetVersion(context, member));
   return hasNewTarget === true && !context.nodes.some(hasFailedTarget);

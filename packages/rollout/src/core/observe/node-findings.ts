@@ -35,7 +35,8 @@ export function findProblemsOn(pool: JudgedPool, member: RolloutNode): readonly 
 function listProblems(pool: JudgedPool, member: RolloutNode): readonly Problem[] {
   const { context, progress, unreleasedSlots } = pool;
 
-  // A node is not judged during its update. One that was unhealthy stays so until it is back.
+  // A node is not judged during its update. One that was unhealthy stays so until the update ends:
+  // the stage `slow` keeps a node unhealthy, while only `failed` makes it so.
   if (isBeingUpdated(pool, member)) {
     return wasUnhealthy(progress, member.name) ? [unfinishedFix] : [];
   }
@@ -44,7 +45,7 @@ function listProblems(pool: JudgedPool, member: RolloutNode): readonly Problem[]
   if (unreleasedSlots.get(member.name)?.code === 'NODE_LOST') return [];
 
   if (isNodeDown(context, member)) return judgeOutage(pool, member);
-  if (lacksMemoryOfLastRollout(pool, member)) return [];
+  if (isWaitingWithoutHistory(pool, member)) return [];
 
   return [
     ...judgeDegradation(pool, member),
@@ -81,14 +82,17 @@ function hasHadTimeToRecover(pool: JudgedPool, name: string, slot: UnreleasedSlo
 }
 
 /**
- * Whether the node waits for its update, and nothing is remembered of the last rollout. The faults
- * of that rollout then cannot be distinguished from older problems.
+ * Whether the node waits for its update, and the record has kept nothing of the last rollout. The
+ * faults of that rollout then cannot be distinguished from older problems.
  */
-function lacksMemoryOfLastRollout(pool: JudgedPool, { name, state }: RolloutNode): boolean {
+function isWaitingWithoutHistory(pool: JudgedPool, { name, state }: RolloutNode): boolean {
   if (state !== 'waiting') return false;
 
   const { context, progress, tracks } = pool;
   const remembersNode = tracks.has(name) || wasUnhealthy(progress, name);
+
+  // A pool whose hosts ask for updates again and again keeps its health between rollouts. `exposed`
+  // lists the nodes with a version on which a workload has failed.
   const remembersPool = context.isRecurring === true || progress.exposed !== undefined;
   return !remembersNode && !remembersPool;
 }

@@ -17,8 +17,8 @@ type PoolWithRecord = Pick<RolloutPool, 'record'>;
 type PoolWithSlots = Pick<RolloutPool, 'slots' | 'record'>;
 
 /**
- * A node is back a little after its agent reports success. This bound keeps a controller's downtime
- * out of the measured time.
+ * A node returns to service a little after its agent reports success. At most this much is added to
+ * the update's duration, so that a controller's downtime is not measured.
  */
 const returnAllowance = 5 * minute;
 
@@ -44,14 +44,17 @@ function deriveUpdateState(pool: PoolWithSlots, facts: NodeFacts): UpdateState {
 
   if (!facts.isUpdated) return { state: facts.isLeaving ? 'leaving' : 'waiting' };
 
-  // Such a node has the version by other means. The record must see it wait, or it would count as
-  // a canary or as a success.
+  // A node whose drain we have canceled may have got the version by other means. The record must
+  // see it wait, or it would count as a canary or as a success.
   if (wasJustGivenBack(pool, facts)) return { state: 'waiting' };
 
   return deriveStateAfterRelease(pool, facts);
 }
 
-/** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
+/**
+ * Whether no update is at work on the host: the node has no slot, or is in its first drain. A drain
+ * after an attempt belongs to a retry, and that attempt may have changed the host.
+ */
 function isUntouched({ phase, marks }: NodeState): boolean {
   return phase === 'Draining' ? !hasAttemptEndedSinceClaim(marks) : !holdsSlot(phase);
 }
@@ -108,6 +111,7 @@ export function needsSlot(pool: RolloutPool, member: RolloutNode): boolean {
   return staysInPool && !member.isUpdated && !hasSlotInPool(pool, member);
 }
 
+/** Whether the record has an entry in which it follows an update of this node. */
 export function isTracked({ record }: PoolWithRecord, { name }: NodeFacts): boolean {
   return record?.progress?.tracked?.some((track) => track.name === name) === true;
 }

@@ -1,6 +1,9 @@
 // The faults that updated nodes have had. An entry is removed only if we see that the version was
 // not the cause, or that a user allows the fault. The entry of an accepted node stays, but needs no
 // new canary.
+//
+// After a fault, the next node is updated alone, as a new canary. `isAnswered` marks a fault that
+// no longer needs one. The record stores the faults as `harms`.
 import { successTime } from '../../node/history.js';
 import { day, minute, timestamp } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
@@ -162,12 +165,14 @@ export function faultsInNewRollout(
   { harms }: RolloutProgress,
 ): RolloutProgress['harms'] {
   const { isNewRollout, isNewRound, isRecurring, time } = context;
+
+  // A fault is forgotten once it needs no new canary and is a day old.
   const remaining = harms?.filter(
     ({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day,
   );
 
   // The version may be the same if the driver has reported no new target, or only the next round of
-  // a recurring pool.
+  // a recurring pool, whose hosts ask for updates again and again.
   const mayBeSameVersion = isNewRollout !== true || isNewRound === true;
   if (mayBeSameVersion) return remaining;
 

@@ -49,6 +49,13 @@ const maximumReasonLength = 60;
 export interface PodProblem {
   /** `fails`: it crashes or does not start. `unready`: it runs. */
   readonly kind: 'fails' | 'unready';
+  /**
+   * How serious it is.
+   *
+   * - `starting`: it shows no error, and has been down for at most `startupAllowance`.
+   * - `slow`: it shows an error or has been down for longer, but `failsAt` has not come yet.
+   * - `failed`: `failsAt` has come.
+   */
   readonly stage: 'starting' | 'slow' | 'failed';
   readonly hasError: boolean;
   /** A phrase that follows the pod's name. */
@@ -121,7 +128,8 @@ function findLoadingStart(pod: Pod, time: number): number | undefined {
 function findProblemStart(pod: Pod, node: Node | undefined, time: number): number {
   const podChangedAt = readinessChangeTime(pod);
 
-  // The API server dates the creation. The other times are the host's, whose clock may be ahead.
+  // The API server dates the creation. The other times are the host's, whose clock may be ahead, so
+  // one that is far in the future is ignored.
   const changes = [podChangedAt, readinessChangeTime(node)].filter(
     (changedAt) => changedAt < time + startupAllowance,
   );

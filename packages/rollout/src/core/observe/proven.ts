@@ -1,5 +1,12 @@
 // Applications break for reasons of their own. So once a workload has been healthy on the version
 // for long enough, it is proven: its failures no longer count against the version.
+//
+// A proof is stored as a time, and covers the nodes that were updated up to then. For example, a
+// workload has run for two hours on the first node, and the last node with the same kernel was
+// updated at 15:00. The workload is then proven on every node that was updated by 15:00.
+//
+// A recurring pool is one whose hosts ask for updates again and again, such as for reboots. A
+// requested update is one that was asked for on a single node, and brings no new version.
 import type { Pod } from '@gardener-inplace/api';
 import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
 import { findCondition, isReady } from '../../objects/helpers.js';
@@ -46,7 +53,7 @@ export function followProvenWorkloads(
   progress: RolloutProgress,
   soaking: readonly string[],
 ): RolloutProgress['proven'] {
-  // A forecast has no members, and changes nothing.
+  // A forecast only simulates the rollout. It passes no `members`, and proves nothing.
   const { members = [] } = context;
   if (members.length === 0) return progress.proven;
 
@@ -78,8 +85,8 @@ function findRecentUpdates(
     }
   }
 
-  // A new kernel may be released during a round of reboots, so a node proves nothing about later
-  // nodes with another kernel.
+  // What a node proves extends to the last update of this rollout that brought the same kernel, and
+  // no further. A new kernel may be released during a round of reboots.
   const lastEndByKernel = new Map<string | undefined, number>();
   for (const { member, endedAt } of updates) {
     if (member.isOfThisRollout !== true) continue;
@@ -103,6 +110,8 @@ function carryOverProven(
   updates: readonly Update[],
 ): ProvenTimes {
   const firstEnd = updates.reduce((first, { endedAt }) => Math.min(first, endedAt), Infinity);
+
+  // A stored time is the end of an update, so it finds that update, and how far it reaches now.
   const extendedTimes = new Map(updates.map(({ endedAt, provesUpTo }) => [endedAt, provesUpTo]));
 
   return new Map(

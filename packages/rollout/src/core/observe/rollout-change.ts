@@ -40,7 +40,10 @@ function resetProgress(context: StartContext, stored: RolloutProgress): RolloutP
   return { ...noProgress, ...memory, workloads, workloadFacts, unseenSince };
 }
 
-/** Returns the fields that outlast a new target, and the end of a rollout. */
+/**
+ * Returns what the pool knows about its health. These fields outlast a new target, and the end of a
+ * rollout. `lastEndedAt` does so only in a pool whose hosts ask for updates again and again.
+ */
 export function extractMemory(
   { isRecurring }: Pick<StartContext, 'isRecurring'>,
   progress: RolloutProgress,
@@ -74,8 +77,8 @@ function beginsNewRollout(context: StartContext, stored: RolloutProgress): boole
 function needsVersionAgain(member: RolloutNode | undefined): boolean {
   if (member === undefined || !awaitsVersion(member)) return false;
 
-  // A node that has finished only a requested update, under another target of the pool, needs the
-  // version for the first time.
+  // The node's last update may only have been requested for this one node, which brings no version.
+  // If the pool had another target then (`base`), the node needs the version for the first time.
   const request = parseRequestTarget(member.marks.lastUpdate);
   return request === undefined || request.base === member.target;
 }

@@ -74,7 +74,9 @@ export function observeHealth(
   });
   const stops = activeStops(context, failedWorkloads);
 
-  const findings = failuresFirst(problems.map((finding) => failIfStopped(finding, stops)));
+  const findings = failuresFirst(
+    problems.map((finding) => escalateIfWorkloadHasStop(finding, stops)),
+  );
   const unhealthy = listUnhealthyNodes(progress, judged, findings, stops);
   const faults = findCurrentFaults(context, progress, {
     findings,
@@ -97,15 +99,19 @@ export function observeHealth(
 function listJudgedNodes(pool: WatchedPool): readonly RolloutNode[] {
   const { members = [], nodeNamed } = pool.context;
   const isJudged = (member: RolloutNode): boolean =>
-    isWatched(pool, member) && isOurConcern(pool.context, member);
+    isWatched(pool, member) && mayBeJudged(pool.context, member);
   if (members.length > 0) return members.filter(isJudged);
 
-  // A forecast has no members, and only its canaries count.
+  // A forecast only simulates the rollout. It passes no `members`, and only its canaries count.
   const canaries = pool.progress.canaries.map((name) => nodeNamed(name));
   return canaries.filter((member) => member !== undefined).filter(isJudged);
 }
 
-/** Whether a problem of the node may be the fault of an update. */
+/**
+ * Whether a problem of the node may be the fault of an update. It always may if the record lists
+ * the node as unhealthy, or still follows its update. Otherwise the node needs a recent update or a
+ * version that has failed, and must not have gone down too late to blame that version.
+ */
 function isWatched(pool: WatchedPool, member: RolloutNode): boolean {
   const { context, progress, tracks, roles } = pool;
   if (wasUnhealthy(progress, member.name) || tracks.has(member.name)) return true;
@@ -115,7 +121,7 @@ function isWatched(pool: WatchedPool, member: RolloutNode): boolean {
 }
 
 /** A node is not judged while it is set aside, is being removed, or another pool has it. */
-function isOurConcern({ setAside }: StartContext, member: RolloutNode): boolean {
+function mayBeJudged({ setAside }: StartContext, member: RolloutNode): boolean {
   if (setAside?.has(member.name) || member.isInOtherPool === true) return false;
   return !member.isBeingDeleted && whyBeingRemoved(member.node) === undefined;
 }
@@ -126,12 +132,15 @@ function isOurConcern({ setAside }: StartContext, member: RolloutNode): boolean 
  */
 function findProblemsOnJoinedNodes(pool: WatchedPool): readonly Finding[] {
   const { context, progress, workloadHealth } = pool;
+  // `wasReady` is stored when a drain moves a ready pod.
   const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;
   if (!hasMovedPods) return [];
 
   const joined = (context.members ?? [])
     .filter((member) => workloadHealth.mayBeNew(member))
-    .filter((member) => !isWatched(pool, member) && isOurConcern(context, member));
+    .filter((member) => !isWatched(pool, member) && mayBeJudged(context, member));
+
+  // A pod counts only if its workload was healthy, and has had fewer ready pods since a drain.
   return joined.flatMap((member) =>
     workloadHealth
       .regressionsOn(member.name)
@@ -144,7 +153,7 @@ function findProblemsOnJoinedNodes(pool: WatchedPool): readonly Finding[] {
  * A pod that crashes again and again never shows five minutes of failure by itself. So any error
  * counts as a failure once the pod's workload blocks the version.
  */
-function failIfStopped(finding: Finding, stops: readonly FailedWorkload[]): Finding {
+function escalateIfWorkloadHasStop(finding: Finding, stops: readonly FailedWorkload[]): Finding {
   const isFailure = finding.hasError && stops.some((stop) => isPodOf(stop, finding.pod));
   return isFailure ? { ...finding, stage: 'failed' } : finding;
 }

@@ -1,6 +1,7 @@
-// A node that is back from its update keeps its slot while it is degraded, or has not passed its
+// A node that has finished its update keeps its slot while it is degraded, or has not passed its
 // checks. This file says why it keeps the slot, from when it counts as failed, and what users are
-// told about an unreleased slot.
+// told about an unreleased slot. The node's entry in the record, its track, then has the state
+// `worse` in either case.
 import { successTime } from '../../node/history.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { formatTime, minute, parseTime, timestamp } from '../../objects/time.js';
@@ -96,8 +97,9 @@ export function keepSlotForChecks(
   const minuteAfterNext = (Math.floor(context.time / minute) + 2) * minute;
   const notBefore = hasFreshFailure ? undefined : minuteAfterNext;
 
-  // A failure for any other reason is over, so the timeout starts again. The hooks have to learn
-  // that the node has recovered, because a check may wait for what they undo.
+  // If the node had failed for another reason than a check, that failure is over. The stored track
+  // is then ignored, so that the timeout starts again. The hooks have to learn that the node has
+  // recovered, because a check may wait for what they undo.
   const hadOtherFailure = stored.hasFailed === true && stored.hasFailedCheck !== true;
   const earlier = hadOtherFailure ? current : stored;
 

@@ -1,5 +1,8 @@
 // Brings the entry of one failed workload up to date. The entry first adds up for how long the
 // workload has failed. After five minutes it becomes a stop, which blocks the version.
+//
+// In an entry, `stands` marks a stop, and `accused` lists the versions on which the workload
+// failed. `hasNewTarget` says that the pool has got another target since, which may be the fix.
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
@@ -105,7 +108,10 @@ function seemsHealthy(
   return !podsOnVersion.some(stillFails);
 }
 
-/** A stop begins when one pod has used up its allowance, or the workload as a whole has. */
+/**
+ * Whether the entry is a stop. It becomes one when a single pod has been down long enough to count
+ * as failed, or when the periods in which any pod failed add up to five minutes.
+ */
 function blocksVersion(workload: FailedWorkload, { failures }: PodEvidence, time: number): boolean {
   if (workload.stands === true) return true;
   if (failures.length === 0) return false;
@@ -142,14 +148,15 @@ function followStop(
     failures.map(({ node }) => node),
     facts.isAffected,
   );
+  // While a fix is under way, the fields of the wait are left out, which resets them.
   const waitForFix = isBeingFixed(context, entry, evidence, facts.roles)
     ? {}
     : followWaitForFix(before, failedVersions, now);
-  const isGone = cannotClearVersion(before, allPods, isOnOldNode, time);
+  const cannotBeTried = cannotClearVersion(before, allPods, isOnOldNode, time);
   const stop = {
     ...waitForFix,
     accused: failedVersions,
-    goneSince: isGone ? (before.goneSince ?? now) : undefined,
+    goneSince: cannotBeTried ? (before.goneSince ?? now) : undefined,
   };
 
   // No pod has failed on a new target, so any pod that runs on it can end the stop.
@@ -169,6 +176,7 @@ function isBeingFixed(
   { podsOnVersion }: PodEvidence,
   { workloadTrialNode }: ProofRoles,
 ): boolean {
+  // The node of a workload trial is only drained and given back, so it gets no fix.
   const isUpdating = (member: RolloutNode | undefined): boolean =>
     member?.state === 'updating' && member.name !== workloadTrialNode;
 

@@ -1,5 +1,15 @@
 // Remembers how workloads were doing before an update, so that a later problem can be compared with
 // that. The record has the number of ready pods in `wasReady`, and the problems in `broken`.
+//
+// An entry of `broken` has one of these forms:
+//
+// - `shop/db-0`: this pod had a problem, and its replacement has the same name.
+// - `kube-system/proxy on node-1`: the pod of a DaemonSet, or a static pod, had one on that node.
+// - `shop/db-1 unready`: this pod was a standby, which runs without being Ready.
+// - `shop/web fails 2`: the whole workload had this kind of problem, and two pods were healthy.
+//
+// A pod with a wrong image tag gets one of the first two forms. The peers of a pod are the active
+// pods of its workload that have the same template.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { isReady, itemsThatFit, own, podName } from '../../objects/helpers.js';
@@ -33,6 +43,8 @@ type ReadyCounts = Map<string, number>;
  * healthy on old nodes meanwhile. Only a whole workload that fails or is unready stores one.
  */
 type Problems = Map<string, number>;
+
+/** The value of an entry that stores no number. For a whole workload, it means no healthy pod. */
 const noHealthyCount = 0;
 
 /** These keep the record small. What was added last stays. */
@@ -194,7 +206,8 @@ export function failedBefore(
 ): boolean {
   if (judgeEarlierOutage(health, pod, kind) === 'ongoing') return true;
 
-  // A pod that was down with all the others had no problem of its own.
+  // If the whole workload was down and has recovered, the pod's own entries date from that outage.
+  // They do not show a problem of its own.
   if (judgeEarlierOutage(health, pod, 'unready') === 'over') return false;
 
   return (

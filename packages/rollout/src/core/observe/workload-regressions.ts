@@ -48,6 +48,9 @@ interface NodeStartup {
   readonly stuckPods: readonly Pod[];
 }
 
+/** It takes this many workloads that do not start to show a fault of their node. */
+const minimumStuckWorkloads = 2;
+
 const stageOrder = { failed: 0, slow: 1, starting: 2 } as const;
 
 /** Returns the regressions of a node's pods, the most serious first. */
@@ -89,7 +92,7 @@ function observeStartup(
   if (!nothingStarts(health.context.podsOn(node), 1)) return { isStuck: false, stuckPods: [] };
 
   const pods = suspects.map(({ pod }) => pod).filter((pod) => isExpectedToStart(health, pod));
-  return { isStuck: true, stuckPods: nothingStarts(pods, 2) ? pods : [] };
+  return { isStuck: true, stuckPods: nothingStarts(pods, minimumStuckWorkloads) ? pods : [] };
 }
 
 /** Whether the pod should be able to start, so that its failure points to a fault of the node. */
@@ -97,7 +100,9 @@ function isExpectedToStart(health: HealthContext, pod: Pod): boolean {
   const node = nodeNameOf(pod);
   const peers = health.findPeers(pod);
 
-  // A proven workload counts only while it runs on an updated node, and this node is untested.
+  // A proven workload has long been healthy on the version, so its failure can only point to this
+  // node. It does so if the workload runs on an updated node, and this one is unhealthy or was
+  // updated only recently.
   if (isProven(health, pod)) return peers.isReadyOnNewNode && isNodeUntested(health, node);
 
   const hasWorked = peers.readyCount > 0 || readyCountBefore(health, pod) !== undefined;
@@ -161,6 +166,8 @@ export function compareWithPeers(
   // Jobs fail for many reasons, and are over before they can be compared.
   if (isOfJob(pod)) return undefined;
   if (isIgnored(health, pod, kind, track)) return undefined;
+
+  // A pod that runs without being Ready may be a standby. It counts only if a ready pod is missing.
   if (kind === 'unready' && !lacksReadyPod(health, pod)) return undefined;
 
   const workload = workloadTitle(identifyWorkload(pod));
@@ -189,7 +196,10 @@ function lacksReadyPod(health: HealthContext, pod: Pod): boolean {
   return belongsToNode(pod) || isMissed(health, pod);
 }
 
-/** Decides whether a pod that has not failed yet is `slow`, which holds other nodes back. */
+/**
+ * Decides how much a pod's problem counts. `failed` makes its node unhealthy. A pod that has not
+ * failed yet is either `slow`, which makes other nodes wait, or merely `starting`.
+ */
 function decideStage(
   health: HealthContext,
   { pod, problem }: Suspect,
@@ -202,6 +212,7 @@ function decideStage(
   const isOnStuckNode = startup.isStuck && !belongsToNode(pod);
   if (isOnStuckNode && !health.findPeers(pod).isReadyOnNewNode) return 'slow';
 
-  // Pods come and go all the time, so any other slow pod counts only if its workload misses it.
+  // Pods come and go all the time, so any other slow pod counts only if its workload is short of
+  // ready pods.
   return problem.stage === 'slow' && lacksReadyPod(health, pod) ? 'slow' : 'starting';
 }

@@ -8,6 +8,12 @@ import { enumShape, recent } from './shapes.js';
  * A workload that was healthy before, has failed on updated nodes, and has not run on one since.
  * docs/control/health.md describes the rules. Times are RFC 3339 unless a field says otherwise.
  *
+ * An entry is in one of three states, and never has both `stands` and `lapsedAt`:
+ *
+ * 1. Counting (neither field): `failedFor` and `failingSince` add up for how long it has failed.
+ * 2. A stop (`stands`): it blocks the version.
+ * 3. A warning (`lapsedAt`): the stop has lapsed. It can become a stop again.
+ *
  * `observe/failed-workloads.ts` creates the entry, and `observe/workload-failure.ts` brings it up
  * to date in every plan, unless a user has accepted the workload or its stop has lapsed.
  * `observe/failed-workloads.ts` also makes the changes for a new target, and `observe/lapse.ts`
@@ -86,7 +92,10 @@ export interface FailedWorkload {
    * beside the failed ones. Written and removed together with `failedPods`.
    */
   readonly bystandersUntil?: number | undefined;
-  /** Since when it has had no pod, or has failed on old nodes too. Removed when neither holds. */
+  /**
+   * Since when the workload cannot be tried, because it has no pod or fails on old nodes too. The
+   * seven days until the lapse count from here. Removed when it can be tried again.
+   */
   readonly goneSince?: string | undefined;
   /**
    * Since when the stop is only a warning. `observe/lapse.ts` sets this, and removes it if a

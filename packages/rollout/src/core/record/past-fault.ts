@@ -5,27 +5,31 @@ import { flag, moment, object, text } from '@gardener-inplace/node-state/interna
  * A fault that an updated node has had. It is kept after its end, because nothing shows what ended
  * it: a user may have repaired that one host, or taken the version off it.
  *
+ * `node` and `subject` say what the entry is about:
+ *
+ * - Both: one thing on one node, such as a GPU that it lost or a workload that failed there.
+ * - Only `node`: the node as a whole, for example because it was down.
+ * - Only `subject`: a workload that has failed only briefly, or whose stop has lapsed.
+ * - Neither: all nodes. One such entry replaces the others if they do not fit into the record.
+ *
  * `observe/past-faults.ts` writes the entry. It replaces the entry if the fault is seen again after
  * `isAnswered` was set, or after another update of the node. No field is removed otherwise.
  */
 export interface PastFault {
-  /**
-   * The node that had the fault. Absent if a workload has failed too briefly to make a node
-   * unhealthy, if its stop has lapsed, or if the entry is about all nodes.
-   */
+  /** The node that had the fault. */
   readonly node?: string | undefined;
-  /**
-   * The workload, device, taint or condition, by the name that `mayChange` takes. Absent if the
-   * entry is about the node as a whole, or about all nodes.
-   */
+  /** The workload, device, taint or condition, by the name that `mayChange` takes. */
   readonly subject?: string | undefined;
   /** When it was first seen, RFC 3339. It is no earlier than the end of the node's update. */
   readonly seenAt: string;
   /**
-   * The fault needs no new canary any more: no further node has to be updated alone because of it.
-   * That holds for a brief failure, on an accepted node, and after a new target in a recurring
-   * pool. `proof/canaries.ts` sets it when the next canary is past its own trial and replaces the
-   * canaries. If no soak can follow, it does so when that node is done.
+   * The fault needs no new canary any more. Until then, the next node is updated alone, to test the
+   * version again.
+   *
+   * `proof/canaries.ts` sets this when that node is past its own trial and replaces the canaries.
+   * If no soak can follow, it does so when that node is done. It is also set for a brief failure,
+   * for a fault on a node that a user has accepted, and after a new target in a pool whose hosts
+   * ask for updates again and again.
    */
   readonly isAnswered?: boolean | undefined;
 }

@@ -1,6 +1,9 @@
 // The progress of a rollout: everything that one plan has to tell the next, apart from the slots.
 // It is the largest part of the record, which record.ts describes as a whole.
 //
+// A recurring pool is one whose hosts ask for updates again and again, such as for reboots. A node
+// is "back" when it has returned to service after its update.
+//
 // Each field says what it means, which file writes it, and when it is removed. Three rules remove
 // fields beyond that:
 //

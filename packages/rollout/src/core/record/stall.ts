@@ -127,6 +127,7 @@ function measureElapsed(stored: Stall | undefined, activity: Activity, now: stri
   // An earlier leader's clock may have been ahead of ours.
   const storedAt = Math.min(time, Date.parse(stored?.at ?? now));
 
+  // Progress after the last write resets the stored wait. A stopped clock has added nothing since.
   const waitedBefore = progressAt > storedAt ? 0 : (stored?.waited ?? 0);
   const waitedSince = stored?.isPlanned === true ? 0 : time - Math.max(storedAt, progressAt);
 
@@ -146,6 +147,7 @@ function countWait({ wait, isNewRollout, isEdited }: Activity, elapsed: Elapsed)
   return elapsed.waited;
 }
 
+/** The clock stops for a planned wait, and for an update once that has turned out to be long. */
 function isClockStopped(stored: Stall | undefined, { wait }: Activity, elapsed: Elapsed): boolean {
   if (wait !== 'updating') return wait === 'planned';
   return stored?.isPlanned === true || elapsed.waited >= longUpdateMilliseconds;
@@ -174,6 +176,8 @@ function nextWriteTime(
   const hasNewUnwritableNode = Object.keys(current.unwritable ?? {}).some(
     (name) => own(stored.unwritable, name) === undefined,
   );
+
+  // A clock that stops and a node that becomes unwritable are stored at once.
   if ((isStopped && !wasStopped) || hasNewUnwritableNode) return elapsed.time;
 
   // The opposite changes wait for a minute. Two replicas may disagree, and must not overwrite each

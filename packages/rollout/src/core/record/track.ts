@@ -29,7 +29,8 @@ export interface Track {
    */
   readonly startedAt: string;
   /**
-   * How the node was last seen.
+   * How the node was last seen. The usual order is `updating`, perhaps `worse` while the node's own
+   * pods start, and then `back`.
    *
    * - `updating`: its update is running or has failed.
    * - `worse`: it is updated, but is degraded compared with its baseline, or has not passed its
@@ -46,8 +47,9 @@ export interface Track {
   /** Since when the node has been `worse` or lost. Removed when it is neither. */
   readonly since?: string | undefined;
   /**
-   * Its update has failed, or it has been `worse` or lost for too long. Removed when it recovers,
-   * and by a new target unless the Node is gone.
+   * The node counts as failed. In the state `updating`, its update has failed. In `worse`, `lost`
+   * and `lost-later`, that may also be because the state has lasted too long. No other state has
+   * this field. Removed when the node recovers, and by a new target unless the Node is gone.
    */
   readonly hasFailed?: boolean | undefined;
   /**
