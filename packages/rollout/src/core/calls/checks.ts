@@ -24,7 +24,7 @@ export interface Probe {
   readonly node: string;
   /**
    * A check passes only with a fresh answer. A stored failure lasts until the check passes, so that
-   * a restart or a reader does not forget it.
+   * it survives a restart, and a program that makes no calls sees it too.
    */
   readonly state: 'passed' | 'failed' | 'unknown';
   /** The state comes from a fresh answer, and not from the record. */
@@ -134,6 +134,8 @@ function summarizeCheck(
   const known = probes.filter(
     (probe) => probe.action.name === name && probe.when === when && probe.state !== 'unknown',
   );
+
+  // A result without `isOk` means that the check has not answered yet.
   if (known.length === 0) return stored ?? { name, when };
 
   // The record keeps naming the same node for as long as the check fails for it.

@@ -1,5 +1,10 @@
 // Decides which of the policy's hooks are due. The record has an entry for each node that the hooks
 // have to learn about: its latest event, and the hooks that have yet to succeed for that event.
+//
+// - `before`: the node is about to start, or is being updated. The hooks before a node are due.
+// - `failed`: it counts as failed. The hooks after a node are due, and another event may follow.
+// - `updated`, or `cancelled` if it was not updated after all: the hooks after a node are due, and
+//   the entry is removed once they have run.
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countWhere, nameOf, own } from '../../objects/helpers.js';
 import { actionsAt, actionTimeout, type Moment } from '../../policy/actions.js';
@@ -15,6 +20,7 @@ export interface HookFacts {
   readonly driverView: StartContext;
   /** The same pool, in which a node with an unreleased slot counts as updating or failed. */
   readonly context: StartContext;
+  /** The nodes that keep their slot: they are degraded or lost, or await checks (`isCheck`). */
   readonly unreleasedSlots: ReadonlyMap<string, UnreleasedSlot>;
 }
 
@@ -68,9 +74,11 @@ function decideEvent(
   const unreleasedSlot = unreleasedSlots.get(node);
   if (unreleasedSlot !== undefined && unreleasedSlot.isCheck !== true) return lastEvent;
 
-  // A node that keeps its slot only for its checks is back, although it counts as updating.
+  // A node that keeps its slot only for its checks counts as updating, but its update has ended. So
+  // it passes on to the events below.
   if (unreleasedSlot === undefined && mayBeUpdating(member)) return 'before';
 
+  // No update is running. That is news only if the hooks have heard of one, and not of its end.
   if (lastEvent === undefined || isFinal(lastEvent)) return lastEvent;
 
   const wasUpdated =
@@ -78,6 +86,7 @@ function decideEvent(
   return wasUpdated ? 'updated' : 'cancelled';
 }
 
+/** A conductor cannot always tell whether an update has begun. An outage then counts as one. */
 function mayBeUpdating(member: RolloutNode | undefined): boolean {
   if (member === undefined) return false;
   return member.state === 'updating' || (member.mayHaveStarted === true && !member.isWorking);
@@ -115,7 +124,7 @@ function applyAnswer({ answers, policy }: StartContext, entry: HookedNode): Hook
   const [current, ...later] = entry.due;
   const answer = own(answers, hookCallId(entry));
 
-  // Any answer ends a notification.
+  // A hook is repeated until it succeeds. One that is only a notification ends with any answer.
   const hasEnded = answer ? answer.isOk === true || isNotification(policy, current) : false;
   const remaining = hasEnded ? later : entry.due;
 
@@ -211,7 +220,7 @@ export function awaitedHook({ policy, progress }: StartContext, node: string): s
   const entry = progress?.hooks?.find((stored) => stored.node === node);
   if (entry === undefined) return undefined;
 
-  // If the hooks have yet to learn that the node is back, all of them are still to run.
+  // If the hooks have yet to learn that the update has ended, all of them are still to run.
   const configured = listHookNames(policy, 'after');
   if (!isFinal(entry.event)) return configured.length > 0 ? `hook ${configured[0]}` : undefined;
 

@@ -15,12 +15,12 @@ import { isAutomatic, type SimulatedNode } from './simulated-nodes.js';
 interface Selection {
   readonly pool: SimulatedPool;
   readonly freeSlots: number;
-  /** How many nodes of each group may start. */
+  /** For each group: its `free` slots, and how many updates are `remaining` for it in all. */
   readonly rooms: ReadonlyMap<ForecastGroup, GroupRoom>;
   /** The names of the nodes that are being updated. */
   readonly updating: readonly string[];
   readonly unavailable: UnavailableNodes;
-  /** The nodes that a former target left behind, and that are still waiting. */
+  /** The waiting nodes that have had a slot before, and need another update. They go first. */
   readonly leftBehind: readonly SimulatedNode[];
 }
 
@@ -29,7 +29,8 @@ type OfferedNodes = ReadonlyMap<Node, SimulatedNode>;
 
 /**
  * @param surplus the outdated nodes that are to be removed instead of updated
- * @param unrecorded the nodes that have just come back, and still count against their group's limit
+ * @param unrecorded the nodes whose update has ended in this step. They count against their group's
+ *   limit until the next step, because the record does not show that end yet.
  */
 export function decideAutomaticStarts(
   pool: SimulatedPool,
@@ -78,7 +79,8 @@ function measureRooms(
 ): Selection['rooms'] {
   const names = new Set([...pool.minReadyEnds.keys(), ...unrecorded.map(({ name }) => name)]);
 
-  // A node that is down is counted as unavailable already.
+  // These nodes are in service again, but still count as unavailable. One that is down is left out,
+  // because it is counted already.
   const returning = pool.findNodes(names).filter(({ isDown }) => isDown !== true);
   return new Map(pool.input.groups.map((group) => [group, pool.capacity.roomIn(group, returning)]));
 }
@@ -104,14 +106,14 @@ function countNodesToOffer({ freeSlots, rooms }: Selection, group: ForecastGroup
   const { free, remaining } = requireRoom(rooms, group);
   if (freeSlots <= 0 || free <= 0) return 0;
 
-  // A group that needs no more updates still offers one node, because the wait for a marked pod
-  // begins only when its node could start.
+  // A group that needs no more updates still offers one node, because the wait for a
+  // do-not-disturb pod begins only when its node could start.
   return Math.max(1, Math.min(freeSlots, free, remaining));
 }
 
 /**
- * A held node passes here. `decideStarts` applies holds itself, which saves a look at every held
- * node.
+ * Whether nothing about the node itself keeps it from starting. A user's hold is ignored here.
+ * `decideStarts` applies holds itself, which saves a look at every node that has one.
  */
 function passesOwnGates({ pool, unavailable }: Selection, member: SimulatedNode): boolean {
   const wait = pool.findNodeWait(member, unavailable);
@@ -159,6 +161,7 @@ function* admitNodes(
 function needsFreeSlot(selection: Selection, member: SimulatedNode): boolean {
   if (isAlreadyCounted(selection, member)) return false;
 
+  // A node that is out of service and needs another update takes no further capacity away.
   const isLeftBehindAndDown = !member.isWorking && selection.leftBehind.includes(member);
   return !isLeftBehindAndDown;
 }

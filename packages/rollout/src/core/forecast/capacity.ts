@@ -9,7 +9,13 @@ import type { Budget, NodeGroup } from '../types.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
 import { isBeingDeleted, type SimulatedNode } from './simulated-nodes.js';
 
-/** How many nodes of a group may start. `free` is infinite if it has no limit of its own. */
+/**
+ * How many nodes of a group may start.
+ *
+ * - `free`: the free slots under the group's own limit. Infinite if it has none.
+ * - `remaining`: how many more of its nodes are to be updated, now or later.
+ * - `coversUnavailable`: the limits let a node start that is down already.
+ */
 export type GroupRoom = Omit<NodeGroup, 'blocker'>;
 
 /** The counts of a whole pool. A node that changes must be removed, and then added again. */
@@ -101,6 +107,7 @@ export class Capacity {
 
   /** Whether the pool stays within its limit if one more available node is removed. */
   canSpareNode(): boolean {
+    // Negative if the pool has fewer available nodes than its size.
     const beyondSize = sum(this.groups, ({ available, group }) => available - group.size);
     return beyondSize + this.maxUnavailable > 0;
   }
@@ -158,6 +165,7 @@ function classifyAvailability(
   if (takesNoSlot(setAside, member.name)) return 'available';
   if (member.state === 'updating' || member.state === 'failed') return 'selected';
 
+  // `isWorking`: the node takes pods, has no slot, and is not about to be removed.
   const isDown = member.isDown === true || (member.state === 'waiting' && !member.isWorking);
   return isDown ? 'down' : 'available';
 }

@@ -1,4 +1,4 @@
-// One step of the simulated clock: nodes come back, others start, and surplus nodes are removed.
+// One step of the simulated clock: updates end, others start, and surplus nodes are removed.
 // Between two steps, the clock jumps to the next time at which something can happen. Times are in
 // milliseconds.
 import { isReady } from '../../objects/helpers.js';
@@ -16,7 +16,7 @@ interface ClockStep extends Starts {
 }
 
 /**
- * Brings back the nodes that are due at `time`, and decides which nodes start. The caller has to
+ * Ends the updates that are due at `time`, and decides which nodes start. The caller has to
  * start them.
  */
 export function advanceTo(pool: SimulatedPool, time: number): ClockStep {
@@ -24,10 +24,12 @@ export function advanceTo(pool: SimulatedPool, time: number): ClockStep {
   const hasJoined = joinNewNodes(pool, time);
   const hasEndedMinReadyWait = endMinReadyWaits(pool, time);
 
-  // Releasing a node takes several plans, so whatever else happens at the same time comes first.
+  // In a cluster, it takes several plans to release an updated node. So if a node joins or a wait
+  // ends at the same time, that gets a step of its own, and the updates end in a later one.
   const finished = hasJoined || hasEndedMinReadyWait ? [] : finishDueUpdates(pool, time);
 
-  // For its group's limit, a node is back only once the record says so. That is one step later.
+  // A group's own limit counts an updated node until the record shows the end of its update. That
+  // is one step later.
   const unrecorded = finished.filter(
     ({ hasTarget, group }) => hasTarget && group.limit !== undefined,
   );
@@ -39,6 +41,7 @@ export function advanceTo(pool: SimulatedPool, time: number): ClockStep {
   const start = [...decideManualStarts(pool), ...starts.start];
   if (start.length > 0 || unrecorded.length > 0) return { ...starts, start, hasChanged: true };
 
+  // Surplus nodes are removed last, in a step in which no node starts or is `unrecorded`.
   const hasRemovedNodes = removeSurplus(pool, surplus, starts);
   return { ...starts, start, hasChanged: hasRemovedNodes };
 }
@@ -58,7 +61,7 @@ function endMinReadyWaits({ minReadyEnds }: SimulatedPool, time: number): boolea
   return ended.length > 0;
 }
 
-/** Returns the nodes that have come back. */
+/** Returns the nodes whose updates have ended. */
 function finishDueUpdates(pool: SimulatedPool, time: number): readonly SimulatedNode[] {
   const due = [...pool.updateEnds].filter(([, end]) => end <= time);
   return due.map(([name, end]) => pool.finishUpdate(name, end));

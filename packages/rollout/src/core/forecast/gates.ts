@@ -107,11 +107,11 @@ function unlessExpired(blocker: Blocker | undefined, now: string): Blocker | und
  * Adds a driver's own reason why no node starts. It applies until its `until`, or for good if it
  * has none.
  */
-export function withPoolBlocker(gates: ForecastGates, stop: Blocker | undefined): ForecastGates {
+export function withPoolBlocker(gates: ForecastGates, blocker: Blocker | undefined): ForecastGates {
   return {
     ...gates,
-    selectionBlocker: (now) => unlessExpired(stop, now) ?? gates.selectionBlocker(now),
-    userSelectionBlocker: (now) => unlessExpired(stop, now) ?? gates.userSelectionBlocker(now),
+    selectionBlocker: (now) => unlessExpired(blocker, now) ?? gates.selectionBlocker(now),
+    userSelectionBlocker: (now) => unlessExpired(blocker, now) ?? gates.userSelectionBlocker(now),
   };
 }
 
@@ -146,7 +146,7 @@ export function findEarliestStart(
   return opensAt;
 }
 
-/** When a gate first lets a node pass (RFC 3339), or else why it never does. */
+/** When a gate first lets a node pass (RFC 3339), or else why it never does. Never has both. */
 interface Opening {
   readonly opensAt?: string;
   readonly permanentBlocker?: Blocker | undefined;
@@ -164,5 +164,7 @@ function findOpening(blockerAt: (now: string) => Blocker | undefined, from: stri
     }
     now = blocker.until;
   }
+
+  // A wait that is extended again and again counts as permanent.
   return { permanentBlocker: blockerAt(from) };
 }

@@ -148,6 +148,10 @@ function describeAvailability(rollout: UpdateContext, member: RolloutNode): Fore
   };
 }
 
+/**
+ * A waiting node that takes no pods now is expected to stay that way. For any other node, the
+ * outage that belongs to its update does not count.
+ */
 function staysOutOfService(rollout: UpdateContext, member: RolloutNode): boolean {
   if (member.state === 'waiting') return !member.isAvailable;
   if (hasForeignCordon(rollout, member)) return true;
@@ -208,6 +212,7 @@ function describeRunningUpdate(rollout: UpdateContext, member: RolloutNode): For
   const obstacle = hasManualSelection(member) ? reasons.manual : permanentObstacle(rollout, member);
   return {
     since,
+    // Without a stage, the update counts as under way.
     stage: hasSucceeded ? 'over' : undefined,
     nextUpdate: hasOutdatedClaim(member) ? { obstacle } : undefined,
   };
@@ -246,10 +251,10 @@ export function forecastBudgets(rollout: RolloutContext): ForecastInput['budgets
  */
 export function hasRolloutBegun({ nodes, cluster }: RolloutContext): boolean {
   const { awayElsewhere = [] } = cluster;
-  return nodes.some(isUpdatingOrBack) || awayElsewhere.length > 0;
+  return nodes.some(isUpdatingOrUpdated) || awayElsewhere.length > 0;
 }
 
-function isUpdatingOrBack({ phase, isUpdated, isReady }: RolloutNode): boolean {
+function isUpdatingOrUpdated({ phase, isUpdated, isReady }: RolloutNode): boolean {
   const isUpdating = holdsSlot(phase) && phase !== 'Failed';
   return isUpdating || (isUpdated && isReady);
 }
@@ -257,7 +262,8 @@ function isUpdatingOrBack({ phase, isUpdated, isReady }: RolloutNode): boolean {
 /** Lists how long the finished updates took, in milliseconds. */
 function measureDurations(rollout: RolloutContext): readonly number[] {
   const progress = rollout.record?.progress;
-  if (progress?.expected !== undefined) return progress.durations;
+  const storesDurations = progress?.expected !== undefined;
+  if (storesDurations) return progress.durations;
 
   // The default policy stores no measurements, but each node shows the times of its last update.
   return rollout.nodes

@@ -66,6 +66,7 @@ function decideWithAllNodes(pool: SimulatedPool): Starts {
     ...pool.context,
     nodes: [...[...pool.nodes.values()].filter(isAutomatic), ...pool.lostNodes],
     isBlocked: (node) => pool.nodes.get(nameOf(node))?.isBlocked === true,
+    // Only the reasons are used, and not the nodes that would start.
     freeSlots: 0,
     unavailableNodes: pool.collectUnavailable(),
   });
@@ -88,7 +89,7 @@ function chooseBlocker(state: FinalState, member: SimulatedNode): Blocker | unde
   const ownBlocker = findOwnBlocker(state, member);
   if (ownBlocker !== undefined) return ownBlocker;
 
-  // A marked pod concerns only this node, so it also comes before the blockers of the pool.
+  // A do-not-disturb pod concerns only this node, so it also comes before the blockers of the pool.
   const turnBlocker = findTurnBlocker(state, member);
   if (turnBlocker?.code === 'HELD_BY_POD') return turnBlocker;
 

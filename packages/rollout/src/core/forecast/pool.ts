@@ -23,7 +23,7 @@ interface PoolInput extends ForecastInput {
 export class SimulatedPool {
   /** The nodes that exist, by name. */
   readonly nodes = new Map<string, SimulatedNode>();
-  /** The nodes that the record tracks, but that no longer exist. */
+  /** The lost nodes that have no Node. One that has registered again is among `nodes`. */
   readonly lostNodes: readonly RolloutNode[];
   /** When each node that is being updated will be back, by name. */
   readonly updateEnds = new Map<string, number>();
@@ -32,8 +32,8 @@ export class SimulatedPool {
   /** The waiting nodes that a user has selected, and that are not blocked for good. */
   readonly selectedByUser = new Set<SimulatedNode>();
   /**
-   * The names of the waiting nodes that a former target left behind. They go first, and one that is
-   * down needs no free slot.
+   * The names of the nodes that have had a slot and need another update, because the pool has a new
+   * target or they are still degraded. They go first, and one that is down needs no free slot.
    */
   readonly leftBehind: readonly string[];
   /** The other waiting nodes that the planner selects. */
@@ -155,7 +155,7 @@ export class SimulatedPool {
     return this.input.simulatedGates.userSelectionBlocker(this.context.now);
   }
 
-  /** Returns what a waiting node's gates say now. They are not asked if it has an `obstacle`. */
+  /** Returns what a waiting node's gates say now. One with an `obstacle` never starts anyway. */
   findNodeWait(
     { name, state, obstacle }: SimulatedNode,
     unavailable: UnavailableNodes,
@@ -186,12 +186,16 @@ export class SimulatedPool {
   }
 }
 
+/** The record's entry for a node has the state `waiting` only if the node needs another update. */
 function findLeftBehind(progress: RolloutProgress | undefined): ReadonlySet<string> {
   const tracks = progress?.tracked ?? [];
   return new Set(tracks.filter(({ state }) => state === 'waiting').map(({ name }) => name));
 }
 
-/** Returns a context that shows the nodes as they are now. An update leaves its node empty. */
+/**
+ * Returns a context whose `nodeNamed` and `podsOn` follow the changes of `nodes`. An update leaves
+ * its node empty: the simulation does not place evicted pods anywhere.
+ */
 function createSimulatedContext(
   initial: StartContext,
   nodes: ReadonlyMap<string, SimulatedNode>,

@@ -83,7 +83,10 @@ function sortByPolicy(
   );
 }
 
-/** Joins the facts for which `decideStarts` may skip one node and take a later one. */
+/**
+ * Joins the facts for which `decideStarts` may skip one node and take a later one. Nodes that agree
+ * in all of them share a queue.
+ */
 function queueKey(
   member: SimulatedNode,
   context: StartContext,
@@ -132,7 +135,8 @@ class Queue {
     passesGates: GateCheck,
   ): readonly SimulatedNode[] {
     const together = this.findDrainable('together', freeSlots, updating, passesGates);
-    if (this.nodeCountByBudget.size === 0) return together;
+    const needsNoBudget = this.nodeCountByBudget.size === 0;
+    if (needsNoBudget) return together;
 
     const singly = this.findDrainable(
       'singly',

@@ -54,20 +54,22 @@ function prepareSimulation(
   assumptions: Input<RolloutAssumptions> & { readonly now: string },
 ): Simulation {
   const startingPoint = deriveStartingPoint(input, assumptions.now);
-  const { context } = startingPoint;
-  const { progress } = observe(context);
+  const { simulated } = startingPoint;
+  const { progress } = observe(simulated);
   const assumed = resolveAssumptions(caller, assumptions, {
-    rules: context.rules,
+    rules: simulated.rules,
     durations: input.durations ?? progress.durations,
     size: input.nodes.length,
   });
 
   const groups = input.groups ?? [{ size: input.nodes.length, surge: 0, joining: 0 }];
   const nodes = createSimulatedNodes(input, startingPoint, groups);
-  const joinTime = assumed.startTime + assumed.timePerNode;
-  const pool = new SimulatedPool({ ...input, nodes, groups }, { ...context, progress }, joinTime);
 
-  const recorder = new ForecastRecorder(assumed, context.rules);
+  // A new node is assumed to take as long to join as one update takes.
+  const joinTime = assumed.startTime + assumed.timePerNode;
+  const pool = new SimulatedPool({ ...input, nodes, groups }, { ...simulated, progress }, joinTime);
+
+  const recorder = new ForecastRecorder(assumed, simulated.rules);
   return { startingPoint, progress, assumed, pool, recorder };
 }
 
@@ -81,6 +83,8 @@ function continueRunningUpdates(simulation: Simulation): void {
 
   for (const { name, stage, since, isApplied } of running) {
     const startTime = startingPoint.restartTimes.get(name) ?? assumed.startTime;
+
+    // The node only has to be released, or already runs the target's configuration.
     const takesNoTime = stage === 'over' || isApplied === true;
 
     let endTime: number;
@@ -112,7 +116,7 @@ function runClock({ assumed, pool, recorder }: Simulation): void {
 }
 
 function buildForecast({ startingPoint, progress, pool, recorder }: Simulation): RolloutForecast {
-  const { actual, context, failedSlots } = startingPoint;
+  const { actual, simulated, failedSlots } = startingPoint;
   const finalNodes = [...pool.nodes.values()];
   const [firstFailedSlot] = failedSlots.values();
 
@@ -129,7 +133,7 @@ function buildForecast({ startingPoint, progress, pool, recorder }: Simulation):
     whyLeft: explainLeftNodes(pool, firstFailedSlot),
   });
 
-  const warnings = windowWarnings(context, progress);
+  const warnings = windowWarnings(simulated, progress);
   return warnings.length === 0 ? forecast : { ...forecast, warnings };
 }
 

@@ -22,25 +22,26 @@ export interface SimulatedNode extends ForecastNode {
  */
 export function createSimulatedNodes(
   { nodes, setAside, controlPlane }: ForecastInput,
-  { context, restartTimes }: StartingPoint,
+  { simulated, restartTimes }: StartingPoint,
   [defaultGroup]: readonly ForecastGroup[],
 ): readonly SimulatedNode[] {
   return nodes.map((member) => {
     const { name, group = defaultGroup } = member;
     if (group === undefined) throw new Error(`node ${name} belongs to no group`);
 
-    const { state } = context.nodeNamed(name) ?? member;
+    const { state } = simulated.nodeNamed(name) ?? member;
     const isSetAside = state === 'waiting' && takesNoSlot(setAside, name);
     const obstacle = isSetAside ? setAsideBlocker(setAside, name) : member.obstacle;
 
     // The driver sees the node as done, but it keeps its slot because it is degraded. Unless the
-    // driver has given it a stage, it is simulated as a running update, which brings it back.
+    // driver has given it a stage, it is simulated as a running update, after which it is healthy.
     const isRecovering =
       member.state === 'done' && state === 'updating' && member.stage === undefined;
 
     return {
       ...member,
       state,
+      // A lost node that has registered again begins its update anew, in the slot that it has kept.
       stage: restartTimes.has(name) ? 'granted' : member.stage,
       obstacle: obstacle ?? etcdOutageBlocker(controlPlane, member),
       isDown: member.isDown === true && !isRecovering,

@@ -1,6 +1,14 @@
 // Derives the state from which a simulation starts. It is the real state without the problems that
 // are assumed to pass: degraded pods and nodes recover unless their time is up, and checks and
-// hooks succeed. A lost node does not come back.
+// hooks succeed.
+//
+// A degraded or lost node keeps its slot, which the code calls an unreleased slot. The simulation
+// treats such a node in one of three ways:
+//
+// - It restarts its update, if it was lost, its Node has registered again, and the gates will let
+//   it start.
+// - Otherwise it has failed for good, if its Node is absent or its time to recover is up.
+// - Any other counts as updating.
 import type { Blocker } from '../../objects/blocker.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { resolveRules, type Rules } from '../../policy/rules.js';
@@ -18,10 +26,16 @@ import { findEarliestStart, type ForecastGates } from './gates.js';
 import type { ForecastInput } from './input.js';
 
 export interface StartingPoint {
-  /** The pool as it really is. */
+  /**
+   * The pool as its driver reports it, with the real pods, policy and record. Read this for what
+   * has happened so far. It lacks the lost nodes that are absent.
+   */
   readonly actual: StartContext;
-  /** The pool as the simulation assumes it to be. It includes the lost nodes. */
-  readonly context: StartContext;
+  /**
+   * The pool with the assumptions applied, and with a placeholder for each absent lost node. Read
+   * this for what will happen.
+   */
+  readonly simulated: StartContext;
   /** The degraded and lost nodes that never release their slot, by name, each with the reason. */
   readonly failedSlots: ReadonlyMap<string, Blocker>;
   /**
@@ -31,6 +45,12 @@ export interface StartingPoint {
   readonly restartTimes: ReadonlyMap<string, number>;
 }
 
+/**
+ * A context must have `freeSlots`, but only `decideStarts` reads them. Each call of that function
+ * in a forecast replaces this value.
+ */
+const freeSlotsPlaceholder = 0;
+
 export function deriveStartingPoint(input: ForecastInput, now: string): StartingPoint {
   const actual = createActualContext(input, now);
   const observation = observe(actual);
@@ -38,12 +58,15 @@ export function deriveStartingPoint(input: ForecastInput, now: string): Starting
 
   const restartTimes = findRestartTimes(actual, observation, policy, input.simulatedGates);
   const failedSlots = findFailedSlots(actual, observation, restartTimes);
+
+  // Only the list of nodes is taken from the observation's context. Unlike `actual`, it has the
+  // absent lost nodes, and shows the unfinished nodes that users have set aside as waiting.
   const nodes = observation.context.nodes.map((member): RolloutNode => {
     if (!observation.unreleasedSlots.has(member.name)) return member;
     return { ...member, state: failedSlots.has(member.name) ? 'failed' : 'updating' };
   });
 
-  const context = startContext({
+  const simulated = startContext({
     nodes,
     pods: input.pods?.map(healthyPod),
     rules: resolveSimulatedRules(policy, nodes),
@@ -52,19 +75,25 @@ export function deriveStartingPoint(input: ForecastInput, now: string): Starting
     shootInfo: input.shootInfo,
     setAside: input.setAside,
     isTargetKnown: input.isTargetKnown,
-    freeSlots: 0,
+    freeSlots: freeSlotsPlaceholder,
     now,
   });
-  return { actual, context, failedSlots, restartTimes };
+  return { actual, simulated, failedSlots, restartTimes };
 }
 
 function createActualContext(input: ForecastInput, now: string): StartContext {
   const blockedNodes = new Set(
     input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node),
   );
-  return startContext({ ...input, isBlocked: (node) => blockedNodes.has(node), freeSlots: 0, now });
+  return startContext({
+    ...input,
+    isBlocked: (node) => blockedNodes.has(node),
+    freeSlots: freeSlotsPlaceholder,
+    now,
+  });
 }
 
+/** Asks the real planner which lost nodes it would restart, and the gates when they allow that. */
 function findRestartTimes(
   actual: StartContext,
   { unreleasedSlots }: Observation,
@@ -74,10 +103,12 @@ function findRestartTimes(
   const restartTimes = new Map<string, number>();
   if (unreleasedSlots.size === 0) return restartTimes;
 
-  // `decideStarts` subtracts the unreleased slots from the free ones, and restarts no node if the
-  // result is negative.
+  // A lost node restarts in the slot that it has kept, so the pool's limit must not decide here.
+  // `decideStarts` subtracts at most the unreleased slots from the free ones, and restarts no node
+  // if the result is negative. With this many, it never is. Other nodes that it starts are ignored.
+  const enoughFreeSlots = unreleasedSlots.size;
   const { start } = decideStarts(
-    startContext({ ...actual, rules: resolveRules(policy), freeSlots: unreleasedSlots.size }),
+    startContext({ ...actual, rules: resolveRules(policy), freeSlots: enoughFreeSlots }),
   );
   for (const name of start) {
     if (!unreleasedSlots.has(name)) continue;
@@ -95,8 +126,8 @@ function findFailedSlots(
   const failedSlots = new Map<string, Blocker>();
   for (const [name, slot] of unreleasedSlots) {
     if (restartTimes.has(name)) continue;
-    const isLost = actual.nodeNamed(name) === undefined;
-    if (slot.isFailed || isLost) failedSlots.set(name, unreleasedSlotBlocker(name, slot));
+    const isAbsent = actual.nodeNamed(name) === undefined;
+    if (slot.isFailed || isAbsent) failedSlots.set(name, unreleasedSlotBlocker(name, slot));
   }
   return failedSlots;
 }
@@ -107,15 +138,25 @@ function resolveSimulatedRules(policy: PoolPolicy, nodes: readonly RolloutNode[]
   return resolveRules({ ...policy, failureBudget, compareWithBaseline: false });
 }
 
-/** Returns the progress without what would make a simulation wait for pods, nodes or hooks. */
+/**
+ * Returns the observed progress without the waits that are assumed to pass. A new field of the
+ * progress needs an override here only if it makes nodes wait for something that the simulation
+ * does not play out, such as a pod's recovery or a hook's answer.
+ */
 function assumeProgress(actual: StartContext, { progress, stops }: Observation): RolloutProgress {
+  // What was stored for a former target says nothing about the soak of this one.
   const storedProgress = actual.isNewRollout ? undefined : actual.progress;
   return {
     ...progress,
+    // A soak that has begun keeps its start, and the next trial passes.
     ...proofInForecast(progress, storedProgress),
+    // The pods that the last wave has evicted are ready again.
     workloads: [],
+    // The list of unhealthy nodes is empty.
     ill: undefined,
+    // Failing workloads recover. Only the stops remain for which no end is in sight.
     failedWorkloads: stops.filter((stop) => !isExpectedToEnd(stop, actual)),
+    // No hook is due.
     hooks: undefined,
     tracked: selectSimulatedTracks(progress),
   };
@@ -136,7 +177,12 @@ function isExpectedToEnd(stop: FailedWorkload, actual: StartContext): boolean {
   });
 }
 
-/** A simulation follows only the canaries, and the nodes that a former target left behind. */
+/**
+ * A track is the record's entry for a node that has had a slot. A simulation keeps those of the
+ * canaries, and those in the state `waiting`. That state means that the node needs another update:
+ * the pool has a new target, or the node is still degraded. Such a track loses its baseline, the
+ * state before the update, so that the node is not found to be degraded against it.
+ */
 function selectSimulatedTracks({ tracked, canaries }: RolloutProgress): RolloutProgress['tracked'] {
   return tracked
     ?.filter(({ name, state }) => state === 'waiting' || canaries.includes(name))
@@ -151,13 +197,13 @@ function assumeControlPlane(
 ): ControlPlane | undefined {
   if (controlPlane === undefined) return undefined;
 
-  const willComeBack = (name: string): boolean =>
+  const willFinishUpdate = (name: string): boolean =>
     restartTimes.has(name) ||
     nodes.some((member) => member.name === name && member.state === 'updating');
 
   const assumed = new Map<string, ControlPlaneNode>();
   for (const [name, { problem, onlyEtcdPeer, goesLast }] of controlPlane) {
-    const keepsProblem = problem?.isPermanent === true && !willComeBack(name);
+    const keepsProblem = problem?.isPermanent === true && !willFinishUpdate(name);
     assumed.set(name, { problem: keepsProblem ? problem : undefined, onlyEtcdPeer, goesLast });
   }
   return assumed;

@@ -1,5 +1,5 @@
-// The blockers that users see while the canaries' proof is not complete. Each exported function but
-// the last is a gate, and gates/table.ts says where it applies.
+// The blockers that users see until the canaries have passed their soak and their trial. Each
+// exported function but the last is a gate, and gates/table.ts says where it applies.
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
@@ -89,6 +89,7 @@ function soakBlocker(facts: ProofFacts, soakingSince: string): BlockerOfPolicy {
 function explainRepeatedSoak({ progress, harms: faults = [] }: ProofFacts): string {
   if (progress.restartedBy !== undefined) return ` (it started again: ${progress.restartedBy})`;
 
+  // A past fault `isAnswered` once it needs no further canary.
   const names = faults
     .filter(({ isAnswered }) => isAnswered === true)
     .map(({ node }) => node)
@@ -143,6 +144,8 @@ function describeTrial(trial: Trial, [firstProblem]: readonly Finding[]): string
 function describeOutlook(facts: ProofFacts, problems: readonly Finding[]): string | undefined {
   const failures = problems.filter(showsFailure);
   if (failures.length === 0) return undefined;
+
+  // A node is unhealthy, or a workload blocks the version already.
   if (facts.allowsOnlyFixes) return 'the rollout stays stopped while this lasts';
 
   const stopTime = predictStopTime(facts, failures);
@@ -161,7 +164,8 @@ function predictStopTime(
     .map(({ failsAt }) => failsAt)
     .filter((until) => until !== undefined);
 
-  // A pod's deadline moves with each restart, but the failure time of its workload adds up.
+  // A pod's deadline moves with each restart. But the times for which its workload has failed add
+  // up, and lead to a stop once they reach `startupAllowance`.
   const workloadDeadlines = failedWorkloads
     .filter(({ failingSince }) => failingSince !== undefined)
     .map((workload) => time + startupAllowance - failureTime(workload, time));

@@ -1,5 +1,10 @@
 // Decides which nodes are the canaries. At first, they are the nodes that start first. Others take
 // their place when a canary leaves, when only control plane nodes have soaked, and after a fault.
+//
+// The canaries' proof is their soak and their trial. A fault is a problem that an updated node has
+// had. The record keeps it in `harms` after the node has recovered, because a user may only have
+// repaired that one host. One node is then updated alone: the next canary, stored as `successor`.
+// That answers the fault, which means that it needs no further canary.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { automaticNodes, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
 import { isNodeDown } from '../observe/known-versions.js';
@@ -39,7 +44,7 @@ export function followProof(
 
   const remaining = progress.canaries.filter((name) => mayBeCanary(context, progress, facts, name));
   const former = progress.canaries.filter((name) => !remaining.includes(name));
-  if (former.some((name) => isProofLostWith(context, facts, name))) {
+  if (former.some((name) => invalidatesProof(context, facts, name))) {
     progress = beginAgain(progress, remaining, progress.restartedBy);
   }
 
@@ -68,11 +73,13 @@ function followNextCanary(
   if (progress.successor === undefined) return progress;
 
   const nextCanary = nodeNamed(progress.successor);
+
+  // The node loses its role if it is gone or was given back, or if no next canary is due any more.
   if (nextCanary === undefined || isWaitingUnstarted(nextCanary) || !needsNextCanary(health)) {
     return { ...progress, successor: undefined };
   }
 
-  // If no soak can follow, it is enough that the node is back and healthy.
+  // If no soak can follow, it is enough that the node is updated and healthy.
   const isManual = hasManualSelection(nextCanary);
   const areOnlyManualNodesLeft = isManual && !automaticNodes(nodes).some(awaitsVersion);
   if (rules.canary === 0 || areOnlyManualNodesLeft) {
@@ -88,7 +95,8 @@ function followNextCanary(
 
 /**
  * Whether a fault is over, but still needs a new canary. The next node is then updated alone, as
- * the next canary.
+ * the next canary. `allowsOnlyFixes` holds while a fault lasts: a node is unhealthy, or a workload
+ * blocks the version.
  */
 export const needsNextCanary = ({ harms, allowsOnlyFixes }: Health): boolean =>
   !allowsOnlyFixes && faultsAwaitingCanary(harms).length > 0;
@@ -106,10 +114,13 @@ function mayBeCanary(
   { tracks }: Tracking,
   name: string,
 ): boolean {
+  // `tracks` has the nodes that have had a slot, and that the rollout still watches.
   if (!tracks.has(name) || setAside?.has(name)) return false;
   if (workloadTrialNode(progress) === name) return false;
 
   const member = nodeNamed(name);
+
+  // A lost node stays a canary.
   if (member === undefined) return true;
 
   // A node that was given back has proved nothing, and a requested update brings no new version.
@@ -118,7 +129,7 @@ function mayBeCanary(
 }
 
 /** Whether the proof has to begin again because this node is no longer a canary. */
-const isProofLostWith = (context: StartContext, health: Health, name: string): boolean =>
+const invalidatesProof = (context: StartContext, health: Health, name: string): boolean =>
   wasLastSeenUnhealthy(context, name) || wasNeededForTrial(context, health, name);
 
 /**
@@ -132,6 +143,8 @@ function wasLastSeenUnhealthy({ progress: stored }: StartContext, name: string):
   if (failedTrials > 0 || wasUnhealthy(stored, name)) return true;
   if (failedWorkloads.some(({ nodes }) => nodes.includes(name))) return true;
 
+  // `back` means updated and Ready. In the remaining states, the node was degraded, unhealthy or
+  // lost, or needed another update.
   return tracked.some(
     (track) => track.name === name && track.state !== 'back' && track.state !== 'updating',
   );
@@ -240,7 +253,7 @@ function withWorkloadTrial(
 ): RolloutProgress {
   const trial = { node, givesBack: true };
 
-  // Without a stop, the trial is for a release that crashes on a soaking canary.
+  // Without a stop, the trial is for an application whose new release crashes on a soaking canary.
   if (stops.length === 0) return { ...progress, trial, hasTriedRelease: true };
 
   return { ...progress, trial, failedWorkloads: progress.failedWorkloads?.map(countTrial) };
@@ -248,7 +261,8 @@ function withWorkloadTrial(
 
 /** A trial counts only for the workloads that block the version while no fix is under way. */
 function countTrial(workload: FailedWorkload): FailedWorkload {
-  if (!workload.unattendedSince) return workload;
+  const awaitsFix = Boolean(workload.unattendedSince);
+  if (!awaitsFix) return workload;
   return { ...workload, trials: (workload.trials ?? 0) + 1 };
 }
 
@@ -257,7 +271,8 @@ function withCanaries(
   progress: RolloutProgress,
   started: readonly string[],
 ): RolloutProgress {
-  if (countMissingCanaries(context, progress) === undefined) return progress;
+  const takesNoCanaries = countMissingCanaries(context, progress) === undefined;
+  if (takesNoCanaries) return progress;
 
   if (!hasSoaked(progress, context.rules)) {
     return { ...progress, canaries: [...progress.canaries, ...started] };

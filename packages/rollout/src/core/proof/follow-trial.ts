@@ -1,5 +1,15 @@
 // Follows a trial from the start of its drain to its outcome. The node is drained first. The trial
 // then waits until the pods on the updated nodes are stable, or until its time is up.
+//
+// A stored trial always has its `node`. It has `givesBack` if it is a workload trial, which only
+// tries a failed workload and does not update the node. The other fields give its state:
+//
+// - none: the node is being drained.
+// - `drainedAt`: the node is empty, and pods on the updated nodes are starting or failing.
+// - `drainedAt` and `calmSince`: those pods have been stable since then.
+// - `hasFailed`: pods have landed there, and none has started in time. The node is given back.
+// - `outcome`: the trial has ended. `ran` if a moved workload runs on the new version. `idle` if
+//   none does, or a workload trial was cut short.
 import { podsToDrain } from '../../drain/pods.js';
 import { own } from '../../objects/helpers.js';
 import { selectedPods } from '../../policy/pod-selector.js';
@@ -33,7 +43,7 @@ interface TrialFacts {
   /** The stored progress. */
   readonly progress: RolloutProgress;
   readonly health: Health;
-  /** The new value of the stored field with this name. */
+  /** Pods have landed on the new version during a trial, and none has started there yet. */
   readonly awaitsFirstPod: boolean;
 }
 
@@ -106,11 +116,13 @@ function advanceTrial(facts: TrialFacts): Trial | undefined {
   const member = nodeNamed(trial.node);
   if (trial.outcome !== undefined) return keepsOutcome(trial, member) ? trial : undefined;
 
+  // A trial ends without an outcome if its node is gone, has failed or was given back.
   if (member === undefined || member.state === 'failed') return undefined;
   if (isWaitingUnstarted(member)) return undefined;
   if (member.state !== 'done') return followDrain(facts, trial, member);
 
-  // A node is also done when its request is withdrawn, and that does not complete a trial.
+  // An update can be requested for a single node (`isOnRequest`). Such a node is also done when the
+  // request is withdrawn, and that does not complete a trial.
   return member.isOnRequest === true ? undefined : endTrial(facts, trial);
 }
 
@@ -130,6 +142,7 @@ function followDrain(facts: TrialFacts, trial: Trial, member: RolloutNode): Tria
   const { context, health } = facts;
   const { node, givesBack } = trial;
 
+  // A user has cordoned an updated node or taken the way back, so no more pods are moved.
   if (isWorkloadTrial(trial) && mustPodsStay(context, health)) {
     return { node, givesBack, outcome: 'idle' };
   }
@@ -191,6 +204,8 @@ export function trialEndTime({ drainedAt, calmSince }: Trial): number | undefine
 /** The outcome is `ran` if a workload that a drain has disturbed is ready on the new version. */
 function endTrial({ context, progress, health }: TrialFacts, { node, givesBack }: Trial): Trial {
   const templates = [...findTriedTemplates(context, progress, health)];
+
+  // `wasReady` has an entry for each pod template whose ready pods a drain has disturbed.
   const hasRun = templates.some((key) => own(progress.wasReady, key) !== undefined);
   return { node, givesBack, outcome: hasRun ? 'ran' : 'idle' };
 }

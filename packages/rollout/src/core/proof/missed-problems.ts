@@ -16,7 +16,7 @@ import type { StartContext } from '../types.js';
 type Trace = readonly number[];
 
 interface RunningSoak {
-  /** Each of them must exist and be tracked. */
+  /** Each of them must exist, and have an entry in the `tracks` of the `Tracking`. */
   readonly canaries: readonly string[];
   /** RFC 3339. */
   readonly soakingSince: string;
@@ -27,7 +27,7 @@ interface RunningSoak {
 /** What the objects show about one canary, beside what the record has seen of it. */
 interface CanaryHistory {
   readonly name: string;
-  /** The last time at which the node became ready. */
+  /** The end of the node's last outage: the last time at which it became ready. */
   readonly outage: CanaryProblem;
   readonly podProblems: readonly CanaryProblem[];
   /** Empty if the record has none. */

@@ -1,5 +1,5 @@
 // Follows the soak: the time for which the updated canaries have to stay healthy before other nodes
-// start. It begins when all canaries are back, and begins again after any problem.
+// start. It begins when all canaries are updated, and begins again after any problem.
 import type { Pod } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
 import { minute, parseTime } from '../../objects/time.js';
@@ -32,7 +32,7 @@ type SoakingProgress = RolloutProgress & { readonly soakingSince: string };
 /**
  * Brings the soak up to date.
  *
- * @param canaries the canaries as they are now. Each of them must be tracked.
+ * @param canaries the canaries as they are now. Each must have an entry in `facts.tracks`.
  */
 export function followSoak(
   context: StartContext,
@@ -42,6 +42,7 @@ export function followSoak(
 ): RolloutProgress {
   const cause = whySoakCannotRun(context, before, canaries, facts);
   if (cause !== undefined) {
+    // Only a soak that had begun is restarted. Otherwise the cause of the last restart stays.
     const hadBegun = before.soakingSince !== undefined;
     return withoutSoak(before, canaries, hadBegun ? shortenCause(cause) : before.restartedBy);
   }
@@ -54,7 +55,7 @@ export function followSoak(
   return hasPassed ? { ...checked, soakedAt: context.now } : checked;
 }
 
-/** Undefined if the pool has all its canaries, and they are back and healthy. */
+/** Undefined if the pool has all its canaries, and they are updated and healthy. */
 function whySoakCannotRun(
   context: StartContext,
   before: RolloutProgress,
@@ -65,8 +66,11 @@ function whySoakCannotRun(
   if (unhealthy !== undefined) return unhealthy.cause;
 
   const hasAllCanaries = canaries.length > 0 && !needsMoreCanaries(context, canaries);
-  if (hasAllCanaries && canaries.every((name) => isBack(context.nodeNamed(name)))) return undefined;
+  if (hasAllCanaries && canaries.every((name) => hasFinishedUpdate(context.nodeNamed(name)))) {
+    return undefined;
+  }
 
+  // The text is shown only for a soak that had begun, and is then put down to a change of canaries.
   const formerCanary = before.canaries.find((name) => !canaries.includes(name));
   return formerCanary === undefined
     ? 'another canary was added'
@@ -94,7 +98,7 @@ export function unhealthyCanaryBlocker(
 
     const member = context.nodeNamed(name);
     const track = tracks.get(name);
-    if (member === undefined || track === undefined || !isBack(member)) continue;
+    if (member === undefined || track === undefined || !hasFinishedUpdate(member)) continue;
 
     const failure = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
     if (failure !== undefined) return unhealthyNodeBlocker(failure, true);
@@ -108,7 +112,7 @@ export function unhealthyCanaryBlocker(
 }
 
 /** Whether the node has finished its update, and no other pool has taken it out of service. */
-const isBack = (member: RolloutNode | undefined): boolean =>
+const hasFinishedUpdate = (member: RolloutNode | undefined): boolean =>
   member?.state === 'done' && member.isInOtherPool !== true;
 
 function describeCordonOrFailedCheck(
@@ -144,7 +148,8 @@ function continueSoak(
 ): SoakingProgress {
   const { soakingSince = context.now } = before;
 
-  // The traces are stored in the order of the canaries, so they fit only the same list.
+  // A trace holds the times of a canary's last problems. The traces are stored in the order of the
+  // canaries, so they fit only the same list.
   const isSameSoak =
     before.soakingSince !== undefined && canaries.join() === before.canaries.join();
   const soak = { canaries, soakingSince, traces: isSameSoak ? before.traces : undefined };
@@ -162,7 +167,7 @@ function continueSoak(
   };
 }
 
-/** The checks of the canaries that are back. They are repeated for as long as the rollout lasts. */
+/** The checks of the updated canaries. They are repeated for as long as the rollout lasts. */
 export function canaryProbes(
   context: StartContext,
   { canaries }: RolloutProgress,
@@ -170,7 +175,7 @@ export function canaryProbes(
 ): readonly Probe[] {
   return canaries.flatMap((name) => {
     const track = tracks.get(name);
-    if (track === undefined || !isBack(context.nodeNamed(name))) return [];
+    if (track === undefined || !hasFinishedUpdate(context.nodeNamed(name))) return [];
     return probesAfter(context, track);
   });
 }

@@ -1,6 +1,9 @@
 // Reads and resets what the canaries have proved. The proof has two parts: the soak, during which
 // the canaries have to stay healthy, and the trial, a drain that moves real pods onto them. Only
 // this folder names the stored fields of the two. Other code calls these functions.
+//
+// There is a second kind of trial. A workload trial drains a node only to see whether a failed
+// workload runs on the updated nodes, and then gives that node back.
 import type { Interval } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 import type { ProofRoles } from '../node.js';
@@ -81,7 +84,10 @@ export const untriedCanaries = ({ canaries = [], trial }: StoredProof = {}): rea
 export const wereCanariesTried = ({ canaries = [], trial }: StoredProof): boolean =>
   trial?.outcome !== undefined && !canaries.includes(trial.node);
 
-/** Whether a past fault still needs a new canary, and this node is not that canary. */
+/**
+ * After an updated node has had a fault (`harms`), one node is updated alone as the next canary
+ * (`successor`). Says whether that is still due, and this node is not that canary.
+ */
 export const waitsForNextCanary = ({ harms, successor }: StoredProof, node: string): boolean =>
   faultsAwaitingCanary(harms).length > 0 && successor !== node;
 
@@ -118,7 +124,7 @@ export function beginAgain(
   };
 }
 
-/** Discards the soak. The next one begins when these canaries are back and healthy. */
+/** Discards the soak. The next one begins when these canaries are updated and healthy. */
 export const withoutSoak = (
   progress: RolloutProgress,
   canaries: readonly string[],
@@ -143,8 +149,9 @@ export const proofWithoutCanaries = ({ trial, successor }: StoredProof): StoredP
 });
 
 /**
- * The fields that a forecast overrides. It judges the soak on simulated pods, so it keeps a stored
- * start that the observation has dropped. It also expects the next trial to pass.
+ * The fields that a forecast overrides. A problem of a real pod removes the start of the soak from
+ * `observed`. The forecast assumes healthy pods, so it takes the `stored` start instead. It also
+ * expects the next trial to pass.
  */
 export const proofInForecast = (
   observed: StoredProof,

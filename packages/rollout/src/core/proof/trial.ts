@@ -30,7 +30,8 @@ export function createCanaryTrialTest(
 ): DrainTest | undefined {
   if (context.rules.canary === 0) return undefined;
 
-  // A requested update brings no new version, so there is nothing to try on such a node.
+  // An update that was requested for a single node (`isOnRequest`) brings no new version, so there
+  // is nothing to try on such a node.
   const hasNodeToTry = health.updated.some(({ isOnRequest }) => isOnRequest !== true);
   if (!hasNodeToTry || hasHadTrial(context, progress, health)) return undefined;
 
@@ -94,7 +95,7 @@ function createUntriedPodsTest(
     untriedPodsOn(name).some((pod) => canStopRollout(pod) || !hasPodThatCanStopRollout());
 }
 
-/** The template keys of the workloads that have a ready pod on a node with the new version. */
+/** The pod templates, as hashes, that have a ready pod on a node with the new version. */
 export function findTriedTemplates(
   context: StartContext,
   progress: RolloutProgress,
@@ -110,7 +111,8 @@ export function findNodesWithVersion(
   { canaries }: RolloutProgress,
   { updated, harms }: Health,
 ): readonly RolloutNode[] {
-  // After a fault, a user may have taken the version off any node but the canaries.
+  // `harms` lists the faults that updated nodes have had. After one, a user may have taken the
+  // version off any node but the canaries.
   if (harms !== undefined) return updated.filter(({ name }) => canaries.includes(name));
 
   return updated.filter(({ isOnRequest }) => isOnRequest !== true);

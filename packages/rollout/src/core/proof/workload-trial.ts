@@ -30,10 +30,10 @@ export function createWorkloadTrialTest(
   const workloads = findWorkloadsToTry(context, progress, facts);
   if (workloads.length === 0) return undefined;
 
-  const nodesToSpare = findNodesWithLastReadyPods(context, facts.stops);
+  const nodesNotToDrain = findNodesWithLastReadyPods(context, facts.stops);
   const isToBeTried = (pod: Pod): boolean => workloads.some((workload) => isPodOf(workload, pod));
 
-  return (name) => !nodesToSpare.has(name) && podsMovedByDrain(context, name).some(isToBeTried);
+  return (name) => !nodesNotToDrain.has(name) && podsMovedByDrain(context, name).some(isToBeTried);
 }
 
 /** The workloads for which a node may be drained now. Empty if no workload trial is due. */
@@ -46,6 +46,7 @@ function findWorkloadsToTry(
   if (hasRunningUpdate(context)) return [];
   if (facts.updated.length === 0 || mustPodsStay(context, facts)) return [];
 
+  // `stops` are the workloads that block the version.
   if (facts.stops.length > 0) return findStopsToTry(context, facts);
   return findCrashingReleases(context, progress, facts);
 }
@@ -88,8 +89,9 @@ function isBeingTriedOn(
 function triesWorkload(context: StartContext, workload: FailedWorkload, pod: Pod): boolean {
   if (!isActive(pod) || !isPodOf(workload, pod)) return false;
 
-  // If the version has spared this pod, one more pod that runs would prove nothing. But a later
-  // version does need a trial, because the spared pod says nothing about it.
+  // An unaffected pod stayed ready while others of its workload failed. On the same version, one
+  // more pod that runs would prove nothing. But a later version does need a trial, because the
+  // unaffected pod says nothing about it.
   return !isUnaffectedPod(workload, pod) || !hasLaterVersion(context, workload);
 }
 

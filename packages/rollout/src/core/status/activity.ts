@@ -1,5 +1,5 @@
 // Observes what counts as progress in a pool, and which nodes refuse writes. `record/stall.ts`
-// turns that into the clock of the pool's wait.
+// turns that into the stall clock: how long the pool has waited without progress.
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { podsToDrain } from '../../drain/pods.js';
 import { readyMarkSince } from '../../node/other-programs.js';
@@ -19,6 +19,9 @@ const agentClockSkewMilliseconds = 5 * minute;
 const maxStoredDrains = 2 * maxSlots;
 const maxStoredUnwritableNodes = 20;
 const maxStoredCauseLength = 300;
+
+/** The time of progress if there has been none. Every real time is later. */
+const noProgressTime = 0;
 
 type NodeEntry<T> = readonly [name: string, value: T];
 
@@ -50,6 +53,7 @@ function observeProgress(
 
   for (const member of rollout.nodes) {
     const { name, state, marks } = member;
+    // `runsOldVersion` is set only for a node that has a slot, and not for one that waits.
     const isDraining = member.runsOldVersion === true || starting.includes(name);
     if (isDraining) {
       podCounts.push([name, countFewestPods(rollout, member)]);
@@ -65,11 +69,11 @@ function observeProgress(
 }
 
 /**
- * Returns when a user last set something aside, or the epoch if no user has. That counts as
+ * Returns when a user last set something aside, or `noProgressTime`. That counts as
  * progress, because the pool would otherwise raise another alert as soon as it continues.
  */
 function findLatestDecisionTime({ setAside }: RolloutContext, time: number): number {
-  let latest = 0;
+  let latest = noProgressTime;
   for (const { at } of setAside.values()) {
     const decidedAt = parseTime(at);
     if (decidedAt !== undefined && decidedAt <= time) latest = Math.max(latest, decidedAt);
@@ -87,11 +91,11 @@ function storedPodCount({ record }: RolloutContext, name: string): number | unde
   return own(record?.stall?.pods, name);
 }
 
-/** Returns when the node's drain or update last ended, or the epoch if its marks show neither. */
+/** Returns when the node's drain or update last ended, or `noProgressTime`. */
 function findLatestMilestoneTime(marks: NodeMarks, time: number): number {
   const succeededAt = marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined;
 
-  let latest = 0;
+  let latest = noProgressTime;
   for (const milestone of [readyMarkSince(marks), marks.attempt?.ended, succeededAt]) {
     const reachedAt = parseTime(milestone);
     const isPlausible = reachedAt !== undefined && reachedAt <= time + agentClockSkewMilliseconds;

@@ -30,9 +30,11 @@ export function allAwaitTheirTurn(
   member: RolloutNode,
   { stuck, refusal, idleMilliseconds }: Drain,
 ): boolean {
+  // A replacement pod gets `startupAllowance` to become ready. A longer standstill is not a turn.
   if (idleMilliseconds > startupAllowance) return false;
 
-  // Only a disruption budget makes pods take turns, and an informative refusal has another cause.
+  // Only a disruption budget makes pods take turns, and an "informative" refusal has another cause,
+  // such as a webhook or throttling.
   if (refusal !== undefined && isInformative(refusal)) return false;
 
   const refusedPods = stuck.map(({ pod }) => podName(pod));

@@ -93,6 +93,7 @@ function describeBadConditions(
     ? bad.filter(({ type, status }) => type === 'Ready' || status !== 'Unknown')
     : bad;
 
+  // A blocker is shown as `UPDATING` only while the update is within its timeout.
   const mayBeRebooting = isSilent && blocker?.shownAs === 'UPDATING' && wentDownAfterDrain(node);
   return shown.slice(0, maxConditionsShown).map((condition) => {
     if (condition.type === 'Ready' && mayBeRebooting) return describeReboot(node, condition);
@@ -169,7 +170,8 @@ function fieldAt(value: unknown, path: readonly string[]): unknown {
 /** Returns the error of a pod that crashes or cannot start, as a phrase that follows its name. */
 export function findPodError(pod: Pod): string | undefined {
   // An error does not depend on the time or on the node.
-  const problem = diagnosePod(pod, 0, undefined);
+  const anyTime = 0;
+  const problem = diagnosePod(pod, anyTime, undefined);
   return problem?.hasError === true ? problem.text : undefined;
 }
 

@@ -27,23 +27,24 @@ import {
 } from './reasons.js';
 import { whyNodeHasNotStarted } from './waiting-reasons.js';
 
-interface SelectionStop {
+/** Why a pool selects no node. */
+interface SelectionBlocker {
   /** The stable code of `PoolReport.selection`. Most blockers of the policy share `POLICY`. */
   readonly code: Blocker['code'];
   readonly blocker: Blocker;
 }
 
 /** Says why the pool selects no node right now. The result is undefined if it may select one. */
-export function whyNoNodeIsSelected(rollout: RolloutContext): SelectionStop | undefined {
+export function whyNoNodeIsSelected(rollout: RolloutContext): SelectionBlocker | undefined {
   const poolBlocker = rollout.selectionBlocker();
-  if (poolBlocker === undefined) return findStopByPolicy(rollout.starts());
+  if (poolBlocker === undefined) return findBlockerOfPolicy(rollout.starts());
 
   const policyBlocker = findBetterExplanation(rollout, poolBlocker);
   if (policyBlocker !== undefined) return { code: 'POLICY', blocker: policyBlocker };
   return { code: poolBlocker.code, blocker: poolBlocker };
 }
 
-function findStopByPolicy(starts: Starts): SelectionStop | undefined {
+function findBlockerOfPolicy(starts: Starts): SelectionBlocker | undefined {
   const blocker: Blocker | undefined = starts.blocker;
   if (blocker?.code === 'PODS_NOT_STARTING') return { code: blocker.code, blocker };
   if (blocker !== undefined) return { code: 'POLICY', blocker };
@@ -60,7 +61,8 @@ function findBetterExplanation(rollout: RolloutContext, poolBlocker: Blocker): B
     return isAboutHealth(blocker) ? blocker : undefined;
   }
   if (poolBlocker.code === 'NO_FREE_SLOT') {
-    // A node that is still coming up counts as unavailable anyway.
+    // A degraded node has an `until` while it may still recover. It counts as unavailable for that
+    // time anyway, so the lack of a slot says enough.
     const { blocker } = rollout.starts();
     const isNodeComingUp = blocker?.code === 'NODE_WORSE' && blocker.until !== undefined;
     return isNodeComingUp ? undefined : blocker;
@@ -130,6 +132,7 @@ function healthReason(
   const isNamedByBlocker = member.state === 'done' && blocker?.action?.node === name;
   if (isNamedByBlocker) return blocker;
 
+  // `reliesOn` lists the nodes whose health the policy's decision depends on.
   const isReliedOn = member.phase === 'Idle' && member.isUpdated && starts.reliesOn.includes(name);
   if (!isReliedOn) return undefined;
 
@@ -142,12 +145,12 @@ function healthReason(
 /**
  * Says what a node waits for in its current phase, for a driver that runs the steps of an update.
  *
- * @param stop the blocker of `whyNoNodeIsSelected`
+ * @param selectionBlocker the blocker of `whyNoNodeIsSelected`
  */
 export function phaseReason(
   rollout: UpdateContext,
   member: RolloutNode,
-  stop: Blocker | undefined,
+  selectionBlocker: Blocker | undefined,
 ): Blocker {
   const { node, phase } = member;
   if (isUpdatedByGardenlet(node)) return reasons.gardenlet;
@@ -173,7 +176,7 @@ export function phaseReason(
     case 'Succeeded':
       return releaseReason(rollout, member);
     default:
-      return whyNodeHasNotStarted(rollout, member, stop);
+      return whyNodeHasNotStarted(rollout, member, selectionBlocker);
   }
 }
 

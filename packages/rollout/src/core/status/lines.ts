@@ -14,8 +14,8 @@ export interface StatusLine {
   /** What the node waits for. That is costly to find out, and most plans ask only a few nodes. */
   readonly reason: () => Blocker;
   /**
-   * The driver's reason why the node is neither updated nor about to be, even if the core sees it
-   * differently.
+   * A blocker that only the driver knows, such as an agent that has not reported. The node is then
+   * neither updated nor about to be, even if its marks say so.
    */
   readonly doubt?: Blocker | undefined;
   /** Absent if the node does not exist, or is not the pool's to update. */
@@ -31,28 +31,38 @@ export function isLine(cause: StatusLine | Blocker): cause is StatusLine {
 export function createStatusLine(
   member: RolloutNode,
   reason: () => Blocker,
-  doubt?: Blocker,
+  driverBlocker?: Blocker,
 ): StatusLine {
   const { name, phase } = member;
-  return { name, phase, state: decideLineState(member, doubt), reason, doubt, member };
+  return {
+    name,
+    phase,
+    state: decideLineState(member, driverBlocker),
+    reason,
+    doubt: driverBlocker,
+    member,
+  };
 }
 
 function decideLineState(
   { phase, state, isUpdated }: RolloutNode,
-  doubt: Blocker | undefined,
+  driverBlocker: Blocker | undefined,
 ): StatusLine['state'] {
   // A node that is being deleted or is leaving the pool needs no update, but a status has no state
   // for that. It is shown as done if it is updated and idle, and as waiting otherwise.
   const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
   const coreState = state === 'leaving' ? stateIfLeaving : state;
 
-  // A node is not done while it has the marks of an update, or while the driver doubts it.
-  const isUnfinished = coreState === 'done' && (doubt !== undefined || phase !== 'Idle');
+  // A node is not done while it has the marks of an update, or a blocker from the driver.
+  const isUnfinished = coreState === 'done' && (driverBlocker !== undefined || phase !== 'Idle');
   if (!isUnfinished) return coreState;
   return holdsSlot(phase) ? 'updating' : 'waiting';
 }
 
-/** Creates a line for each node that keeps a slot although it is not among `lines`. */
+/**
+ * Creates a line for each node that keeps a slot although it is not among `lines`. Such a line says
+ * `updating` until `judgePool` corrects that for a node that counts as failed.
+ */
 export function lostLines(
   starts: Starts | undefined,
   lines: readonly Pick<StatusLine, 'name'>[],

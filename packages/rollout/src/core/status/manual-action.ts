@@ -35,13 +35,16 @@ export function findManualAction(
   return withNodeField(withoutShownAs, problem.action?.node);
 }
 
-/** Finds a problem that is reported at once, even while other nodes go on. */
+/**
+ * Finds a problem that is reported at once, even while other nodes go on. Only one is reported: an
+ * urgent blocker of the pool, else a failed node, else an urgent blocker of a node, else an alert.
+ */
 function findUrgentProblem(
   rollout: RolloutContext,
   { input, openLines, describeLine }: ManualActionFacts,
 ): Problem | undefined {
-  const { stop, starts, alert } = input;
-  const poolProblem = [rollout.driver.unreadable, stop, starts?.blocker].find(isUrgent);
+  const { stop: selectionBlocker, starts, alert } = input;
+  const poolProblem = [rollout.driver.unreadable, selectionBlocker, starts?.blocker].find(isUrgent);
   if (poolProblem !== undefined) return poolProblem;
 
   const failed = openLines.find(({ state }) => state === 'failed');
@@ -58,11 +61,12 @@ function isUrgent(blocker: Blocker | undefined): boolean {
   return hasTrait(blocker, 'urgent');
 }
 
+/** Returns the driver's own blocker of a node, or else why a waiting node may not start. */
 function findObstacle(
   rollout: RolloutContext,
-  { doubt, state, member }: StatusLine,
+  { doubt: driverBlocker, state, member }: StatusLine,
 ): Blocker | undefined {
-  if (doubt !== undefined) return doubt;
+  if (driverBlocker !== undefined) return driverBlocker;
   return state === 'waiting' && member !== undefined ? rollout.obstacleOf(member) : undefined;
 }
 
@@ -80,7 +84,8 @@ function chooseStuckHelp(blocker: Blocker): string | undefined {
   // Waiting has not helped for an hour, so that advice is replaced.
   if (advisesWaiting(blocker)) return "check that the pool's program is running, and its log";
 
-  // `createBlocker` appends the help to `detail` only if it is given one.
+  // `createBlocker` appends the help to `detail` only if it is given one. So a `detail` that equals
+  // the cause shows that the blocker has the default help, and it stays that way.
   const hasOwnHelp = blocker.detail !== blocker.cause;
   return hasOwnHelp ? blocker.help : undefined;
 }

@@ -30,6 +30,7 @@ export function nodeReasons(
   starts: Starts | undefined,
   lines: readonly StatusLine[],
 ): ReadonlyMap<string, NodeReason> {
+  // Between two rollouts there is no progress, and `memory` lists the unhealthy nodes instead.
   const stored = starts?.progress ?? starts?.memory;
   const isUnhealthy = ({ name }: StatusLine): boolean => wasUnhealthy(stored, name);
 
@@ -68,7 +69,7 @@ function isUnavailableWithoutUpdate({ state, member, doubt }: StatusLine): boole
   if (state === 'updating') return false;
 
   // A line without a member is either a Machine without a node, which is unavailable, or a node
-  // that the pool leaves alone. Only the latter has a `doubt`.
+  // that the pool leaves alone. Only the latter has a blocker from the driver, in `doubt`.
   if (member === undefined) return doubt === undefined;
 
   // A node that another pool has taken out of service is reported by that pool.
@@ -88,6 +89,8 @@ function whyUnavailable(
   // The line of any other node usually has the pool's reason, or says that the node is up to date.
   // Neither says why the node is unavailable.
   if (!member.isReady) return 'NOT_READY';
+
+  // The node is cordoned. A cordon without an owner, or for the way back, is not part of an update.
   const isForeignCordon = member.marks.cordonOwner === undefined || hasWayBackCordon(member);
   return isForeignCordon ? 'FOREIGN_CORDON' : shownCode(reason());
 }

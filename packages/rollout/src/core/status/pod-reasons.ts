@@ -80,6 +80,7 @@ function refusedEvictionReason(
   const blamed = choosePodToBlame(rollout, stuck);
   if (blamed?.eviction?.blocker !== undefined) {
     const { code, help } = blamed.eviction.blocker;
+    // The clause is empty unless the budget has a pod that the scheduler cannot place.
     const lacksRoom = unplacedClause(rollout, blamed.eviction) !== '';
     const cause = `${describeStuckPod(rollout, blamed, refusal)}${timeoutClause}`;
     return blocked(code, cause, advice ?? { help: lacksRoom ? makeRoomHelp : help });
@@ -160,6 +161,7 @@ function leavingPodOrVolumeReason(
     if (plan.volumes.length === 0) return blocked('PODS_LEAVING', cause);
   }
 
+  // No pod is left, or only critical ones, which are named after the volume.
   const [volume = ''] = plan.volumes;
   const state = node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached';
   return blocked('VOLUMES', `volume ${volume} is still ${state}${criticalClause}`);

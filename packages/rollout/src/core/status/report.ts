@@ -183,8 +183,9 @@ export function countUnavailableNodes(
   unreleasedSlots: Starts['unreleasedSlots'],
   { nodes, driver: { limit, missingCount = 0 } }: RolloutContext,
 ): Budget {
-  // The driver's `down` already includes the nodes that are not working, and as many lost nodes as
-  // `missingCount` says.
+  // The driver's `down` already includes each node that is out of service (not `isWorking`), and as
+  // many lost nodes as `missingCount` says. An unreleased slot belongs to a degraded node if that
+  // node exists and is not being deleted, and counts as that of a lost node otherwise.
   const degraded = nodes.filter(
     ({ name, isBeingDeleted }) => !isBeingDeleted && unreleasedSlots.has(name),
   );

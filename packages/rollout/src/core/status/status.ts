@@ -1,5 +1,5 @@
 // Computes the one status of a pool, from which reports, conditions, metrics and Events are all
-// derived. It also advances the clock that says how long the pool has waited without progress.
+// derived. It also advances the stall clock: how long the pool has waited without progress.
 import type { Phase } from '@gardener-inplace/node-state';
 import type { Blocker } from '../../objects/blocker.js';
 import { countWhere, lazy } from '../../objects/helpers.js';
@@ -140,16 +140,17 @@ function withFinalStates(
   });
 }
 
+/** Returns when the pool will be stuck or its clock has to be stored. Infinity means never. */
 function findRequeueTime({ now }: RolloutContext, { wait, clock }: PoolFacts): number {
   // A clock that is due already is stored with this plan.
   const storeAt = clock.isDue ? Infinity : (clock.dueAt ?? Infinity);
-  if (wait?.is !== 'unplanned' || hasRunOut(clock)) return storeAt;
+  if (wait?.is !== 'unplanned' || hasWaitedTooLong(clock)) return storeAt;
 
   const stuckAt = Date.parse(now) + stuckMilliseconds - waitedMilliseconds(clock);
   return Math.min(stuckAt, storeAt);
 }
 
-function hasRunOut(clock: StallClock): boolean {
+function hasWaitedTooLong(clock: StallClock): boolean {
   return waitedMilliseconds(clock) >= stuckMilliseconds;
 }
 
@@ -193,7 +194,7 @@ function createLineExplainer({ cluster, podsOn }: RolloutContext): (line: Status
 
 /** Returns the cause of an unplanned wait that has lasted too long. */
 function whyStuck({ wait, clock }: PoolFacts): StatusLine | Blocker | undefined {
-  return wait?.is === 'unplanned' && hasRunOut(clock) ? wait.cause : undefined;
+  return wait?.is === 'unplanned' && hasWaitedTooLong(clock) ? wait.cause : undefined;
 }
 
 function describeNodes(
@@ -222,7 +223,8 @@ function choosePoolBlocker(
   const awaitingReboot = openLines.find(awaitsRebootPermission);
   if (awaitingReboot !== undefined) return awaitingReboot.reason();
 
-  return isAboutNodes(input.stop) ? explainLine(nextLine) : input.stop;
+  const selectionBlocker = input.stop;
+  return isAboutNodes(selectionBlocker) ? explainLine(nextLine) : selectionBlocker;
 }
 
 /** Chooses the node whose reason is shown as the pool's if each node has a reason of its own. */
@@ -261,7 +263,7 @@ function decidePoolState(
   if (counts.updating > 0 && canMakeProgress) return 'rolling';
   if (needsPerson !== undefined) return 'stopped';
 
-  return wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
+  return wait?.is === 'planned' && wait.isUpToUsers ? 'held' : 'waiting';
 }
 
 /** Names the node in a blocker's text unless it is named already. Most reasons of a node do not. */

@@ -1,5 +1,6 @@
-// Decides what a pool waits for, and whether that wait is planned. Only an unplanned wait can make
-// a pool count as stuck.
+// Decides what a pool waits for, and whether that wait is planned, as for a maintenance window. A
+// pool counts as stuck after an hour of unplanned waiting without progress. The stall clock in
+// `record/stall.ts` measures that hour.
 import { holdBlocker } from '../../node/hold.js';
 import { loadBalancerDelayEnd } from '../../node/load-balancers.js';
 import { type Blocker, hasTrait } from '../../objects/blocker.js';
@@ -10,32 +11,56 @@ import type { RolloutContext } from '../types.js';
 import type { StatusLine } from './lines.js';
 import { awaitsTarget } from './reasons.js';
 
-/** What a driver knows beyond the core. */
+/** What the driver, the code for one kind of pool, reports about its pool for the status. */
 export interface StatusInput {
+  /** One line for each node. */
   readonly lines: readonly StatusLine[];
-  /** Why the pool as a whole starts no node. */
-  readonly stop: Blocker | undefined;
-  /** Undefined if the policy does not apply. */
+  /** Which nodes the policy starts, or why none. Undefined if the policy does not apply. */
   readonly starts: Starts | undefined;
   /** The nodes that get their slot with this plan. A caller that only reads leaves it out. */
   readonly starting?: readonly string[] | undefined;
-  /** Why the pool is not done even if all its nodes are. */
+
+  // Four blockers of the pool. Each has another effect, and several may be set at once.
+
+  /**
+   * Keeps the next node from starting. This is any reason why the pool selects no node, such as a
+   * closed window or no free slot, and not only the stop of a bad version.
+   */
+  readonly stop: Blocker | undefined;
+  /**
+   * Keeps the pool from being complete even if all its nodes are done, as when it lacks a Machine.
+   * On its own, it does not make the pool count as stuck.
+   */
   readonly unfinished?: Blocker | undefined;
-  /** Work that is left when the nodes are done, and that should take only moments. */
+  /**
+   * Runs the stall clock although all nodes are done. This is a cleanup that should take only
+   * moments, such as giving back a node that has left the pool.
+   */
   readonly chore?: Blocker | undefined;
-  /** A problem that needs manual action at once. */
+  /** Asks for manual action at once, whatever the stall clock says. An invalid pool does that. */
   readonly alert?: Blocker | undefined;
-  /** It is planned that no node starts now. */
+
+  /**
+   * The driver expects that no node starts now: a pool that goes first is still at work, or a node
+   * that has left the pool uses a slot until its update ends.
+   */
   readonly isPlanned?: boolean;
   /** A user has changed the pool since its record was stored. */
   readonly isEdited?: boolean;
 }
 
 export type PoolWait =
+  /** The pool should be making progress. The stall clock runs. */
   | { readonly is: 'unplanned'; readonly cause: StatusLine | Blocker }
-  /** `isHeld`: only a pause, holds or a user's selection are left. */
-  | { readonly is: 'planned'; readonly isHeld?: boolean }
-  /** Nodes are unavailable, and each of them waits as planned, usually for its agent. */
+  /**
+   * The stall clock stands still. `isUpToUsers`: the pool is paused, or each remaining node has a
+   * hold or waits for a user to select it.
+   */
+  | { readonly is: 'planned'; readonly isUpToUsers?: boolean }
+  /**
+   * Nodes have a slot, and each of them waits as planned, usually for its agent. The stall clock is
+   * reset to zero.
+   */
   | { readonly is: 'updating' };
 
 /**
@@ -54,25 +79,25 @@ export function classifyWait(
     return input.chore === undefined ? undefined : { is: 'unplanned', cause: input.chore };
   }
 
-  // A node that is unavailable or does not respond comes first, because the others mostly wait
-  // for it.
-  const unavailable = openLines.filter(({ state }) => state !== 'waiting');
+  // A node that has a slot, or that the driver reports a problem with, comes first, because the
+  // others mostly wait for it.
+  const linesWithSlot = openLines.filter(({ state }) => state !== 'waiting');
   const cause =
-    unavailable.find((line) => shouldMakeProgress(rollout, input, line)) ??
-    openLines.find((line) => hasUnplannedDoubt(rollout, input, line));
+    linesWithSlot.find((line) => shouldMakeProgress(rollout, input, line)) ??
+    openLines.find((line) => hasUnplannedDriverBlocker(rollout, input, line));
   if (cause !== undefined) return { is: 'unplanned', cause };
 
-  if (unavailable.length === 0) {
+  if (linesWithSlot.length === 0) {
     return classifyWaitForStart(rollout, input, openLines, healthBlocker);
   }
 
-  // `updating` resets the clock. If a load balancer delay did so, each new try of a drain would
-  // count as progress.
-  const areAllDelayed = unavailable.every((line) => isLeavingLoadBalancers(rollout, line));
+  // A drain may begin with a wait for load balancers. If that wait reset the stall clock, as
+  // `updating` does, a drain that is canceled and tried again for ever would never count as stuck.
+  const areAllDelayed = linesWithSlot.every((line) => isLeavingLoadBalancers(rollout, line));
   return { is: areAllDelayed ? 'planned' : 'updating' };
 }
 
-/** Whether an unavailable node is expected to advance, because its wait is not a planned one. */
+/** Whether a node with a slot is expected to advance, because its wait is not a planned one. */
 function shouldMakeProgress(
   rollout: RolloutContext,
   input: StatusInput,
@@ -97,16 +122,16 @@ function isLeavingLoadBalancers({ now }: RolloutContext, { phase, member }: Stat
   return delayEndsAt !== undefined && delayEndsAt > Date.parse(now);
 }
 
+/** Most codes are always planned or never. For four of them, that depends on the situation. */
 function isPlannedBlocker(blocker: Blocker | undefined, input: StatusInput): boolean {
   switch (blocker?.code) {
     case 'AGENT':
-      // The update is within its timeout.
+      // `until` is the timeout of the update, and is set only while that lies ahead.
       return blocker.until !== undefined;
     case 'BUDGET_IN_USE':
-      // A node whose drain is likely to be blocked makes a bad canary. So it waits for a limited
-      // time, in which the other hosts may request the update too.
-      return blocker.shownAs === 'ASKING';
+      return waitsForOtherHostsToAsk(blocker);
     case 'OTHER_POOL_FIRST':
+      // Only the driver knows whether the other pool can finish without manual action.
       return input.isPlanned === true;
     case 'SOAKING':
       // A soak that keeps starting over has to be reported in the end.
@@ -116,33 +141,62 @@ function isPlannedBlocker(blocker: Blocker | undefined, input: StatusInput): boo
   }
 }
 
-function hasUnplannedDoubt(rollout: RolloutContext, input: StatusInput, line: StatusLine): boolean {
-  if (line.doubt === undefined) return false;
-  return !isPlannedBlocker(line.doubt, input) && !isHeld(rollout, line);
+/**
+ * A wait for a disruption budget is unplanned, with one exception. Where hosts ask for their update
+ * one by one, the first to ask would become the canary. If a budget is likely to block its drain,
+ * it waits for a limited time, so that a better canary can ask too. That wait has the same code as
+ * the others, and `otherHostsBlocker` in `gates/budgets.ts` marks it as `ASKING`.
+ */
+function waitsForOtherHostsToAsk(budgetBlocker: Blocker): boolean {
+  return budgetBlocker.shownAs === 'ASKING';
 }
 
-function isHeld({ now }: RolloutContext, { member }: StatusLine): boolean {
+/**
+ * A line's `doubt` is a blocker that only the driver knows, such as an agent that has not reported.
+ * It counts even in a paused pool, but not on a node that a user has put on hold.
+ */
+function hasUnplannedDriverBlocker(
+  rollout: RolloutContext,
+  input: StatusInput,
+  line: StatusLine,
+): boolean {
+  const driverBlocker = line.doubt;
+  if (driverBlocker === undefined) return false;
+  return !isPlannedBlocker(driverBlocker, input) && !hasHold(rollout, line);
+}
+
+function hasHold({ now }: RolloutContext, { member }: StatusLine): boolean {
   return member !== undefined && holdBlocker(member.node, now) !== undefined;
 }
 
-/** Classifies the wait of a pool in which no node is being updated or has failed. */
+/**
+ * Classifies the wait of a pool in which no node is being updated or has failed. The first rule
+ * that applies decides:
+ *
+ * 1. Planned, if the pool is paused or only waits for users.
+ * 2. Planned, if the blocker of the policy or of the pool is a planned one. Either is enough.
+ * 3. Unplanned, if the updated nodes still have to prove their health.
+ * 4. Planned, if the driver says so. That overrules the blockers of rule 5, but not rule 3.
+ * 5. Unplanned, if the pool has a blocker, or a node that is due has an unplanned one.
+ * 6. Planned otherwise: each node that is due waits as planned.
+ */
 function classifyWaitForStart(
   rollout: RolloutContext,
   input: StatusInput,
   openLines: readonly StatusLine[],
   healthBlocker: Blocker | undefined,
 ): PoolWait {
-  const dueLines = openLines.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
+  const dueLines = openLines.filter((line) => !hasHold(rollout, line) && !awaitsSelection(line));
   const isAllUpToUsers = dueLines.length === 0 && healthBlocker === undefined;
-  if (rollout.isPaused || isAllUpToUsers) return { is: 'planned', isHeld: true };
+  if (rollout.isPaused || isAllUpToUsers) return { is: 'planned', isUpToUsers: true };
 
-  const poolStop = isAboutNodes(input.stop) ? undefined : input.stop;
+  const poolBlocker = isAboutNodes(input.stop) ? undefined : input.stop;
   if (isPlannedBlocker(input.starts?.blocker, input)) return { is: 'planned' };
-  if (isPlannedBlocker(poolStop, input)) return { is: 'planned' };
+  if (isPlannedBlocker(poolBlocker, input)) return { is: 'planned' };
 
   const whyNoneStarts = input.isPlanned
     ? undefined
-    : (poolStop ?? dueLines.find(({ reason }) => !isPlannedBlocker(reason(), input)));
+    : (poolBlocker ?? dueLines.find(({ reason }) => !isPlannedBlocker(reason(), input)));
   const cause = healthBlocker ?? whyNoneStarts;
   return cause === undefined ? { is: 'planned' } : { is: 'unplanned', cause };
 }
@@ -152,6 +206,9 @@ function awaitsSelection({ member, phase }: StatusLine): boolean {
 }
 
 /** Whether a pool's blocker only says that each of its nodes has a reason of its own. */
-export function isAboutNodes(stop: Blocker | undefined): boolean {
-  return stop !== undefined && ['NOTHING_TO_SELECT', 'NODES_SKIPPED', 'MANUAL'].includes(stop.code);
+export function isAboutNodes(poolBlocker: Blocker | undefined): boolean {
+  return (
+    poolBlocker !== undefined &&
+    ['NOTHING_TO_SELECT', 'NODES_SKIPPED', 'MANUAL'].includes(poolBlocker.code)
+  );
 }

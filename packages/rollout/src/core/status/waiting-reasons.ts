@@ -11,11 +11,11 @@ import type { RolloutContext } from '../types.js';
 import { asReasonOfWaitingNode } from './reasons.js';
 import { isAboutNodes } from './wait.js';
 
-/** @param poolStop why the pool as a whole selects no node */
+/** @param selectionBlocker why the pool as a whole selects no node */
 export function whyNodeHasNotStarted(
   rollout: RolloutContext,
   member: RolloutNode,
-  poolStop: Blocker | undefined,
+  selectionBlocker: Blocker | undefined,
 ): Blocker {
   if (member.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
   if (member.phase === 'Idle') return idleNodeReason(rollout, member);
@@ -25,7 +25,7 @@ export function whyNodeHasNotStarted(
 
   const blocker = hasManualSelection(member)
     ? manualSelectionReason(rollout, member)
-    : automaticSelectionReason(rollout, member, poolStop);
+    : automaticSelectionReason(rollout, member, selectionBlocker);
   return blocker ?? blocked('SLOT', 'is about to be selected');
 }
 
@@ -48,6 +48,7 @@ function findOwnBlocker(rollout: RolloutContext, member: RolloutNode): Blocker |
   return nodeBlocker(rollout, member) ?? rollout.starts().skipped.get(member.name);
 }
 
+/** The reason of a node that users select. Undefined if nothing keeps it from starting. */
 function manualSelectionReason(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
   const blocker = poolBlocker(rollout, undefined);
 
@@ -78,6 +79,7 @@ function manualLimitReason(rollout: RolloutContext): Blocker | undefined {
   const holders = new Set([...listSlotHolders(rollout), ...unreleasedSlots.keys(), ...start]);
   if (holders.size < limit) return undefined;
 
+  // The node only waits for its turn if updates are running, and none is degraded, lost or failed.
   const isOrdinaryWait =
     holders.size > 0 &&
     unreleasedSlots.size === 0 &&
@@ -90,19 +92,19 @@ function manualLimitReason(rollout: RolloutContext): Blocker | undefined {
 function automaticSelectionReason(
   rollout: RolloutContext,
   member: RolloutNode,
-  poolStop: Blocker | undefined,
+  selectionBlocker: Blocker | undefined,
 ): Blocker | undefined {
-  const stop = poolStop && asReasonOfWaitingNode(poolStop);
+  const blocker = selectionBlocker && asReasonOfWaitingNode(selectionBlocker);
 
-  // The node's place in the order matters only if nothing stops the whole pool.
-  if (stop === undefined || isAboutNodes(stop)) {
+  // The node's place in the order matters only if nothing blocks the whole pool.
+  if (blocker === undefined || isAboutNodes(blocker)) {
     const goesLast = whyDrainGoesLast(rollout, member);
     if (goesLast !== undefined) return goesLast;
   }
 
-  // The limit of the node's group is named unless something else stops the whole pool.
-  if (stop === undefined || stop.code === 'NO_FREE_SLOT') {
-    return nodeGroupOf(rollout, member).blocker ?? stop;
+  // The limit of the node's group is named unless something else blocks the whole pool.
+  if (blocker === undefined || blocker.code === 'NO_FREE_SLOT') {
+    return nodeGroupOf(rollout, member).blocker ?? blocker;
   }
-  return stop;
+  return blocker;
 }
