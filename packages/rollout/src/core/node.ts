@@ -70,11 +70,13 @@ export interface NodeFacts {
   readonly isBeingDeleted: boolean;
   /** The node is Ready, and is not being deleted. */
   readonly isReady: boolean;
-  /** The node takes pods, and its marks show no slot. */
+  /** The node takes pods, and its marks show no slot. The record may already have one for it. */
   readonly isAvailable: boolean;
   /**
-   * The node is available, has no slot in the record either, and is not about to be removed. A
-   * conductor sets this for every node that does not count against its limit.
+   * The node is available and is going to stay so: it has no slot in the record either, and is not
+   * about to be removed. For example, a node whose slot is stored but whose claim is not written
+   * yet `isAvailable`, but is not working. A conductor sets this for every node that does not count
+   * against its limit.
    */
   readonly isWorking: boolean;
   /** Another InPlacePool has taken the node out of service, and judges its health meanwhile. */
@@ -88,7 +90,10 @@ export interface NodeFacts {
   readonly settings: NodeSettings;
 }
 
-/** How far the rollout has come with a node. */
+/**
+ * How far the rollout has come with a node. Each optional flag refines the `state` that its comment
+ * names.
+ */
 export interface UpdateState {
   /**
    * - `waiting`: the node needs the update, and has no slot.
@@ -106,7 +111,10 @@ export interface UpdateState {
    * The node is waiting, but its update may have begun all the same. Only a conductor sets this.
    */
   readonly mayHaveStarted?: boolean | undefined;
-  /** The node is updating but still runs the old version, so its baseline can still be taken. */
+  /**
+   * The node is updating but still runs the old version. So its baseline can still be taken: the
+   * state that the node is compared with after its update.
+   */
   readonly runsOldVersion?: boolean | undefined;
   /** The node is updating or overdue, but has the new version and only has to become healthy. */
   readonly isReturning?: boolean | undefined;
@@ -153,7 +161,7 @@ export interface CanceledDrain extends DrainRefusal {
   readonly obstacle: Obstacle | undefined;
 }
 
-/** The roles that nodes have in the canaries' proof. All nodes are given by name. */
+/** The roles that nodes have while the canaries test a version. All nodes are given by name. */
 export interface ProofRoles {
   /** The canaries, until their soak has passed. */
   readonly soaking: readonly string[];
@@ -230,7 +238,10 @@ export function hasRunningUpdate({ nodes }: { readonly nodes: readonly RolloutNo
   return nodes.some(({ state }) => state === 'updating');
 }
 
-/** The past faults after which a user may have undone the node's update. */
+/**
+ * Returns the past faults after which a user may have undone the node's update. A fault is left out
+ * only if the node has been updated since, and the fault needs no new canary any more.
+ */
 export function faultsSinceUpdate(
   faults: readonly PastFault[],
   { marks }: RolloutNode,
@@ -240,14 +251,19 @@ export function faultsSinceUpdate(
 
   return faults.filter(({ isAnswered, seenAt }) => {
     // While a fault needs a new canary, even a later update may have brought the same fault again.
-    if (isAnswered !== true) return true;
+    const needsNewCanary = isAnswered !== true;
+    if (needsNewCanary) return true;
 
+    // If the time of the update is unknown, every fault counts as later.
     const updatedAt = successTime(marks) ?? 0;
     return Date.parse(seenAt) >= updatedAt;
   });
 }
 
-/** Whether one of those faults may have been on this node, so that its health proves nothing. */
+/**
+ * Whether one of the `faultsSinceUpdate` may have been on this node, so that its health proves
+ * nothing. When there are too many faults, one entry about all nodes replaces them.
+ */
 export const hasHadFault = (faults: readonly PastFault[], member: RolloutNode): boolean =>
   faultsSinceUpdate(faults, member).some(
     (fault) => fault.node === member.name || isAboutAll(fault),

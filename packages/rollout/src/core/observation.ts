@@ -1,5 +1,8 @@
 // Compares the stored progress with what the nodes and pods show now. Every gate reads the result.
 // Nothing here decides whether a node may start.
+//
+// A track is the record's entry about one node whose update the rollout has to account for. The
+// `follow...` functions each take a part of the stored progress, and return its next value.
 import type { Pod } from '@gardener-inplace/api';
 import { sortByNamespaceAndName } from '../objects/read.js';
 import { followAffectedNodes } from './observe/affected-nodes.js';
@@ -25,8 +28,8 @@ import { packTracks } from './record/track.js';
 import type { StartContext } from './types.js';
 
 /**
- * A spread drops protected members, so `{ ...observation, findings: [] }` does not compile as an
- * `Observation`.
+ * Keeps code from passing an edited copy of an observation to the gates. A spread drops protected
+ * members, so `{ ...observation, findings: [] }` does not compile as an `Observation`.
  */
 class Unedited {
   declare protected readonly isUnedited: true;
@@ -88,6 +91,11 @@ export function observe(input: StartContext): Observation {
   });
 }
 
+/**
+ * Returns what the record stores about health. `ill` names the unhealthy nodes, and `harms` are the
+ * past faults. `exposed` lists the nodes that have the version on which a workload failed, or a
+ * later one.
+ */
 function healthToStore(
   context: StartContext,
   before: RolloutProgress,

@@ -43,9 +43,9 @@ export interface Starts {
   /** How a user can move failing applications back to old nodes. */
   readonly wayBack?: WayBackSteps | undefined;
   /**
-   * What to store while there is no `progress`. It lasts for a day after the last update, and while
-   * a node is unhealthy or a workload blocks the version. Faults that still need a canary and
-   * lapsed stops last longer.
+   * What the pool remembers between rollouts. Store it while there is no `progress`. It lasts for a
+   * day after the last update, and while a node is unhealthy or a workload blocks the version.
+   * Faults that still need a canary and lapsed stops last longer.
    */
   readonly memory?: PoolMemory | undefined;
   /**
@@ -56,7 +56,7 @@ export interface Starts {
   readonly progress: RolloutProgress | undefined;
 }
 
-/** One thing that a node has lost compared with its baseline. */
+/** One thing that a node has lost compared with its baseline: its state before the update. */
 export interface Regression {
   /** The name under which `mayChange` would allow the loss. Absent if it cannot be allowed. */
   readonly subject?: string;
@@ -66,7 +66,7 @@ export interface Regression {
 
 /**
  * Why a node keeps its slot although no update is at work on it. The node's marks do not show such
- * a slot. It follows from the node's track in the record.
+ * a slot. It follows from what the record stores about the node's update.
  */
 export interface UnreleasedSlot {
   /**
@@ -80,9 +80,9 @@ export interface UnreleasedSlot {
   readonly subjects?: readonly string[];
   /** The node has not recovered in time, and counts as failed. */
   readonly isFailed: boolean;
-  /** The node is back and not degraded, but has not passed its checks. */
+  /** The node is back from its update and not degraded, but has not passed its checks. */
   readonly isCheck?: boolean;
-  /** The node has only just come back, so nothing is wrong yet. */
+  /** The node has only just come back from its update, so nothing is wrong yet. */
   readonly isStarting?: boolean;
   /** No Node with this name exists. */
   readonly isAbsent?: boolean;

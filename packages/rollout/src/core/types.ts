@@ -86,11 +86,14 @@ export interface RolloutPool<N extends RolloutNode = RolloutNode> {
 
 /** A part of the pool that has a limit of its own, such as a MachineDeployment. */
 export interface NodeGroup {
-  /** How many slots are free under that limit. */
+  /** How many more of its nodes may become unavailable now, under that limit. */
   readonly free: number;
   /** Whether that limit lets a node start that is unavailable already. */
   readonly coversUnavailable: boolean;
-  /** How many more of its nodes are to be updated, now or later. */
+  /**
+   * How many more updated nodes the group needs, beyond the updates that are under way. A node can
+   * start only if this is above 0, even if a slot is `free`.
+   */
   readonly remaining: number;
   /** Why none of its nodes may start. Set if `free` is 0 and `remaining` is not. */
   readonly blocker: Blocker | undefined;
@@ -154,7 +157,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
    * the former target. `doubtful`: the driver cannot tell.
    */
   appliedConfiguration?(node: N): 'wanted' | 'stale' | 'doubtful' | undefined;
-  /** Says why the tracked node with this name and UID is leaving or has left. */
+  /** Says why a node that the record follows, given by name and UID, is leaving or has left. */
   readonly classifyRemoval: NonNullable<StartInput['classifyRemoval']>;
   /** When a node that disappeared during its update counts as failed, in milliseconds. */
   readonly lostNodeDeadline: NonNullable<StartInput['lostNodeDeadline']>;
@@ -270,7 +273,7 @@ export interface ControlPlaneNode {
   readonly problem?:
     | { readonly cause: string; readonly help?: string; readonly isPermanent?: boolean }
     | undefined;
-  /** The node is labelled as selected, is not held, and has yet to start. */
+  /** The node is labelled as selected, has no hold, and has yet to start. */
   readonly isSelected?: boolean;
   /** A record has a slot for the node, but its marks do not show that yet. */
   readonly isGranted?: boolean;
@@ -306,7 +309,10 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
    * that updated nodes are healthy.
    */
   readonly members?: readonly RolloutNode[] | undefined;
-  /** The `memory` that the previous call returned. It is read only if there is no `progress`. */
+  /**
+   * What the pool remembers between rollouts, as the previous call returned it. It is read only if
+   * there is no `progress`.
+   */
   readonly memory?: PoolMemory | undefined;
   /** The pool's hosts ask for their updates one by one, and do so again and again. */
   readonly isRecurring?: boolean | undefined;
@@ -361,8 +367,9 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** No node starts until a user acts. Nodes that are closed to new pods are then opened again. */
   readonly isStopped?: boolean | undefined;
   /**
-   * Whether the wait for a node's marked pods starts again if the node has its turn, but lacks the
-   * taint that closes it to new pods. Default: true in a `Driver`. Here it is false, because the
+   * Before its drain, a node may be tainted against new pods while its do-not-disturb pods finish.
+   * This says whether their timeout starts again if that taint is missing, as after a crash. It has
+   * nothing to do with a user's hold. Default: true in a `Driver`. Here it is false, because the
    * taint may never be accepted.
    */
   readonly restartsHoldOfOpenNodes?: boolean | undefined;
@@ -386,8 +393,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
    */
   readonly isTargetKnown?: boolean | undefined;
   /**
-   * Says why the tracked node with this name and UID is leaving or has left. Default: a node that
-   * was healthy when it was last seen was removed on purpose.
+   * Says why a node that the record follows, given by name and UID, is leaving or has left.
+   * Default: a node that was healthy when it was last seen was removed on purpose.
    */
   readonly classifyRemoval?: ((name: string, uid: string) => Removal | undefined) | undefined;
   /** How many missing nodes the caller counts against the limit already. Default: 0. */

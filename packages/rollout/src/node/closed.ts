@@ -3,7 +3,10 @@
 // operators move their pods hours before the drain.
 import { marks, type Node, type Taint } from '@gardener-inplace/api';
 
-/** Returns who has closed the node to new pods, or undefined if the node is open. */
+/**
+ * Returns who has closed the node to new pods, or undefined if the node is open. The result is
+ * empty if the node is closed by a taint that names no owner.
+ */
 export function closedBy({ spec }: Node): string | undefined {
   const taint = spec?.taints?.find(isClosingTaint);
   return taint && (taint.value ?? '');

@@ -1,7 +1,9 @@
 // Tells from the type and status of a Node's condition whether it reports a problem.
 
 /**
- * Whether a condition reports a problem, judged without a baseline.
+ * Whether a condition reports a problem, judged without knowing its status before the update. For a
+ * configured type, the status `Unknown` is a problem too. Other types are judged by their name, and
+ * only if their status is `True` or `False`.
  *
  * @param problems the condition types that are configured to make the node unhealthy
  */

@@ -6,11 +6,14 @@ import { isMoment } from '@gardener-inplace/api/helpers';
 import type { NodeMarks, ObjectInput } from '@gardener-inplace/node-state';
 import { integer, object, readableNode, readAs, text } from '@gardener-inplace/node-state/internal';
 import { isReady, nameOf, own } from '../objects/helpers.js';
-import { minute } from '../objects/time.js';
+import { minute, parseTime } from '../objects/time.js';
 
-/** What successive reads have shown of one kubelet's Lease. Times are RFC 3339. */
+/**
+ * What successive reads have shown of one kubelet's Lease. Times are RFC 3339. `renewTime` comes
+ * from the host's clock, which may be wrong. The other times come from our own clock.
+ */
 interface Heartbeat {
-  /** The last renewal, by the host's clock. */
+  /** The last renewal. Empty if the Lease has no valid time. */
   readonly renewTime: string;
   /** The first read that showed this `renewTime`. */
   readonly seenAt: string;
@@ -73,11 +76,13 @@ export function observeLeases(
   return Object.fromEntries(heartbeats);
 }
 
-/** Returns the time of the Lease's last renewal. It is empty if that is missing or malformed. */
+/** The `renewTime` of a Lease whose time is missing or malformed. */
+const unknownRenewTime = '';
+
 function readRenewTime(lease: Input<NodeLease>): string {
   const value: unknown = lease.spec?.renewTime;
   const time = value instanceof Date ? value.toJSON() : value;
-  return typeof time === 'string' && isMoment(time) ? time : '';
+  return typeof time === 'string' && isMoment(time) ? time : unknownRenewTime;
 }
 
 type Renewal = Omit<Heartbeat, 'isSilent'>;
@@ -102,12 +107,18 @@ function followRenewal(
 
 /** Whether the renewal is recent enough to prove that the kubelet is alive. */
 function isRecent(renewal: Renewal, leaseSeconds: number): boolean {
-  const { renewTime, seenAt, readAt, aliveAfter = '' } = renewal;
-  const areClose = (a: string, b: string): boolean =>
-    Math.abs(Date.parse(a) - Date.parse(b)) <= leaseSeconds * 1000;
+  const { renewTime, seenAt, readAt, aliveAfter } = renewal;
+  const areClose = (a: string | undefined, b: string): boolean => {
+    const first = parseTime(a);
+    const second = parseTime(b);
+    // A time that is missing or malformed proves nothing.
+    if (first === undefined || second === undefined) return false;
+    return Math.abs(first - second) <= leaseSeconds * 1000;
+  };
 
-  const isStillValid = areClose(seenAt, readAt);
-  if (!isStillValid) return false;
+  // We have watched the Lease for longer than its duration, and it has not been renewed.
+  const hasExpired = !areClose(seenAt, readAt);
+  if (hasExpired) return false;
 
   // A renewal between two reads that are close together is recent, whatever the host's clock says.
   const wasObserved = areClose(aliveAfter, seenAt);
@@ -144,8 +155,9 @@ export function hasShownLife(
   if (heartbeat === undefined) return true;
   if (heartbeat.isSilent) return false;
 
-  const { ended = '', bootID: bootIDBefore } = attempt ?? {};
-  if (!isMoment(ended)) return true;
+  // Without the end of the update to compare with, a Lease that is not stale is enough.
+  const { ended, bootID: bootIDBefore } = attempt ?? {};
+  if (ended === undefined || !isMoment(ended)) return true;
 
   // The kubelet has reported a new boot ID, which saves the wait for a renewal.
   const bootID = node.status?.nodeInfo?.bootID;
@@ -161,12 +173,19 @@ export function hasShownLife(
 const clockStepMilliseconds = 5 * minute;
 
 /** Whether the Lease was renewed after an update, which ended at this time by the host's clock. */
-function hasRenewedSince({ renewTime, aliveAfter = '' }: Heartbeat, updateEnd: number): boolean {
-  // Both times are the host's. By our own clock, the last renewal of a host that is behind would
-  // pass for a new one.
-  const renewedAt = Date.parse(renewTime);
+function hasRenewedSince(heartbeat: Heartbeat, updateEnd: number): boolean {
+  const renewedAt = parseTime(heartbeat.renewTime);
+  if (renewedAt === undefined) return false;
+
+  // Normally, compare two times of the host. If its clock is behind ours, a renewal from before the
+  // end of the update would look like a later one by our own clock.
   if (renewedAt >= updateEnd) return true;
 
   const wasClockSetBack = updateEnd - renewedAt > clockStepMilliseconds;
-  return wasClockSetBack && Date.parse(aliveAfter) >= updateEnd;
+  if (!wasClockSetBack) return false;
+
+  // The host's clock was set back after the update, so its two times cannot be compared. Only in
+  // this case do we mix the clocks, and go by when we observed a renewal.
+  const aliveAfter = parseTime(heartbeat.aliveAfter);
+  return aliveAfter !== undefined && aliveAfter >= updateEnd;
 }

@@ -29,6 +29,7 @@ export function updateTimes(
   // Gardener's agent records no end, so the condition counts too. The latest time wins, because
   // either may be left over from an earlier update.
   const ends = [attempt?.ended, reason === 'UpdateSuccessful' ? reasonSince : undefined];
+  // An end that is missing or malformed is replaced by `begun`, so that it has no effect.
   const endTimes = ends.map((time) => Date.parse(time ?? '') || begun);
   return { begun, ended: Math.max(begun, ...endTimes) };
 }
@@ -47,10 +48,11 @@ function lastClaimTime({ lastUpdate = '' }: NodeMarks): string {
 export function successTime(nodeMarks: NodeMarks): number | undefined {
   const { lastUpdate, attempt, reason, reasonSince } = nodeMarks;
 
-  // A request that was given back leaves the node with the update that it had before.
+  // The last claim was for an update that was requested for this node alone. If the node was given
+  // back instead, the last attempt is still that of the update before, whose end then counts.
   if (isRequestTarget(lastUpdate)) return Date.parse(attempt?.ended ?? '') || undefined;
 
-  // A slot that was given back has no end.
+  // If the node was given back without an update, nothing ended after its claim began.
   const times = lastUpdateTimes(nodeMarks);
   if (times !== undefined && times.ended > times.begun) return times.ended;
 
@@ -119,13 +121,15 @@ export function formatRefusal(count: number, reason: string): string {
 
 const shortestBackoffMilliseconds = 30 * minute;
 const longestBackoffMilliseconds = 8 * 60 * minute;
+/** Bounds the exponent. The backoff has reached its longest value well before this count. */
+const maxCountedDrains = 20;
 
 /**
  * Returns when the drain may be retried, in milliseconds since the epoch. The backoff doubles each
  * time, from half an hour up to eight hours.
  */
 export function backoffUntil({ at, count }: DrainRefusal): number {
-  const doublings = Math.min(count, 20) - 1;
+  const doublings = Math.min(count, maxCountedDrains) - 1;
   const backoff = shortestBackoffMilliseconds * 2 ** doublings;
   return Date.parse(at) + Math.min(longestBackoffMilliseconds, backoff);
 }

@@ -46,6 +46,7 @@ export interface PoolNode {
 
 export function readPoolNode(node: Node, pods: readonly Pod[] = []): PoolNode {
   const { phase: labelledPhase, marks: nodeMarks } = decodeNode(node);
+  // If the labels show no running update, another program may still be running one.
   const phase = holdsSlot(labelledPhase)
     ? labelledPhase
     : (findUnlabelledPhase(node, nodeMarks) ?? labelledPhase);
@@ -70,6 +71,7 @@ export function readPoolNode(node: Node, pods: readonly Pod[] = []): PoolNode {
 
 /** Returns the phase of an update that another program runs, and that the labels do not show. */
 function findUnlabelledPhase(node: Node, nodeMarks: NodeMarks): Phase | undefined {
+  // The signs of gardenlet count only on a node that does not have the candidate label.
   const gardenletPhase = nodeMarks.candidate ? undefined : phaseUnderGardenlet(node);
 
   // While gardenlet drains a node again, the condition still shows the failure of the last update.

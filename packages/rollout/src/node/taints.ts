@@ -51,6 +51,7 @@ export function findTaintOfUpdate(
   wanted: unknown,
   now: string,
 ): string | undefined {
+  // If the end of the wait is unknown (NaN), this comparison is false, and no taint is awaited.
   const isStillAwaited = Date.parse(now) < taintWaitEnd(nodeMarks);
   if (!isStillAwaited) return undefined;
 

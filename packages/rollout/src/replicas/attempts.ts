@@ -67,6 +67,9 @@ export function decideResult(
 
   const patch = orderView(node, order).endPatch(new Date(now), failure);
   if (patch !== undefined) return { kind: 'write', patch };
+
+  // The Node takes no result. Without any attempt, it has lost its marks. Otherwise no result is
+  // expected for our attempt any more.
   return lastAttempt === undefined ? { kind: 'carry' } : { kind: 'drop' };
 }
 
@@ -128,14 +131,20 @@ export function buildFailurePatches(
  * @param now in milliseconds since 1970
  */
 export function buildDrainAgainPatch(node: Node, attempt: Attempt, now: number): object {
-  // The end must be later than the claim and the last attempt, even if this clock is behind. The
-  // start of a new attempt is never earlier than those. `Date.parse` drops its six extra digits.
-  const earliestStart = takeOrder(node, '000000', now).attempt.started;
+  // The end must be later than the claim and the last attempt, even if this clock is behind. A new
+  // attempt never starts earlier than those, so one is built here only to read its start.
+  const anyDigits = '000000';
+  const earliestStart = takeOrder(node, anyDigits, now).attempt.started;
   const ended = new Date(Date.parse(earliestStart) + 1).toISOString();
   return attemptPatch(node, { ...attempt, ended });
 }
 
-/** Takes the order of a node that is ready for its update, with a new attempt. */
+/**
+ * Takes the order of a node that is ready for its update, with a new attempt.
+ *
+ * @param digits six digits that follow the milliseconds in the attempt's start, to keep two
+ *   attempts apart. `Date.parse` ignores them.
+ */
 export const takeOrder = (node: Node, digits: string, now: number): Order =>
   orderOf(node, { now: new Date(now), bootID: node.status?.nodeInfo?.bootID || 'unknown', digits });
 

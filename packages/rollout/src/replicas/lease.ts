@@ -27,9 +27,12 @@ export interface LeaseState {
   readonly target: string | undefined;
   /** Whether a rollout has begun and is not over. */
   readonly isRunning: boolean;
-  readonly question: string | undefined;
+  /** The target of a standby replica that is asking whether the active one still runs. */
+  readonly askingTarget: string | undefined;
+  /** The last `askingTarget` that the active replica has answered. */
   readonly answeredTarget: string | undefined;
   readonly replacedTargets: readonly string[];
+  /** The target of an active replica that has shut down. */
   readonly stoppedTarget: string | undefined;
   readonly resourceVersion: string;
 }
@@ -41,7 +44,7 @@ export function readSharedLease(lease: Lease | undefined): LeaseState {
     record: annotations[nodesRecordAnnotation],
     target: annotations[targetAnnotation],
     isRunning: annotations[updatingAnnotation] !== undefined,
-    question: annotations[questionAnnotation],
+    askingTarget: annotations[questionAnnotation],
     answeredTarget: annotations[answeredAnnotation],
     replacedTargets: annotations[replacedAnnotation]?.split(' ') ?? [],
     stoppedTarget: annotations[stoppedAnnotation],

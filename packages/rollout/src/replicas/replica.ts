@@ -1,5 +1,9 @@
 // What one replica of `runNodeRollout` remembers about the others, and what it writes to the Lease
 // for them while it is active. `turns.ts` describes the protocol, and decides which one is active.
+//
+// Replicas can have different targets, as while their Deployment rolls. Only the active one plans.
+// A standby asks whether the active one still runs by writing its own target to an annotation of
+// the Lease (a "question"). The active replica answers by removing that annotation.
 import {
   answeredAnnotation,
   questionAnnotation,
@@ -9,16 +13,25 @@ import {
 import { type AnnotationChanges, type Lease, readSharedLease } from './lease.js';
 import type { Silence } from './silence.js';
 
-/** The memory of one process. A process that restarts begins again with `newReplica`. */
+/**
+ * The state of one process. A process that restarts begins again with `newReplica`.
+ *
+ * `isActive` and `standby` have three combinations:
+ * - Active, without `standby`: the replica plans. This is the usual state.
+ * - Not active, with `standby`: it waits for a replica with another target.
+ * - Active, with `standby`: it is taking over from a replica that no longer answers. It keeps
+ *   `standby`, and so the measured silence, until a read of the Lease confirms that it may plan.
+ */
 export interface Replica {
   /** False while this replica stands by for one with another target. */
   readonly isActive: boolean;
   /**
-   * This replica's target, once it has had its turn: the Lease has held it, or the active replica
-   * has answered a question about it.
+   * The last target that this replica has made known to the others: the Lease has stored it as the
+   * pool's target, or the active replica has answered this replica's question. While this is still
+   * its target, the replica never replaces another one in the Lease. Undefined at first.
    */
   readonly announcedTarget?: string | undefined;
-  /** Present once a competing target was read, until this replica may plan without asking. */
+  /** The state of the wait for another replica. See above for when it is present. */
   readonly standby?: Standby | undefined;
   /** The target of a replica that is gone and has left its rollout unfinished. */
   readonly abandonedTarget?: string | undefined;
@@ -63,7 +76,8 @@ interface Answer {
 
 /**
  * Decides what the active replica changes in the Lease along with a plan. It answers a question by
- * removing it, removes another replica's notice of a stop, and lists the target that it replaces.
+ * removing it, removes the notice that another replica has shut down, and lists the target that it
+ * replaces.
  */
 export function answerCompetitors(
   replica: Replica,
@@ -73,10 +87,12 @@ export function answerCompetitors(
   const stored = readSharedLease(lease);
   const storedTarget = stored.target ?? ownTarget;
 
-  // A replica that is about to replace the target has not answered any question yet.
-  const lastAsker = stored.question ?? stored.answeredTarget;
-  const answeredTarget = storedTarget === ownTarget ? lastAsker : undefined;
+  // The Lease keeps the target of the standby that was answered last: the one that asks now, or
+  // else the one before. A replica that is about to replace the pool's target has answered none.
+  const lastAskingTarget = stored.askingTarget ?? stored.answeredTarget;
+  const answeredTarget = storedTarget === ownTarget ? lastAskingTarget : undefined;
 
+  // A Lease that was deleted has lost its list, which this replica's copy then restores.
   const earlierTargets =
     stored.replacedTargets.length > 0 ? stored.replacedTargets : replica.replacedTargets;
   const replacedTargets = [...new Set([...earlierTargets, storedTarget])]
@@ -85,7 +101,7 @@ export function answerCompetitors(
   const replacedList = replacedTargets.join(' ');
 
   const annotations: Record<string, string | null> = {};
-  if (stored.question !== undefined) annotations[questionAnnotation] = null;
+  if (stored.askingTarget !== undefined) annotations[questionAnnotation] = null;
   if (stored.stoppedTarget !== undefined) annotations[stoppedAnnotation] = null;
   if (answeredTarget !== stored.answeredTarget) {
     annotations[answeredAnnotation] = answeredTarget ?? null;
@@ -99,8 +115,8 @@ export function answerCompetitors(
 }
 
 /**
- * Returns what a replica changes in the Lease when it stops, so that the others need not wait long
- * for its answer. Undefined if it was not active, or if no other replica can be waiting.
+ * Returns what a replica changes in the Lease when it shuts down, so that the others need not wait
+ * long for its answer. Undefined if it was not active, or if no other replica can be waiting.
  */
 export function annotateResignation(replica: Replica): AnnotationChanges | undefined {
   if (!replica.isActive || replica.announcedTarget === undefined) return undefined;

@@ -14,7 +14,7 @@ import { measureSilence } from './silence.js';
 /** How long an answer may take. The active replica reads the Lease every 10 seconds. */
 const answerMilliseconds = 60_000;
 /**
- * How long an answer may take after the active replica has stopped. Only another replica with the
+ * How long an answer may take after the active replica has shut down. Only another replica with the
  * same target could still answer, so the standby waits for just one more read of the Lease.
  */
 const answerAfterStopMilliseconds = 9000;
@@ -37,7 +37,7 @@ export type Turn =
 interface TurnInput {
   readonly lease: Lease | undefined;
   readonly ownTarget: string;
-  /** For how long an active replica may be silent if it has not said that it stopped. */
+  /** For how long an active replica may be silent if it has not said that it shut down. */
   readonly timeoutMilliseconds: number;
 }
 
@@ -80,8 +80,9 @@ export function decideTurn(previous: Replica, input: TurnInput, now: number): Tu
   }
 
   const view = observeActiveReplica(replica, stored, input, now);
-  const hasHadItsTurn = replica.announcedTarget === ownTarget;
-  if (view.isActiveGone && !hasHadItsTurn) return takeOver(view);
+  // A replica whose target has already lost to another never takes over, however long it waits.
+  const hasLostToOtherTarget = replica.announcedTarget === ownTarget;
+  if (view.isActiveGone && !hasLostToOtherTarget) return takeOver(view);
   return standBy(view, now);
 }
 
@@ -116,7 +117,7 @@ export function noteLeaseWrite(
 
 function isQuestionAnswered({ standby }: Replica, stored: LeaseState, ownTarget: string): boolean {
   // A question that has disappeared together with the whole Lease was not answered.
-  const isQuestionRemoved = stored.question === undefined && stored.target !== undefined;
+  const isQuestionRemoved = stored.askingTarget === undefined && stored.target !== undefined;
   return standby?.askedWith === ownTarget && isQuestionRemoved;
 }
 
@@ -127,6 +128,8 @@ function mayPlanWithoutAsking(replica: Replica, stored: LeaseState, ownTarget: s
   // a replaced target back.
   if (replica.announcedTarget === ownTarget) return stored.target === undefined && replica.isActive;
 
+  // This replica has not announced its target yet. A target that the Lease does not know is the one
+  // that was set last, so it wins. A replica may also replace the target that it had before.
   const isNewTarget =
     !stored.replacedTargets.includes(ownTarget) && stored.answeredTarget !== ownTarget;
   const replacesOwnEarlierTarget = stored.target === replica.announcedTarget;
@@ -143,7 +146,7 @@ function observeActiveReplica(
   const previous = replica.standby ?? beginStandby(ownTarget, now);
 
   // An active replica would create a missing Lease again, so a missing Lease is a question too.
-  const isAnswerAwaited = stored.question !== undefined || stored.target === undefined;
+  const isAnswerAwaited = stored.askingTarget !== undefined || stored.target === undefined;
   const signOfLife = { sign: stored.resourceVersion, limitMilliseconds: answerMilliseconds };
   const silence = isAnswerAwaited ? measureSilence(previous.silence, signOfLife, now) : undefined;
   const silenceMilliseconds = silence?.milliseconds ?? 0;
@@ -181,7 +184,7 @@ function chooseSilenceLimit(
   if (hasActiveStopped && replica.announcedTarget !== ownTarget) return answerAfterStopMilliseconds;
   if (stored.answeredTarget === undefined) return answerMilliseconds;
 
-  // A replica that has answered before, and has not said that it stopped, may only be cut off.
+  // A replica that has answered before, and has not said that it shut down, may only be cut off.
   // Taking over too early could update its nodes twice.
   return Math.max(answerMilliseconds, timeoutMilliseconds);
 }
@@ -208,6 +211,7 @@ function standBy(view: StandbyView, now: number): TurnDecision {
   const standby = { ...view.standby, hasWarned: view.standby.hasWarned || isWorthWarning };
   const replica = { ...view.replica, isActive: false, standby };
 
+  // If the Lease is missing, nothing shows whether the other replica had finished its rollout.
   const mayBeUnfinished = stored.isRunning || stored.target === undefined;
   if (isActiveGone && mayBeUnfinished) {
     return {

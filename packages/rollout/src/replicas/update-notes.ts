@@ -9,7 +9,12 @@ export const noteRenewalMilliseconds = 4000;
 /** Several renewals of a note fit into this, however short the timeout of an update is. */
 const shortestSilenceMilliseconds = 20_000;
 
-/** What is known about the last call of `update` for a node. It is stored as JSON. */
+/**
+ * What is known about the last call of `update` for a node. It is stored as JSON, in two forms:
+ * - The call is running: `runningAt`, with `timeout` and `deaths`.
+ * - The call has ended, and the Node may not show that: `stopped`. It comes with `carried` if the
+ *   outcome is known, or with `deaths` if the node is drained again after its process died.
+ */
 export interface UpdateNote {
   /** Present while the call runs. The value changes with every renewal. */
   readonly runningAt?: number;
@@ -38,7 +43,10 @@ export interface CarriedOutcome {
 export interface NoteObservation {
   /** The node's note in the Lease, as JSON. */
   readonly storedNote: string | undefined;
-  /** A note that this process has yet to write or still renews. Null stands for its removal. */
+  /**
+   * A note that this process has yet to write or still renews. It takes the place of `storedNote`.
+   * Null if this process is about to remove the note, and undefined if it has nothing to write.
+   */
   readonly ownNote: UpdateNote | null | undefined;
   /** The start of the last attempt that the Node shows. */
   readonly lastAttempt: string | undefined;
@@ -60,7 +68,7 @@ export interface PreviousCall {
   readonly carried: CarriedOutcome | undefined;
   /** Whether the note reports the end of the attempt that the Node still shows as running. */
   readonly isSameAttempt: boolean;
-  /** How many processes have died in the node's update. It holds only if the node is free. */
+  /** How many processes have died in the node's update. Valid only if `isFree` is true. */
   readonly deaths: number;
 }
 
@@ -87,16 +95,20 @@ export function judgePreviousCall(
   const note = ownNote === undefined ? parseNote(storedNote) : ownNote;
   const runningAttempt = isUpdating ? lastAttempt : undefined;
 
+  // If the Node shows a running attempt, only a note about the end of that attempt proves that its
+  // call is over. Otherwise the call is over unless the note says that it is running.
   const isSameAttempt = runningAttempt !== undefined && note?.stopped === runningAttempt;
   const hasEnded = runningAttempt === undefined ? !isRunningNote(note) : isSameAttempt;
 
+  // The other process may have a longer timeout than this one, so the longer of the two applies.
   const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);
   const limit = Math.max(ownLimit, note?.timeout ?? 0);
   const signOfLife = { sign: `${runningAttempt} ${storedNote}`, limitMilliseconds: ownLimit };
   const silence = measureSilence(previousSilence, signOfLife, now);
   const hasMissedRenewals = !hasEnded && silence.milliseconds >= shortestSilenceMilliseconds;
 
-  // An attempt that has not ended frees its node only by the death of its process.
+  // If the attempt has not ended, the node becomes free only once its process counts as dead. That
+  // death is included in advance, which is why `deaths` is valid only with `isFree`.
   const endsByDeath = runningAttempt !== undefined && !hasEnded;
   const previousCall = {
     isFree: hasEnded || silence.milliseconds >= limit,
@@ -141,21 +153,27 @@ function countEarlierDeaths(note: UpdateNote | null, lastAttempt: string | undef
   return note.deaths ?? 0;
 }
 
-/** Parses a stored note. A note that cannot be read counts as running, because it may be. */
+/** Only the presence of `runningAt` matters in a parsed note, so any value will do. */
+const anyTime = 0;
+
+/**
+ * Parses a stored note, and returns null if there is none. A note that cannot be read counts as
+ * running, because it may be.
+ */
 function parseNote(json: string | undefined): UpdateNote | null {
   let parsed: unknown;
   try {
     parsed = JSON.parse(json ?? 'null');
   } catch {
-    return { runningAt: 0 };
+    return { runningAt: anyTime };
   }
   if (parsed === null) return null;
-  if (!isRecord(parsed)) return { runningAt: 0 };
+  if (!isRecord(parsed)) return { runningAt: anyTime };
 
   const hasEnded = 'stopped' in parsed || isRecord(parsed['carried']);
   if (hasEnded) return parsed;
   return {
-    runningAt: 0,
+    runningAt: anyTime,
     timeout: numberOrZero(parsed['timeout']),
     deaths: numberOrZero(parsed['deaths']),
   };

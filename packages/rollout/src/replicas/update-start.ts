@@ -1,6 +1,9 @@
 // Decides whether a process may call `update` for a node. A second call can ruin a machine and
 // waiting cannot, so a call is repeated only after its process has stopped or fallen silent.
 //
+// A process tells the other replicas about its calls in notes, which it stores in a Lease (see
+// update-notes.ts). An order is a node's due update, together with this process's attempt at it.
+//
 // A start has four steps, and the Node is read again before the third and the fourth:
 // 1. The process proves that it can write notes.
 // 2. It waits for the previous call, and records its attempt on the Node. Of several replicas, the
@@ -18,7 +21,11 @@ import type { CarriedOutcome, PreviousCall, UpdateNote } from './update-notes.js
 /** An update that kills its process must not be repeated for ever. */
 const maxDeaths = 3;
 
-/** How far one process has come with starting the update of one node. It begins as `{}`. */
+/**
+ * How far one process has come with starting the update of one node. It begins as `{}`, and then
+ * gains `sentOrder`, `wasRecorded` and `isAnnounced`, in that order. The other fields are
+ * independent of these.
+ */
 export interface UpdateStart {
   /** The last order whose attempt was sent. The patch may be stored even if no answer came. */
   readonly sentOrder?: UpdateOrder | undefined;
@@ -93,8 +100,8 @@ function chooseStep(
   if (target === undefined) return { kind: 'leave' };
 
   if (recordedOrder === undefined) {
-    // Other replicas count their wait from the note, so they may have taken the node over before
-    // the note was written.
+    // The call is announced, but the Node no longer shows our attempt. Another replica may have
+    // taken the node over before our note was written.
     if (isAnnounced) return { kind: 'leave' };
     return isStandingBy ? { kind: 'leave' } : { kind: 'prove', target };
   }
@@ -128,13 +135,15 @@ export function decideAfterFailedStep(
   now: number,
 ): StartDecision<'retry' | 'fail'> {
   const { phase } = decodeNode(readableNode(node));
+  // The time for which the phase has not changed is measured like the silence of a process.
   const sign = { sign: phase, limitMilliseconds: timeoutMilliseconds };
   const failures = measureSilence(previous.failures, sign, now);
   const start = { ...previous, failures };
   if (failures.milliseconds < timeoutMilliseconds) return { start, step: 'retry' };
 
-  const isUntouched = phase === 'Ready' || findRecordedOrder(previous, node) !== undefined;
-  return { start, step: isUntouched ? 'fail' : 'retry' };
+  // No attempt has begun in the phase `Ready`, and an attempt of our own has made no call yet.
+  const hasNoOtherUpdater = phase === 'Ready' || findRecordedOrder(previous, node) !== undefined;
+  return { start, step: hasNoOtherUpdater ? 'fail' : 'retry' };
 }
 
 /**

@@ -20,7 +20,8 @@ export function whyUpdateIsUnwanted(
   { now }: RolloutContext,
   member: RolloutNode,
 ): string | undefined {
-  if (hasOpenAttempt(member.marks)) return undefined;
+  const mayBeHalfUpdated = hasOpenAttempt(member.marks);
+  if (mayBeHalfUpdated) return undefined;
   if (cancelsDrain(member.node, now)) return 'a hold has canceled its drain';
   if (member.needsNoUpdate === true) return 'it has become up to date during its drain';
   return undefined;
@@ -32,6 +33,7 @@ function whyRolloutCancels(rollout: RolloutContext, member: RolloutNode): string
   if (isDrainedForWorkloadTrial(rollout, member)) return whyWorkloadTrialEnds(rollout, member);
 
   const { cancelReason, fixes } = rollout.starts().drains;
+  // A node whose update may bring the fixed version is drained despite a stop.
   const mayGetFix = fixes.includes(member.name);
   return mayGetFix ? undefined : cancelReason;
 }

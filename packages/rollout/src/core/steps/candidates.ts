@@ -30,15 +30,15 @@ export function planCandidates(rollout: UpdateContext): readonly Decision[] {
   });
 }
 
-/** Makes an idle node a candidate, unless the node is paused or is leaving the pool. */
+/** Makes a node in the phase `Idle` a candidate, unless it is paused or is leaving the pool. */
 function planOutdatedNode(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   if (member.phase !== 'Idle') return undefined;
   if (member.isPaused || member.isLeaving) return undefined;
 
   const row = requireTransition('Idle', 'template-changed');
   const effects: (Effect | ExtraEffect)[] = [...row.then];
-  // The nodes of a recurring pool become outdated at different times, so each node records when
-  // it began to wait.
+  // In a recurring pool, each host asks for its own updates. The nodes become outdated at different
+  // times, so each one records when it began to wait.
   if (rollout.driver.isRecurring === true) effects.push('join queue');
   effects.push(...planCandidateTaint(rollout, member));
 
@@ -54,8 +54,8 @@ function planUpToDateNode(rollout: UpdateContext, member: RolloutNode): Decision
 }
 
 /**
- * Lets the autoscaler remove an idle node again. machine-controller-manager protects updated nodes
- * too, so a rollout that we take over from it leaves such annotations behind.
+ * Lets the autoscaler remove a node in the phase `Idle` again. machine-controller-manager protects
+ * updated nodes too, so a rollout that we take over from it leaves such annotations behind.
  */
 function endAutoscalerProtection(
   rollout: UpdateContext,

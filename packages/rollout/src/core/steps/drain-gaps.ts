@@ -2,7 +2,8 @@
 // toward a timeout that deletes pods, because the pods had no chance to leave in them.
 //
 // A program that is down cannot record its downtime. So a running program regularly writes the time
-// to `askedAt` in the drain's note, and a period without such writes is a gap.
+// to `askedAt` in the drain's note, an annotation on the node. A period without such writes is a
+// gap, once it is longer than a tolerance of one to two minutes.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { evictionIntervalMilliseconds, hasDrainLimit } from '../../drain/force.js';

@@ -1,6 +1,6 @@
-// Decides how long a drain may make no progress. The default timeout is extended in two cases, in
-// which giving the node back would only repeat the disruption: a new pod blocks every drain of the
-// node, or an operator is restarting its pods one by one.
+// Decides how long a drain may make no progress (its idle timeout). The default is extended in two
+// cases, in which giving the node back would only repeat the disruption: a new pod blocks every
+// drain of the node, or a Kubernetes operator is restarting its pods one by one.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { covers } from '../../drain/budget-coverage.js';
@@ -50,7 +50,8 @@ export function chooseIdleTimeout(
   const restarts = operatorPods.flatMap((pod) => listPeerRestarts(rollout, member, pod));
   if (restarts.length === 0) return doubledTimeout;
 
-  // A restart after the last progress counts as if it had happened then, so the wait has an end.
+  // Wait until the pod that was restarted last has had time to catch up. A restart after the
+  // drain's last progress counts as if it had happened at that progress, so the wait has an end.
   const lastRestartAt = Math.min(Math.max(...restarts), progressAt);
   const caughtUpAt = lastRestartAt + catchUpMilliseconds;
   return Math.max(doubledTimeout, caughtUpAt - progressAt);
@@ -105,7 +106,8 @@ function isLeftToOperator(
   // No budget blocks the pod now. If a budget refused the last eviction, it has just opened, which
   // is what the drain was waiting for. The drain must not time out before the next eviction.
   if (response !== undefined) return response.outcome === 'blocked';
-  // A caller without responses has to assume such a refusal for every pod that has a budget.
+  // A caller that keeps no eviction responses, such as one that only reads, has to assume such a
+  // refusal for every pod that has a budget.
   return !keepsResponses(rollout) && eviction !== undefined;
 }
 

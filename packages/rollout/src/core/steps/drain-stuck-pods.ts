@@ -1,5 +1,8 @@
 // Finds the pods of a draining node that are stuck, and says why. Once a drain has timed out and
 // only stuck pods are left to wait for, its node can be given back.
+//
+// The best evidence is the API server's response to a pod's last eviction. Callers that keep no
+// responses, such as those that only read, go by the drain's note, an annotation on the node.
 import type { Pod } from '@gardener-inplace/api';
 import { describeDrainBlocker } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
@@ -121,6 +124,7 @@ function isStillCurrent(
  * have opened, or may have been deleted, since the last eviction before the deadline.
  */
 function getsLastTry(response: EvictionAnswer, { time, progressDeadline }: DrainClock): boolean {
+  // `isInformative` is true for every refusal except that of a disruption budget.
   const wasRefusedByBudget = !isInformative(response);
   const isRetrySoon = Date.parse(response.retryAt) <= progressDeadline + lastTryMilliseconds;
   return wasRefusedByBudget && time > progressDeadline && isRetrySoon;
@@ -152,6 +156,7 @@ function inferReasonFromNote(pod: Pod, { note, time, progressAt }: DrainClock): 
   const refusal = storedRefusalOf(note, pod);
   if (refusal !== undefined) return refusal.detail;
 
-  const isIdle = note.at !== undefined && time - progressAt >= shortIdleMilliseconds;
-  return isIdle ? 'it has not left' : undefined;
+  // `note.at` is the time of the last progress that the drain has stored.
+  const hasStalled = note.at !== undefined && time - progressAt >= shortIdleMilliseconds;
+  return hasStalled ? 'it has not left' : undefined;
 }

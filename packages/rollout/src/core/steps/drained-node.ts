@@ -29,7 +29,8 @@ export function drainedNodeBlocker(
 
 /**
  * Returns the blocker that keeps a node from its update while a workload has begun to fail on an
- * updated node. A node does not wait if a stop would not cancel its drain either.
+ * updated node. That failure may become a stop. So only the nodes whose drain a stop would cancel
+ * have to wait: not one that has to continue, and not one whose update may bring the fix.
  */
 export function suspectedFailureBlocker(
   rollout: RolloutContext,

@@ -23,7 +23,10 @@ export function answerRebootRequest(
   const request = rebootRequest(member);
   if (request === undefined || !isAgentUpdatingHost(member)) return undefined;
 
-  if (!hasUsableTime(request, rollout.now)) return confirmRequest(rollout, member);
+  // `request` is the word `asked` until we have seen it, and afterwards the TIME of `seen TIME`.
+  const seenAt = request === 'asked' ? undefined : request;
+  if (seenAt === undefined || !isUsableTime(seenAt, rollout.now)) return markSeen(rollout, member);
+
   if (rebootBlocker(rollout, member) !== undefined) return undefined;
   return permitReboot(rollout, member);
 }
@@ -34,19 +37,18 @@ export function isWaitingToReboot(member: RolloutNode): boolean {
 }
 
 /**
- * Whether the request has the time at which we saw it. A time far in the future does not count,
- * because the reboot would have to wait for heartbeats from after that time.
- *
- * @param request `asked`, or the TIME of `seen TIME`
+ * Whether the TIME of `seen TIME` is well formed and not far in the future. The reboot has to wait
+ * until the other control plane nodes have renewed their Leases after that time.
  */
-function hasUsableTime(request: string, now: string): boolean {
-  if (!isMoment(request)) return false;
+function isUsableTime(seenAt: string, now: string): boolean {
+  if (!isMoment(seenAt)) return false;
 
-  const isInFuture = Date.parse(request) > Date.parse(now) + leaderClockSkewMilliseconds;
+  const isInFuture = Date.parse(seenAt) > Date.parse(now) + leaderClockSkewMilliseconds;
   return !isInFuture;
 }
 
-function confirmRequest({ now }: RolloutContext, member: RolloutNode): Decision {
+/** Writes `seen TIME` with the current time, in place of `asked` or an unusable time. */
+function markSeen({ now }: RolloutContext, member: RolloutNode): Decision {
   return {
     kind: 'configure',
     subject: `Node/${member.name}`,

@@ -58,7 +58,8 @@ export function findAwaitedTaint(rollout: UpdateContext, member: RolloutNode): s
   // The claim records when the update began, and which taints the node had before.
   if (member.marks.claim === undefined) return undefined;
 
-  // A node with a baseline does not wait here. It is compared with its baseline after the release.
+  // If the record has the node's state before the update (its baseline), the node does not wait
+  // here. It is compared with that state after the release.
   if (hasNodeBaseline(rollout, member)) return undefined;
 
   return findTaintOfUpdate(member.node, member.marks, member.settings.wantedTaints, rollout.now);
@@ -104,8 +105,8 @@ export function releaseInAnyPhase(
 ): Decision | undefined {
   const marks = readMarks(node);
 
-  // The ready mark is removed first, so that no agent starts on a node that is being uncordoned.
-  // The next plan removes the rest.
+  // The ready mark is removed first (`close gate`), so that no agent starts on a node that is being
+  // uncordoned. The next plan removes the rest.
   const effects: readonly Effect[] = marks.ready
     ? ['close gate']
     : ['clear marks', 'uncordon', 'release autoscaler', 'remember update'];

@@ -18,7 +18,10 @@ import { markNode, type UpdateContext } from './driver.js';
 interface Repair {
   /** What is wrong with the node, in the words that users see. */
   readonly why: string;
-  /** The changes that put it right. node-state's `encodeEffects` says what each one writes. */
+  /**
+   * The changes that put it right. node-state's `encodeEffects` says what each one writes. For
+   * example, `close gate` removes the ready mark, and `start over` also prepares a new drain.
+   */
   readonly effects: readonly (Effect | ExtraEffect)[];
 }
 

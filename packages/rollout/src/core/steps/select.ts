@@ -19,8 +19,9 @@ import { reviewSlots } from './slot-review.js';
 import { isTooLate } from './slot-withdrawal.js';
 
 /**
- * How long a control plane node that has won a tie keeps its slot without a claim. The other pools
- * withdraw their slots within moments, unless they are paused.
+ * If several pools grant slots to control plane nodes at once, one node wins the tie. It keeps its
+ * slot without a claim for this long. The other pools withdraw their slots within moments, unless
+ * they are paused.
  */
 const tieTimeoutMilliseconds = minute;
 
@@ -42,8 +43,8 @@ export interface Grant<N extends RolloutNode = RolloutNode> {
  */
 export interface Selection<N extends RolloutNode = RolloutNode> {
   /**
-   * The slots that are being closed, by node name. Each may leave the record once its request has
-   * succeeded.
+   * The slots that are being closed, by node name, each with the request that rules out a late
+   * claim for it. A slot may leave the record once its request has succeeded.
    */
   readonly closing: ReadonlyMap<string, Write>;
   /** The slots that stay in the record, and the new ones. */
@@ -87,6 +88,7 @@ export function selectNodes<N extends RolloutNode>(
     ? decidePendingClaims(rollout)
     : { grants: [], withdrawn: new Set() };
 
+  // Undefined if the gates are not asked. The stored progress then stays as it is.
   const starts = mayGrant && isRolloutUnderWay(rollout) ? rollout.starts() : undefined;
   const newGrants = mayClaim && starts !== undefined ? grantNewSlots(rollout, starts) : [];
   const grants = [...pending.grants, ...newGrants];
@@ -215,9 +217,9 @@ function listNodesReliedOn(
 
 /** Describes the degraded or lost nodes that count as failed now, but not in the stored record. */
 function describeNewFailures({ record }: UpdateContext, starts: Starts): readonly string[] {
-  const tracks = record?.progress?.tracked ?? [];
+  const storedNodes = record?.progress?.tracked ?? [];
   const alreadyFailed = new Set(
-    tracks.filter(({ hasFailed }) => hasFailed).map(({ name }) => name),
+    storedNodes.filter(({ hasFailed }) => hasFailed).map(({ name }) => name),
   );
 
   return [...starts.unreleasedSlots]

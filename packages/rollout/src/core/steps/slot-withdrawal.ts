@@ -39,6 +39,8 @@ export function isTooLate(rollout: UpdateContext, member: RolloutNode, slot: Slo
 
   const timing = createTimingContext(rollout);
   if (hasJobsToWaitFor(timing, member)) return true;
+
+  // While a canary has a problem, that alone decides. The window is not checked then.
   if (hasCanaryProblem(starts)) return !mayStartDespiteCanaryProblem(starts, member);
   return hasMissedWindow(timing, starts, member, slot);
 }
@@ -123,7 +125,7 @@ const hasCanaryProblem = ({ blocker }: Starts): boolean =>
 
 /**
  * Whether the node may start while a canary is unhealthy or has failed. Another canary may, unless
- * `isHeldBackByHealth` has stopped it already, as it does after a failed canary.
+ * `isHeldBackByHealth` has blocked it already, as it does after a failed canary.
  */
 function mayStartDespiteCanaryProblem(starts: Starts, member: RolloutNode): boolean {
   const isCanary = starts.progress?.canaries.includes(member.name) === true;

@@ -1,5 +1,8 @@
 // Decides which nodes have the soft taint. That is the `PreferNoSchedule` taint of nodes that wait
 // for their update. It steers evicted pods to updated nodes, so that they have to move only once.
+//
+// An annotation on the node says whether the taint is ours. Suspending the taint removes it, but
+// keeps the annotation with the value `noTaintOwner`, so that we may set the taint again later.
 import {
   type ExtraEffect,
   hasSoftTaint,
@@ -47,7 +50,8 @@ function chooseTaintChange(rollout: UpdateContext, member: RolloutNode): TaintCh
   const { node, phase } = member;
   const owner = taintOwnerOf(node);
 
-  // An idle node has our annotation only if another program or a user removed its candidate label.
+  // In the phase `Idle`, a node has our annotation only if another program or a user removed its
+  // candidate label.
   if (phase === 'Idle') {
     if (owner === undefined) return undefined;
     return { effect: 'remove soft taint', why: 'the node no longer waits for an update' };

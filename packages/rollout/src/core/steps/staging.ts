@@ -46,8 +46,9 @@ function removeRequest(rollout: UpdateContext, member: RolloutNode): Decision {
 }
 
 /**
- * Withdraws a request that the agent has left unanswered. A recurring pool then asks another node
- * instead. If the old requests stayed valid, agents that come back would all stage at once.
+ * Withdraws a request that the agent has left unanswered. This applies only to a recurring pool,
+ * whose hosts ask for updates again and again. Such a pool then asks another node instead. If the
+ * old requests stayed valid, agents that come back would all stage at once.
  */
 function withdrawUnansweredRequest(
   rollout: UpdateContext,
