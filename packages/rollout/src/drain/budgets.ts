@@ -56,8 +56,12 @@ export function evictionBlocker(
   }
 
   if (isEvictableAsUnhealthy(pod, budget)) return undefined;
-  if (!isImpossible(budget) && allowedDisruptions(budget) !== 0) return undefined;
+  // If it is unknown how many evictions the budget allows, there is no blocker.
+  const isKnownToRefuse = isImpossible(budget) || allowedDisruptions(budget) === 0;
+  if (!isKnownToRefuse) return undefined;
 
+  // The code `IMPOSSIBLE_BUDGET` needs a status that shows all pods healthy. So a budget can get
+  // `BUDGET_USED_UP` and still have a permanent reason, which the detail then names.
   const permanentReason = describePermanentRefusal(budget);
   return {
     pod: podName(pod),

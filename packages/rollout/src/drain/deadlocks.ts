@@ -1,5 +1,8 @@
 // Finds drains that can never end, because a PodDisruptionBudget waits for a replacement pod that
 // can run on no other node. A pod whose replacement has nowhere to run is called stranded here.
+//
+// For example, a budget allows one unavailable pod, and two of its pods fit only on the drained
+// node. The first is evicted, its replacement stays Pending, and the second can never leave.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { controllerOf, countWhere, memoized, nameOf, podName } from '../objects/helpers.js';
@@ -23,9 +26,9 @@ export interface DeadlockFacts {
   /** Returns when the node's drain began, or undefined if it has not begun. */
   readonly drainSince?: ((node: string) => string | undefined) | undefined;
   /**
-   * Whether the node's drain has a limit at which it deletes pods, even if their budget is used up.
-   * That limit is a configured timeout or number of attempts without `onDrainTimeout`, or it comes
-   * from the node being broken. `onDrainTimeout: force` does not count.
+   * Whether the node's drain has a deletion limit: a point at which it deletes pods, even if their
+   * budget is used up. That is a configured timeout or number of attempts without `onDrainTimeout`,
+   * or it comes from the node being broken. `onDrainTimeout: force` does not count.
    */
   readonly hasLimit?: (node: string) => boolean;
 }
@@ -93,9 +96,10 @@ export function assessReplacement(context: DeadlockContext, pod: Pod): Replaceme
   // The budget allows at least one disruption, which is enough for a single pod.
   if (context.podCount === 1) return ordinaryOutlook;
 
-  // Losing another node during the drain must not count as a deadlock. Otherwise an ordinary budget
-  // would fall under `drainDespiteImpossibleBudgets`, and its pods would be deleted. A drain with a
-  // limit keeps looking, because only a deadlock saves pods with local volumes from that limit.
+  // A drain that is under way looks for no new deadlock. If another node failed meanwhile, an
+  // ordinary budget would otherwise count as impossible, and `drainDespiteImpossibleBudgets` would
+  // delete its pods. A drain with a deletion limit keeps looking, because only a deadlock saves
+  // pods with local volumes from that limit.
   if (isUnderWay && !hasDeletionLimit(context)) return ordinaryOutlook;
 
   const isDeadlocked =
@@ -120,6 +124,7 @@ export function createDeadlockIndex(
     otherHostsOf: indexHosts(() => otherNodes?.() ?? []),
     claimsTiedTo: memoized(indexTiedClaims(volumes)),
     hasPodsOnUnlistedNodes: memoized((budget) => {
+      // With `otherNodes`, the caller has listed the whole cluster.
       if (otherNodes !== undefined) return false;
       const listedPods = nodes.reduce((sum, node) => sum + countPodsOn(nameOf(node), budget), 0);
       return (budget.status?.currentHealthy ?? 0) > listedPods;
@@ -175,7 +180,7 @@ function drainableOutlook(context: DeadlockContext, pod: Pod): ReplacementOutloo
 
 function deadlockedOutlook(context: DeadlockContext, pod: Pod): ReplacementOutlook {
   const { maxDisruptions } = context;
-  // The advice must raise the limit, even if some of the stranded pods have already been evicted.
+  // The advice must relax the budget, even if some stranded pods have already been evicted.
   const sufficientLimit = Math.max(countStrandedPods(context), maxDisruptions + 1);
   const relaxHelp = `let the PodDisruptionBudget allow ${sufficientLimit} unavailable pods`;
 
@@ -225,8 +230,9 @@ const countStrandedPods = (context: DeadlockContext): number =>
   countWhere(context.replicas, (replica) => isStranded(context, replica));
 
 /**
- * Whether the pod's replacement cannot run until the drained node is back. If the drain has a
- * limit, only a local volume counts, so the limit still deletes pods that merely lack another node.
+ * Whether the pod's replacement cannot run until the drained node is uncordoned. If the drain has a
+ * deletion limit, only a volume that is tied to the node counts. So the limit still deletes pods
+ * that merely lack another node.
  */
 function isStranded(
   context: DeadlockContext,
@@ -262,7 +268,10 @@ function hasTiedVolume(context: DeadlockContext, pod: Pod): boolean {
 const hasDeletionLimit = ({ index, nodeName }: DeadlockContext): boolean =>
   index.facts.hasLimit?.(nodeName) === true;
 
-/** Replaces a node that is not among `facts.nodes`. `claimsTiedTo` caches by object identity. */
+/**
+ * Takes the place of a node that is not among `facts.nodes`. It is a single constant because
+ * `claimsTiedTo` caches by object identity.
+ */
 const unlistedNode: Node = {};
 
 const nodeOf = ({ index, nodeName }: DeadlockContext): Node =>

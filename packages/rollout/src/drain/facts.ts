@@ -47,6 +47,7 @@ export function gatherDrainFacts(
   const podsByNode = groupByNonEmptyKey(pods, podNodeName);
   const evictions = indexEvictions({
     nodes,
+    // An empty list says that there are no further nodes, and undefined that there may be some.
     otherNodes: areAllNodesKnown(nodes) ? () => [] : undefined,
     podSelector: policy?.drainPodSelector,
     podsOn: (name) => podsByNode.get(name) ?? [],
@@ -103,6 +104,7 @@ export function workloadKeyOf(pod: Pod): string | undefined {
   const owner = controllerOf(pod);
   if (owner?.name === undefined) return undefined;
 
+  // Without the label, the suffix is a lone dash, which no valid name ends in.
   const hashSuffix = `-${pod.metadata?.labels?.['pod-template-hash'] ?? ''}`;
   const hasHash = owner.name.endsWith(hashSuffix);
   const name = hasHash ? owner.name.slice(0, -hashSuffix.length) : owner.name;

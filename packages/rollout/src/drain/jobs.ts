@@ -205,6 +205,7 @@ function measureAge(pods: readonly Pod[], now: string | undefined): number | und
     if (start) earliestStart = Math.min(earliestStart, start);
   }
 
+  // The difference is not finite if `now` is unknown, or if no pod has a valid time.
   const age = Date.parse(now ?? '') - earliestStart;
   return Number.isFinite(age) ? age : undefined;
 }

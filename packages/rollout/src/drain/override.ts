@@ -33,6 +33,7 @@ export function blockerAfterOverride(
   const { budgets: overridden, rolloutStart } = override;
   if (!overridden) return blocker;
   if (overridden !== true) {
+    // A budget that the user has named is overridden no matter when it began to block.
     const areAllListed = blocker.budgets.every((name) => overridden.includes(name));
     return areAllListed ? undefined : blocker;
   }

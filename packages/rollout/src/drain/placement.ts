@@ -121,6 +121,7 @@ export function permanentTaints(node: Node): readonly Taint[] {
   // Reading the node's phase is costly, so it is skipped for a node without such taints.
   if (hardTaints.length === 0 || !isBeingUpdated(node)) return hardTaints;
 
+  // The node is being updated, so its cordon and taints such as `not-ready` are expected to end.
   return hardTaints.filter(({ key }) => !isCordonOrConditionTaint(key));
 }
 

@@ -33,8 +33,8 @@ export function planDrain(
     force,
     limits,
     evict: limitEvictions(pods.evict, drain),
-    end: pods.end,
-    remove: pods.remove,
+    end: pods.deleteWithGrace,
+    remove: pods.deleteWithoutGrace,
     waiting: putRetriesFirst(pods.waiting),
     volumes,
   };
@@ -59,12 +59,14 @@ function observeDrain(
 
 /** Whether the other pods stay until this pod leaves, as the deprecated `isAskedFirst` demands. */
 function mustLeaveFirst(pod: Pod, { held }: DrainInput): boolean {
-  const heldPod = held?.get(podName(pod));
-  if (heldPod?.isAskedFirst !== true || whyLeaving(pod) !== undefined) return false;
+  // `held` has the caller's flags for each pod that has a budget or must not be deleted.
+  const flags = held?.get(podName(pod));
+  if (flags?.isAskedFirst !== true || whyLeaving(pod) !== undefined) return false;
 
-  // A critical pod is evicted out of turn only if it is protected, because a refusal can then
-  // cancel the drain. The early eviction does no harm: the pod's budget refuses it anyway.
-  return heldPod.isGuarded || !isCritical(pod);
+  // A critical pod is evicted out of turn only if it must not be deleted (`isGuarded`), because a
+  // refusal can then cancel the drain. The early eviction does no harm: the pod's budget refuses it
+  // anyway.
+  return flags.isGuarded || !isCritical(pod);
 }
 
 /** Whether other pods, or the volumes that they have left, may still need the critical pods. */
@@ -73,6 +75,7 @@ function mustCriticalPodsWait(
   { podsNotWaitedFor, isStalled }: DrainExceptions,
 ): boolean {
   if (volumes.length > 0 && !isStalled) return true;
+  // This looks at all pods of the node, because a finished one may still be unmounting its volumes.
   return pods.some(
     (pod) => !podsNotWaitedFor.includes(pod) && goesBeforeCritical(pod, now, time?.since),
   );
@@ -80,8 +83,8 @@ function mustCriticalPodsWait(
 
 interface PodsByStep {
   readonly evict: Pod[];
-  readonly end: Pod[];
-  readonly remove: Pod[];
+  readonly deleteWithGrace: Pod[];
+  readonly deleteWithoutGrace: Pod[];
   readonly waiting: WaitingPod[];
 }
 
@@ -90,7 +93,7 @@ function groupPodsByStep(drain: ObservedDrain): PodsByStep {
   const ordinaryPods = drain.remaining.filter((pod) => !isCritical(pod));
   const criticalPods = drain.remaining.filter(isCritical);
 
-  const pods: PodsByStep = { evict: [], end: [], remove: [], waiting: [] };
+  const pods: PodsByStep = { evict: [], deleteWithGrace: [], deleteWithoutGrace: [], waiting: [] };
   for (const pod of [...ordinaryPods, ...criticalPods]) {
     const step = decidePodStep(pod, drain);
     if (typeof step === 'string') pods[step].push(pod);
@@ -105,6 +108,7 @@ function limitEvictions(duePods: readonly Pod[], drain: ObservedDrain): readonly
   // a few pods that are always refused could keep the others from being evicted.
   const dueAt = (pod: Pod): number => parseTime(lastEvictionOf(pod, drain)?.retryAt) ?? 0;
   const queue = duePods.toSorted((a, b) => dueAt(a) - dueAt(b));
+  // After a long time without progress, `maximumParallel` no longer applies.
   if (drain.isStalled) return queue;
 
   // A pod that is being moved, such as a migrating virtual machine, counts as an eviction that is

@@ -1,5 +1,8 @@
 // Decides whether one pod of a draining node is evicted, deleted or waited for, and says why it
 // waits. `plan.ts` does this for each pod that has to leave.
+//
+// A "protected" pod is one that neither the drain's timeout nor its limit on eviction attempts may
+// delete. A disruption budget alone does not make a pod protected in this sense.
 import type { Pod } from '@gardener-inplace/api';
 import { isTerminating, own, podName } from '../objects/helpers.js';
 import { isCritical } from './critical-pods.js';
@@ -22,26 +25,20 @@ export interface ObservedDrain extends Omit<DrainInput, 'pods' | 'time'> {
   readonly timeout: DrainTime | undefined;
   /** The pods that must leave before the others. Only the deprecated `isAskedFirst` adds any. */
   readonly firstPods: readonly Pod[];
+  /** Other pods, or their volumes, are still on the node and may need the critical pods. */
   readonly mustCriticalPodsWait: boolean;
   /** The drain has made no progress for a long time. See `DrainExceptions`. */
   readonly isStalled: boolean;
 }
 
-/** What happens to a pod now. The strings name the lists of a `DrainPlan`. */
-type PodStep =
-  | 'evict'
-  /** Delete the pod with its grace period. */
-  | 'end'
-  /** Delete the pod without a grace period. */
-  | 'remove'
-  /** Send no request for the pod. */
-  | WaitingPod;
+/** What happens to a pod now. For a `WaitingPod`, no request is sent. */
+type PodStep = 'evict' | 'deleteWithGrace' | 'deleteWithoutGrace' | WaitingPod;
 
 /** Decides whether a pod is evicted, deleted or waited for. The first rule that applies wins. */
 export function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
   // Not even force helps with a pod that only its finalizers keep.
   if (isDeletedWithoutGrace(pod)) return wait(pod, describeTermination(pod));
-  if (removesAllPodsAtOnce(drain)) return 'remove';
+  if (deletesAllPodsAtOnce(drain)) return 'deleteWithoutGrace';
 
   if (isTerminating(pod)) return decideForTerminatingPod(pod, drain);
   if (isLeftToItsController(pod, drain)) return decideForMovingPod(pod, drain);
@@ -63,10 +60,11 @@ export function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
 
 /**
  * Whether the drain is forced without regard to protected pods, grace periods or the turn of
- * critical pods. That holds for every reason except `deadline`, and also for `deadline` if the
- * caller has not given the drain's `time`.
+ * critical pods. That is so if a user has asked for it, or if the node is broken. A drain that has
+ * timed out (`deadline`) decides for each pod, unless the caller has not said when the timeout
+ * began.
  */
-function removesAllPodsAtOnce({ force, timeout }: ObservedDrain): boolean {
+function deletesAllPodsAtOnce({ force, timeout }: ObservedDrain): boolean {
   if (force === 'deadline') return timeout === undefined;
   return force !== undefined;
 }
@@ -75,7 +73,7 @@ function removesAllPodsAtOnce({ force, timeout }: ObservedDrain): boolean {
 function decideForTerminatingPod(pod: Pod, drain: ObservedDrain): PodStep {
   const timeout = timeoutFor(pod, drain);
   const isTimedOut = timeout !== undefined && hasTimedOut(drain);
-  if (isTimedOut && isGracePeriodOver(pod, drain.now, timeout)) return 'remove';
+  if (isTimedOut && isGracePeriodOver(pod, drain.now, timeout)) return 'deleteWithoutGrace';
   return wait(pod, describeTermination(pod));
 }
 
@@ -90,7 +88,7 @@ function isLeftToItsController(pod: Pod, drain: ObservedDrain): boolean {
 
 /** Waits for a pod that its own controller is moving, until the drain times out. */
 function decideForMovingPod(pod: Pod, drain: ObservedDrain): PodStep {
-  if (hasTimedOut(drain) && !isProtected(pod, drain)) return 'remove';
+  if (hasTimedOut(drain) && !isProtected(pod, drain)) return 'deleteWithoutGrace';
   return wait(pod, movingPodMessage);
 }
 
@@ -108,7 +106,7 @@ function isDeletionDue(pod: Pod, drain: ObservedDrain, timeout: DrainTime): bool
 /** Decides how a running pod leaves when the drain has no time left to retry its eviction. */
 function decideDeletion(pod: Pod, drain: ObservedDrain, timeout: DrainTime): PodStep {
   if (needsEvictionBeforeDeletion(pod, drain, timeout)) return 'evict';
-  return keepsGracePeriod(pod, drain, timeout) ? 'end' : 'remove';
+  return keepsGracePeriod(pod, drain, timeout) ? 'deleteWithGrace' : 'deleteWithoutGrace';
 }
 
 /** Whether the pod still gets one eviction before it is deleted, however short the timeout is. */
@@ -118,12 +116,12 @@ function needsEvictionBeforeDeletion(pod: Pod, drain: ObservedDrain, timeout: Dr
   // During the drain's first eviction interval, every pod is evicted. If the caller keeps no
   // responses, that has to suffice, because its pods always look as if they were never evicted.
   if (countEvictionIntervals(drain) < 1) return true;
-  if (drain.isForgetful === true) return false;
+  const callerKeepsNoResponses = drain.isForgetful === true;
+  if (callerKeepsNoResponses) return false;
 
   // Without a disruption budget, a deletion with the grace period has the same effect as an
   // eviction. So the eviction is skipped, unless the time for such a deletion has passed.
-  const hasBudget = drain.held?.has(podName(pod)) === true;
-  return hasBudget || isGracefulDeletionOverdue(pod, drain.now, timeout);
+  return isProtectedOrHasBudget(pod, drain) || isGracefulDeletionOverdue(pod, drain.now, timeout);
 }
 
 /** Whether a pod that is deleted because of the timeout still gets its grace period. */
@@ -149,7 +147,9 @@ function decideEviction(pod: Pod, drain: ObservedDrain): PodStep {
   if (Date.parse(drain.now) < Date.parse(lastEviction.retryAt)) {
     return { pod: podName(pod), why: lastEviction.detail, answer: lastEviction.outcome };
   }
-  if (areAttemptsUsedUp(lastEviction, drain) && !isProtected(pod, drain)) return 'remove';
+  if (areAttemptsUsedUp(lastEviction, drain) && !isProtected(pod, drain)) {
+    return 'deleteWithoutGrace';
+  }
   return 'evict';
 }
 
@@ -172,12 +172,19 @@ function countEvictionIntervals({ now, timeout }: ObservedDrain): number {
 }
 
 /**
- * Whether the pod is safe from deletion at the timeout and after its eviction attempts. All pods
- * are safe while they wait for a protected pod that must leave first.
+ * Whether the caller has listed the pod as protected, or as covered by a disruption budget. The
+ * input calls that list `held`, which has nothing to do with a user's hold on a node.
+ */
+const isProtectedOrHasBudget = (pod: Pod, { held }: ObservedDrain): boolean =>
+  held?.has(podName(pod)) === true;
+
+/**
+ * Whether the pod is protected. That is so in two cases: the caller has marked the pod itself (with
+ * the input's `isGuarded`), or has marked one of the `firstPods`, for which all other pods wait.
  */
 function isProtected(pod: Pod, { held, firstPods }: ObservedDrain): boolean {
-  const isGuarded = (each: Pod): boolean => held?.get(podName(each))?.isGuarded === true;
-  return isGuarded(pod) || firstPods.some(isGuarded);
+  const isMarkedProtected = (each: Pod): boolean => held?.get(podName(each))?.isGuarded === true;
+  return isMarkedProtected(pod) || firstPods.some(isMarkedProtected);
 }
 
 /** The timeout at which the pod is deleted. A protected pod has none. */
@@ -201,7 +208,12 @@ function wait(pod: Pod, why: string): WaitingPod {
   return { pod: podName(pod), why, answer: undefined };
 }
 
-/** Whether the plan holds back the pod's eviction because the pod is critical. */
+/**
+ * Whether the plan postpones the pod's eviction because critical pods leave last.
+ *
+ * `WaitingPod` is a public type with no code for this reason, so the message identifies it. Only
+ * `decidePodStep` writes that message, from the same constant, so its wording can change safely.
+ */
 export function isLeftForLast({ waiting }: DrainPlan, pod: Pod): boolean {
   return waiting.some((each) => each.why === criticalPodMessage && each.pod === podName(pod));
 }

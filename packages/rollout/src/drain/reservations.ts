@@ -55,6 +55,11 @@ export class Reservations {
     }
   }
 
+  /**
+   * Whether the budget has enough evictions left for this pod. A drain that has been admitted
+   * reserves one for each of its pods. But to be admitted, it normally needs only one to be left,
+   * because its pods can leave one after another. See `neededDisruptions` for the exception.
+   */
   private fitsIn(budget: PodDisruptionBudget, eviction: Eviction): boolean {
     // A budget that allows no eviction, or has no current status, still lets one drain through
     // here. The eviction's `blocker` reports a budget that allows none.

@@ -37,6 +37,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
 
   // Plans need the start time of a pod that started long after its creation, and of a pod whose
   // do-not-disturb annotation is a duration, which counts from the start.
+  // `scheduledAt` uses the status only for a late start, so its two results differ only then.
   const hasStartedLate =
     status !== undefined && scheduledAt({ metadata, status }) !== scheduledAt({ metadata });
   const hasExpiringAnnotation = doNotDisturb !== undefined && doNotDisturb.end < Infinity;

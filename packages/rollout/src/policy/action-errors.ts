@@ -138,6 +138,9 @@ function isWithinSizeLimit(value: unknown): boolean {
   return addSize(0, value, 0) <= maxBodyCharacters;
 }
 
+/** The quotes of a string or the brackets of an object. A number or the like counts as much. */
+const delimiterCharacters = 2;
+
 /**
  * Adds the rough number of characters that a value has as JSON to a count. A value that is nested
  * too deeply counts as `Infinity`. Counting stops beyond the limit, so it also ends for a cycle of
@@ -145,9 +148,9 @@ function isWithinSizeLimit(value: unknown): boolean {
  */
 function addSize(countSoFar: number, value: unknown, depth: number): number {
   if (depth > maxBodyDepth) return Infinity;
-  if (typeof value === 'string') return countSoFar + value.length + 2;
+  if (typeof value === 'string') return countSoFar + value.length + delimiterCharacters;
 
-  let count = countSoFar + 2;
+  let count = countSoFar + delimiterCharacters;
   if (typeof value !== 'object' || value === null) return count;
 
   for (const [key, member] of Object.entries(value)) {

@@ -49,15 +49,19 @@ export function withoutDefinitions<Policy extends Actions>(policy: Policy): Poli
   return result;
 }
 
-/** Leaves out a notification, because a later run that lacks it does not have to wait for it. */
+/**
+ * Returns what a record stores of one action: its name and when it runs, or nothing for a
+ * notification. No rollout waits for a notification, so a later policy may lack it.
+ */
 function toStoredActions({ name, when, notification }: Check): readonly Check[] {
   if (notification === true) return [];
   return [{ name, ...(when && { when }) }];
 }
 
 /**
- * Adds the actions that a record names and the policy lacks. Those cannot be called, so the rollout
- * waits for them.
+ * Adds the actions that a record names and the policy lacks, as when a rollout is continued with
+ * another policy. Those have no definition and cannot be called, so the rollout waits until a
+ * policy defines them again.
  */
 export function withRecordedActions<Policy extends Actions>(
   policy: Policy,
@@ -72,7 +76,7 @@ export function withRecordedActions<Policy extends Actions>(
     const missing = recordedActions.filter(({ name }) => !hasActionNamed(defined, name));
     if (missing.length === 0) continue;
 
-    // A missing action stops the rollout, so the actions that are cut off would never be reached.
+    // No node starts while an action is missing, so it does no harm if defined ones are cut off.
     result = { ...result, [key]: [...missing, ...defined].slice(0, maximumActions) };
   }
   return result;

@@ -1,7 +1,10 @@
 // Calculates with spans of time, for maintenance windows and excluded days.
 import { day, parseTime, timestamp } from '../objects/time.js';
 
-/** A period in milliseconds since the epoch, or in local time. The end is exclusive. */
+/**
+ * A period in milliseconds since the epoch. The end is exclusive. A span "in local time" counts as
+ * if the zone's wall clocks showed UTC, so its midnights are multiples of a day.
+ */
 export type Span = readonly [from: number, to: number];
 
 /**

@@ -2,10 +2,18 @@
 import type { Value } from './values.js';
 
 /**
- * The planner that applies a policy: `machines` is `planPool`, `manual` is `planConductor`, and
- * `nodes` is `planNodes`. `by-hand` is a `machines` or `nodes` pool whose nodes users select.
+ * What applies a policy. Three names are planners, and `by-hand` is a mode of two of them. In
+ * particular, a program selects the nodes under `manual`, and a user does under `by-hand`.
  */
-export type DriverName = 'machines' | 'manual' | 'nodes' | 'by-hand';
+export type DriverName =
+  /** `planPool`, the planner for the nodes of MachineDeployments. */
+  | 'machines'
+  /** `planConductor`, with which `kubectl inplace roll` updates a Shoot's manual pool. */
+  | 'manual'
+  /** `planNodes`, the planner for nodes without Machines, such as those of an InPlacePool. */
+  | 'nodes'
+  /** `machines` or `nodes`, in a pool where the planner leaves the selection of nodes to users. */
+  | 'by-hand';
 
 /** One row of the table. */
 export interface KeyRow {
@@ -22,9 +30,11 @@ export interface KeyRow {
   readonly ignoredBy?: Readonly<Partial<Record<DriverName, string>>>;
   /**
    * The level that a node's agent needs before the node may start in an InPlacePool that sets this
-   * key. Default: 1. An agent of level 1 discards a whole policy that has a key it does not know,
-   * while one of level 2 reads only its own keys. So a new key needs level 2, or a new level if the
-   * agent has to obey it.
+   * key. An agent reports its level, a number that says which features it has. Default: 1.
+   *
+   * An agent of level 1 discards a whole policy that has a key it does not know, while one of level
+   * 2 reads only its own keys. So a new key needs level 2, or a new level if the agent has to obey
+   * it.
    */
   readonly agentLevel?: number;
   /** What to use instead. */
@@ -35,8 +45,9 @@ export interface KeyRow {
    */
   readonly isResolved?: true;
   /**
-   * The name of the duration that this key gives in milliseconds. The two keys share their default
-   * and their drivers.
+   * Set if this key is another key in milliseconds. For example, the row `drainTimeoutMilliseconds`
+   * has `millisecondsOf: 'drainTimeout'`, because 60000 there means the same as `drainTimeout: 1m`.
+   * Such a row has no `default` or `ignoredBy`: those of the named key apply.
    */
   readonly millisecondsOf?: string;
 }

@@ -30,7 +30,10 @@ export const millisecondKeys: ReadonlyMap<KeyName, KeyName> = new Map(
   ),
 );
 
-/** The defaults that `resolvePolicy` fills in. */
+/**
+ * The defaults that `resolvePolicy` fills in. A key such as `drainTimeoutMilliseconds` has no
+ * default of its own, and gets that of its duration, here `drainTimeout`.
+ */
 export const resolvedDefaults: Partial<ResolvedPolicy> = Object.fromEntries(
   keyRows
     .filter(([, row]) => row.isResolved)
@@ -107,6 +110,14 @@ export function configuredEntries(policy: object): readonly [string, unknown][] 
 
 const millisecondSuffix = 'Milliseconds';
 
+/**
+ * Whether `resolvePolicy` has added the key. These are:
+ *
+ * - `isDrainTimeoutStated`, which says whether a user has set a drain timeout
+ * - `drainTimeoutMilliseconds`, if no user has
+ * - a key in milliseconds whose duration is there too, such as `updateTimeoutMilliseconds` beside
+ *   `updateTimeout`
+ */
 function isDerivedKey(policy: object, key: string): boolean {
   if (key === 'isDrainTimeoutStated') return true;
   if (!key.endsWith(millisecondSuffix)) return false;

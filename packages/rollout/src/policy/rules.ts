@@ -1,4 +1,5 @@
-// Turns the schedule of a policy into the numbers and predicates that the gates read.
+// Turns the schedule of a policy, which is the keys that say when a node may start, into numbers
+// and predicates. The rules in `core/gates/` read them to decide which nodes start.
 import { minute } from '../objects/time.js';
 import { checkPolicyInUse, formatErrors } from './check.js';
 import { type KeyName, scheduleKeys } from './keys.js';
@@ -92,9 +93,10 @@ function createNameMatcher(entries: readonly string[]): (name: string | undefine
 }
 
 /**
- * Fills in the default of `podHoldTimeout`. A pool respects the autoscalers' do-not-disturb
- * annotations only if that key is set. Conductors and InPlacePools respect them by default. The
- * other kinds of pool did not in their first release, so their users have to set the key.
+ * Sets `podHoldTimeout` to its default if it is absent, which makes a pool respect the
+ * do-not-disturb annotations of the autoscalers: they count only if that key is set. Conductors and
+ * InPlacePools call this. The other kinds of pool ignored those annotations in their first release,
+ * so their users have to set the key themselves.
  */
 export function withPodHold(policy: PoolPolicy): PoolPolicy {
   return { ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') };

@@ -24,6 +24,7 @@ const canonicalDuration = compilePattern(duration);
 const canonicalTimeOfDay = compilePattern(timeOfDay);
 const canonicalDateRange = compilePattern(dateRange);
 
+/** 99999h in milliseconds. The canonical form of a duration has at most five digits of hours. */
 const longestDuration = 99_999 * 3_600_000;
 const fullDayNames = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'];
 
@@ -188,12 +189,15 @@ function describeWrongPart(part: string, expected: string): string {
 }
 
 // Longer strings and lists are left to the schema, which refuses them without searching them.
+const maxStringLength = 200;
+const maxListLength = 1000;
+
 function isShortString(value: unknown): value is string {
-  return typeof value === 'string' && value.length <= 200;
+  return typeof value === 'string' && value.length <= maxStringLength;
 }
 
 function isShortList(value: unknown): value is readonly unknown[] {
-  return Array.isArray(value) && value.length <= 1000;
+  return Array.isArray(value) && value.length <= maxListLength;
 }
 
 function compilePattern({ schema }: Value): RegExp {

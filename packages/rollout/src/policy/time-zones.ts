@@ -3,7 +3,11 @@ import { nearestName, requireTime } from '@gardener-inplace/api';
 import { own } from '@gardener-inplace/api/helpers';
 import { day, formatTime, minute, timestamp } from '../objects/time.js';
 
-/** Turns a local time into the moment at which the zone's wall clocks show it. */
+/**
+ * Turns a local time into the moment at which the zone's wall clocks show it. Both are milliseconds
+ * since the epoch, but a local time counts as if those clocks showed UTC. For Berlin in winter,
+ * 22:00Z gives 21:00Z.
+ */
 export type TimeZone = (local: number) => number;
 
 /**
@@ -116,6 +120,8 @@ function findZoneOfCity(name: string): string | undefined {
 export function timeZoneNamed(name: string): TimeZone {
   const offsetAt = createOffsetLookup(name);
   return (local) => {
+    // The offset depends on the moment that is sought. So try the offsets of the day before and the
+    // day after, and take the first that is really in force at the moment which it gives.
     const earlierOffset = offsetAt(local - day);
     if (offsetAt(local - earlierOffset) === earlierOffset) return local - earlierOffset;
 

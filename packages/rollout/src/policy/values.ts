@@ -131,6 +131,7 @@ export const duration: Value = {
   ),
   spelled: {
     type: ['string', 'integer'],
+    // The only duration that may be written as a number is 0.
     minimum: 0,
     maximum: 0,
     pattern: '^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$',
@@ -241,6 +242,10 @@ const spelledWindow = {
   },
 };
 
+/**
+ * The value of `window`. One schema covers its three forms, because each keyword applies to only
+ * one type: `pattern` to the string `shoot`, `properties` to one window, and `items` to a list.
+ */
 export const windowsValue: Value = {
   type: "'shoot' | TimeWindow | readonly TimeWindow[]",
   spelledType: 'string | TimeWindow | readonly (string | TimeWindow)[]',

@@ -77,7 +77,11 @@ export function ignoredKeys(policy: PoolPolicy, driver: DriverName): readonly Ig
   return ignored;
 }
 
-/** Lists the ignored keys if users select the nodes. `manualMaximumParallel` then applies. */
+/**
+ * Lists the ignored keys if users select the nodes: those of the planner, and those of the mode
+ * `by-hand`. `planNodes` ignores `manualMaximumParallel` only in an automatic pool, so that key is
+ * not listed.
+ */
 function ignoredKeysInManualPool(policy: PoolPolicy, driver: DriverName): readonly IgnoredKey[] {
   return [
     ...ignoredKeys(policy, driver).filter(({ key }) => key !== 'manualMaximumParallel'),
@@ -101,6 +105,7 @@ function deletionWarnings(policy: PoolPolicy): readonly PolicyWarning[] {
   if (policy.onDrainTimeout !== undefined || policy.drainPodSelector === 'none') return [];
 
   const { isDrainTimeoutStated, drainDespiteImpossibleBudgets } = resolvePolicy(policy);
+  // The key is a flag or a list of budgets. `false` and an empty list override none.
   const overridesBudgets = [drainDespiteImpossibleBudgets].flat().some(Boolean);
   const deletes = 'lets a drain delete protected pods';
 

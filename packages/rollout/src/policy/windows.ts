@@ -23,11 +23,17 @@ interface WindowCalendar {
   readonly now: string;
 }
 
+/** Just over two weeks, in which every weekly window occurs. */
+const shortSearchDays = 15;
+/** Just over the "next two years" that the messages speak of. */
+const longSearchDays = 740;
+
 /**
  * How many days ahead the next window is searched for, in turn. The short searches nearly always
  * find it.
  */
-const searchDays = [1, 15, 740];
+const searchDays = [1, shortSearchDays, longSearchDays];
+/** No search covers more than about ten years. */
 const longestRange = 3660 * day;
 
 /** Returns why a node whose update takes `needed` milliseconds may not start now. */
@@ -47,6 +53,7 @@ export function windowBlocker(
     const fitting = spans.find((span) => isLongEnough(span, needed));
     if (fitting === undefined) continue;
 
+    // Spans are cut off at the start of the search, so a window that is open begins at `now`.
     const [opensAt] = fitting;
     if (opensAt === now) return undefined;
 
@@ -103,7 +110,10 @@ function shortWindowBlocker(
 ): Blocker<'WINDOW_TOO_SHORT'> {
   // Without excluded days the windows repeat every week, so a short search is enough.
   const withoutExcludedDays = { ...timetable, excludedDays: [] };
-  const spans = listOpenSpans(withoutExcludedDays, [now, now + searchLength(needed, 15)]);
+  const spans = listOpenSpans(withoutExcludedDays, [
+    now,
+    now + searchLength(needed, shortSearchDays),
+  ]);
   if (spans.some((span) => isLongEnough(span, needed))) {
     const cause = 'excludedDays leaves no time for an update in the next two years';
     return blocked('WINDOW_TOO_SHORT', cause, { help: 'exclude fewer days' });
@@ -191,6 +201,7 @@ function longestSpanIn(timetable: Timetable, range: Span): number {
 /** Returns when the current window opened, but at most a week ago, or undefined if none is open. */
 export function windowOpenSince(calendar: WindowCalendar): number | undefined {
   const now = Date.parse(calendar.now);
+  // The end of a range is exclusive, so `now + 1` makes it include the present.
   const spans = listKnownSpans(calendar, [now - 7 * day, now + 1]);
   const [openedAt] = spans.find(([, to]) => to > now) ?? [];
   return openedAt;
@@ -204,6 +215,7 @@ export function windowClosedAt(calendar: WindowCalendar, since: number): number 
   if (isAlwaysOpen(calendar.rules.policy)) return undefined;
 
   const now = Date.parse(calendar.now);
+  // The range includes the present, so the span of an open window ends after `now`.
   const spans = listKnownSpans(calendar, [Math.max(since, now - 366 * day), now + 1]);
   const [, closesAt] = spans.at(-1) ?? [];
   return closesAt !== undefined && closesAt <= now ? closesAt : undefined;

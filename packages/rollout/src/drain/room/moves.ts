@@ -20,25 +20,25 @@ export interface DrainScenario {
   /** The pods that leave the node, and the pods of their budgets that have no node yet. */
   readonly moves: readonly PodMove[];
   /**
-   * The evictions that each budget allows once its starting pods are ready. The number is negative
-   * if the budget is still short of healthy pods by then.
+   * The evictions that each budget allows once those of its pods that are starting on other nodes
+   * are ready. The number is negative if the budget is still short of healthy pods by then.
    */
   readonly allowedEvictions: ReadonlyMap<PodDisruptionBudget, number>;
 }
 
 /** A pod that needs another node. Once the pod runs there, its budget allows one more eviction. */
-export type PodMove = ProtectedMove | UnprotectedMove;
+export type PodMove = RefusableMove | ImmediateMove;
 
 /** The pod can be evicted only while its budget allows it. */
-export interface ProtectedMove {
-  readonly isProtected: true;
+export interface RefusableMove {
+  readonly isRefusable: true;
   readonly pod: Pod;
   readonly budget: PodDisruptionBudget;
 }
 
 /** The simulation lets the pod leave at once, or the pod has no node to leave. */
-interface UnprotectedMove {
-  readonly isProtected: false;
+interface ImmediateMove {
+  readonly isRefusable: false;
   readonly pod: Pod;
   /** Undefined if no budget waits for the pod's replacement. */
   readonly budget: PodDisruptionBudget | undefined;
@@ -72,10 +72,10 @@ export function buildScenarios(
   );
 }
 
-/** Whether some budget protects more pods on the node than it allows to be evicted at once. */
+/** Whether the drain needs more evictions from some budget than that budget allows at once. */
 export function waitsForReplacements({ moves, allowedEvictions }: DrainScenario): boolean {
-  const protectedMoves = moves.filter((move) => move.isProtected);
-  const movesByBudget = groupBy(protectedMoves, ({ budget }) => budget);
+  const refusableMoves = moves.filter((move) => move.isRefusable);
+  const movesByBudget = groupBy(refusableMoves, ({ budget }) => budget);
   return [...movesByBudget].some(
     ([budget, budgetMoves]) => budgetMoves.length > (allowedEvictions.get(budget) ?? 0),
   );
@@ -110,9 +110,9 @@ function buildScenario(
 function createMove(pod: Pod, facts: DrainFacts): PodMove {
   const budget = findBudgetThatAwaitsReplacement(pod, facts);
   if (budget !== undefined && needsBudgetConsent(pod, [budget])) {
-    return { isProtected: true, pod, budget };
+    return { isRefusable: true, pod, budget };
   }
-  return { isProtected: false, pod, budget };
+  return { isRefusable: false, pod, budget };
 }
 
 /** Returns the pod's budget, if room for a replacement would give that budget an eviction back. */
@@ -135,6 +135,7 @@ function findBudgetThatAwaitsReplacement(
 }
 
 function listUnhealthyPods(podIndex: PodIndex, budget: PodDisruptionBudget): readonly Pod[] {
+  // A budget that allows its maximum has all the healthy pods it expects, and waits for no other.
   const isAtFullHealth = allowedDisruptions(budget) === maximumDisruptions(budget);
   if (isAtFullHealth) return [];
   return selectPodsOfBudget(podIndex, budget).filter((pod) => !isHealthyForBudget(pod));
@@ -147,7 +148,7 @@ function listUnscheduledMoves(
 ): readonly PodMove[] {
   return unhealthyPodsOf(budget)
     .filter((pod) => !pod.spec?.nodeName)
-    .map((pod) => ({ isProtected: false, pod, budget }));
+    .map((pod) => ({ isRefusable: false, pod, budget }));
 }
 
 /** Counts the evictions that a budget allows once its starting pods on other nodes are ready. */

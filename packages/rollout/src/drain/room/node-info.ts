@@ -64,6 +64,7 @@ function readAllocatable(node: Node): ResourceAmounts | undefined {
 /** A node that has no `Ready` condition at all does not count as down. */
 function isDownWithoutUpdate(node: Node): boolean {
   const readyStatus = findCondition(node, 'Ready')?.status ?? 'True';
+  // `away` gives one reason why a node is unavailable, and an update comes before `not-ready`.
   return readyStatus !== 'True' && readPoolNode(node).away === 'not-ready';
 }
 

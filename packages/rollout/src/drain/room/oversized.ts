@@ -33,6 +33,9 @@ function isOversized(pod: Pod): boolean {
   const antiAffinityTerms = readAntiAffinityTerms(pod);
   if (antiAffinityTerms.length + spreadConstraints.length > maximumRulesPerPod) return true;
 
+  // These are the parts of a pod that the check goes through again for each node, selector or other
+  // pod. The list is kept by hand. If the check begins to compare another part, add it here, and
+  // add a case to test/drain/large-objects.slow.test.ts. No test notices a part that both lack.
   const comparedLists = [
     pod.metadata?.labels,
     pod.metadata?.ownerReferences,
@@ -48,9 +51,14 @@ function isOversized(pod: Pod): boolean {
 }
 
 /**
- * Builds a copy of a pod that the simulations pass over: it requests nothing, and it needs no other
- * node because it tolerates the cordon. The copy keeps what the other checks read, so the pod's
- * disruption budget, controller and volumes are still checked.
+ * Builds a copy of a pod that no simulated drain has to move: it requests nothing, and it needs no
+ * other node because it tolerates the cordon. The copy keeps what the other checks read, so the
+ * pod's disruption budget, controller and volumes are still checked.
+ *
+ * The labels and volumes stay whole, even if they are what made the pod too large. Without its
+ * labels, the pod would escape a budget that may block the drain, and without its volumes, its
+ * local data would not be reported. They are still read, then. What the copy saves is the search
+ * for another node, which compares them with the nodes and with the rules of other pods.
  */
 function createPlaceholder(pod: Pod): Pod {
   const { nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes } =

@@ -10,7 +10,13 @@ const nanosPerMilli = 1_000_000n;
 const milliValueCache = new Map<string | number, number>();
 const maximumCacheSize = 10_000;
 
-/** Returns a quantity in thousandths of its unit, rounded up. Returns NaN if it is malformed. */
+/**
+ * Returns a quantity in thousandths of its unit, or NaN if it is malformed. A positive quantity is
+ * rounded up, so `0.0001` gives 1.
+ *
+ * A negative quantity, which Kubernetes does not allow for a resource, may come out one too high:
+ * `-2m` gives -1, and `-1m` gives 0. Callers treat a negative result as malformed.
+ */
 export function parseMilliValue(quantity: string | number): number {
   const cached = milliValueCache.get(quantity);
   if (cached !== undefined) return cached;

@@ -4,7 +4,7 @@ import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { controllerOf } from '../../objects/helpers.js';
 import type { ClusterModel } from './cluster-model.js';
 import type { Rejections } from './filter.js';
-import type { DrainScenario, PodMove, ProtectedMove } from './moves.js';
+import type { DrainScenario, PodMove, RefusableMove } from './moves.js';
 import { createScheduler, removePod, schedulePod, type Scheduler } from './scheduler.js';
 
 export interface SimulationResult {
@@ -16,7 +16,7 @@ export interface SimulationResult {
 
 export type UnschedulablePod = PodMove & { readonly rejections: Rejections };
 
-export interface BlockedPod extends ProtectedMove {
+export interface BlockedPod extends RefusableMove {
   /** Why the replacement that the budget waits for has found no node. */
   readonly rejections: Rejections;
 }
@@ -29,7 +29,7 @@ interface Simulation {
 
 interface EvictionResult {
   readonly evicted: readonly PodMove[];
-  readonly refused: readonly ProtectedMove[];
+  readonly refused: readonly RefusableMove[];
 }
 
 const maximumSimulations = 16;
@@ -99,9 +99,9 @@ function simulateDrain(scheduler: Scheduler, scenario: DrainScenario): Simulatio
 function evictPods(simulation: Simulation, moves: readonly PodMove[]): EvictionResult {
   const { scheduler, allowedEvictions } = simulation;
   const evicted: PodMove[] = [];
-  const refused: ProtectedMove[] = [];
+  const refused: RefusableMove[] = [];
   for (const move of moves) {
-    if (move.isProtected) {
+    if (move.isRefusable) {
       const allowed = allowedEvictions.get(move.budget) ?? 0;
       if (allowed <= 0) {
         refused.push(move);
@@ -138,7 +138,7 @@ function schedulePods(
  * for another reason, such as a pod that crashes, more room would not help.
  */
 function listBlockedPods(
-  refused: readonly ProtectedMove[],
+  refused: readonly RefusableMove[],
   unschedulablePods: readonly UnschedulablePod[],
 ): readonly BlockedPod[] {
   const blockedPods: BlockedPod[] = [];

@@ -35,12 +35,12 @@ function scenarioOfNodeA({ pods, budgets = [budgetWith()], now }: Cluster) {
 }
 
 describe('the moves of a drain', () => {
-  const protectedMove = { isProtected: true, hasBudget: true };
-  const awaitedMove = { isProtected: false, hasBudget: true };
-  const freeMove = { isProtected: false, hasBudget: false };
+  const refusableMove = { isRefusable: true, hasBudget: true };
+  const awaitedMove = { isRefusable: false, hasBudget: true };
+  const freeMove = { isRefusable: false, hasBudget: false };
 
   it.each<Cluster & { rule: string; moves: readonly object[] }>([
-    { rule: 'protect a ready pod by its budget', pods: [pod('a')], moves: [protectedMove] },
+    { rule: 'protect a ready pod by its budget', pods: [pod('a')], moves: [refusableMove] },
     {
       rule: 'let a Pending pod leave at once, and count its replacement for the budget',
       pods: [pod('a', pending)],
@@ -84,16 +84,16 @@ describe('the moves of a drain', () => {
       rule: 'begin with a pod without a node that the budget waits for',
       pods: [pod('a'), pod('', pending), pod('b', pending)],
       budgets: [usedUp],
-      moves: [awaitedMove, protectedMove],
+      moves: [awaitedMove, refusableMove],
     },
     {
       rule: 'leave out a pod without a node if the budget has all its healthy pods',
       pods: [pod('a'), pod('', pending)],
-      moves: [protectedMove],
+      moves: [refusableMove],
     },
   ])('$rule', ({ moves, ...cluster }) => {
-    const summaries = scenarioOfNodeA(cluster).moves.map(({ isProtected, budget }) => ({
-      isProtected,
+    const summaries = scenarioOfNodeA(cluster).moves.map(({ isRefusable, budget }) => ({
+      isRefusable,
       hasBudget: budget !== undefined,
     }));
     expect(summaries).toEqual(moves);
