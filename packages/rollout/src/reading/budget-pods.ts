@@ -4,12 +4,15 @@ import { indexBudgets } from '../drain/budget-coverage.js';
 import { allowedDisruptions } from '../drain/budget-status.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { groupByNonEmptyKey, own } from '../objects/helpers.js';
-import { type PodLists, podsInLongList, usualReplicas } from './pod-lists.js';
+import { neverReadAll, type PodLists, podsInLongList, usualReplicas } from './pod-lists.js';
 import { buildPodQuery, type PodQuery, splitIntoBatches } from './pod-query.js';
 
 type BudgetPair = readonly [PodDisruptionBudget, PodDisruptionBudget];
 
-/** Lists for more pairs of budgets than this take too long, although nearly all are empty. */
+/**
+ * Each pair of budgets that may overlap costs one request. More requests than this take too long,
+ * although nearly all return no pod. All pods of those budgets are then read instead.
+ */
 const maxPairs = 200;
 
 /** Reads the other pods of the budgets that cover these pods, if their status does not suffice. */
@@ -48,18 +51,20 @@ export async function readUnevictablePods(
   // If the pods of all budgets are read anyway, the volumes could add nothing.
   const volumes = budgets.every(allowsNothing) ? [] : await lists.source.volumes();
   const tiedNamespaces = findNamespacesWithTiedPods(nodes, volumes);
-  const isSuspect = (budget: PodDisruptionBudget): boolean =>
+  const mayBlockAlone = (budget: PodDisruptionBudget): boolean =>
     allowsNothing(budget) || tiedNamespaces.has(budget.metadata?.namespace);
 
-  const suspects = budgets.filter(isSuspect);
-  const pairs = findOverlappingPairs(budgets.filter((budget) => !isSuspect(budget)));
+  // Any other budget blocks only a pod that a second budget covers too, so it is enough to read the
+  // pods that both select.
+  const blockingAlone = budgets.filter(mayBlockAlone);
+  const pairs = findOverlappingPairs(budgets.filter((budget) => !mayBlockAlone(budget)));
   if (pairs.length > maxPairs) {
-    await lists.read(buildBudgetQueries([...suspects, ...pairs.flat()]), usualReplicas);
+    await lists.read(buildBudgetQueries([...blockingAlone, ...pairs.flat()]), usualReplicas);
     return;
   }
 
-  await lists.read(buildBudgetQueries(suspects), usualReplicas);
-  await lists.read(pairs.map(buildOverlapQuery), 0);
+  await lists.read(buildBudgetQueries(blockingAlone), usualReplicas);
+  await lists.read(pairs.map(buildOverlapQuery), neverReadAll);
 }
 
 /** Whether the budget allows no disruption, or its status is too old to tell. */
@@ -113,7 +118,8 @@ function buildBudgetQueries(budgets: readonly PodDisruptionBudget[]): readonly P
 
 /**
  * Builds one query across namespaces for budgets that select by the same keys, if that makes its
- * list long enough to be compressed. Otherwise each budget gets a query of its own.
+ * list long enough for the API server to compress it. For example, `app=a` and `app=b` become
+ * `app in (a,b)`, which may return extra pods. Otherwise each budget gets a query of its own.
  */
 function buildBatchQueries(batch: readonly PodDisruptionBudget[]): readonly PodQuery[] {
   const labelSets = batch.map(matchLabelsOf);

@@ -17,7 +17,7 @@ import { indexPods, staysBecause } from '../drain/pods.js';
 import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { plainList, readableBudget } from '../objects/read.js';
 import { readBudgetPods, readUnevictablePods } from './budget-pods.js';
-import { PodLists, type PodSourceInput } from './pod-lists.js';
+import { neverReadAll, PodLists, type PodSourceInput } from './pod-lists.js';
 import { buildPodQuery } from './pod-query.js';
 import { listPools, type ObjectsWithoutPods } from './pools.js';
 import {
@@ -99,6 +99,8 @@ async function readScope(
   scope: Scope,
   budgets: readonly PodDisruptionBudget[],
 ): Promise<void> {
+  // For a pool that is known by its nodes' label alone (not `isDriven`), a report needs to know of
+  // each pod whether it has a ready replica on another node. That may take a request for each pod.
   const needsReplicas = scope.about === 'reports' && scope.pools.some(({ isDriven }) => !isDriven);
   if (needsReplicas) await lists.expectListPerPod(scope.subjectNodes.length);
 
@@ -149,7 +151,10 @@ function hasHadProblem(pod: Pod): boolean {
   );
 }
 
-/** Reads the pods that a rollout waits for: those that it has evicted, and those behind a stop. */
+/**
+ * Reads the pods that a rollout waits for: those of the workloads that it has evicted, and all pods
+ * in the namespace of a workload whose failure has stopped it.
+ */
 async function readAwaitedPods(lists: PodLists, { rollingPools, progress }: Scope): Promise<void> {
   for (const poolProgress of progress) await readEvictedWorkloads(lists, poolProgress);
 
@@ -159,7 +164,7 @@ async function readAwaitedPods(lists: PodLists, { rollingPools, progress }: Scop
 
   const failedWorkloads = progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads);
   const queries = namespacesWithStops(failedWorkloads).map((namespace) => buildPodQuery(namespace));
-  await lists.read(queries, 0);
+  await lists.read(queries, neverReadAll);
 }
 
 /** For a question about one node, reads the waiting nodes that may start before it. */
@@ -174,8 +179,8 @@ async function readNodesAheadOfSubject(
 
 /**
  * Reads the pods that would block the next drain of a node that needs no update now, because a
- * report warns of them. For a pool that is known by its label alone, it does so only while no node
- * is pending.
+ * report warns of them. For a pool that is known by its label alone, a report does so only while
+ * none of its nodes needs an update or is in one.
  */
 async function readNextDrainObstacles(
   lists: PodLists,
@@ -195,12 +200,15 @@ async function readNodesWhereNothingStarts(
   lists: PodLists,
   updatedNodes: readonly string[],
 ): Promise<void> {
-  // Among the nodes that have not been read at all, pending pods point to the suspects.
+  // To find such a node among the unread ones, list the Pending pods that have a node.
   if (!updatedNodes.every((name) => lists.hasNode(name))) {
     await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName!=' }]);
   }
   if (lists.isComplete) return;
 
   const podsOn = indexPods(lists.pods);
-  await lists.readNodes(updatedNodes.filter((name) => nothingStarts(podsOn(name), 1)));
+  const minimumWorkloads = 1;
+  await lists.readNodes(
+    updatedNodes.filter((name) => nothingStarts(podsOn(name), minimumWorkloads)),
+  );
 }

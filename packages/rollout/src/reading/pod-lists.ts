@@ -1,5 +1,5 @@
 // Sends the requests for pods, and estimates whether many short lists would cost more than one list
-// of all pods.
+// of all pods. The cost is the amount of data that the API server sends.
 import type { Input, LabelSelector, Pod, ResourceType } from '@gardener-inplace/api';
 import { podName } from '../objects/helpers.js';
 import { plainList, readablePod } from '../objects/read.js';
@@ -38,6 +38,8 @@ export const podsInLongList = 16;
 const usualPodsPerNode = 30;
 /** How many pods a workload or a disruption budget is assumed to have. */
 export const usualReplicas = 3;
+/** As the `podsPerList` of `read`: these queries never cause a switch to one list of all pods. */
+export const neverReadAll = 0;
 /**
  * Up to this many nodes are read without the server's cache, as `kubectl drain` does. Before
  * Kubernetes 1.31, each such request scans all pods in etcd.
@@ -87,12 +89,15 @@ export class PodLists {
     // For more than a third of the nodes, one list of all pods replaces a request for each node.
     if (unread.length > 1 && unread.length > this.nodeCount / 3) return this.readAll();
 
-    // The first few nodes show whether the lists are long enough to be compressed.
+    // The resource version 0 lets the API server answer from its cache.
     const options = unread.length > fewNodes ? { resourceVersion: '0' } : {};
+
+    // The first few nodes show whether the lists are long enough to be compressed.
     await this.readEachNode(unread.slice(0, fewNodes), options);
 
     const rest = unread.slice(fewNodes);
     if (rest.length > fewNodes) {
+      // The other nodes are assumed to have as many pods in short lists as those read so far.
       await this.readAllIfCheaper((rest.length * this.podsInShortLists) / this.readNodeNames.size);
       if (this.isComplete) return;
     }
@@ -102,8 +107,7 @@ export class PodLists {
   /**
    * Sends those queries that have not been sent yet.
    *
-   * @param podsPerList how many pods each list is expected to hold. With 0, the queries never cause
-   *   a switch to one list of all pods.
+   * @param podsPerList how many pods each list is expected to hold, or `neverReadAll`
    */
   async read(queries: readonly PodQuery[], podsPerList = 1): Promise<void> {
     const queriesByKey = new Map(queries.map((query) => [JSON.stringify(query), query]));
@@ -123,9 +127,12 @@ export class PodLists {
     if (podCount * costInShortList > podsPerNode * this.nodeCount) await this.readAll();
   }
 
-  /** Reads all pods if that costs no more than a short list for each pod of this many nodes. */
-  async expectListPerPod(nodeCount: number): Promise<void> {
-    if (nodeCount * costInShortList >= this.nodeCount) await this.readAll();
+  /**
+   * Call this if a short list will be needed for each pod of some nodes. It reads all pods instead
+   * if that costs no more, which is so from a tenth of the cluster's nodes.
+   */
+  async expectListPerPod(affectedNodeCount: number): Promise<void> {
+    if (affectedNodeCount * costInShortList >= this.nodeCount) await this.readAll();
   }
 
   private async readEachNode(

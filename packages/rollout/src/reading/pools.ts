@@ -29,7 +29,10 @@ export type ObjectsWithoutPods = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & 
 
 export interface PoolOutline {
   readonly name: string;
-  /** The core drains its nodes. That is not assumed of a pool that is known by its label alone. */
+  /**
+   * Whether our planner is assumed to drain its nodes. False only for a Shoot's pool whose
+   * MachineDeployments were not passed, so that it is known from the label of its nodes alone.
+   */
   readonly isDriven: boolean;
   readonly members: readonly PoolNode[];
   /** The members that need an update or are in the middle of one. */
@@ -117,7 +120,8 @@ function outlineInPlacePool(
 function readInPlaceProgress(pool: InPlacePool): RolloutProgress | undefined {
   const record = parseNodesRecord(pool.status?.record ?? '');
 
-  // A failed workload also blocks the version between two rounds.
+  // Between two rounds the record has no progress. It keeps what it knows about the pool's health
+  // in `memory`, and a failed workload there still blocks the version.
   const betweenRounds = record?.memory?.failedWorkloads && { ...noProgress, ...record.memory };
   return record?.progress ?? betweenRounds;
 }

@@ -1,5 +1,6 @@
-// Decides which pools and nodes a question is about, and whose pods are read in any case. This
-// needs no pods, so nothing here sends a request.
+// Decides which pools and nodes a question is about, and whose pods are read in any case. A
+// question says what the caller of `readNeededPods` wants to report, such as why `worker-1` waits.
+// This needs no pods, so nothing here sends a request.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import type { RolloutProgress } from '../core/record/progress.js';
 import { followedNodes } from '../core/record/record.js';
@@ -10,7 +11,9 @@ import type { PoolOutline } from './pools.js';
 
 /** A `PodQuestion` that has been checked, and that does not need all pods. */
 interface Question {
+  /** `reasons`: why nodes wait. `reports`: also the details about the pods of each node. */
   readonly about: 'reasons' | 'reports';
+  /** The name of a pool or a node. Undefined for every pool. */
   readonly subject: string | undefined;
   readonly now: string;
 }
@@ -74,10 +77,11 @@ export function listFirstNodes(scope: Scope): readonly string[] {
   const nodes = [
     ...listDescribedNodes(scope),
     ...listUpdatingNodes(scope),
-    ...listProvingNodes(scope),
+    ...listNewVersionNodes(scope),
     ...listControlPlanePeers(scope),
     ...listPoolsWithCanceledDrains(scope).flatMap(({ members }) => members),
   ];
+  // `followedNodes` are those that the record names, such as canaries and unhealthy nodes.
   return [...nodeNames(nodes), ...scope.progress.flatMap(followedNodes)];
 }
 
@@ -86,7 +90,8 @@ function listDescribedNodes(scope: Scope): readonly PoolNode[] {
   const { about, soleNode, subjectNodes, pools, now } = scope;
   if (about === 'reports' || soleNode !== undefined) return subjectNodes;
 
-  // Reasons need only the nodes of a rollout, and for a day those of the last one.
+  // Reasons need the nodes that wait for an update or are in one, and the updated nodes: all of
+  // them during a rollout, and otherwise those of the last 24 hours.
   return pools.flatMap((pool) => {
     const maxAge = isRolling(pool) ? Infinity : day;
     return [...pool.pending, ...listUpdatedWithin(pool, maxAge, now)];
@@ -99,24 +104,26 @@ function listUpdatingNodes({ rollingPools, allNodes }: Scope): readonly PoolNode
   return allNodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
 }
 
-/** Lists the nodes on which a rollout's new version has to prove itself. */
-function listProvingNodes({ rollingPools, now }: Scope): readonly PoolNode[] {
+/** Lists the nodes that may run a rollout's new version, so their pods show whether it works. */
+function listNewVersionNodes({ rollingPools, now }: Scope): readonly PoolNode[] {
   return rollingPools.flatMap((pool) => [
     ...listUpdatedWithin(pool, day, now),
-    ...listUpToDateNodes(pool),
+    ...listNodesOutsideUpdate(pool),
   ]);
 }
 
-function listUpToDateNodes(pool: PoolOutline): readonly PoolNode[] {
+function listNodesOutsideUpdate(pool: PoolOutline): readonly PoolNode[] {
   const idle = pool.members.filter(({ phase }) => phase === 'Idle');
 
   // An evicted pod also stops a rollout if it fails on a node that has joined without an update.
+  // Until a pod has been evicted, only the nodes that show a past update matter.
   if (hasMovedPods(pool)) return idle;
   return idle.filter(({ updatedAt, marks }) => Boolean(updatedAt ?? marks.lastUpdate));
 }
 
 /** Whether a drain of the pool's rollout has disturbed a workload. */
 export function hasMovedPods({ progress }: PoolOutline): boolean {
+  // `wasReady` has the number of ready pods that each workload had when a drain disturbed it.
   return progress.some(({ wasReady }) => wasReady !== undefined);
 }
 
@@ -129,7 +136,7 @@ function listControlPlanePeers({ rollingPools, allNodes }: Scope): readonly Pool
 
 /**
  * Lists the pools in which a node was given back. It takes the pods of the whole pool to tell
- * whether that node's obstacle has changed.
+ * whether the reason why its drain was canceled still holds.
  */
 function listPoolsWithCanceledDrains({ rollingPools }: Scope): readonly PoolOutline[] {
   const wasGivenBack = ({ node }: PoolNode): boolean => parseDrainRefusal(node) !== undefined;
@@ -139,7 +146,7 @@ function listPoolsWithCanceledDrains({ rollingPools }: Scope): readonly PoolOutl
 /** Lists the nodes on which a pod's problem counts against a rollout. */
 export function listJudgedNodes(scope: Scope): readonly PoolNode[] {
   const names = new Set([
-    ...nodeNames(listProvingNodes(scope)),
+    ...nodeNames(listNewVersionNodes(scope)),
     ...scope.progress.flatMap(followedNodes),
   ]);
   return scope.allNodes.filter(({ name }) => names.has(name));

@@ -31,7 +31,7 @@ export async function readUntilOneCanStart(
   const readingOrder = [...comparable, ...others];
   const budgetsOf = indexBudgets(budgets);
 
-  // Each round about doubles the number of nodes, and the last one covers all of them.
+  // The first 1, 3, 7, 15, ... nodes are read. The bound lets the last pass cover all of them.
   for (let count = 1; count < 2 * readingOrder.length; count = 2 * count + 1) {
     await lists.readNodes(nodeNames(readingOrder.slice(0, count)));
     if (lists.isComplete) return;
@@ -47,7 +47,10 @@ function isWaiting({ phase }: PoolNode): boolean {
   return phase === 'Idle' || phase === 'Candidate' || phase === 'Selected';
 }
 
-/** Whether the node is in the same zone and state as the subject, and is not held. */
+/**
+ * Whether the node has no hold, and is like the subject: in the same zone and phase, and available
+ * or unavailable for the same reason (`away`).
+ */
 function isPeer({ zone, phase, away, node }: PoolNode, subject: PoolNode, now: string): boolean {
   const isInSameState = phase === subject.phase && away === subject.away;
   return zone === subject.zone && isInSameState && holdBlocker(node, now) === undefined;

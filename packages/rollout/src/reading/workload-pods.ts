@@ -7,7 +7,7 @@ import { workloadKeyOf } from '../drain/facts.js';
 import { staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';
 import { groupByNonEmptyKey } from '../objects/helpers.js';
-import { type PodLists, type PodSourceInput, usualReplicas } from './pod-lists.js';
+import { neverReadAll, type PodLists, type PodSourceInput, usualReplicas } from './pod-lists.js';
 import { buildPodQuery, type PodQuery, splitIntoBatches } from './pod-query.js';
 
 const templateHashLabel = 'pod-template-hash';
@@ -18,7 +18,7 @@ const varyingLabels = [
   'statefulset.kubernetes.io/pod-name',
   'apps.kubernetes.io/pod-index',
 ];
-/** The estimated cost of reading one workload, in pods of a short list. */
+/** Reading one workload is estimated to cost as much as this many pods in an uncompressed list. */
 const costPerWorkload = 2;
 
 /**
@@ -43,7 +43,7 @@ export async function readWorkloads(
     ),
   );
   // Their cost has been weighed above.
-  await lists.read(queries, 0);
+  await lists.read(queries, neverReadAll);
 }
 
 async function buildWorkloadQuery(
@@ -68,7 +68,8 @@ function withoutVaryingLabels({ matchLabels = {}, ...rest }: LabelSelector): Lab
 export async function readReplicasElsewhere(lists: PodLists, pods: readonly Pod[]): Promise<void> {
   const podsByWorkload = groupByNonEmptyKey(pods.filter(isServingReplica), workloadKeyOf);
 
-  // A few pods with the same labels nearly always include such a replica.
+  // A few pods with the same labels nearly always include such a replica. So this asks for one pod,
+  // then for a few, and only then for all running pods of the workload on other nodes.
   for (const limit of [1, usualReplicas]) {
     const lonePods = findLonePods(lists, podsByWorkload);
     await lists.read(lonePods.map((pod) => buildReplicaQuery(pod, limit)));
@@ -85,7 +86,7 @@ function isServingReplica(pod: Pod): boolean {
   return isEvicted && isHealthyForBudget(pod) && !runsToCompletion(pod);
 }
 
-/** Returns the first pod of each workload, unless a ready replica on another node is known. */
+/** Returns the first pod of each workload whose known ready replicas all run on that pod's node. */
 function findLonePods(
   lists: PodLists,
   podsByWorkload: ReadonlyMap<string, readonly [Pod, ...Pod[]]>,
@@ -123,7 +124,8 @@ export async function readEvictedWorkloads(
   const owners = workloads.map((_, index) => workloadFacts[index]?.owner ?? '');
   if (owners.includes('')) return lists.readAll();
 
-  // The pods of Deployments share a list, which is then long enough to be compressed.
+  // The pods of all Deployments are requested together, by their template hashes. An API server
+  // compresses only long lists, so that costs less than a list for each Deployment.
   const hashes = [...new Set(owners.map(findTemplateHash).filter((hash) => hash !== undefined))];
   await lists.read(splitIntoBatches(hashes).map(buildTemplateHashQuery));
 

@@ -25,7 +25,10 @@ type AppliedConfiguration =
   | 'wanted'
   /** The configuration may still be that of the former template. */
   | 'stale'
-  /** The node runs another Kubernetes version than the template's, so waiting will not help. */
+  /**
+   * It has had time to follow the template, but the node runs another Kubernetes version than the
+   * template's. Waiting will not help.
+   */
   | 'doubtful';
 
 /**
@@ -71,11 +74,14 @@ function mayBeOfFormerTemplate(
   { expected }: PoolSnapshot,
   now: string,
 ): boolean {
+  // The template has changed, and its set has yet to be created, or to be enabled again.
   if (newSet === undefined || isScaleUpDisabled(newSet)) return true;
 
   const wanted = parseWantedSince(newSet);
   if (wanted === undefined) return true;
 
+  // The set records when its template became the current one, and the configuration's checksum at
+  // that time. If the checksum is another one now, the new configuration has arrived since.
   const hasChanged = wanted.checksum !== undefined && wanted.checksum !== expected?.checksum;
   const waitMilliseconds = hasChanged ? settlingMilliseconds : unchangedConfigurationMilliseconds;
   return Date.parse(now) - Date.parse(wanted.since) < waitMilliseconds;

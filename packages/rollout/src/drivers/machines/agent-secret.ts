@@ -40,22 +40,34 @@ export function needsChecksum(pool: SnapshotInput): boolean {
   return deployments.some((deployment) => hasNewTemplate(deployment, machineSets));
 }
 
-/** Machines and pods do not matter here, so callers may leave them out. */
+/**
+ * Checks the deployments, sets and nodes of a pool. Machines and pods do not matter here, so
+ * callers may leave them out.
+ */
 function readWithoutMachines(pool: SnapshotInput): PoolSnapshot {
-  if (!('nodes' in pool)) return readSnapshot(pool).snapshot;
+  // The input is either the raw lists, or a `CheckedSnapshot`, which has its lists in `snapshot`.
+  // `readSnapshot` returns a `CheckedSnapshot` as it is.
+  const hasRawLists = 'nodes' in pool;
+  if (!hasRawLists) return readSnapshot(pool).snapshot;
 
   const { deployments, nodes } = pool;
   const machineSets = pool.machineSets ?? [];
   return readSnapshot({ deployments, machineSets, machines: [], nodes }).snapshot;
 }
 
-/** Whether a node is being updated, and no recorded attempt can confirm its success. */
+/**
+ * Whether a node is being updated, and only the checksum can confirm its success. Our agent records
+ * each attempt to update on the Node, with its target. gardener-node-agent records none.
+ */
 function needsChecksumToConfirm(node: Node): boolean {
   const { claim, candidate, selected, attempt, results } = readMarks(node);
   const isSelected = claim !== undefined || (candidate && selected);
   if (!isSelected) return false;
 
   const hasAttemptForClaim = attempt?.target !== undefined && attempt.target === claim?.target;
+
+  // Our agent reports a success and ends its attempt in one write. So if there is a success but the
+  // attempt has not ended, another agent has replaced ours and finished the update.
   const isFinishedByAnotherAgent = results.includes('successful') && attempt?.ended === undefined;
   return !hasAttemptForClaim || isFinishedByAnotherAgent;
 }

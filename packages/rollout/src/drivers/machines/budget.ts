@@ -1,5 +1,5 @@
 // Counts the machines of a pool and of its deployments, and computes how many of them may be
-// unavailable at once.
+// unavailable at once. "Budget" here means that limit and its use, not a PodDisruptionBudget.
 import type { MachineSet } from '@gardener-inplace/api';
 import { countWhere, isTerminating } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
@@ -26,15 +26,15 @@ import {
  */
 export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   const { members, deployments } = view;
-  const uncounted = listUncountedMembers(view);
+  const setAside = listSetAsideMembers(view);
   const countsAsAvailable = (member: Member): boolean =>
-    isWorking(view, member) || uncounted.includes(member);
+    staysAvailable(view, member) || setAside.includes(member);
 
   return computeLimitUse({
     replicas: view.replicas,
     maxUnavailable: maxUnavailableOf(view, policy),
     available: countWhere(members, countsAsAvailable),
-    selected: view.slots.size - countWhere(uncounted, (member) => memberHasSlot(view, member)),
+    selected: view.slots.size - countWhere(setAside, (member) => memberHasSlot(view, member)),
     wantedSurge: sum(deployments.map(surgeOf)),
     // Machines that are left over after a scale-down are not surge, because they are about to go.
     leaving: sum(deployments.map(countExcessMachines)),
@@ -53,13 +53,16 @@ export function maxUnavailableOf(view: PoolView, policy: ResolvedPolicy): number
   return limits === undefined ? 0 : Math.min(effectiveMaxUnavailable(limits), view.replicas);
 }
 
-/** Whether both limits resolve to 0, so that 1 applies instead. */
+/** Whether maxSurge and maxUnavailable both resolve to 0, so that maxUnavailable counts as 1. */
 export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean {
   const limits = resolvePoolLimits(view, policy);
   return limits?.surge === 0 && limits.unavailable === 0;
 }
 
-/** Returns both limits before the raise to 1, or undefined if there is nothing to limit. */
+/**
+ * Returns the pool's maxSurge and maxUnavailable, which may both be 0. Returns undefined if the
+ * pool has no replicas, or if all its deployments have the strategy `Recreate`.
+ */
 function resolvePoolLimits(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
   const deploymentLimits = view.deployments
     .map(({ object }) => resolveDeploymentLimits(object))
@@ -75,18 +78,21 @@ function resolvePoolLimits(view: PoolView, policy: ResolvedPolicy): Fenceposts |
 }
 
 /**
- * Whether a machine is available and will stay so: it has no slot in the record, and is neither
- * scaled down nor being deleted.
+ * Whether a machine is available now (`isAvailable`), and is not about to leave service: the record
+ * has no slot for it, the autoscaler has not chosen it, and its deployment is not being deleted.
  */
-export function isWorking(view: PoolView, member: Member): boolean {
+export function staysAvailable(view: PoolView, member: Member): boolean {
   if (!member.isAvailable) return false;
 
   const isAboutToBeDeleted = member.isScaledDown || isDeletedWithMachines(member.deployment.object);
   return !isAboutToBeDeleted && !memberHasSlot(view, member);
 }
 
-/** Lists the members that take no slot and do not count as down, as a user has set them aside. */
-export function listUncountedMembers(view: PoolView): readonly Member[] {
+/**
+ * Lists the members that use none of the limit, even if they are down, because a user has set them
+ * aside. A node that the user has only accepted as it is still counts, and is not listed.
+ */
+export function listSetAsideMembers(view: PoolView): readonly Member[] {
   const setAside = findSetAsideNodes(view);
   if (setAside.size === 0) return [];
 

@@ -1,5 +1,6 @@
-// Defines the context that the steps of this driver work on, and turns a machine with its node into
-// the node that the core works on.
+// Defines the context that the steps of this driver work on, and turns a `Member`, a machine with
+// its node, into the node that the core works on. The core is the part of the planner that all
+// kinds of pool share.
 import { type Machine, marks } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { lastUpdateTimes } from '../../node/history.js';
@@ -7,7 +8,7 @@ import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../../core/node.js';
 import { withUpdateState } from '../../core/observe/nodes.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
-import { isDeploymentTerminating, isWorking } from './budget.js';
+import { isDeploymentTerminating, staysAvailable } from './budget.js';
 import type { Preservation } from './preservation.js';
 import type { Member, PoolView } from './view.js';
 
@@ -41,17 +42,18 @@ export function buildMachineNode(view: PoolView, member: Member): MachineNode | 
     node,
     marks: state.marks,
     phase,
+    // The two phases differ only if the Machine shows a timeout that the Node's marks do not.
     isOverdue: phase !== state.phase,
     // A node has no target until there is a set that its machine can move to.
     target: deployment.newSet && deployment.hash,
-    isUpdated: isUpdated && !mustBeUpdatedBack(member, state.marks),
+    isUpdated: isUpdated && !mayBeHalfUpdated(member, state.marks),
     selection: deployment.isAuto ? 'ours' : 'by-user',
     isPaused: spec.paused === true,
     isLeaving: isDeploymentTerminating(deployment),
     isBeingDeleted: isGoing,
     isReady: member.isReady,
     isAvailable,
-    isWorking: isWorking(view, member),
+    isWorking: staysAvailable(view, member),
     settings: {
       drainTimeout: machine.spec.drainTimeout,
       updateTimeout: machine.spec.inPlaceUpdateTimeout,
@@ -71,7 +73,7 @@ export function buildMachineNode(view: PoolView, member: Member): MachineNode | 
  * reverted during a drain, that drain is usually canceled. But if an agent has already been at
  * work, the node may be half updated.
  */
-function mustBeUpdatedBack(member: Member, nodeMarks: NodeMarks): boolean {
+function mayBeHalfUpdated(member: Member, nodeMarks: NodeMarks): boolean {
   const { claim } = nodeMarks;
   const { hash } = member.deployment;
   const isClaimedForOtherTarget = claim !== undefined && claim.target !== hash;
@@ -82,7 +84,10 @@ function mustBeUpdatedBack(member: Member, nodeMarks: NodeMarks): boolean {
   return hasMachineBegun || hasAttemptedOtherTarget(nodeMarks, hash);
 }
 
-/** An attempt from before the node's last update does not count. */
+/**
+ * Whether the node's agent has recorded an attempt to reach another target than this one. An
+ * attempt from before the node's last update does not count.
+ */
 function hasAttemptedOtherTarget(nodeMarks: NodeMarks, target: string): boolean {
   const { attempt } = nodeMarks;
   if (attempt?.target === undefined || attempt.target === target) return false;

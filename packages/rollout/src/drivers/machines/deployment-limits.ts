@@ -7,7 +7,7 @@ import { countWhere, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import type { Slot } from '../../core/record/record.js';
 import type { NodeGroup } from '../../core/types.js';
-import { budgetOf, isWorking, listUncountedMembers } from './budget.js';
+import { budgetOf, listSetAsideMembers, staysAvailable } from './budget.js';
 import {
   type DeploymentView,
   type Member,
@@ -16,11 +16,14 @@ import {
   type PoolView,
 } from './view.js';
 
-/** How much of a MachineDeployment's own limit is in use. */
+/**
+ * How much of a MachineDeployment's own limit is in use. `coversUnavailable` says whether a node
+ * that is down already may start, which can be so even if no slot is free.
+ */
 export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
   /** Its `maxUnavailable` plus its available surge machines. */
   readonly limit: Limit;
-  /** Nodes that may start now. */
+  /** How many more nodes may start now. */
   readonly free: number;
   /** The unavailable members, which use up the limit. */
   readonly unavailable: readonly Member[];
@@ -30,16 +33,18 @@ export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
 const placeholderSlot: Slot = { uid: '', target: '', since: '' };
 
 /**
- * Describes each deployment as a group of the core.
+ * Describes each deployment as a `NodeGroup`: how many of its nodes may start now (`free`), and how
+ * many have yet to start, now or later (`remaining`).
  *
- * @param notBack nodes that count as unavailable although they take pods
+ * @param recovering updated nodes that take pods again, but count as unavailable until they are
+ *   known to be healthy and `minReadySeconds` has passed
  */
 export function buildDeploymentGroups(
   view: PoolView,
   policy: ResolvedPolicy,
-  notBack: ReadonlySet<string>,
+  recovering: ReadonlySet<string>,
 ): ReadonlyMap<DeploymentView, NodeGroup> {
-  const limits = computeDeploymentLimits(view, policy, notBack);
+  const limits = computeDeploymentLimits(view, policy, recovering);
   const groups = new Map<DeploymentView, NodeGroup>();
   for (const deployment of view.deployments) {
     groups.set(deployment, buildGroup(view, deployment, limits.get(deployment)));
@@ -60,6 +65,7 @@ function buildGroup(
   );
   const remaining = deployment.replicas - started;
   if (ownLimit === undefined) {
+    // Only the pool's limit applies.
     return { free: Infinity, coversUnavailable: true, remaining, blocker: undefined };
   }
 
@@ -80,34 +86,37 @@ function nodeOrMachineName({ node, machine }: Member): string {
  * Computes the limits of a pool's automatic deployments. The result is empty if they share the
  * pool's limit, and for a single deployment, whose limit is the pool's.
  *
- * @param notBack nodes that count as unavailable although they take pods
+ * @param recovering see `buildDeploymentGroups`
  * @source machine-controller-manager, deployment_inplace.go
  */
 export function computeDeploymentLimits(
   view: PoolView,
   policy: ResolvedPolicy,
-  notBack: ReadonlySet<string>,
+  recovering: ReadonlySet<string>,
 ): ReadonlyMap<DeploymentView, DeploymentLimit> {
   const limits = new Map<DeploymentView, DeploymentLimit>();
   if (isLimitShared(policy) || view.deployments.length < 2) return limits;
 
-  const uncounted = listUncountedMembers(view);
+  const setAside = listSetAsideMembers(view);
   for (const deployment of view.deployments.filter(({ isAuto }) => isAuto)) {
-    const ownView = viewAsPool(view, deployment, notBack);
+    const ownView = viewAsPool(view, deployment, recovering);
     const budget = budgetOf(ownView, policy);
     limits.set(deployment, {
       limit: { maxUnavailable: budget.maxUnavailable, surge: budget.surge },
       free: budget.free,
       coversUnavailable: hasSlotForUnavailableNode(budget),
       unavailable: deployment.members.filter(
-        (member) => !isWorking(ownView, member) && !uncounted.includes(member),
+        (member) => !staysAvailable(ownView, member) && !setAside.includes(member),
       ),
     });
   }
   return limits;
 }
 
-/** Whether one deployment may use the whole limit of its pool. */
+/**
+ * Whether one deployment may use the whole limit of its pool. That is so if the policy has its own
+ * `maxUnavailable`, which replaces those of the deployments, or updates one zone at a time.
+ */
 export function isLimitShared({ maxUnavailable, order }: ResolvedPolicy): boolean {
   return maxUnavailable !== undefined || order === 'zone-by-zone';
 }
@@ -119,11 +128,11 @@ export function isLimitShared({ maxUnavailable, order }: ResolvedPolicy): boolea
 function viewAsPool(
   view: PoolView,
   deployment: DeploymentView,
-  notBack: ReadonlySet<string>,
+  recovering: ReadonlySet<string>,
 ): PoolView {
   const { members, replicas } = deployment;
   const slotHolders = members.filter(
-    (member) => memberHasSlot(view, member) || notBack.has(memberNodeName(member)),
+    (member) => memberHasSlot(view, member) || recovering.has(memberNodeName(member)),
   );
   const slots = new Map(slotHolders.map((member) => [memberNodeName(member), placeholderSlot]));
   return { ...view, deployments: [deployment], members, replicas, slots };

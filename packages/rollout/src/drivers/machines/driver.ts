@@ -1,5 +1,6 @@
 // The driver for a pool of MachineDeployments. It answers the core's questions from the pool's
-// deployments, sets and machines, and builds the context that plans and reports work on.
+// deployments, sets and machines, and builds the context that plans and reports work on. The core
+// is the part of the planner that all kinds of pool share. `UpdateDriver` documents its questions.
 import { type MachineSet, marks, type Node } from '@gardener-inplace/api';
 import { data } from '@gardener-inplace/node-state/internal';
 import { findNodesNotBack } from '../../core/gates/min-ready.js';
@@ -53,6 +54,12 @@ interface CachedContext {
 }
 
 /**
+ * `drainDespiteImpossibleBudgets: true` still respects a budget that began to block after the start
+ * of the rollout. No budget counts as such if the start is this value.
+ */
+const noRolloutStart = Infinity;
+
+/**
  * The last context of each checked snapshot. A controller asks for the plan, the calls and the
  * status of one snapshot, and all three need the same context.
  */
@@ -64,6 +71,7 @@ export function getOrCreateContext(
   configuredPolicy: PoolPolicy,
   now: string,
 ): StepContext {
+  // `data.fits` accepts only plain data. A policy with a function has no JSON to serve as its key.
   const isCacheable = snapshot instanceof CheckedSnapshot && data.fits(configuredPolicy);
   if (!isCacheable) return createContext(snapshot, configuredPolicy, now);
 
@@ -143,7 +151,7 @@ function createMachinesDriver(
     disruptions: createPoolDisruptions(
       pool,
       policy,
-      policy.drainDespiteImpossibleBudgets ? findRolloutStart(view) : Infinity,
+      policy.drainDespiteImpossibleBudgets ? findRolloutStart(view) : noRolloutStart,
     ),
     hasMachineController: snapshot.isMachineControllerRunning,
 
@@ -198,13 +206,13 @@ function findCallerBlocker({ blockers }: PoolSnapshot, node: Node): Cause | unde
 
 /**
  * Returns when the first template that is still being rolled out became the desired one. Another
- * change in the middle continues the same rollout. Returns Infinity if there is no rollout, or if
- * its start is not known.
+ * change in the middle continues the same rollout. Returns `noRolloutStart` if there is no rollout,
+ * or if its start is not known.
  */
 function findRolloutStart({ deployments }: PoolView): number {
   const startTimes = deployments.flatMap(listSetsOfRollout).map((set) => {
     const since = parseWantedSince(set)?.since ?? set.metadata?.creationTimestamp ?? '';
-    return Date.parse(since) || Infinity;
+    return Date.parse(since) || noRolloutStart;
   });
   return Math.min(...startTimes);
 }

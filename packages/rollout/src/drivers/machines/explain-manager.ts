@@ -112,6 +112,8 @@ function isMakingProgress(member: Member, context: StepContext): boolean {
   if (machineNode === undefined || machineNode.phase === 'Candidate') return false;
   if (isDownOutsideUpdate(machineNode, context.now)) return false;
 
+  // Normal progress is: a ready node whose drain comes next (`SLOT`), a drain before its deadline
+  // (`MACHINE_CONTROLLER`), an ordinary update, or a success whose machine moves next (`MOVE`).
   const { code, shownAs, until } = managerReason(member, context);
   if (code === 'SLOT') return machineNode.isReady;
   if (code === 'MACHINE_CONTROLLER') return until !== undefined;
@@ -146,8 +148,10 @@ function selectsAnotherNode(deployment: DeploymentView): boolean {
   const selected = countWhere(oldMembers, hasSelectedLabel);
   const oldReplicas = oldSets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
   const newReplicas = newSet.spec.replicas ?? 0;
+  // No old machine is left, or enough machines are updated or selected already.
   if (oldReplicas === 0 || selected + newReplicas >= replicas) return false;
 
+  // MCM checks `maxUnavailable` twice: by the sizes of the sets, and by the running machines.
   const minAvailable = replicas - Math.min(effectiveMaxUnavailable(limits), replicas);
   const newRunning = countWhere(members, (member) => member.isUpdated && isRunning(member));
   const newUnavailable = Math.max(0, newReplicas - newRunning);

@@ -67,6 +67,7 @@ export interface PoolReport {
   readonly leader: Leader | undefined;
 }
 
+/** By node name: the slots that degraded or lost nodes keep after their update. */
 type UnreleasedSlots = Starts['unreleasedSlots'];
 
 /**
@@ -80,6 +81,9 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const context = getOrCreateContext(pool, policy, now);
   const { view } = context;
   const progress = view.record?.progress;
+
+  // `starts()` runs the selection, and returns the progress that the next plan would store. That is
+  // undefined once the rollout has ended.
   const starts = isLedByManager(view) || progress === undefined ? undefined : context.starts();
   const unreleasedSlots: UnreleasedSlots = starts?.unreleasedSlots ?? new Map();
 

@@ -56,6 +56,7 @@ export function resolveDeploymentLimits(deployment: MachineDeployment): Fencepos
   const configured = readConfiguredLimits(deployment);
   if (configured === undefined) return undefined;
 
+  // If either limit is malformed, both count as 0. The warning `LIMIT_UNREADABLE` reports that.
   const resolved = resolveLimits(configured);
   const { surge, unavailable } = resolved.ok ? resolved.value : { surge: 0, unavailable: 0 };
   const isManual = orchestrationTypeOf(deployment).value === 'Manual';

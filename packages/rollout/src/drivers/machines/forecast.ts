@@ -67,6 +67,7 @@ export function planRollout(
 /** Returns the pool as it will be after the `courseChanges` of the next plan. */
 function applyCourseChanges(context: StepContext): StepContext {
   const { view, policy, now } = context;
+  // A deployment is malformed, so the next plan is empty.
   if (view.isUnclear) return context;
 
   const decisions = [...planRollbacks(context), ...planUpdates(context)];
@@ -104,7 +105,9 @@ function listStayingMembers(context: StepContext, deployment: DeploymentView): r
   const excess = size - countWantedMachines(deployment);
   if (excess <= 0) return remaining;
 
-  const surplus = new Set(chooseSurplus(context, deployment, remaining, excess, Infinity));
+  // Unlike a plan, the forecast does not limit the deletions by `maxUnavailable`.
+  const spareInPool = Infinity;
+  const surplus = new Set(chooseSurplus(context, deployment, remaining, excess, spareInPool));
   return remaining.filter((member) => !surplus.has(member));
 }
 
@@ -113,6 +116,7 @@ function buildForecastGroups(
   deployments: readonly DeploymentView[],
   staying: ReadonlySet<Member>,
 ): ReadonlyMap<DeploymentView, ForecastGroup> {
+  // This only tells which deployments have a limit of their own, not how much of it is in use.
   const ownLimits = computeDeploymentLimits(context.view, context.policy, new Set());
   const groups = new Map<DeploymentView, ForecastGroup>();
   for (const deployment of deployments) {
@@ -139,6 +143,7 @@ function countJoiningNodes(
   const { replicas, object } = deployment;
   const wanted = object.spec.paused === true ? replicas : countWantedMachines(deployment);
   const updated = countWhere(members, ({ isUpdated }) => isUpdated);
+  // As in a plan, the new template never gets more machines than `replicas`.
   const missing = Math.min(wanted - members.length, replicas - updated);
   return starting + Math.max(0, missing);
 }

@@ -43,6 +43,7 @@ export function buildMachineReport(
 
   if (machineNode === undefined) {
     const missingNode = memberNodeName(member);
+    // The entry's `node` stays empty. If the Machine names a node, that goes into `missingNode`.
     const report = { ...absentNodeReport('', blocker), ...machineFacts };
     return missingNode === '' ? report : { ...report, missingNode };
   }

@@ -23,7 +23,10 @@ function hasLostItsNode({ node, isGoing, machinePhase }: Member): boolean {
   return !phasesBeforeJoining.includes(machinePhase);
 }
 
-/** Counts the replicas without a node, which the pool's limit counts as down. */
+/**
+ * Counts the replicas without a node, which the pool's limit counts as down. A node that a user has
+ * set aside is not missed.
+ */
 export function countMissingNodes(view: PoolView): number {
   const setAside = findSetAsideNodes(view);
   const accountedFor = countWhere(view.members, (member) => {
@@ -39,7 +42,16 @@ export function indexMembersByNode({ members }: PoolView): ReadonlyMap<string, M
   return new Map(deletedFirst.map((member) => [memberNodeName(member), member]));
 }
 
-/** Says why the tracked node with this name and UID is leaving or gone, if the machines show it. */
+/**
+ * Says why a node whose update the record follows is leaving or gone:
+ *
+ * - `intended`: it is being removed on purpose, is ready, and no update is at work on it.
+ * - `unexplained`: it should still exist, or it leaves in any other state.
+ * - `unseen`: its Machine is gone and the pool is short of nodes, so anything may have happened.
+ * - undefined: it is not leaving, or it is gone and the pool does not miss it.
+ *
+ * @param uid the UID that the record has for the node
+ */
 export function classifyRemoval(
   view: PoolView,
   membersByNode: ReadonlyMap<string, Member>,

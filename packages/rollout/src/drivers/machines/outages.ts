@@ -7,17 +7,17 @@ import {
   countLiving,
   countWantedMachines,
   isRolling,
-  listUncountedMembers,
+  listSetAsideMembers,
   surgeOf,
 } from './budget.js';
 import { type DeploymentView, type Member, memberHasSlot, type PoolView } from './view.js';
 
 /** Describes each machine that counts against the limit without a slot, as `name (cause)`. */
 export function describeOutages(view: PoolView): readonly string[] {
-  const uncounted = listUncountedMembers(view);
+  const setAside = listSetAsideMembers(view);
   return view.members
     .filter((member) => !member.isAvailable && !memberHasSlot(view, member))
-    .filter((member) => !uncounted.includes(member))
+    .filter((member) => !setAside.includes(member))
     .map(describeOutage);
 }
 
@@ -47,10 +47,11 @@ function isWaitingForSurge(view: PoolView, deployment: DeploymentView): boolean 
   if (countLiving(deployment) < countWantedMachines(deployment)) return true;
 
   return deployment.members.some(
-    (member) => isUpdatedButDown(member) && !listUncountedMembers(view).includes(member),
+    (member) => isUpdatedButDown(member) && !listSetAsideMembers(view).includes(member),
   );
 }
 
+/** Matches a surge machine that is not up yet, and any other updated one that is out of service. */
 function isUpdatedButDown({ isUpdated, isAvailable, holdsSlot }: Member): boolean {
   return isUpdated && !isAvailable && !holdsSlot;
 }

@@ -189,6 +189,7 @@ export function requeueAfter(pool: SnapshotInput, time: string | Date): number |
   const view = viewPool(pool);
   const delay = requeueDelay(view.snapshot, mayHaveDeadline(view), now);
 
+  // An old set that is kept for a while is due for deletion when that time ends.
   const oldSetDelays = view.deployments
     .map((deployment) => oldSetKeptUntil(deployment, now) - Date.parse(now))
     .filter((milliseconds) => milliseconds > 0);

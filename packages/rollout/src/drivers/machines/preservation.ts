@@ -46,9 +46,9 @@ export function decidePreservation(view: PoolView, now: string): Preservation {
     const limit = Math.max(0, object.spec.autoPreserveFailedMachineMax ?? 0);
     for (const set of sets) {
       const keptInSet = indexByMachine(keptAutomatically.filter((member) => member.set === set));
-      const free = limit - keptInSet.size;
-      if (free >= 0) {
-        starting.push(...eligible.filter((member) => member.set === set).slice(0, free));
+      const unusedLimit = limit - keptInSet.size;
+      if (unusedLimit >= 0) {
+        starting.push(...eligible.filter((member) => member.set === set).slice(0, unusedLimit));
       } else {
         ending.push(...inDeletionOrder(keptInSet, now).slice(0, keptInSet.size - limit));
       }

@@ -1,4 +1,6 @@
 // Reads from a single machine and its node whether the machine is protected from deletion.
+// `isPreserved` looks only at the expiry time in the Machine's status. `isKept` also counts a
+// request, the annotation `preserve`, to which the provider has not responded yet.
 import { type Machine, marks, type Node } from '@gardener-inplace/api';
 
 /** The value of the annotation `preserve` that `autoPreserveFailedMachineMax` gives a machine. */
@@ -52,12 +54,16 @@ export function isKept(machine: Machine, node: Node | undefined, now: string): b
   return phase === 'Failed' ? preservationRequests.includes(request) : request === 'now';
 }
 
-/** The node's annotation overrides the machine's, even after it has been removed. */
+/**
+ * Whether the node's annotation overrides the machine's. It does so even after a user has removed
+ * it from the node, which then means that nothing is requested.
+ */
 function isDecidedByNode(machine: Machine, node: Node | undefined): boolean {
   if (node === undefined) return false;
   return requestOn(node) !== '' || Boolean(machine.metadata?.annotations?.[lastNodeRequest]);
 }
 
+/** Returns the value of the annotation `preserve`, or an empty string if there is none. */
 function requestOn(object: Machine | Node | undefined): string {
   return object?.metadata?.annotations?.[marks.preserve] ?? '';
 }

@@ -25,6 +25,7 @@ export function readRecords(deployments: readonly MachineDeployment[]): PoolReco
     const undamaged = readUndamagedRecord(parseJson(annotation));
     if (undamaged === undefined) damaged ??= deployment;
 
+    // Of a damaged record, the parts that can be read still count.
     const record = undamaged ?? readRecord(deployment);
     if (deployment === holder) currentRecord = record;
     else if (record !== undefined) formerRecords.push(record);

@@ -1,5 +1,5 @@
-// Keeps the objects of a pool in memory and applies writes to them as an API server would, so that
-// a plan can be tried without a cluster.
+// Keeps the objects of a pool in memory and applies writes to them, so that a plan can be tried
+// without a cluster. `Rehearsal` lists how that differs from an API server.
 import {
   type Input,
   type Machine,
@@ -21,8 +21,17 @@ import type { Write } from '../../objects/write.js';
 import { type PoolSnapshot, readSnapshot } from './snapshot.js';
 
 /**
- * A pool in memory that accepts writes like an API server, with versions, preconditions and
- * conflicts.
+ * A pool in memory that accepts the writes of a plan. It refuses a patch for another resource
+ * version, and a deletion or eviction for another UID. It is simpler than an API server:
+ *
+ * - A deleted or evicted object is gone at once, despite finalizers and grace periods. The objects
+ *   that it owns stay. The resource version of a deletion is not checked.
+ * - Evictions use up no disruption budget. A budget refuses one only if waiting could not help: it
+ *   allows no eviction although all its pods are healthy, or a second budget covers the pod.
+ * - An object that is already terminating is removed when a patch in `perform` leaves it with
+ *   `finalizers: []`. Neither `finalizers: null` nor `change` removes it.
+ * - Writes are not validated, and a patch does not raise `metadata.generation`.
+ * - Only MachineDeployments, MachineSets, Machines, Nodes and the snapshot's `pods` can change.
  */
 export interface Rehearsal {
   readonly snapshot: () => PoolSnapshot;
@@ -90,7 +99,11 @@ function createStore(initial: PoolSnapshot): Store {
   return { initial, tables, lastResourceVersion: 1 };
 }
 
-/** Gives a resource version to each object that has none. */
+/**
+ * Gives a resource version to each object that has none. The leading 0 keeps it distinct from the
+ * versions that `saveObject` counts up: if an object began at `2` and a write gave it `2` again, a
+ * stale patch would be accepted.
+ */
 function createTable(plural: string, objects: readonly StoredObject[]): Table {
   return new Map(
     objects.map((object, index) => {
@@ -151,7 +164,7 @@ function performCreate(store: Store, write: WriteWithVerb<'create'>, now: string
   return true;
 }
 
-/** Removes the object at once, unless it has another UID or a budget refuses its eviction. */
+/** Removes the object at once, unless it has another UID or budgets block its eviction for good. */
 function performRemoval(
   store: Store,
   write: WriteWithVerb<'delete' | 'evict'>,

@@ -18,8 +18,8 @@ export function scaledDownMachines(deployment: MachineDeployment): ReadonlySet<s
 }
 
 /**
- * Removes deleted and terminating machines from the autoscaler's list. That is the job of the
- * controller that deletes them.
+ * Removes the machines that are gone or being deleted (`isGoing`) from the autoscaler's list. That
+ * is the job of the controller that deletes them. Returns undefined if the list has none.
  */
 export function pruneDeletionList(
   deployment: MachineDeployment,
@@ -33,10 +33,13 @@ export function pruneDeletionList(
   const remaining = entries.filter((entry) => livingNames.has(parseMachineName(entry)));
   if (remaining.length === entries.length) return undefined;
 
+  // In a merge patch, null removes the annotation.
   const list = remaining.length === 0 ? null : remaining.join(',');
   return {
     kind: 'record',
     subject: `MachineDeployment/${nameOf(deployment)}`,
+    // This says why the machines were listed. Their entries are removed because the deletion that
+    // the autoscaler asked for has begun or is over.
     why: 'the cluster autoscaler selected these machines for deletion',
     writes: [
       deploymentPatch(deployment, { metadata: { annotations: { [marks.triggerDeletion]: list } } }),

@@ -116,7 +116,7 @@ export interface PoolSnapshot {
   readonly leader?: Leader;
 }
 
-/** The shapes of the fields of a snapshot that `readList` does not check. */
+/** The schemas of a snapshot's "facts": the fields that `readList` does not check. */
 const snapshotFactShapes = {
   ...factShapes,
   awayElsewhere: list(text),
@@ -232,6 +232,7 @@ function checkObjects(objects: Partial<SnapshotObjects>): CheckedSnapshot {
     nodes: nodes.objects,
     pods: pods.objects,
     ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
+    // An empty list says that the cluster has no other nodes. No list says that they are unknown.
     ...(objects.otherNodes !== undefined && { otherNodes: otherNodes.objects }),
     budgets: budgets.objects,
     ...facts.values,

@@ -29,7 +29,7 @@ const rolloutNotOver = blocked(
 );
 
 /**
- * Judges where a pool with Machines stands.
+ * Computes the status of a pool with Machines.
  *
  * @param starting the nodes that get their slot with this plan
  */
@@ -39,16 +39,18 @@ export function judgeMachines(
 ): MachinesJudgment {
   if (isLedByManager(context.view)) return judgeUnderManager(context, starting);
 
-  const isIdle = isPoolIdle(context.view);
-  const starts = isIdle ? undefined : context.starts();
-  const stop = isIdle ? undefined : whyNoNodeIsSelected(context)?.blocker;
+  const isUpToDate = isPoolUpToDate(context.view);
+  const starts = isUpToDate ? undefined : context.starts();
+  const selectionBlocker = isUpToDate ? undefined : whyNoNodeIsSelected(context)?.blocker;
+
+  // What the record or a user says about a node, such as that it is set aside, comes first.
   const explainMember = (member: Member): Blocker =>
     recordedReason(context, starts, memberNodeName(member), context.nodeOf(member)) ??
-    memberReason(member, context, stop);
+    memberReason(member, context, selectionBlocker);
 
   const judgment = judgePool(context, {
     lines: listStatusLines(context, starts, explainMember),
-    stop,
+    stop: selectionBlocker,
     starts,
     starting,
     unfinished: whyUnfinished(context, starts),
@@ -56,6 +58,7 @@ export function judgeMachines(
   return { ...judgment, explainMember };
 }
 
+/** Computes the status of a pool that machine-controller-manager manages. */
 function judgeUnderManager(
   context: StepContext,
   starting: readonly string[] | undefined,
@@ -74,13 +77,18 @@ function judgeUnderManager(
   return { ...judgment, explainMember };
 }
 
-function isPoolIdle({ record, members }: PoolView): boolean {
+/** Whether no rollout is recorded, and every machine is updated and has no update under way. */
+function isPoolUpToDate({ record, members }: PoolView): boolean {
   if (record?.progress !== undefined) return false;
   return members.every(({ isUpdated, phase }) => isUpdated && phase === 'Idle');
 }
 
 /** Returns what a member waits for. The state of its Machine comes before that of its node. */
-function memberReason(member: Member, context: StepContext, stop: Blocker | undefined): Blocker {
+function memberReason(
+  member: Member,
+  context: StepContext,
+  selectionBlocker: Blocker | undefined,
+): Blocker {
   const whyNotReplaced = judgeMemberHealth(context, member)?.blocked;
   if (whyNotReplaced !== undefined) return blocked('REPLACEMENT_BLOCKED', whyNotReplaced);
   if (isFailedAndKept(context, member) && !member.holdsSlot) {
@@ -89,7 +97,7 @@ function memberReason(member: Member, context: StepContext, stop: Blocker | unde
 
   const machineNode = context.nodeOf(member);
   if (machineNode === undefined) return whyNoNode(member);
-  return member.isGoing ? reasons.deleted : phaseReason(context, machineNode, stop);
+  return member.isGoing ? reasons.deleted : phaseReason(context, machineNode, selectionBlocker);
 }
 
 /** Lists a line for each machine, and one for each lost node that has no machine. */

@@ -44,10 +44,13 @@ export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string
   if (isRefutedByAttempt(evidence)) return { is: 'for another target' };
   if (claimedTarget === currentTarget) return judgeForCurrentTarget(evidence, currentTarget, now);
 
-  // The template has changed since the claim, and the agent may have applied the new one.
+  // The template has changed since the claim, and the agent may have applied the new one. `wanted`
+  // means that the node has the pool's configuration, and that this belongs to the new template.
   if (judgeAppliedConfiguration(member, snapshot, now) === 'wanted') {
     return { is: 'confirmed', target: currentTarget };
   }
+
+  // With the pool's checksum, the node may yet turn out to have the new template.
   return { is: hasChecksum === true ? 'unconfirmed' : 'outdated' };
 }
 
@@ -67,8 +70,9 @@ function isConfirmedByAttempt({ marks, looksUpdated }: SuccessEvidence): boolean
   const { attempt, claim } = marks;
   if (attempt?.ended === undefined) return false;
 
-  // Under another orchestrator, our agent records an attempt without a target. That attempt counts
-  // if it belongs to this claim, and there is nothing to check the node against.
+  // Under another orchestrator, such as machine-controller-manager, our agent records an attempt
+  // without a target. That attempt counts if it belongs to this claim, and the pool expects neither
+  // a checksum nor a kubelet version to check the node against.
   const isOnlyEvidence = attempt.target === undefined && looksUpdated === undefined;
   if (isOnlyEvidence && !isAttemptLeftOver(marks)) return true;
 
@@ -79,8 +83,9 @@ function isConfirmedByAttempt({ marks, looksUpdated }: SuccessEvidence): boolean
 }
 
 /**
- * Whether an attempt that has not confirmed the success disproves it. An attempt that names a
- * target does, unless the checksum can decide instead.
+ * Whether the agent's attempt shows that the success is for another update, as when it names
+ * target A and the claim is for B. Call this only after `isConfirmedByAttempt` has returned false.
+ * Any attempt that names a target then refutes the success, unless the checksum can decide instead.
  */
 function isRefutedByAttempt({ marks, hasChecksum }: SuccessEvidence): boolean {
   const { attempt } = marks;

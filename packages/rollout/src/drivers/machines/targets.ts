@@ -32,6 +32,7 @@ export function followTargets(view: PoolView, rules: Rules, now: string): Target
   const late = findAddedAfterSoak(view, deployments);
   if (progress === undefined || late === undefined) return { targets, isNewRollout, progress };
 
+  // The empty list discards the canaries, so that new ones are chosen.
   const why = `MachineDeployment ${nameOf(late.object)} got its template after the soak`;
   return { targets, isNewRollout, progress: beginAgain(progress, [], why) };
 }
@@ -68,18 +69,18 @@ function waitForUnchangedDeployments(
 
   const since = view.record?.progress?.changingSince ?? now;
 
-  // This wait has no timeout, because after one the canary of the new template would count as proof
-  // for the old template too.
-  const unproven = canary > 0 ? unchanged.find((each) => needsProof(view, each)) : undefined;
-  if (unproven !== undefined) return waitForDeployment(unproven, since, undefined);
+  // If an unchanged deployment still depends on the canaries, the wait has no timeout. After a
+  // timeout, a canary that passes its soak with the new template would count for the old one too.
+  const dependent = canary > 0 ? unchanged.find((each) => dependsOnSoak(view, each)) : undefined;
+  if (dependent !== undefined) return waitForDeployment(dependent, since, undefined);
 
   const until = timestamp(Date.parse(since) + changeTimeoutMilliseconds);
   const isWaiting = Date.parse(now) < Date.parse(until);
   return isWaiting ? waitForDeployment(firstUnchanged, since, until) : undefined;
 }
 
-/** Whether the soak has not passed yet, or the deployment still has nodes that depend on it. */
-function needsProof(view: PoolView, { members }: DeploymentView): boolean {
+/** Whether the soak has not passed yet, or the deployment still has nodes to update after it. */
+function dependsOnSoak(view: PoolView, { members }: DeploymentView): boolean {
   return !hasSoakPassed(view) || members.some(isUnfinished);
 }
 
@@ -91,6 +92,7 @@ function isUnfinished({ isUpdated, holdsSlot }: Member): boolean {
   return !isUpdated || holdsSlot;
 }
 
+/** @param until undefined if the wait has no timeout */
 function waitForDeployment(
   { object }: DeploymentView,
   since: string,
@@ -106,7 +108,10 @@ function waitForDeployment(
   return { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) };
 }
 
-/** The manual deployments of an automatic pool are not part of its rollout. */
+/**
+ * A deployment joins the rollout when it has a machine to update, and then stays in the stored
+ * targets. The manual deployments of an automatic pool are not part of its rollout.
+ */
 function isPartOfRollout(view: PoolView, deployment: DeploymentView): boolean {
   if (deployment.isAuto !== view.isAuto) return false;
   return storedHashOf(view, deployment) !== undefined || deployment.members.some(isUnfinished);

@@ -240,7 +240,10 @@ function viewMember(
   };
 }
 
-/** Returns the phase that a node's marks show, or `Failed` if its machine's deadline has passed. */
+/**
+ * Returns the phase that a node's marks show, or `Failed` if its update has timed out. A timeout is
+ * recorded only on the Machine, so that the agent can still report a late success on the Node.
+ */
 function effectivePhase(machine: Machine | undefined, markedPhase: Phase): Phase {
   const awaitsResult = markedPhase === 'Ready' || markedPhase === 'Updating';
   return awaitsResult && machinePhaseOf(machine) === 'InPlaceUpdateFailed' ? 'Failed' : markedPhase;
@@ -286,7 +289,7 @@ export function memberHasSlot({ slots }: PoolView, { node }: Pick<Member, 'node'
   return slots.size > 0 && node !== undefined && slots.has(nameOf(node));
 }
 
-/** Returns the name of a member's node, even if that Node does not exist. */
+/** Returns the name of a member's node, even if that Node does not exist. Empty if it has none. */
 export function memberNodeName({ machine }: Pick<Member, 'machine'>): string {
   return machine.metadata?.labels?.[marks.machineNode] ?? '';
 }

@@ -53,12 +53,16 @@ export function listMachinePoolWarnings(
   ];
 }
 
-/** Whether the controller has stored progress that the given policy would not store. */
+/**
+ * Whether the controller seems to follow a policy that the caller has not passed: the record has
+ * progress that the caller's policy would not store.
+ */
 export function isPolicyMissing({ record }: PoolView, policy: ResolvedPolicy): boolean {
   const progress = record?.progress;
 
-  // Only a policy that needs history stores `expected`. The check is skipped while the pool waits
-  // for do-not-disturb pods.
+  // `expected`, the expected duration of an update, is stored only under a policy that depends on
+  // earlier events (`needsHistory`), such as one with canaries or windows. The check is skipped
+  // while the pool waits for do-not-disturb pods (`podHoldSince`).
   const isStoredForPolicy = progress?.expected !== undefined && progress.podHoldSince === undefined;
   return isStoredForPolicy && !needsHistory(resolveRules(policy));
 }
@@ -82,8 +86,10 @@ function policyLimitWarnings({ maxUnavailable }: ResolvedPolicy): readonly PoolW
 function describeUnreadableLimits(
   limits: Readonly<Record<string, IntOrString | undefined>>,
 ): readonly string[] {
+  // Only whether a limit can be parsed matters, not what it resolves to.
+  const anyTotal = 0;
   return Object.entries(limits)
-    .filter(([, limit]) => !resolveIntOrPercent(limit ?? 0, 0, 'up').ok)
+    .filter(([, limit]) => !resolveIntOrPercent(limit ?? 0, anyTotal, 'up').ok)
     .map(([name, limit]) => `${name} ${JSON.stringify(limit)}`);
 }
 

@@ -103,6 +103,7 @@ function decideAvailable(
   counts: MachineCounts,
 ): Condition {
   const { replicas } = deployment;
+  // If the deployments share the pool's `maxUnavailable`, one of them may use all of it.
   const scope = isLimitShared(policy) ? view : { ...view, deployments: [deployment], replicas };
   const minAvailable = replicas - maxUnavailableOf(scope, policy) - counts.preservedFailed;
   return counts.available >= minAvailable ? conditions.available : conditions.unavailable;

@@ -1,6 +1,7 @@
 // Makes the phase of a Machine follow the update of its node, as it does under
 // machine-controller-manager. The in-place phases exist only in the vocabulary that Gardener has
-// shipped, and not in that of GEP-0031.
+// shipped, and not in that of GEP-0031. A successful update passes `Running`, `InPlaceUpdating`,
+// `InPlaceUpdateSuccessful` and `Running` again.
 import {
   type Machine,
   type MachineLastOperation,
@@ -48,6 +49,7 @@ export function mirrorOnMachine(
     return fenceMachine(member.machine, claimId(machineNode.marks.claim!), context);
   }
   if (milestone === 'released') {
+    // The prefix matches `InPlaceUpdating`, `InPlaceUpdateSuccessful` and `InPlaceUpdateFailed`.
     const hasInPlacePhase = member.machinePhase.startsWith('InPlaceUpdat');
     return hasInPlacePhase ? [backInServicePatch(member.machine, now)] : [];
   }
@@ -58,7 +60,10 @@ export function mirrorOnMachine(
 }
 
 /**
- * Writes to the Machine, so that a move which a former leader has decided fails its precondition.
+ * Changes the Machine's resourceVersion before its node gets the ready mark. A controller that has
+ * lost its leadership may still be about to move the Machine to another set, and that write then
+ * fails its precondition.
+ *
  * The write is made once per claim. If every plan repeated it, a controller that crashes after this
  * write would never reach the next one.
  */

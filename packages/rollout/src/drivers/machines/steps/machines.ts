@@ -56,6 +56,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
   return decisions.filter((decision) => decision !== undefined);
 }
 
+/** Counts the machines that are available and stay so, and the preserved ones. */
 function countUp(members: readonly Member[], context: StepContext): number {
   return countWhere(members, (member) => countsAsUp(member, context));
 }

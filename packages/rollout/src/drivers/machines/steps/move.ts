@@ -84,9 +84,11 @@ function moveToSet(
 }
 
 /**
- * Writes to an empty set, so that an earlier decision to delete the set fails its precondition. The
- * value is the time of a claim, not the current time. So after a crash, the next plan sees that the
- * write was made, and goes on to the machines.
+ * Keeps an empty set from being deleted while machines move into it. Writing its annotation
+ * `last-move` changes its resourceVersion, so an earlier decision to delete it fails.
+ *
+ * The value is the time of a moving node's claim, not the current time. So after a crash, the next
+ * plan sees that the write was made, and goes on to the machines.
  */
 function fenceSet(set: MachineSet, members: readonly Member[], now: string): readonly Write[] {
   const times = members.map(

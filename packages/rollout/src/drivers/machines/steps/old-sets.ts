@@ -36,7 +36,8 @@ export function deleteOldSets(deployment: DeploymentView, now: string): readonly
 /**
  * Returns until when a deployment keeps one old set although its `revisionHistoryLimit` is 0, in
  * milliseconds since the epoch. After a change of the class, Gardener waits up to five minutes for
- * a moment at which the update is over and the deployment has more than one set.
+ * a moment at which the update is over and the deployment has more than one set. Returns 0, a time
+ * that has always passed, if no set is kept for that reason.
  *
  * @source gardener v1.155, genericactuator/actuator_reconcile.go
  *   (waitUntilWantedMachineDeploymentsAvailable); gardener/gardener#13522
@@ -46,7 +47,7 @@ export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now
   if (newSet === undefined || oldSets.length === 0) return 0;
 
   // If the deployment has just returned to an earlier template, that set's annotation still says
-  // when it became the current one before.
+  // when it became the current one before. Its scale-up is disabled until that is renewed.
   const currentSince = isScaleUpDisabled(newSet)
     ? now
     : (parseWantedSince(newSet)?.since ?? newSet.metadata?.creationTimestamp);

@@ -23,6 +23,7 @@ export function planNodesWithoutMachine(context: StepContext): readonly Decision
   return decideEach(view.orphanedNodes, (node) => {
     if (nodesWithMachine.has(nameOf(node)) || !belongedToPool(view, node)) return undefined;
 
+    // A node that needs no release may still have our taint that keeps new pods away.
     const release = releaseInAnyPhase(context, node, 'its machine left the pool');
     return release ?? planNodeOpening(context, node);
   });
@@ -31,7 +32,8 @@ export function planNodesWithoutMachine(context: StepContext): readonly Decision
 /** Whether the pool's label, the record or a claim shows that the node's marks are this pool's. */
 function belongedToPool(view: PoolView, node: Node): boolean {
   const { marks: nodeMarks } = decodeNode(node);
-  // gardenlet marks nodes without a machine as ready.
+  // gardenlet itself gives the ready mark to nodes without a machine. If such a node is not also a
+  // candidate, the mark is gardenlet's and has to stay.
   if (isMarkedReadyByGardener(nodeMarks) && !nodeMarks.candidate) return false;
 
   const poolLabel = node.metadata?.labels?.[marks.pool];
@@ -39,6 +41,7 @@ function belongedToPool(view: PoolView, node: Node): boolean {
 
   const { claim } = nodeMarks;
   const slot = findRecordedSlot(view, node);
+  // Without a claim, a slot in our record decides, unless the node has another pool's label.
   if (claim === undefined) return poolLabel === undefined && slot !== undefined;
 
   // Another pool may have taken the node in and claimed it since, so the claim has to be ours.

@@ -14,7 +14,10 @@ import { judgeMachines } from '../status.js';
 import type { PoolView } from '../view.js';
 import { checkUnchanged, recordPatch } from '../writes.js';
 
-/** The writes that close unused slots, so that those slots can leave the record. */
+/**
+ * The writes that close the slots of nodes which were selected, but are not being updated. Such a
+ * slot may leave the record only after its write has succeeded.
+ */
 interface SlotClosings {
   /** The writes that are sent before the record. */
   readonly beforeRecord: readonly Write[];
@@ -48,15 +51,16 @@ export function planSelection(context: StepContext): readonly Decision[] {
     ...former.map((deployment) => recordPatch(deployment, null)),
   ];
 
-  // The taints that close nodes to new pods follow the record, as the claims do.
-  const nodeClosings = planClosings(context, { progress, grants });
+  // A node whose do-not-disturb jobs may finish first gets a taint that keeps new pods away. Those
+  // taints are written after the record, as the claims are.
+  const taintDecisions = planClosings(context, { progress, grants });
   const claims = [
     ...buildClaimWrites(view, grants),
-    ...nodeClosings.flatMap(({ writes }) => writes),
+    ...taintDecisions.flatMap(({ writes }) => writes),
   ];
   if (record.length === 0 && claims.length === 0) return retries;
 
-  const { kind, why } = describeSelection(selection, nodeClosings);
+  const { kind, why } = describeSelection(selection, taintDecisions);
   const decision: Decision = {
     kind,
     subject: `MachineDeployment/${nameOf(holder)}`,
@@ -96,6 +100,7 @@ function buildRecordWrites(
   const isStored = (record: string): boolean => record === stored;
 
   const startingNodes = grants.map(({ member }) => member.name);
+  // The record also stores since when the rollout has made no progress, its "stall".
   const { clock } = judgeMachines(context, startingNodes);
   const record = formatWithStallClock(clock, view.record?.stall, format, isStored);
   return isStored(record) ? [] : [recordPatch(holder, record)];
@@ -121,9 +126,9 @@ function buildClaimWrites(
 
 function describeSelection(
   { grants, failures }: Selection,
-  nodeClosings: readonly Decision[],
+  taintDecisions: readonly Decision[],
 ): Pick<Decision, 'kind' | 'why'> {
-  const notes = [...failures, ...nodeClosings.map(({ subject, why }) => `${subject}: ${why}`)];
+  const notes = [...failures, ...taintDecisions.map(({ subject, why }) => `${subject}: ${why}`)];
 
   const claimed = grants.filter(({ writes }) => writes.length > 0).map(({ member }) => member.name);
   if (claimed.length > 0) {

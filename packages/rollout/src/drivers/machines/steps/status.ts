@@ -121,6 +121,7 @@ function planDeploymentStatus(
   };
 }
 
+/** Whether a machine counts toward both `readyReplicas` and `availableReplicas`. */
 function countsAsRunning({ machinePhase, isAvailable, isGoing, holdsSlot }: Member): boolean {
   if (isGoing || holdsSlot) return false;
   if (phasesOfUnfitMachines.includes(machinePhase)) return false;

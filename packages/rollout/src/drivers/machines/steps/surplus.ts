@@ -3,7 +3,7 @@
 import type { Phase } from '@gardener-inplace/node-state';
 import { countWhere } from '../../../objects/helpers.js';
 import { isFitForRelease } from '../../../core/observe/nodes.js';
-import { countUpdated, isWorking, surgeOf } from '../budget.js';
+import { countUpdated, staysAvailable, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { deletionOrder, hasLowPriority } from '../deletion-order.js';
 import { type DeploymentView, memberHasSlot, type Member } from '../view.js';
@@ -43,9 +43,9 @@ export function chooseSurplus(
     updated: countWhere(living, (member) => countsAsUpdated(member, context)) - deployment.replicas,
   };
 
-  const candidates = living.filter((member) => isCandidate(member, context));
-  const lowPriority = new Set(candidates.filter((member) => goesFirst(member, context, spare)));
-  const ranked = rankCandidates(context, { living, candidates, lowPriority }, count);
+  const deletable = living.filter((member) => isDeletable(member, context));
+  const lowPriority = new Set(deletable.filter((member) => goesFirst(member, context, spare)));
+  const ranked = rankDeletable(context, { living, deletable, lowPriority }, count);
 
   const chosen: Member[] = [];
   for (const member of ranked) {
@@ -69,7 +69,7 @@ function countsAsUpdated(member: Member, { preservation }: StepContext): boolean
 }
 
 /** Whether a machine may be chosen at all. The autoscaler's choices are deleted separately. */
-function isCandidate(member: Member, context: StepContext): boolean {
+function isDeletable(member: Member, context: StepContext): boolean {
   if (member.isScaledDown) return false;
 
   const hasSlot = member.holdsSlot || memberHasSlot(context.view, member);
@@ -104,36 +104,36 @@ function goesFirst(member: Member, { preservation }: StepContext, spare: Spare):
 /** The machines of a deployment. Each group is part of the one before. */
 interface MachineGroups {
   readonly living: readonly Member[];
-  readonly candidates: readonly Member[];
+  readonly deletable: readonly Member[];
   readonly lowPriority: ReadonlySet<Member>;
 }
 
-/** Returns the candidates that may go, in the order in which they are chosen. */
-function rankCandidates(
+/** Returns the machines that may go, in the order in which they are chosen. */
+function rankDeletable(
   context: StepContext,
-  { living, candidates, lowPriority }: MachineGroups,
+  { living, deletable, lowPriority }: MachineGroups,
   count: number,
 ): readonly Member[] {
   const { kept: preserved } = context.preservation;
 
-  // While there are old candidates, a machine that counts as updated goes only if it has a low
+  // While an old machine can be deleted, one that counts as updated goes only if it has a low
   // priority.
-  const old = candidates.filter((member) => !countsAsUpdated(member, context));
+  const old = deletable.filter((member) => !countsAsUpdated(member, context));
   const hasOld = old.length > 0;
-  const sorted = sortForDeletion([...(hasOld ? old : candidates), ...lowPriority], context.now);
+  const sorted = sortForDeletion([...(hasOld ? old : deletable), ...lowPriority], context.now);
   const ordinary = sorted.filter((member) => !lowPriority.has(member) && !preserved.has(member));
 
   // A preserved machine goes only if there are too few others, even counting those that cannot go
   // yet.
   const others = living.filter((member) => !preserved.has(member) && !member.isScaledDown);
   const otherCount = hasOld ? countWhere(others, ({ isUpdated }) => !isUpdated) : others.length;
-  const shortfall = Math.max(0, count - otherCount);
+  const preservedToDelete = Math.max(0, count - otherCount);
 
   return [
     ...sorted.filter((member) => lowPriority.has(member)),
     ...ordinary.filter(({ phase }) => phase === 'Failed'),
     ...ordinary.filter(({ phase }) => phase !== 'Failed'),
-    ...sorted.filter((member) => preserved.has(member)).slice(0, shortfall),
+    ...sorted.filter((member) => preserved.has(member)).slice(0, preservedToDelete),
   ];
 }
 
@@ -146,14 +146,15 @@ function sortForDeletion(members: readonly Member[], now: string): readonly Memb
 /** Whether a machine of normal priority may be deleted now. */
 function canBeSpared(member: Member, context: StepContext, spare: Spare): boolean {
   if (countsAsUp(member, context) && spare.available <= 0) return false;
-  return member.isUpdated ? spare.updated > 0 : !isHeldBackByGates(member, context);
+  return member.isUpdated ? spare.updated > 0 : !isDeletionDelayedByPolicy(member, context);
 }
 
 /**
- * Whether the gates keep an old machine from being deleted. With surge, the last old machines are
- * deleted instead of updated. That evicts their pods too, so holds and windows apply.
+ * Whether an old machine must stay for the same reasons that would delay its update. With surge,
+ * the last old machines are deleted instead of updated. That evicts their pods too, so holds and
+ * maintenance windows apply. A machine that is down or whose update has failed does not wait.
  */
-function isHeldBackByGates(member: Member, context: StepContext): boolean {
+function isDeletionDelayedByPolicy(member: Member, context: StepContext): boolean {
   const { node, deployment, isReady, phase } = member;
   if (!isReady || phase === 'Failed') return false;
 
@@ -161,6 +162,7 @@ function isHeldBackByGates(member: Member, context: StepContext): boolean {
     surgeOf(deployment) > 0 && countUpdated(deployment) >= deployment.replicas;
   if (!isReplacedBySurge) return false;
 
+  // `blocker` keeps every node of the pool from starting, and `skipped` has single nodes.
   const { blocker, skipped } = context.starts();
   return blocker !== undefined || skipped.has(node?.metadata?.name ?? '');
 }
@@ -170,7 +172,7 @@ function isHeldBackByGates(member: Member, context: StepContext): boolean {
  * down. Otherwise the pool could spare no other machine than that one.
  */
 export function countsAsUp(member: Member, { view, preservation }: StepContext): boolean {
-  return isWorking(view, member) || preservation.kept.has(member);
+  return staysAvailable(view, member) || preservation.kept.has(member);
 }
 
 /**

@@ -23,6 +23,9 @@ import {
 
 const freezeLabelRemoval = { metadata: { labels: { [marks.freeze]: null } } };
 
+/** A freeze ends although a set still has this many machines beyond `replicas` and `maxSurge`. */
+const toleratedExtraMachines = 1;
+
 /**
  * Unfreezes the sets that no longer have too many machines, and then their deployment.
  *
@@ -44,7 +47,9 @@ function isFreeze({ type }: Condition): boolean {
 }
 
 function hasTooManyMachines(deployment: DeploymentView, set: MachineSet): boolean {
-  return countOwned(deployment, set) > deployment.replicas + surgeOf(deployment) + 1;
+  return (
+    countOwned(deployment, set) > deployment.replicas + surgeOf(deployment) + toleratedExtraMachines
+  );
 }
 
 function unfreezeSet(set: MachineSet): Decision {
