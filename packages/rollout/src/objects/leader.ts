@@ -33,7 +33,9 @@ const toleranceMilliseconds = 60_000;
 
 /**
  * Finds out from their Leases which controllers are running in a namespace. Spread the result into
- * a snapshot. It is empty if there are no Leases.
+ * a snapshot. It is empty unless machine-controller-manager or our controller has a Lease, even if
+ * the provider's machine controller is running. A malformed Lease or field counts as absent, and is
+ * not reported.
  *
  * @example
  * explain({ ...snapshot, ...leadersOf(leases, now) }, {}, now).leader;
@@ -49,10 +51,15 @@ export function leadersOf(
   readonly isMachineControllerRunning?: boolean;
 } {
   const now = Date.parse(requireTimestamp(time, 'leadersOf: now'));
+
+  // `readAs` leaves out the fields of a wrong type, and has no value for what is not an object.
   const leases = leaseInputs.flatMap(
     (lease) => readAs<LeaseFacts>(lease, shapes.Lease).value ?? [],
   );
-  if (poolControllers.every((name) => findLease(leases, name) === undefined)) return {};
+  const hasPoolControllerLease = poolControllers.some(
+    (name) => findLease(leases, name) !== undefined,
+  );
+  if (!hasPoolControllerLease) return {};
 
   const leader = findLeader(leases, now);
   return {
@@ -84,6 +91,7 @@ function isRunning(leases: readonly LeaseFacts[], name: LeaseName, now: number):
   return leases.some((lease) => lease.metadata?.name === name && isHeld(lease, now));
 }
 
+/** Whether the Lease has a holder and a valid `renewTime`, and has not expired. */
 function isHeld(lease: LeaseFacts, now: number): boolean {
   const { holderIdentity, leaseDurationSeconds = defaultLeaseDurationSeconds } = lease.spec ?? {};
   if (!holderIdentity) return false;

@@ -1,6 +1,8 @@
 // Handles the results of agents that only set a label, and record no attempt. Such a bare result
 // does not say which update it belongs to. So before the core acts on the result, the steps in this
-// file note on the node which targets it may be for.
+// file note on the node which targets it may be for. For example, the update to A times out, the
+// node is claimed for B, and then the label appears. A is noted as *unanswered*, so that this late
+// success does not count for B.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { Claim, NodeMarks } from '@gardener-inplace/node-state';

@@ -38,7 +38,7 @@ export interface DepartureWait {
   readonly blocker: Blocker;
   /** Whether an agent is still updating one of the nodes. */
   readonly isAgentAtWork: boolean;
-  /** Set if the nodes only have to be given back, which should take moments. */
+  /** The work that is left if no agent is at work: giving the nodes back, which takes moments. */
   readonly chore: Blocker | undefined;
   /** Set if the update of one of the nodes has timed out. */
   readonly alert: Blocker | undefined;
@@ -166,6 +166,7 @@ function isOverdue({ policy, now }: RolloutContext, departed: DepartedNode): boo
   if (!isAgentUpdatingHost(departed)) return false;
 
   const elapsed = Date.parse(now) - Date.parse(readyMarkSince(departed.marks) ?? '');
+  // An unknown start gives `NaN`, which is not in time.
   const isInTime = elapsed <= policy.updateTimeoutMilliseconds;
   return !isInTime;
 }

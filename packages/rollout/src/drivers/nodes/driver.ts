@@ -34,7 +34,7 @@ export interface Overlay extends NodeReader {
   readonly completeNodeFacts: (member: NodeFacts) => NodeFacts;
   /** The nodes that another pool has claimed first. Our slots for them are void. */
   readonly claimedElsewhere: readonly string[];
-  /** Whether a node has the claim of a pool that does not know it. */
+  /** Whether a node has the claim of a pool that neither selects it nor has it in its record. */
   readonly hasUnbackedClaim: (node: Node) => boolean;
   /** The records of the other pools. */
   readonly otherRecords: readonly string[];
@@ -139,8 +139,7 @@ function describeCluster(sources: RolloutSources): ClusterFacts {
     ...objects,
     awayElsewhere: findUnavailableElsewhere(sources),
     otherRecords: overlay?.otherRecords,
-    // `nodes` has the other nodes already. The empty list tells the core that it lacks none.
-    otherNodes: snapshot.otherNodes && [],
+    otherNodes: listNodesMissingFromCluster(snapshot),
     evictions: snapshot.evictions,
     replicas: snapshot.replicas,
     shootInfo: snapshot.shootInfo,
@@ -149,6 +148,15 @@ function describeCluster(sources: RolloutSources): ClusterFacts {
     heartbeats: snapshot.heartbeats,
     resourceSlices: snapshot.resourceSlices,
   };
+}
+
+/** Returns the core's `otherNodes`: those that the `nodes` of its `ClusterFacts` lack. */
+function listNodesMissingFromCluster({ otherNodes }: NodesSnapshot): ClusterFacts['otherNodes'] {
+  // The caller has not passed the rest of the cluster, so it is unknown to the core too.
+  if (!otherNodes) return otherNodes;
+
+  // `describeCluster` puts the caller's other nodes into `nodes`, so none is missing.
+  return [];
 }
 
 /** Names the nodes that are unavailable for another pool's update that has not failed. */
@@ -179,6 +187,7 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
       isNewRollout: record !== undefined && record.templateHash !== snapshot.target,
     }),
     disruptions: createPoolDisruptions(pool, policy, Date.parse(record?.startedAt ?? now)),
+    // Staging is supported, but `planNodes` has no checksum of what is to be staged.
     staging: {},
     lostNodeDeadline: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
 
@@ -189,7 +198,15 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
   };
 }
 
-/** Counts how much of the limit is in use. The core adds the slots that lost nodes keep. */
+/**
+ * Counts how much of the limit is in use. A member that is not set aside is one of three things:
+ *
+ * - It has a slot, and counts as `selected`, even if it still takes pods.
+ * - It has no slot and takes pods (`isWorking`), and counts as `available`.
+ * - It has no slot and takes no pods. `computeLimitUse` counts this remainder as down.
+ *
+ * The core adds the slots that lost nodes keep.
+ */
 function countLimitUse(pool: RolloutPool, policy: PoolPolicy, departed: DepartedNodes): Budget {
   const { nodes, size, slots, setAside } = pool;
   const isSetAside = (name: string): boolean => takesNoSlot(setAside, name);
@@ -209,7 +226,10 @@ function countLimitUse(pool: RolloutPool, policy: PoolPolicy, departed: Departed
   });
 }
 
-/** Lists the nodes that count against the limit without a slot, each as `name (cause)`. */
+/**
+ * Lists the members that `countLimitUse` counts as down, each as `name (cause)`. `isWorking` is
+ * `isAvailable` without a slot, so the two agree on every node that is listed here.
+ */
 function describeOutages(pool: RolloutPool): readonly string[] {
   const isOutage = (member: RolloutNode): boolean =>
     !member.isAvailable && !hasSlotInPool(pool, member) && !takesNoSlot(pool.setAside, member.name);
@@ -220,6 +240,12 @@ function describeOutages(pool: RolloutPool): readonly string[] {
   });
 }
 
+/**
+ * Says how a node that the record knows has left the pool, if anything shows that.
+ * `unseen`: its Node is gone for an unknown reason. `elsewhere`: it still exists outside the pool.
+ *
+ * @param uid that of the Node in the record. A later Node with the same name has another.
+ */
 function classifyRemoval(
   { nodesByName, memberNames }: ObservedSnapshot,
   name: string,

@@ -41,7 +41,7 @@ export function reportAbandonedRollout(
   const cause = `the replica with the target ${target} is gone, and the Lease does not show its rollout as finished`;
   const help = `start a replica with ${target} to finish it, or restart this one to return the pool to ${ownTarget}`;
   const report = { ...plan, record, decisions: [], calls: [], reliesOn: [], warnings: [] };
-  return stoppedBy(report, blocked('MANAGED_ELSEWHERE', cause, { help }));
+  return withManualBlocker(report, blocked('MANAGED_ELSEWHERE', cause, { help }));
 }
 
 interface PlanWarnings {
@@ -86,17 +86,18 @@ function withHelpForLabels(plan: NodesPlan, labels: LabelledPool['labels']): Nod
   return { ...plan, blocker, poolStatus: { ...plan.poolStatus, blocker, needsPerson } };
 }
 
-/** Stops the pool with the names of the nodes that were left out, once the other nodes are done. */
+/** Once the other nodes are done, names the nodes that were left out, in a blocker of the pool. */
 function withGardenerNodes(plan: NodesPlan, gardenerNodes: readonly Node[]): NodesPlan {
   const hasWorkLeft = !plan.isComplete && plan.nodes.length > 0;
   if (gardenerNodes.length === 0 || hasWorkLeft) return plan;
 
   const cause = `Gardener updates ${listed(gardenerNodes.map(nameOf))}, as the label ${marks.pool} shows`;
   const help = 'choose labels that match only nodes without a Machine';
-  return stoppedBy(plan, blocked('MANAGED_ELSEWHERE', cause, { help }));
+  return withManualBlocker(plan, blocked('MANAGED_ELSEWHERE', cause, { help }));
 }
 
-const stoppedBy = (plan: NodesPlan, blocker: Blocker): NodesPlan => ({
+/** Makes the plan incomplete, with a blocker that needs manual action. */
+const withManualBlocker = (plan: NodesPlan, blocker: Blocker): NodesPlan => ({
   ...plan,
   isComplete: false,
   blocker,

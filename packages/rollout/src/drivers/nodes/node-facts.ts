@@ -42,6 +42,7 @@ export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): Node
     isBeingDeleted,
     isReady: isNodeReady,
     isAvailable,
+    // A slot is stored before the node is cordoned, so an available node may have one already.
     isWorking: isAvailable && !sources.slots.has(name),
     settings: {},
   };
@@ -52,6 +53,7 @@ function isInService({ node, phase, marks: nodeMarks }: DecodedNode): boolean {
   return !nodeMarks.cordoned && findStartupTaint(node) === undefined && !holdsSlot(phase);
 }
 
+/** Whether the node has the target. The caller's `isUpdated` comes before the note on the node. */
 function isUpdated(decoded: DecodedNode, options: NodesOptions): boolean {
   const { node, target, phase, marks: nodeMarks } = decoded;
 

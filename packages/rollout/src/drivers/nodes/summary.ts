@@ -101,13 +101,14 @@ function describeMembers(
   remarks: Remarks | undefined,
 ): readonly StatusLine[] {
   return rollout.nodes.map((member) => {
-    const doubt = remarks?.whyNotUpdated(member);
+    const whyNotUpdated = remarks?.whyNotUpdated(member);
+    // The first reason wins: the pool's, the record's, the InPlacePool's, and then the phase's.
     const reason = (): Blocker =>
       rollout.driver.unreadable ??
       recordedReason(rollout, rollout.starts(), member.name, member) ??
-      doubt ??
+      whyNotUpdated ??
       phaseReason(rollout, member, selectionBlocker);
-    return createStatusLine(member, reason, doubt);
+    return createStatusLine(member, reason, whyNotUpdated);
   });
 }
 
@@ -117,6 +118,7 @@ function describeLeftAlone(leftAlone: LeftAloneNodes): readonly StatusLine[] {
     phase: 'Idle',
     state: 'waiting',
     reason: () => reason,
+    // This field holds the driver's reason why the node is neither updated nor about to be.
     doubt: reason,
   }));
 }
@@ -136,6 +138,8 @@ function describePoolWait(
   const waitsForDepartedSlot =
     selectionBlocker?.code === 'NO_FREE_SLOT' && departures?.isAgentAtWork === true;
 
+  // `stop` is any reason why no node starts, not only a failed version. `chore` is work that is
+  // left when the nodes are done, and `isPlanned` says that the wait is expected.
   return {
     stop: waitsForDepartedSlot ? departures.blocker : selectionBlocker,
     unfinished: departures?.blocker ?? emptyPoolBlocker,
@@ -181,12 +185,12 @@ function reportNodes(
   return reports.sort((a, b) => (a.node < b.node ? -1 : 1));
 }
 
-/** Whether the node has the target, is `Idle`, keeps no slot, and the driver has no doubt. */
+/** Whether the node has the target, is `Idle`, keeps no slot, and `whyNotUpdated` has no reason. */
 function isReportedAsUpdated(rollout: UpdateContext, line: StatusLine): boolean {
-  const { name, phase, member, doubt } = line;
+  const { name, phase, member, doubt: whyNotUpdated } = line;
   if (member?.isUpdated !== true || phase !== 'Idle') return false;
 
-  return !rollout.starts().unreleasedSlots.has(name) && doubt === undefined;
+  return !rollout.starts().unreleasedSlots.has(name) && whyNotUpdated === undefined;
 }
 
 function listWarnings(rollout: UpdateContext, status: PoolStatus): readonly PoolWarning[] {

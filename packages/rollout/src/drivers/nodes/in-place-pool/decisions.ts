@@ -60,11 +60,13 @@ function whyUpdateIsCanceled(context: PoolContext, member: RolloutNode): string 
     return findOverlap(context, member.name)?.cause;
   }
 
-  // A node that may be half updated waits behind its cordon.
+  // Otherwise only a drain is canceled, and not if an agent has begun an update earlier (an open
+  // attempt). Such a node may be half updated, so it stays cordoned.
   if (member.phase !== 'Draining' || hasOpenAttempt(member.marks)) return undefined;
   return findReasonToCancelDrain(context, member)?.cause;
 }
 
+/** Whether the node was claimed for other commands than the pool has now. */
 function hasOlderClaim({ revision }: PoolContext, member: RolloutNode): boolean {
   return parseTarget(member.marks.claim?.target)?.revision !== revision;
 }
@@ -72,6 +74,7 @@ function hasOlderClaim({ revision }: PoolContext, member: RolloutNode): boolean 
 function findReasonToCancelDrain(context: PoolContext, member: RolloutNode): Blocker | undefined {
   const { name, node } = member;
   const missingAnswer = whyUnknown(context, name);
+  // A missing answer alone cancels the drain only if the agent has not confirmed the claim either.
   const silentAgent = unacknowledgedSince(node) === undefined ? undefined : missingAnswer;
   const refusal = findOverlap(context, name) ?? silentAgent ?? findRefusal(context, name);
   if (refusal !== undefined) return refusal;
@@ -113,6 +116,8 @@ function isTooEarlyToClaim({ rollout, context }: PoolRollout, { member, slot }: 
   const { record, sharing } = context;
   const { name, node, phase } = member;
   const isSlotStored = own(record?.selected, name)?.since === slot.since;
+
+  // If the pool shares no nodes, or the node has a slot already, only the control plane is at risk.
   if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isSlotStored;
   if (!isSlotStored) return true;
 
@@ -128,6 +133,7 @@ function mustDrainWaitForAgent({ rollout }: PoolRollout, member: RolloutNode): b
 
 /** Sets and removes the mark on unhealthy nodes. The mark of an overlapping pool is left alone. */
 function planUnhealthyMarks({ rollout, context }: PoolRollout): readonly Decision[] {
+  // Between two rounds there is no `progress`, and `memory` lists the unhealthy nodes.
   const memory = rollout.starts().progress ?? rollout.starts().memory;
 
   return decideEach(rollout.nodes, ({ name, node }) => {

@@ -1,5 +1,6 @@
 // Finds the foreign members of an InPlacePool, which are those that another pool has at the moment.
-// Such a node looks idle to the core, and only the other pool may change its marks.
+// The core sees such a node in the phase `Idle`, and only the other pool may change its marks. A
+// pool's *use* of a node is what it is doing with it, such as `claimed` (`sharing/node-uses.ts`).
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { NodeState } from '@gardener-inplace/node-state';
@@ -45,7 +46,8 @@ export function useByOtherPool(
 ): NodeUse | undefined {
   const use = sharing?.useOf(name);
 
-  // A node on which an application fails may take our update.
+  // A `suspect` is a node on which a workload has failed after the other pool's update. That pool
+  // does not keep it from us if we have an update for it.
   const mayTakeOurUpdate = use === 'suspect' && hostAnswers.get(name) === 'outdated';
   return mayTakeOurUpdate ? undefined : use;
 }
@@ -68,7 +70,7 @@ function poolThatMarked(node: Node): string | undefined {
   );
 }
 
-/** Decodes a node without the annotations of other pools. A foreign node is shown as idle. */
+/** Decodes a node without the annotations of other pools. A foreign node gets the phase `Idle`. */
 export function decodeForPool(
   poolName: string,
   foreignNodes: ReadonlySet<string>,
@@ -87,8 +89,9 @@ export function decodeForPool(
 export function isInOtherPool({ sharing, stored }: AnsweredPool, name: string): boolean {
   const use = sharing?.useOf(name);
 
-  // The other pool may have its slot only because we call the node unhealthy, so we keep calling it
-  // that until the node is claimed.
+  // The other pool has a slot for the node, but no claim yet. It may have got that slot only
+  // because our record lists the node as unhealthy, so we keep judging the node until it is
+  // claimed.
   if (use === 'granted' && wasUnhealthy(stored, name)) return false;
 
   // Until the node has taken our update, the other pool judges the failure of an application.

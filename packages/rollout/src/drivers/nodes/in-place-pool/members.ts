@@ -1,6 +1,7 @@
-// Decides which nodes take part in the rollout of an InPlacePool. Mostly those are the nodes that
-// it selects. But the pool leaves a node alone that does not obey it, and it keeps a node that it
-// no longer selects for as long as the result of that node's update is in doubt.
+// Decides which nodes take part in the rollout of an InPlacePool. Those are the nodes that
+// it selects, with two exceptions. The pool leaves a node alone whose agent does not obey it
+// because other pools select the node too. And it keeps a node that it no longer selects, for as
+// long as that node has not proved healthy after its update.
 import type { Node } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/helpers';
 import { readMarks } from '@gardener-inplace/node-state/internal';
@@ -17,13 +18,13 @@ export interface PoolMembers {
   readonly members: readonly Node[];
   /** The nodes that the pool selects but leaves alone, each with the reason. */
   readonly leftAlone: ReadonlyMap<Node, Blocker>;
-  /** The names of the nodes that the record tracks, or lists as unhealthy. */
+  /** The names of the nodes whose update the record still watches, or that are unhealthy. */
   readonly trackedNames: ReadonlySet<string>;
 }
 
 export function chooseMembers(facts: AnsweredPool): PoolMembers {
-  const { tracked = [], ill = {} } = facts.stored;
-  const trackedNames = new Set([...tracked.map(({ name }) => name), ...Object.keys(ill)]);
+  const { tracked = [], ill: unhealthy = {} } = facts.stored;
+  const trackedNames = new Set([...tracked.map(({ name }) => name), ...Object.keys(unhealthy)]);
 
   const leftAlone = findNodesToLeaveAlone(facts, trackedNames);
   const selected = facts.selectedNodes.filter((node) => !leftAlone.has(node));
@@ -40,7 +41,7 @@ function findNodesToLeaveAlone(
     const overlap = findOverlap(facts, nameOf(node));
     if (overlap === undefined) continue;
 
-    // An overlap must not erase what an update has done to a node.
+    // A node whose update has begun stays, or the pool would forget the result of that update.
     const isInRollout = trackedNames.has(nameOf(node)) || isClaimedByPool(facts, node);
     if (!isInRollout) leftAlone.set(node, overlap);
   }
@@ -71,6 +72,7 @@ function isUnproven({ selectedNodes, record, stored }: PoolFacts, node: Node): b
 
   return tracked.some((track) => {
     if (track.name !== name) return false;
+    // A node is `updating` as soon as it has a slot. Only an attempt shows that its agent has run.
     return track.state !== 'updating' || readMarks(node).attempt !== undefined;
   });
 }

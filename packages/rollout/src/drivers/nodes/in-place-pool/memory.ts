@@ -1,7 +1,8 @@
 // Writes and reads the annotation on an unhealthy node of an InPlacePool. It outlasts the pool's
 // record, so a pool that is created again still knows the node, and can compare the numbers of
 // ready pods. Its value is `pool:NAME:KEY=READY,…`. Each KEY is the template key of a pod that
-// was on the node, and READY is its entry in `wasReady`.
+// was on the node (a hash of its template), and READY is how many ready pods that workload had
+// before a drain disturbed it (`wasReady` in the record).
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { templateKey } from '../../../core/observe/workload-names.js';
@@ -32,13 +33,17 @@ export function formatUnhealthyMark(
   return entries.length === 0 ? poolId : `${poolId}:${entries.join(',')}`;
 }
 
-/** Restores the memory of a pool that has no record. Returns undefined if no node is marked. */
+/**
+ * Restores from the annotations what a pool without a record can still know: which nodes are
+ * unhealthy, and the numbers of ready pods. Returns undefined if no node has the annotation.
+ */
 export function readMemoryFromNodes(nodes: readonly Node[]): PoolMemory | undefined {
   const unhealthy = nodes.filter((node) => marks.ill in annotationsOf(node));
   if (unhealthy.length === 0) return undefined;
 
   const readyCounts = unhealthy.flatMap(readReadyCounts);
   return {
+    // `ill` is the stored set of unhealthy nodes. Only its keys have a meaning.
     ill: Object.fromEntries(unhealthy.map((node) => [nameOf(node), ''])),
     wasReady: readyCounts.length === 0 ? undefined : Object.fromEntries(readyCounts),
   };

@@ -67,6 +67,7 @@ function mayTakeCurrentTarget(context: PoolContext, member: NodeFacts): boolean 
 
 /** Whether the node's host has said that it is up to date, or that it is outdated. */
 function hasAnswered({ hostAnswers }: PoolContext, name: string): boolean {
+  // Those two are the only strings. Otherwise the answer is a blocker, or is missing.
   return typeof hostAnswers.get(name) === 'string';
 }
 
@@ -76,9 +77,12 @@ function hasAnswered({ hostAnswers }: PoolContext, name: string): boolean {
  */
 function wasOnlyDrained({ lastUpdate, attempt }: NodeMarks): boolean {
   if (lastUpdate === undefined || isRequestTarget(lastUpdate)) return false;
+
+  // `lastUpdate` is the last claim, as `TARGET@SINCE`. An agent that ran has an attempt at TARGET.
   return !lastUpdate.startsWith(`${attempt?.target}@`);
 }
 
+/** A node that is claimed for the current commands is not updated until its agent has succeeded. */
 function isUpdated(context: PoolContext, member: NodeFacts): boolean {
   const { hostAnswers, requests, round, stored } = context;
   const { name, node, phase } = member;

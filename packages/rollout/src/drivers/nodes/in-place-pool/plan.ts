@@ -114,6 +114,7 @@ function decideQueueEntry(
 ): NodesRecord['queued'] {
   const { sharing, record } = context;
   if (sharing === undefined || rollout.isPaused) return undefined;
+  // A pool that gets a slot in this plan leaves the line.
   if (grants.length > 0) return undefined;
 
   // A pool whose turn has come keeps it during the checks and hooks before a start, unless a hook
@@ -145,11 +146,12 @@ function withReadableTarget({ pool, revision }: PoolContext, call: Call): Call {
   return { ...call, target: target || kubernetesVersion, kubernetesVersion };
 }
 
-/** Reports expire without any change of an object, so even an idle pool is planned this often. */
+/** The agents' reports expire without any event, so a pool with no work is planned this often. */
 const idleMilliseconds = 10 * minute;
 
 function idleRequeueDelay({ rollout, context }: PoolRollout): number {
   const untilNextChange = Date.parse(rollout.starts().requeueAt ?? '') - Date.parse(context.now);
+  // That is `NaN` if no change is due. `NaN` and 0 both leave the idle interval.
   return Math.min(idleMilliseconds, untilNextChange || Infinity);
 }
 

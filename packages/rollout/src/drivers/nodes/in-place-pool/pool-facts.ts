@@ -42,7 +42,10 @@ export interface PoolFacts {
   readonly selectedNodes: readonly Node[];
   /** Undefined if the pool has no record, or a damaged one. */
   readonly record: NodesRecord | undefined;
-  /** What the pool remembers of earlier rounds. Without a record, it is read from the nodes. */
+  /**
+   * What the pool keeps between two rounds, such as its unhealthy nodes. Without a record, it is
+   * read from the nodes.
+   */
   readonly memory: PoolMemory | undefined;
   /** The record's progress on top of that memory. */
   readonly stored: StoredProgress;
@@ -86,17 +89,22 @@ export function readPoolFacts(snapshot: InPlacePoolSnapshot, now: string): PoolF
   };
 }
 
+/** A time in milliseconds that stands for "long ago". */
+const longAgo = 0;
+
 /**
  * Returns when the pool got its work, in milliseconds, as far as its status shows. The status has
- * no time for an edit in the middle of a rollout. 0 stands for long ago.
+ * no time for an edit in the middle of a rollout.
  */
 function findStartOfWork(pool: InPlacePool, now: string): number {
   const complete = findCondition(pool, 'Complete');
   if (complete?.status === 'True') {
     const isJustEdited = complete.observedGeneration !== pool.metadata?.generation;
-    return isJustEdited ? Date.parse(now) : 0;
+    return isJustEdited ? Date.parse(now) : longAgo;
   }
-  return Date.parse(complete?.lastTransitionTime ?? pool.metadata?.creationTimestamp ?? '') || 0;
+  return (
+    Date.parse(complete?.lastTransitionTime ?? pool.metadata?.creationTimestamp ?? '') || longAgo
+  );
 }
 
 /** Whether the node's claim names this pool. Such a claim may be unbacked. */

@@ -12,7 +12,7 @@ import {
 import { memoized, nameOf } from '../../../objects/helpers.js';
 import { type NodesRecord, parseNodesRecord, progressOrMemoryOf } from '../record.js';
 
-/** The progress of the current round, or the memory that a pool keeps between two rounds. */
+/** The progress of the current round, or the part of it that is kept between rounds (`memory`). */
 export type StoredProgress = Partial<RolloutProgress>;
 
 /** Returns the pool's record. Undefined if the pool has none, or if the record is damaged. */
@@ -54,10 +54,10 @@ export function isNodeOfPool(
 /** Returns the names of the nodes that the pool last saw unhealthy or degraded. */
 export function findUnhealthyOrDegraded({
   tracked = [],
-  ill = {},
+  ill: unhealthy = {},
 }: StoredProgress): ReadonlySet<string> {
   const degraded = tracked.filter(({ state }) => state === 'worse').map(({ name }) => name);
-  return new Set([...Object.keys(ill), ...degraded]);
+  return new Set([...Object.keys(unhealthy), ...degraded]);
 }
 
 /**

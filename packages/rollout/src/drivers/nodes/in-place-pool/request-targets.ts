@@ -1,5 +1,7 @@
 // Gives a requested update its own target, `REVISION:ROUND+COUNT`, and decides when the claim for
-// such an update is canceled.
+// such an update is canceled. REVISION names the pool's commands, ROUND is the last round that the
+// node had with those commands (0 if none), and COUNT numbers the requests since then. So the
+// second request after round 3 has the target `REVISION:3+2`.
 import {
   formatRequestTarget,
   formatTarget,
@@ -14,7 +16,7 @@ import type { ObservedPool } from './requests.js';
 interface OwnTarget {
   /** Undefined if the node has the target of the round. */
   readonly target: string | undefined;
-  /** As in `NodeFacts`. */
+  /** Whether the node's pending or running update, or else its latest one, is due to a request. */
   readonly isOnRequest: boolean;
 }
 
@@ -31,6 +33,7 @@ export function chooseOwnTarget(
   member: NodeFacts,
   roundTarget: string | undefined,
 ): OwnTarget {
+  // A claim for a request keeps its target, unless the pool's commands have changed since.
   const { claim } = member.marks;
   if (claim !== undefined) {
     const isOnRequest =
@@ -58,8 +61,10 @@ function chooseUnclaimedTarget(
   }
 
   const wasRequested = isRequestTarget(lastUpdate);
-  const isJustBack = wasRequested && stored.running?.some((each) => each.name === name) === true;
-  if (isJustBack) {
+  // The record lists a node as `running` until a plan has seen the end of its update.
+  const hasRequestJustEnded =
+    wasRequested && stored.running?.some((each) => each.name === name) === true;
+  if (hasRequestJustEnded) {
     // This equals the target of the node's last update, unless the request was withdrawn. That
     // difference tells the hooks what has happened.
     return { target: formatRequestTarget(lastRound, requestsServed), isOnRequest: true };
@@ -67,10 +72,13 @@ function chooseUnclaimedTarget(
 
   const isOnRequest = requestsServed > 0;
   if (roundTarget === undefined) {
-    // No update has the count 0, so the nodes of a round that is over are not judged again.
+    // The core judges the nodes whose last update was for their target. No update has the count 0,
+    // so this target keeps the nodes of a round that is over from being judged again.
     return { target: formatRequestTarget(lastRound, 0), isOnRequest };
   }
 
+  // A node that had this round's update and then a requested one keeps the target of the latter.
+  // `lastUpdate` has the form `TARGET@SINCE`.
   const wasRequestedAfterRound = wasRequested && lastRound === roundTarget;
   const [targetOfLastUpdate] = lastUpdate.split('@');
   return { target: wasRequestedAfterRound ? targetOfLastUpdate : undefined, isOnRequest };

@@ -1,7 +1,11 @@
 // Reads the requests to update single nodes, and decides which of them are ignored, delayed or due.
-// The agent reports a requested node as outdated, so the node passes the same gates as any other.
-// But its update brings no new version: it begins no round, and does not change what the pool has
-// learned about a version. `request-targets.ts` gives such an update a target of its own.
+// A request is an annotation on a Node. The node passes the same gates as any other, but its update
+// brings no new version: it begins no round, and does not change what the pool has learned about a
+// version. `request-targets.ts` gives such an update a target of its own.
+//
+// An agent that has seen a request reports `outdated` with the flag `onRequest`. `hostAnswers`
+// leaves requests aside, so there such a node is still `up-to-date`, and `outdated` means that the
+// host itself needs the pool's update.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import type { Phase } from '@gardener-inplace/node-state';
@@ -21,9 +25,12 @@ import type { StoredProgress } from './record.js';
 /** The requests that concern a pool. */
 interface PoolRequests {
   readonly all: readonly Request[];
-  /** The names of the nodes whose request the agent would serve in its next run. */
+  /** The names of the nodes whose request is not ignored. */
   readonly valid: ReadonlySet<string>;
-  /** The names of the nodes that are outdated only because of a request. */
+  /**
+   * The names of the nodes whose request is `due` or `being served`. They count as needing an
+   * update, although their hosts are up to date.
+   */
   readonly due: ReadonlySet<string>;
 }
 
@@ -37,11 +44,20 @@ interface Request {
   readonly name: string;
   /** The value of the annotation. */
   readonly value: string;
-  /** Set if the request is ignored. */
-  readonly problem: RequestProblem | undefined;
-  /** Set if the node does not count as outdated yet. The text follows the words "waits until". */
-  readonly waitsUntil: string | undefined;
+  readonly state: RequestState;
 }
+
+type RequestState =
+  /** The request cannot be served until a user changes something. */
+  | { readonly is: 'ignored'; readonly problem: RequestProblem }
+  /** The host needs the pool's update anyway, or it is not known whether it does. */
+  | { readonly is: 'host not up to date' }
+  /** Something has to happen first. `until` completes the message "it waits until ...". */
+  | { readonly is: 'delayed'; readonly until: string }
+  /** The node may be selected for the requested update. */
+  | { readonly is: 'due' }
+  /** The node is claimed for the requested update. */
+  | { readonly is: 'being served' };
 
 interface RequestProblem {
   readonly cause: string;
@@ -51,11 +67,8 @@ interface RequestProblem {
 export function readRequests(facts: AnsweredPool): PoolRequests {
   const annotated = facts.allNodes.filter((node) => marks.updateRequest in annotationsOf(node));
   const all = annotated.flatMap((node) => readRequest(facts, node) ?? []);
-  const valid = all.filter(({ problem }) => problem === undefined);
-  const due = valid.filter(
-    ({ name, waitsUntil }) =>
-      waitsUntil === undefined && facts.hostAnswers.get(name) === 'up-to-date',
-  );
+  const valid = all.filter(({ state }) => state.is !== 'ignored');
+  const due = all.filter(({ state }) => state.is === 'due' || state.is === 'being served');
 
   return {
     all,
@@ -76,18 +89,13 @@ function readRequest(facts: AnsweredPool, node: Node): Request | undefined {
   if (isMisaddressed) {
     const concernsUs = addressee === facts.name || selectedBy.includes(facts.name);
     if (!concernsUs) return undefined;
-    return {
-      name,
-      value,
-      problem: describeWrongPool(addressee, selectedBy),
-      waitsUntil: undefined,
-    };
+
+    const problem = describeWrongPool(addressee, selectedBy);
+    return { name, value, state: { is: 'ignored', problem } };
   }
   if (addressee !== facts.name) return undefined;
 
-  const nodeInPool = poolView(node, facts.name).node;
-  const problem = whyRequestIsIgnored(facts, nodeInPool);
-  return { name, value, problem, waitsUntil: describeDelay(facts, nodeInPool) };
+  return { name, value, state: classifyRequest(facts, poolView(node, facts.name).node) };
 }
 
 function describeWrongPool(
@@ -114,49 +122,86 @@ function whyRequestIsIgnored({ pool }: AnsweredPool, node: Node): RequestProblem
   return oldAgentBlocker(node, [['requests', agentLevels.requests]]);
 }
 
-/**
- * Describes what has to happen before the request is due. The pool judges a version by the nodes
- * that are done, so a node stays done for as long as a judgment depends on it.
- */
-function describeDelay(facts: AnsweredPool, node: Node): string | undefined {
+const delayedUntil = (until: string): RequestState => ({ is: 'delayed', until });
+
+/** Classifies a request that is addressed to this pool. The first rule that applies decides. */
+function classifyRequest(facts: AnsweredPool, node: Node): RequestState {
   const { stored, setAside, hostAnswers } = facts;
   const name = nameOf(node);
-  if (hostAnswers.get(name) !== 'up-to-date') return undefined;
+
+  const problem = whyRequestIsIgnored(facts, node);
+  if (problem !== undefined) return { is: 'ignored', problem };
+  if (hostAnswers.get(name) !== 'up-to-date') return { is: 'host not up to date' };
 
   const { phase, marks: nodeMarks } = decodeNode(node);
-  if (nodeMarks.claim !== undefined) {
-    return isRequestTarget(nodeMarks.claim.target) ? undefined : 'its current update has ended';
-  }
-  if (setAside.has(name)) return 'the node is no longer set aside';
+  if (isRequestTarget(nodeMarks.claim?.target)) return { is: 'being served' };
+  if (nodeMarks.claim !== undefined) return delayedUntil('its current update has ended');
+  if (setAside.has(name)) return delayedUntil('the node is no longer set aside');
 
+  // The pool judges a version by the nodes that have finished their update. A due request takes the
+  // node out of those, so it waits for as long as one of the next three judgments needs the node.
   const [stop] = activeStops(facts, stored.failedWorkloads);
-  if (stop !== undefined) return `the failure of ${stop.name} no longer stops the pool`;
+  if (stop !== undefined) {
+    return delayedUntil(`the failure of ${stop.name} no longer stops the pool`);
+  }
+  if (hasYetToProveHealthy(stored, name, phase)) {
+    return delayedUntil('the node is healthy after its last update');
+  }
+  if (isNeededAsCanary(facts, node)) {
+    return delayedUntil('the rollout no longer needs the node as its canary');
+  }
 
-  if (hasYetToProveHealthy(stored, name, phase)) return 'the node is healthy after its last update';
-  if (isNeededAsCanary(facts, node)) return 'the rollout no longer needs the node as its canary';
-  return hostReportOf(node)?.onRequest === true ? undefined : 'its agent has seen it';
+  const hasAgentSeenRequest = hostReportOf(node)?.onRequest === true;
+  return hasAgentSeenRequest ? { is: 'due' } : delayedUntil('its agent has seen it');
 }
 
+/** Whether a node without a claim has not been seen healthy since its last update. */
 function hasYetToProveHealthy(stored: StoredProgress, name: string, phase: Phase): boolean {
   if (wasUnhealthy(stored, name)) return true;
 
-  const state = stored.tracked?.find((track) => track.name === name)?.state ?? 'back';
-  if (state === 'updating') return phase === 'Idle';
-  return state !== 'back' && state !== 'waiting';
+  // The record has a track for each node whose update the pool is still watching.
+  const track = stored.tracked?.find((each) => each.name === name);
+  if (track === undefined) return false;
+
+  switch (track.state) {
+    // The node was last seen degraded, failing or missing.
+    case 'worse':
+    case 'unhealthy':
+    case 'lost':
+    case 'lost-later':
+      return true;
+
+    // A track is `updating` from before the node's claim is written until after it is removed.
+    // `Idle` means that the update is over, and that its result is not recorded yet. A node in
+    // the phase `Candidate` has an update ahead, which may be the requested one.
+    case 'updating':
+      return phase === 'Idle';
+
+    // The node is updated and Ready (`back`), or is tracked only for its next update (`waiting`).
+    case 'back':
+    case 'waiting':
+      return false;
+  }
 }
 
+/** Whether the rollout needs the node as a canary. A due request would end that role. */
 function isNeededAsCanary({ stored, hostAnswers }: AnsweredPool, node: Node): boolean {
   const name = nameOf(node);
-  const { successor: nextCanary, canaries, failedWorkloads } = stored;
+  const { successor: nextCanary, canaries = [], failedWorkloads = [] } = stored;
   if (nextCanary === name) return true;
-  if (canaries?.includes(name) !== true) return false;
+  if (!canaries.includes(name)) return false;
   if (classifySoak(stored) !== 'passed') return true;
 
-  const hasFailedWorkload = failedWorkloads?.some(({ nodes }) => nodes.includes(name)) === true;
-  // A control plane canary is needed for longer, because it shows that the workers have had no
-  // canary yet.
-  const hasServed = wereCanariesTried(stored) && !hasFailedWorkload && !isControlPlaneNode(node);
-  return !hasServed && [...hostAnswers.values()].includes('outdated');
+  // After its soak, a canary matters only to the nodes that have yet to get the version.
+  const isAnyHostOutdated = [...hostAnswers.values()].includes('outdated');
+  if (!isAnyHostOutdated) return false;
+
+  const awaitsTrial = !wereCanariesTried(stored);
+  const hasFailedWorkload = failedWorkloads.some(({ nodes }) => nodes.includes(name));
+  // The workers get canaries of their own if `canaries` lists only control plane nodes (see
+  // `needsWorkerCanaries`). If a request emptied that list, the workers would start without any.
+  const mayPrecedeWorkerCanaries = isControlPlaneNode(node);
+  return awaitsTrial || hasFailedWorkload || mayPrecedeWorkerCanaries;
 }
 
 /** Returns a warning for each request, which says why it is ignored or how far it has come. */
@@ -168,10 +213,11 @@ export function requestWarnings(
 }
 
 function buildRequestWarning(
-  { name, value, problem, waitsUntil }: Request,
+  { name, value, state }: Request,
   reports: readonly NodeReport[],
 ): PoolWarning {
-  if (problem !== undefined) {
+  if (state.is === 'ignored') {
+    const { problem } = state;
     const detail = `the request to update ${name} is ignored: ${problem.cause}`;
     return { code: 'REQUEST_IGNORED', detail, help: problem.help, nodes: [name] };
   }
@@ -181,7 +227,7 @@ function buildRequestWarning(
   return {
     code: 'UPDATE_REQUESTED',
     detail: `an update of ${name} is requested (${quoted(value)})`,
-    help: waitsUntil === undefined ? `${phase}: ${blocker.cause}` : `it waits until ${waitsUntil}`,
+    help: state.is === 'delayed' ? `it waits until ${state.until}` : `${phase}: ${blocker.cause}`,
     nodes: [name],
   };
 }

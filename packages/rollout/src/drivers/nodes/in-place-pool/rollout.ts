@@ -110,6 +110,7 @@ function buildDriver(context: PoolContext): Overlay['driver'] {
   };
 }
 
+/** Returns why the pool cannot be planned: its record is damaged, or its policy cannot be used. */
 function whyUnreadable({ pool, name, record, policy, invalid }: PoolContext): Driver['unreadable'] {
   if (isRecordDamaged(pool, record)) return recordUnreadable(`status.record of pool ${name}`);
   return policy === undefined ? invalid : undefined;
@@ -120,6 +121,7 @@ function followTargets({ name, revision, record, memory, round, now }: PoolConte
     progress: record?.progress,
     memory,
     isNewRollout: round.rollout === 'new',
+    // If only the round has changed, the stored target has the same commands as the current one.
     isNewRound: parseTarget(round.storedTarget)?.revision === revision,
     ...(round.rollout === 'finishing soak' && {
       targets: { [name]: round.storedTarget },
@@ -128,7 +130,7 @@ function followTargets({ name, revision, record, memory, round, now }: PoolConte
   };
 }
 
-/** Lists the names of the members for which another pool has one of these uses. */
+/** Names the members with which another pool is doing one of these things, such as `claimed`. */
 function listForeignNodes(context: PoolContext, uses: readonly NodeUse[]): readonly string[] {
   return [...context.foreignNodes].filter((name) => {
     const use = useByOtherPool(context, name);

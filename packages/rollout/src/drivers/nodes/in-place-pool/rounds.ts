@@ -48,6 +48,8 @@ export function observeRound(
 ): Round {
   const { record, requests } = facts;
   const outdated = members.filter((node) => asksForUpdate(facts, nameOf(node)));
+  // The nodes whose marks are about this pool: the members that no other pool is using, and every
+  // node that this pool has claimed.
   const ownNodes = [
     ...members.filter((node) => useByOtherPool(facts, nameOf(node)) === undefined),
     ...facts.allNodes.filter((node) => isClaimedByPool(facts, node)),
@@ -109,11 +111,15 @@ function isRoundBusy({ selected }: NodesRecord, nodes: readonly Node[]): boolean
   return Object.values(selected).some(({ target }) => !isRequestTarget(target));
 }
 
+/** The record loses its `startedAt` when the rollout is over, unless requests keep it open. */
 function hasRoundEnded(record: NodesRecord | undefined): boolean {
   return record?.startedAt === undefined || record.onlyRequests === true;
 }
 
-/** Whether the nodes that the round has updated have nothing left to prove. */
+/**
+ * Whether the nodes that the round has updated have nothing left to prove: all are Ready again
+ * (`back`), and the canaries have soaked. A requested update is not part of the round.
+ */
 function isRoundProven(
   { progress = noProgress, selected }: NodesRecord,
   nodes: readonly Node[],
@@ -127,10 +133,10 @@ function isRoundProven(
   }
 
   const { tracked = [], canaries } = progress;
-  const areBack = tracked.every(
+  const areAllReady = tracked.every(
     ({ name, state }) => state === 'back' || wasLatestSlotRequested(name),
   );
-  return areBack && (canaries.length === 0 || classifySoak(progress) === 'passed');
+  return areAllReady && (canaries.length === 0 || classifySoak(progress) === 'passed');
 }
 
 /** Whether the node's agent has run the commands for this target to their end. */

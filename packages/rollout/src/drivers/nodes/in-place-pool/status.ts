@@ -55,6 +55,11 @@ function listAwaitedDepartures({
   );
 }
 
+/**
+ * Returns why a node is not being updated, where the core cannot know it: another pool has the
+ * node, the pool does not know whether it needs the update, or its drain waits for its agent or a
+ * target.
+ */
 function whyNotUpdated(context: PoolContext, member: RolloutNode): Blocker | undefined {
   const { sharing } = context;
   const { name, node, phase, target, isUpdated } = member;

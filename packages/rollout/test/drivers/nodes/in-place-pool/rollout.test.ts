@@ -202,7 +202,8 @@ describe('a request', () => {
     },
   ])('$rule', ({ expected, ...sketch }) => {
     const snapshot = buildSnapshot({ request: 'now', report: { onRequest: true }, ...sketch });
-    expect(readPoolContext(snapshot, now).requests.all).toMatchObject([{ waitsUntil: expected }]);
+    const state = expected === undefined ? { is: 'due' } : { is: 'delayed', until: expected };
+    expect(readPoolContext(snapshot, now).requests.all).toMatchObject([{ state }]);
   });
 });
 

@@ -1,8 +1,11 @@
-// Decides whether a node may start, as far as the other pools are concerned.
+// Decides whether a node may start its update, as far as the other InPlacePools are concerned.
+// Several pools may select the same node. A pool's *use* of a node is what it is doing with it at
+// the moment, such as `claimed`, `unhealthy` or `canary`. `node-uses.ts` lists them all. `self` is
+// the pool that is being planned, and "we" and "our" refer to it.
 //
-// The gate is asked before a slot is stored, and again before its node is claimed. So no exception
-// for a node may depend on the node's use, which the slot itself changes. The slot would otherwise
-// be granted and withdrawn without end.
+// The gate is asked before a slot is stored, and again before its node is claimed. Storing the slot
+// changes our use of the node to `granted`, so a rule that lets a node pass must still do so then.
+// The slot would otherwise be granted and withdrawn without end.
 import { marks } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { poolView } from '@gardener-inplace/node-state/agent';
@@ -36,10 +39,14 @@ import type { PoolState } from './pool-state.js';
 
 /** What the gate needs for all nodes alike. */
 export interface SharingGate extends Overlap {
-  /** The other pools, with those uses of nodes that this gate respects. */
-  readonly among: readonly PoolState[];
+  /**
+   * The other pools as this gate sees them. Usually that is `otherPools`. If two pools have stored
+   * slots at the same time, `sharing.ts` leaves out the slots that the other pool has to withdraw.
+   */
+  readonly consideredPools: readonly PoolState[];
+  /** Our own limit, and those of the overlapping pools that we have to respect. */
   readonly limits: readonly SharedLimit[];
-  /** Returns the limits for the update of an unhealthy node. */
+  /** Returns the limits for a fix, which is the update of an unhealthy node. */
   readonly limitsForFix: () => readonly SharedLimit[];
   /** The members that another pool calls unhealthy, unless this pool has set them aside. */
   readonly unhealthyElsewhere: readonly { readonly name: string; readonly pool: PoolState }[];
@@ -47,19 +54,19 @@ export interface SharingGate extends Overlap {
   readonly poolsAhead: readonly PoolState[];
 }
 
-export function prepareGate(overlap: Overlap, among: readonly PoolState[]): SharingGate {
+export function prepareGate(overlap: Overlap, consideredPools: readonly PoolState[]): SharingGate {
   const { self } = overlap;
-  const unhealthyElsewhere = among
+  const unhealthyElsewhere = consideredPools
     .flatMap((pool) => pool.unhealthy.map((name) => ({ name, pool })))
     .filter(({ name }) => self.members.has(name) && !self.setAside.has(name));
 
   return {
     ...overlap,
-    among,
-    limits: listSharedLimits(overlap, among, () => true),
+    consideredPools,
+    limits: listSharedLimits(overlap, consideredPools, () => true),
     // If unhealthy nodes counted against each other's fixes, they could use up a limit for good.
     limitsForFix: lazy(() =>
-      listSharedLimits(overlap, among, (name) => !awaitsFixElsewhere(overlap, name)),
+      listSharedLimits(overlap, consideredPools, (name) => !awaitsFixElsewhere(overlap, name)),
     ),
     unhealthyElsewhere,
     poolsAhead: listPoolsAhead(overlap),
@@ -67,24 +74,28 @@ export function prepareGate(overlap: Overlap, among: readonly PoolState[]): Shar
 }
 
 /**
- * Lists the pools that have waited longer than this one, and wait behind a pool that now has no
- * node out of service. So the slot that they wait for has come free.
+ * Lists the pools that get the next free slot before us. Such a pool has waited longer than we
+ * have, and one of the pools that it waits for (`queued.behind`) has no node out of service now.
  */
 function listPoolsAhead({ self, otherPools, overlappingPools }: Overlap): readonly PoolState[] {
-  // The pool that is being planned is not among the others, so it always counts as idle here. A
-  // pool that has waited longer therefore also goes first if we are in its way.
-  function isIdle(poolName: string): boolean {
+  // Our own name is not found in `otherPools`, and gives true. So a pool that has waited longer
+  // also goes first if it waits for us.
+  function hasFreedItsSlots(poolName: string): boolean {
     const pool = otherPools.find(({ name }) => name === poolName);
     return pool === undefined || ![...pool.uses.values()].some(isOutOfServiceUse);
   }
 
   return overlappingPools
     .filter((pool) => placeInLine(pool) < placeInLine(self))
-    .filter(({ queued }) => queued?.behind.some(isIdle) === true);
+    .filter(({ queued }) => queued?.behind.some(hasFreedItsSlots) === true);
 }
 
-/** Returns a key that sorts by waiting time and then by name. `~` sorts after every timestamp. */
-const placeInLine = ({ queued, name }: PoolState): string => `${queued?.since ?? '~'} ${name}`;
+/** Sorts after every timestamp, so a pool that is not waiting comes last. */
+const notWaiting = '~';
+
+/** Returns a key that sorts by the start of the pool's wait, and then by its name. */
+const placeInLine = ({ queued, name }: PoolState): string =>
+  `${queued?.since ?? notWaiting} ${name}`;
 
 /**
  * Returns why another pool keeps the node from starting.
@@ -96,7 +107,7 @@ export function findSharingBlocker(
   name: string,
   unavailable: readonly string[],
 ): SharingBlocker | undefined {
-  const inUse = heldElsewhereBlocker(gate, name) ?? selectedElsewhereBlocker(gate, name);
+  const inUse = usedElsewhereBlocker(gate, name) ?? selectedElsewhereBlocker(gate, name);
   if (inUse !== undefined) return inUse;
 
   // Only another update helps an unhealthy node, so no stop holds it back. If the node is out of
@@ -116,14 +127,19 @@ export function findSharingBlocker(
   );
 }
 
-function heldElsewhereBlocker(gate: SharingGate, name: string): Blocker | undefined {
-  const holder = findHolder(gate, name, gate.among);
+/**
+ * Waits while another pool uses the node. A `suspect` is the exception: the workload that has
+ * failed on it stops that pool wherever the node is, so that pool need not keep the node.
+ */
+function usedElsewhereBlocker(gate: SharingGate, name: string): Blocker | undefined {
+  const holder = findHolder(gate, name, gate.consideredPools);
   if (holder === undefined || holder.use === 'suspect') return undefined;
 
   const { pool, use } = holder;
   return waitForUse(use, `${name} ${usePhrases[use]} pool ${pool.name}`);
 }
 
+/** Builds the blocker of a wait that ends by itself, or of one that needs a user, by the use. */
 const waitForUse = (use: NodeUse | undefined, cause: string): Blocker =>
   comesBack(use) ? otherPoolBusy(cause) : otherPoolStuck(cause);
 
@@ -143,7 +159,10 @@ function isUnhealthyInAnyPool({ self, unhealthyElsewhere }: SharingGate, name: s
   return self.unhealthy.includes(name) || unhealthyElsewhere.some((each) => each.name === name);
 }
 
-/** Applies the stop of another pool to its members, except to those where the workload failed. */
+/**
+ * Keeps a node from starting while another of its pools is stopped by a failed workload. The nodes
+ * on which that workload has failed (`suspects`) are exempt.
+ */
 function stoppedPoolBlocker(gate: SharingGate, name: string): Blocker | undefined {
   const stopped = overlappingPoolsOn(gate, name)
     .filter((pool) => pool.stoppedBy !== undefined && !areBothStopped(gate.self, pool))
@@ -170,15 +189,20 @@ function unhealthyNodeBlocker({ self, unhealthyElsewhere }: SharingGate): Blocke
   return first && otherPoolStuck(`${first.name} ${usePhrases.unhealthy} pool ${first.pool.name}`);
 }
 
-/** Waits for our canaries. The next drain may be their trial, which needs them in service. */
+/**
+ * Waits while another pool has taken one of our canaries out of service. The next drain may be
+ * their trial, which moves pods onto them.
+ */
 function missingCanaryBlocker(gate: SharingGate, name: string): Blocker | undefined {
   if (hasOwnSlot(gate, name)) return undefined;
 
-  const { self, among } = gate;
-  const canary = self.untriedCanaries.find((each) => findOutOfService(gate, among, self).has(each));
+  const { self, consideredPools } = gate;
+  const canary = self.untriedCanaries.find((each) =>
+    findOutOfService(gate, consideredPools, self).has(each),
+  );
   if (canary === undefined) return undefined;
 
-  const use = findHolder(gate, canary, among)?.use;
+  const use = findHolder(gate, canary, consideredPools)?.use;
   return waitForUse(use, `its canary ${canary} is with another pool`);
 }
 

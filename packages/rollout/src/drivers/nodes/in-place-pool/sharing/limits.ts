@@ -1,5 +1,7 @@
 // Keeps pools that share nodes within each other's limits. A node that one pool takes out of
-// service counts against the limit of every pool that it is a member of.
+// service counts against the limit of every pool that it is a member of. A pool's `uses` say what
+// it is doing with each node, such as `claimed` or `canary` (see `node-uses.ts`). `self` is the
+// pool that is being planned.
 import { labelLimitBlocker } from '../../../../core/gates/neighbours.js';
 import { takesNoSlot } from '../../../../core/record/set-aside.js';
 import { blocked, type Blocker } from '../../../../objects/blocker.js';
@@ -29,19 +31,20 @@ export interface SharedLimit {
  * pool that is complete, or may start no node, binds no other pool: it only says how fast that
  * pool's own updates may go.
  *
- * @param among the pools whose uses of nodes count
+ * @param consideredPools the other pools, whose nodes out of service use up the limits
  */
 export function listSharedLimits(
   overlap: Overlap,
-  among: readonly PoolState[],
+  consideredPools: readonly PoolState[],
   counts: SharedLimit['counts'],
 ): readonly SharedLimit[] {
   const { self, overlappingPools } = overlap;
   const activePools = overlappingPools.filter(({ isComplete, limit }) => !isComplete && limit > 0);
 
   return [self, ...activePools].map((pool) => {
-    const outOfService = [...findOutOfService(overlap, among, pool)];
+    const outOfService = [...findOutOfService(overlap, consideredPools, pool)];
     const taken = new Map(outOfService.filter(([name]) => counts(name)));
+    // Our own nodes that are down come later, with the `ownUnavailable` of `findLimitBlocker`.
     const downNodes = pool === self ? [] : pool.downNodes();
     const down = downNodes.filter((name) => !isSetAsideByAny([pool, self], name));
     return { pool, counts, taken, unavailable: [...taken.keys(), ...down] };
@@ -49,16 +52,16 @@ export function listSharedLimits(
 }
 
 /**
- * Finds the nodes that count against the pool's limit because one of the pools in `among` has taken
+ * Finds the nodes that count against the pool's limit because one of `consideredPools` has taken
  * them out of service. Each comes with the pool that has it.
  */
 export function findOutOfService(
   { self, nodes, overlappingPools }: Overlap,
-  among: readonly PoolState[],
+  consideredPools: readonly PoolState[],
   pool: PoolState,
 ): ReadonlyMap<string, PoolState> {
   const holders = new Map<string, PoolState>();
-  for (const holder of among) {
+  for (const holder of consideredPools) {
     const isOverlapping = overlappingPools.some(({ name }) => name === holder.name);
 
     for (const [name, use] of holder.uses) {
@@ -99,6 +102,8 @@ function checkLimit(
   ownUnavailable: readonly string[],
 ): SharingBlocker | undefined {
   const { pool } = limit;
+
+  // The start of a node takes nothing from a limit that does not cover it, or counts it already.
   const node = pool.members.get(name);
   if (node === undefined || limit.unavailable.includes(name)) return undefined;
 

@@ -1,4 +1,6 @@
 // Reads from the record of an InPlacePool, and from its claims, what it is doing with each node.
+// That is the pool's *use* of the node. Other pools that select the same node go by it to decide
+// whether they may update the node, and whether it counts against their limits.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
@@ -19,11 +21,11 @@ export const nodeUses = [
   'claimed',
   // The node is not claimed yet, but has a stored slot or is closed to new pods before its turn.
   'granted',
-  // The claim is gone, but the pool still tracks the node as updating.
+  // The claim is gone, but the record does not show the result of the update yet.
   'returning',
   // The pool has recorded the node as unhealthy.
   'unhealthy',
-  // The pool tracks the updated node, and does not count it as back yet.
+  // The node is updated, but was last seen degraded, not ready, failing or missing.
   'unproven',
   // The node is unhealthy, and a workload that has failed on it stops the pool.
   'suspect',
@@ -51,8 +53,8 @@ export function isOutOfServiceUse(use: NodeUse | undefined): boolean {
 }
 
 /**
- * Whether a node with this use comes back without manual action. An unavailable node that no pool
- * uses is down, and does not.
+ * Whether a node with this use returns to service without manual action. Undefined stands for an
+ * unavailable node that no pool uses. It is simply down, and does not.
  */
 export function comesBack(use: NodeUse | undefined): boolean {
   if (use === undefined) return false;
@@ -80,18 +82,19 @@ interface UseFacts {
 
 /** Returns the pool's use of each node, by name. Each step overrides the steps before it. */
 export function readNodeUses(facts: UseFacts): ReadonlyMap<string, NodeUse> {
-  const { tracked = [], ill = {} } = facts.stored;
+  const { tracked = [], ill: unhealthy = {} } = facts.stored;
   const uses = new Map<string, NodeUse>();
 
   for (const name of listCanariesUnderProof(facts)) uses.set(name, 'canary');
 
   for (const { name, state } of tracked) {
-    // A node that waits for the next version is tracked only to keep its baseline.
+    // The pool needs neither a node that is updated and Ready (`back`), nor one that is in the
+    // record only to keep its baseline for the next version (`waiting`).
     if (state === 'back' || state === 'waiting') continue;
     uses.set(name, state === 'updating' ? 'returning' : 'unproven');
   }
 
-  for (const name of Object.keys(ill)) {
+  for (const name of Object.keys(unhealthy)) {
     uses.set(name, isOnlySuspect(facts, name, uses.get(name)) ? 'suspect' : 'unhealthy');
   }
 
@@ -126,7 +129,8 @@ function isOnlySuspect(
   if (!suspects.includes(name)) return false;
   if (!isOutOfServiceUse(useSoFar)) return true;
 
-  // That also holds for a canary, whose track is `unhealthy` because of its failing pods.
+  // Failing pods alone give a canary the state `unhealthy`, and so the use `unproven`. If it still
+  // takes pods, the pool can do without it too.
   const { tracked = [] } = stored;
   const isFailingCanary = tracked.some((each) => each.name === name && each.state === 'unhealthy');
   return isFailingCanary && isInService(nodes.get(name));

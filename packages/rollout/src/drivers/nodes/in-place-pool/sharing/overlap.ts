@@ -1,4 +1,5 @@
-// Says which of the pools that share a node has it at the moment.
+// Says which of the InPlacePools that select the same node has it at the moment. That follows from
+// each pool's *use* of the node: what the pool is doing with it, such as `claimed` or `canary`.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { poolNamedIn } from '@gardener-inplace/node-state/internal';
@@ -20,24 +21,29 @@ export interface Overlap {
   readonly overlappingPools: readonly PoolState[];
 }
 
+/** The pool that has a node, and what it is doing with it. */
 interface Holder {
   readonly pool: PoolState;
   readonly use: NodeUse;
 }
 
-/** The uses that are a step of an update. The other uses are a pool's opinion of a node. */
+/** The uses that are a step of an update. The others, such as `unhealthy`, judge its result. */
 const updateUses: readonly NodeUse[] = ['failed', 'claimed', 'granted', 'returning'];
 
 /**
- * Finds the other pool that has the node. A pool's opinion of a node counts only if that pool was
- * the last to update the node.
+ * Finds the other pool that has the node. If several use it, the order of `nodeUses` decides. A use
+ * that judges the result of an update counts only if its pool was the last to update the node.
+ *
+ * @param consideredPools the pools to search
  */
 export function findHolder(
   { nodes, overlappingPools }: Overlap,
   name: string,
-  among: readonly PoolState[] = overlappingPools,
+  consideredPools: readonly PoolState[] = overlappingPools,
 ): Holder | undefined {
-  const usingPools = among.filter(({ members, uses }) => uses.has(name) && members.has(name));
+  const usingPools = consideredPools.filter(
+    ({ members, uses }) => uses.has(name) && members.has(name),
+  );
   const node = nodes.get(name);
   if (usingPools.length === 0 || node === undefined) return undefined;
 

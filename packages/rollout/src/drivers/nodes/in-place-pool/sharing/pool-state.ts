@@ -23,11 +23,13 @@ export interface PoolState {
   readonly name: string;
   /** The nodes that the pool selects, or has recorded as unhealthy or degraded. */
   readonly members: ReadonlyMap<string, Node>;
+  /** What the pool is doing with each node, such as `claimed`. Most nodes have no entry. */
   readonly uses: ReadonlyMap<string, NodeUse>;
   /** Empty if the policy is invalid. */
   readonly policy: PoolPolicy;
   /** How many of the members may be unavailable. */
   readonly limit: number;
+  /** The nodes that the record lists as unhealthy after their update. */
   readonly unhealthy: readonly string[];
   /** The workload whose failure stops the pool. */
   readonly stoppedBy: string | undefined;
@@ -36,6 +38,7 @@ export interface PoolState {
   readonly setAside: SetAsideNodes;
   readonly isComplete: boolean;
   readonly isManual: boolean;
+  /** The canaries, until their trial has ended. */
   readonly untriedCanaries: readonly string[];
   /** The pool's place in the line for a slot, if it is waiting for one. */
   readonly queued: NodesRecord['queued'];
@@ -76,8 +79,8 @@ export function readPoolState(
     unhealthy: Object.keys(stored.ill ?? {}),
     stoppedBy: stops[0]?.name,
     suspects,
-    // Across pools, limits go by names. So any Node with the name of one that is gone takes its
-    // place here, even a Node outside the pool.
+    // A decision to set a node aside as gone ends when a new Node has its name. Across pools,
+    // limits go by names, so here that holds even if the new Node is outside the pool.
     setAside: findActiveSetAside([pool.metadata], allNodes, progressOrMemoryOf(record)),
     isComplete: findCondition(pool, 'Complete')?.status === 'True',
     isManual,

@@ -1,6 +1,10 @@
 // The entry to this folder, which is about nodes that several InPlacePools select. The claim is the
 // lock on such a node, and the pool that made it keeps the node until the node has proved healthy.
 // Each pool reads the others' records, so that all stay within each other's limits and take turns.
+// What a pool is doing with a node, such as `claimed` or `canary`, is its *use* of that node.
+//
+// A *tie* arises when two pools store slots at the same time, each without having seen the other's.
+// The pool whose name sorts later loses, and withdraws its slot if the two do not fit together.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/helpers';
 import type { Blocker } from '../../../../objects/blocker.js';
@@ -28,9 +32,9 @@ export interface Sharing {
   useOf(name: string): NodeUse | undefined;
   /** Whether another pool has the node only because it is unhealthy, while it still runs pods. */
   awaitsFixElsewhere(name: string): boolean;
-  /** Whether one of the named pools cannot go on until the node is back. */
+  /** Whether one of the named pools cannot go on until the node is back in service. */
   holdsUp(name: string, poolNames: ReadonlySet<string>): boolean;
-  /** Returns why another pool keeps the node from starting. */
+  /** Returns why another pool keeps the node from starting. Unlike `gate`, it breaks no tie. */
   findBlocker(name: string, unavailable: readonly string[]): Blocker | undefined;
   /**
    * Returns why the node must not get a slot, or keep the one that is stored. If two pools have
@@ -71,6 +75,7 @@ export function observeSharing(input: SharingInput): Sharing | undefined {
       const hasStoredSlot = overlap.self.uses.get(name) === 'granted';
       if (!hasStoredSlot) return findSharingBlocker(usualGate, name, unavailable);
 
+      // Our slot is stored. A slot that loses the tie must not make us withdraw ours too.
       const stillUnavailable = unavailable.filter((each) => !hasOnlyLosingSlot(overlap, each));
       return findSharingBlocker(gateInTie(), name, stillUnavailable);
     },
@@ -108,11 +113,10 @@ function withoutSlotsThatLoseTie({ self, otherPools }: Overlap): readonly PoolSt
 
 const losesTie = (pool: PoolState, opponent: PoolState): boolean => pool.name > opponent.name;
 
+/** Another pool's claim comes before our slot, and our slot before any other use by that pool. */
 function findUseByOtherPool(overlap: Overlap, name: string): NodeUse | undefined {
   const use = findHolder(overlap, name)?.use;
   if (use === 'claimed' || use === 'failed') return use;
-
-  // A slot of our own lasts until the other pool has claimed the node.
   return hasOwnSlot(overlap, name) ? undefined : use;
 }
 
