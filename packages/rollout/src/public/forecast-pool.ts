@@ -103,6 +103,7 @@ export function forecastPool(
   requireOptions('forecastPool', options, ['now']);
   const now = requireTimestamp(options.now, 'forecastPool: now');
 
+  // Each kind of pool has a key that tells it from those below. A `NodePool` is what remains.
   if ('review' in pool) return buildInPlacePoolForecast(pool, now, options);
   if ('target' in pool) return buildNodesForecast(pool, now, options);
   if ('snapshot' in pool) return buildMachinesForecast(pool, now, options);
@@ -194,6 +195,10 @@ function buildMachinesForecast(
   };
 }
 
+/**
+ * Only a manual pool can have a conductor. None is assumed while the pool is paused, or one of its
+ * MachineDeployments is malformed (`isUnclear`).
+ */
 function assumesConductor(view: PoolView, options: ForecastPoolOptions): boolean {
   if (view.isAuto) return false;
   if (view.isPaused || view.isUnclear) return false;
@@ -230,9 +235,11 @@ function listCaveats(
 ): PoolForecast['caveats'] {
   const caveats: PoolForecast['caveats'][number][] = [];
 
-  // Our controller stores `expected`, the duration of a node's update according to its policy.
+  // The record does not hold our controller's policy. But `expected`, the duration of a node's
+  // update, comes from that policy, and so shows that there is one.
   const hasRunUnderPolicy = view.record?.progress?.expected !== undefined;
   if (view.isAuto && isLedByManager(view)) {
+    // machine-controller-manager selects the nodes, and it knows no policy.
     caveats.push('POLICY_IGNORED');
   } else if (hasRunUnderPolicy && options.policy === undefined) {
     caveats.push('POLICY_UNKNOWN');

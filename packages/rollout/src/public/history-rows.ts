@@ -46,6 +46,7 @@ export function buildTimelineRow(
   return { name, zone, phases, isCanary: update?.isCanary, failure, note };
 }
 
+/** If the end of the drain is unknown, the phase `Away` covers both the drain and the update. */
 function listRunningPhases(
   member: HistoryNode,
   update: ConductedUpdate | undefined,

@@ -54,6 +54,7 @@ export function rolloutHistory(
   const now = requireTimestamp(options.now, 'rolloutHistory: now');
 
   const facts = readPoolFacts(pool, options, now);
+  // Only an InPlacePool has the key `review`, and it never has a conductor.
   const record = readCurrentRecord('review' in pool ? undefined : options.lease, facts.members);
   const progress = facts.progress ?? parseProgress(record?.progress);
   const policy = facts.policy ?? options.policy ?? record?.policy ?? {};

@@ -29,7 +29,10 @@ const conductorWarnings: readonly Warnings[number]['code'][] = [
   'DELETES_PROTECTED_PODS',
 ];
 
-/** The states of a pool, ordered by how far they are from done. */
+/**
+ * The states of a pool, ordered by how far they are from done. `held`: only a pause, holds or a
+ * user's selection are left. `stopped`: the pool needs manual action.
+ */
 const statesFromDone: readonly PoolStatus['state'][] = [
   'done',
   'held',

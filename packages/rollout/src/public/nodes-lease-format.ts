@@ -1,5 +1,5 @@
 // The description of a pool that is stored as JSON in the pool's Lease, and the check of a stored
-// description. nodes-lease.ts writes and reads it.
+// description. nodes-lease.ts writes and reads it. "The program" is the one that calls `planNodes`.
 import { isRecord } from '@gardener-inplace/api';
 import { isMoment } from '@gardener-inplace/api/helpers';
 import type { Gate } from '../core/gate.js';
@@ -25,9 +25,12 @@ export interface PoolDescription {
 
   readonly policy?: object | undefined;
   readonly setAside?: NodesSnapshot['setAside'];
-  /** A hash of the names of the nodes that `isUpdated` was asked about, if the program has one. */
+  /**
+   * If the program has the option `isUpdated`: a hash of the names of the pool's nodes. It tells a
+   * reader whether `outdated` is still about the same nodes.
+   */
   readonly asked?: number | undefined;
-  /** Those of these nodes that `isUpdated` calls outdated, although their marks look updated. */
+  /** The nodes that `isUpdated` calls outdated, although their marks look updated. */
   readonly outdated?: readonly string[] | undefined;
   readonly refusals?: readonly StoredRefusal[] | undefined;
 }

@@ -1,5 +1,7 @@
 // Describes a pool under `planNodes` in its Lease, and reads that description. The Lease holds it
 // beside the record, so that a reader such as `kubectl inplace` can plan as the program does.
+// "The program" is the caller of `planNodes`. Its gates and `isUpdated` are functions, so the Lease
+// has their last results instead.
 import { type Input, marks, type Node, type ObjectMeta, type Result } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { decodeNode, readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
@@ -184,7 +186,7 @@ export function readNodesLease(
     nodes,
     policy: policy.ok ? policy.value : {},
     options: replayOptions(checked),
-    doubt: findDoubt(checked),
+    doubt: findWhyPlanMayDiffer(checked),
   };
   return { ok: true, value: pool };
 }
@@ -211,8 +213,10 @@ function replayOptions(checked: CheckedDescription): NodesOptions {
 }
 
 /** Returns the first reason why the reader's plan may differ from the program's. */
-function findDoubt(checked: CheckedDescription): string | undefined {
+function findWhyPlanMayDiffer(checked: CheckedDescription): string | undefined {
   const { description, policy, target, hasCurrentResults } = checked;
+
+  // `formatDescription` leaves the policy out only if the description is too large.
   if (description.policy === undefined) {
     return "the program's policy and answers are too large for its Lease";
   }

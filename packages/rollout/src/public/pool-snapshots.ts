@@ -129,6 +129,7 @@ function buildSnapshot(
   const renamedNodes = own.machines.flatMap((machine) => findRenamedNode(cluster, machine));
   const awayElsewhere = cluster.updatingNodes.filter((name) => !own.nodeNames.has(name));
   const hasControlPlane = cluster.controlPlaneNodes.some(isOwn);
+  // Only one control plane node may be unavailable, so a pool with one needs those of other pools.
   const peers = hasControlPlane ? cluster.controlPlaneNodes.filter((node) => !isOwn(node)) : [];
   const otherPods = unique([
     ...findRelatedPods(cluster, own),
@@ -147,7 +148,7 @@ function buildSnapshot(
     ...(volumes !== undefined && volumes.length > 0 && { volumes }),
     ...(awayElsewhere.length > 0 && { awayElsewhere }),
     ...(hasControlPlane && { otherNodes: peers, otherRecords: findOtherRecords(cluster, own) }),
-    // This list includes the control plane peers, and replaces them.
+    // This replaces the `otherNodes` of the line above with a longer list, which includes `peers`.
     ...(needsAllOtherNodes(cluster, own) && {
       otherNodes: cluster.nodes.filter((node) => !isOwn(node)),
     }),

@@ -53,6 +53,7 @@ export function findSetAsideStores(
   name: string,
   lease: Lease,
 ): readonly SetAsideStore[] {
+  // Each kind of pool has a key that the others lack. A `NodePool` is what remains.
   if ('review' in pool) return [readInPlacePoolStore(pool)];
   if ('labels' in pool) return [readNodesLeaseStore(pool, lease)];
   if ('snapshot' in pool) return findMachinePoolStores(pool, name, lease);
@@ -65,6 +66,7 @@ export function findSetAsideStores(
 function readInPlacePoolStore(snapshot: InPlacePoolSnapshot): SetAsideStore {
   const { pool } = snapshot;
   const record = parseNodesRecord(pool.status?.record ?? '');
+  // Between two rounds the record has no progress, but still remembers what has failed.
   const progress = progressOrMemoryOf(record);
   const allNodes = snapshot.nodes.map(readableNode);
   const nodes = allNodes.filter((node) => isNodeOfPool(pool, progress, node));
@@ -108,7 +110,8 @@ function buildPatch(
 /**
  * A manual pool with Machines has two stores: first the Lease, which a conductor reads, and then a
  * MachineDeployment, which our controller reads. Under machine-controller-manager, the deployment
- * is written only if it has an entry for the name already.
+ * is written only if it has an entry for the name already. An automatic pool has no conductor, so
+ * it needs only the deployment.
  */
 function findMachinePoolStores(
   pool: NamedPool,
@@ -119,6 +122,7 @@ function findMachinePoolStores(
   const { nodes, deployments } = view.snapshot;
   const known = { nodes, nodeNames: [...nodes.map(nameOf), ...view.members.map(memberNodeName)] };
   const leaseStore = readConductorStore(pool.name, lease, known);
+  // The holder is the deployment that stores the pool's record.
   if (view.holder === undefined) return [leaseStore];
 
   const withEntry = deployments.find((deployment) => hasEntry(deployment, name));

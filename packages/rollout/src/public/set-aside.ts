@@ -126,6 +126,7 @@ function planNodeWrite(store: SetAsideStore, request: SetAsideRequest): WriteRes
   if (refusal !== undefined) return refusal;
 
   const reason = shortenReason(decision);
+  // An acceptance is about the node's last update, so the time of that update is stored with it.
   const updatedAt = decision.as === 'accepted' ? member?.updatedAt : undefined;
   return putEntry(store, name, { as: decision.as, reason, at, uid, updatedAt });
 }
@@ -160,6 +161,7 @@ function findNodeRefusal(
 
 /** Returns whether both the Node and the record show a running update that has not failed. */
 function isUpdateRunning({ progress }: SetAsideStore, { name, phase, isReady }: PoolNode): boolean {
+  // `tracked` has an entry for each node whose update the rollout follows.
   const track = progress?.tracked?.find((each) => each.name === name);
   const isRunningInRecord = track?.state === 'updating' && track.hasFailed !== true;
   const isRunningOnNode = isReady && runningPhases.includes(phase);

@@ -1,19 +1,33 @@
 // Reads from a pool's record which workloads, namespaces and nodes the next snapshot has to cover.
 // A caller that reads only part of a large cluster uses these functions to choose that part.
+//
+// Callers pass a part of their planner's snapshot, and its key shows where the record is: `lease`
+// for `planConductor`, `record` for `planNodes` and InPlacePools, `deployments` for `planPool`.
 import type { MachineDeployment } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { type AwaitedWorkload, workloadsToRead } from '../core/observe/evicted-workloads.js';
 import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { parseProgress } from '../core/record/progress-format.js';
-import { noProgress, type RolloutProgress } from '../core/record/progress.js';
+import { noProgress, type PoolMemory, type RolloutProgress } from '../core/record/progress.js';
 import { followedNodes } from '../core/record/record.js';
 import { readConductorRecord } from '../drivers/conductor/record.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
-import { parseNodesRecord, progressOrMemoryOf } from '../drivers/nodes/record.js';
+import { parseNodesRecord } from '../drivers/nodes/record.js';
 import type { NodesSnapshot } from '../drivers/nodes/types.js';
 import { readablePod } from '../objects/read.js';
 import { poolRecordOf } from './machines.js';
+
+/** What a record says about a rollout. The planner stores at most one of the two fields. */
+interface StoredState {
+  /** The state of the running rollout. Only this has the workloads that the last wave evicted. */
+  readonly progress?: RolloutProgress | undefined;
+  /**
+   * The part of the progress that an InPlacePool keeps between two rounds. It includes the failed
+   * workloads and the unhealthy nodes, so a snapshot has to cover those while no rollout runs too.
+   */
+  readonly memory?: PoolMemory | undefined;
+}
 
 /**
  * Returns the UIDs of the workloads that lost a pod in the last wave, for `waitForPods`. A snapshot
@@ -24,7 +38,7 @@ import { poolRecordOf } from './machines.js';
  */
 export const evictedWorkloads = (
   pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>,
-): readonly string[] => readStoredProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
+): readonly string[] => readStoredState(pool).progress?.workloads.map(([uid]) => uid) ?? [];
 
 /**
  * Returns the namespaces of the workloads that have stopped a rollout. A snapshot that leaves out
@@ -44,11 +58,9 @@ export function awaitedNamespaces(
   if ('deployments' in pool) {
     return namespacesWithStops(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
   }
-  if ('lease' in pool) {
-    return namespacesWithStops(readConductorProgress(pool.lease)?.failedWorkloads);
-  }
-  const record = parseNodesRecord(pool.record ?? '');
-  return namespacesWithStops(progressOrMemoryOf(record)?.failedWorkloads);
+
+  const { progress, memory } = readStoredState(pool);
+  return namespacesWithStops((progress ?? memory)?.failedWorkloads);
 }
 
 /**
@@ -60,10 +72,11 @@ export function awaitedNamespaces(
  */
 export function nodesInRecord(pool: Pick<NodesSnapshot, 'record'>): ReadonlySet<string> {
   const { selected = {}, memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
-  return new Set([
-    ...Object.keys(selected),
-    ...followedNodes({ ...noProgress, ...memory, ...progress }),
-  ]);
+
+  // Either field may name nodes (see `StoredState`). They are merged over `noProgress`, because
+  // `followedNodes` needs the lists that a `memory` lacks.
+  const wholeProgress = { ...noProgress, ...memory, ...progress };
+  return new Set([...Object.keys(selected), ...followedNodes(wholeProgress)]);
 }
 
 /**
@@ -86,8 +99,10 @@ export function awaitedWorkloads(
     | Pick<ConductorSnapshot, 'lease' | 'pods'>
     | Pick<NodesSnapshot, 'record' | 'pods'>,
 ): readonly AwaitedWorkload[] {
+  // A pool with Machines is recognized by exclusion here, because it may come as the result of
+  // `readSnapshot`, which has no key `deployments`.
   if ('lease' in pool || 'record' in pool) {
-    const progress = readStoredProgress(pool);
+    const { progress } = readStoredState(pool);
     if (progress?.workloadFacts === undefined) return [];
     return workloadsToRead(progress, pool.pods.map(readablePod));
   }
@@ -98,12 +113,13 @@ export function awaitedWorkloads(
   return workloadsToRead(progress, [...pods, ...otherPods]);
 }
 
-const readStoredProgress = (
+/** Reads a conductor's Lease, or a `record`. A missing or damaged one gives an empty state. */
+function readStoredState(
   pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>,
-): RolloutProgress | undefined =>
-  'lease' in pool
-    ? readConductorProgress(pool.lease)
-    : parseNodesRecord(pool.record ?? '')?.progress;
+): StoredState {
+  if ('lease' in pool) return { progress: readConductorProgress(pool.lease) };
+  return parseNodesRecord(pool.record ?? '') ?? {};
+}
 
 /** Returns the progress in a conductor's Lease, or undefined if it is missing or damaged. */
 export function readConductorProgress(

@@ -146,6 +146,7 @@ export function retryWrite(
   const { node, nodeMarks, phase } = steered;
   const target = chooseRetryTarget(nodeMarks, options);
 
+  // With a target, we renew the claim. Without one, Gardener is asked to drain the node again.
   const event = target === undefined ? 'drain-requested' : 'retry-requested';
   const transition = transitionFor(phase, event, 'user');
   if (transition === undefined) {
@@ -178,6 +179,7 @@ function buildRetryPatch(
   // since the failure.
   const mustSelect = isDrainedByGardener && nodeMarks.candidate;
   const effects = mustSelect ? [...transition.then, 'add selected' as const] : transition.then;
+
   // The label `selected-for-update` stays, because it starts the drain. The exception is a node
   // that we have claimed in an automatic pool, since we drain that node without the label.
   const keepsSelection = isDrainedByGardener || !isAuto || nodeMarks.claim === undefined;

@@ -19,6 +19,7 @@ const longestReturnMilliseconds = 10 * minute;
 export function deriveConductedNodes(view: ConductorView): readonly ConductedNode[] {
   const finishedByNode = new Map(view.record?.finished.map((update) => [update.node, update]));
 
+  // To the core, `isWorking` means that the node does not count against `maxUnavailable`.
   return view.nodes.map((observed) =>
     Object.assign(
       { ...observed, isWorking: !takesSlot(view, observed) },
@@ -43,9 +44,12 @@ function deriveUpdateState(
 
   if (findUpdateFailure(slot, observed) !== undefined) return { state: 'failed', isReturning };
 
-  // A superseded update may end on the previous version, so the node must not count as a canary.
+  // The pool was changed again after this update began. The update may end on the previous version,
+  // so the node must not count as a canary.
   if (slot?.isSuperseded === true) return { state: 'waiting', mayHaveStarted: true };
 
+  // `stalled` and `pending` nodes have a slot, but the patch that starts them has not arrived. The
+  // difference is that writes to a stalled node keep failing.
   if (step !== undefined || view.stalled.has(name)) {
     return { state: 'updating', runsOldVersion: step !== 'updating' };
   }

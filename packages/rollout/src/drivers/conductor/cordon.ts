@@ -68,8 +68,11 @@ export const isGardenerUpdating = ({ step, node }: ObservedNode): boolean =>
  */
 function wasUncordonedByGardener(observed: ObservedNode): boolean {
   const { since = '', handedOver } = drainNoteOf(observed.node);
+
+  // We have not selected the node, but someone else may have: look for a success since our cordon.
   if (!handedOver) return Date.parse(observed.succeededAt ?? '') > Date.parse(since);
 
+  // `handedOver` has the values that these two marks had when we selected the node.
   const hasNewUpdateCondition = handedOver.reasonSince !== observed.marks.reasonSince;
   const wasUpdatedByOurController = handedOver.lastUpdate !== observed.marks.lastUpdate;
   return hasNewUpdateCondition && !wasUpdatedByOurController;
@@ -77,7 +80,7 @@ function wasUncordonedByGardener(observed: ObservedNode): boolean {
 
 /**
  * Returns a node to its load balancers. machine-controller-manager does not know our exclusion. So
- * a conductor that stops has to end it, or the node would come back without traffic.
+ * a conductor that exits has to end it, or the node would come back without traffic.
  */
 export function rejoinWrites(observed: ObservedNode, owner: string): readonly ConductorWrite[] {
   const isOurDrain = observed.marks.cordonOwner === owner;

@@ -11,6 +11,9 @@ import { podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import type { ReasonContext } from './reason-context.js';
 
+/** With this timeout, `futureDeadline` returns undefined. */
+const unknownTimeout = NaN;
+
 interface GardenerDrain {
   /** When the drain began. */
   readonly since: string | undefined;
@@ -25,7 +28,7 @@ export function gardenerDrainReason(member: PoolNode, context: ReasonContext): B
 
   // Nodes do not show the pool's drain timeout, so the end is known only if the policy sets one.
   const since = marks.claim?.since ?? marks.reasonSince;
-  const timeout = context.drainFacts().drainTimeoutMilliseconds ?? NaN;
+  const timeout = context.drainFacts().drainTimeoutMilliseconds ?? unknownTimeout;
   const until = futureDeadline(since, timeout, context.now);
 
   const drain = { since, pods: podsToDrain(member.pods, since) };
@@ -39,6 +42,7 @@ function findDelayingRisk(
   drain: GardenerDrain,
   context: ReasonContext,
 ): Blocker | undefined {
+  // A risk that only `disrupts` an application does not hold up the drain.
   const allRisks = findPodRisks(drain.pods, context.drainFacts());
   const risks = allRisks.filter(({ effect }) => effect !== 'disrupts');
   const worstRisk = risks.find(({ effect }) => effect === 'blocks') ?? risks[0];

@@ -82,6 +82,7 @@ function removeStaleAnnotations(member: ConductedNode): ConductorWrite | undefin
   return undefined;
 }
 
+/** A caller lets the conductor evict pods by passing `evictions` in the snapshot. */
 const mayEvict = ({ cluster }: ConductorRollout): boolean => cluster.evictions !== undefined;
 
 /** Whether a drain ends early, because of a user, a change of the pool, a stop or a trial. */
@@ -160,7 +161,11 @@ function endOfWaitForOtherConductor(
  */
 type HandOver = 'not-yet' | 'empty' | 'forced';
 
-/** Decides whether Gardener gets the node with this plan. */
+/**
+ * Decides whether Gardener gets the node with this plan. Even an empty node is kept during its
+ * trial, while a workload has begun to fail on an updated node, while the node is being removed,
+ * and while etcd cannot spare it.
+ */
 export function decideHandOver(
   rollout: ConductorRollout,
   member: ConductedNode,
@@ -178,9 +183,10 @@ export function decideHandOver(
 }
 
 /**
- * Whether pods are due to be deleted, no running pod is protected, and no suspected failure keeps
- * the node from its update. A conductor may not delete pods, so it leaves that to
- * machine-controller-manager, which spares none of them and then updates the node.
+ * Whether the node may go to Gardener with pods that are due to be deleted. A conductor may not
+ * delete pods, so it leaves that to machine-controller-manager, which spares none of them and then
+ * updates the node. So no running pod may be protected from deletion, and the update must not have
+ * to wait for a workload that has begun to fail.
  */
 function mayLeaveForceToGardener(
   rollout: ConductorRollout,

@@ -137,6 +137,7 @@ function describePool(
   return {
     nodes,
     size: nodes.length,
+    // The pool is manual for Gardener. To the core it is automatic, because we select its nodes.
     isAuto: true,
     isPaused: false,
     record: record && toPoolRecord(record, progress),
@@ -205,14 +206,17 @@ function readOtherNodesLazily({
 
 /**
  * Returns the selector of the pods that a drain evicts, or undefined if the conductor's name does
- * not fit into one. A conductor that evicted its own pod would give the node back as it stops.
+ * not fit into one. A conductor that evicted its own pod would give the node back as it exits.
  */
 function selectAllButOwnPod({ owner }: ConductorView): string | undefined {
   const selector = `app.kubernetes.io/name!=${owner}`;
   return parsePodSelector(selector) && selector;
 }
 
-/** Lists the nodes that are being drained, or may be at any moment. */
+/**
+ * Lists the nodes that are being drained, or may be at any moment. That includes the `stalled`
+ * nodes: writes to them keep failing, but a patch that starts one may still arrive.
+ */
 function listDrainingNodes(
   { stalled }: ConductorView,
   nodes: readonly ObservedNode[],
@@ -222,6 +226,10 @@ function listDrainingNodes(
     .map(({ name }) => name);
 }
 
+/**
+ * Counts the free slots. Every node that is not `isWorking` counts against the limit. All of them
+ * are reported as `selected`, even those that are only down.
+ */
 function measureLimit({ maxUnavailable }: ConductorView, { nodes }: RolloutPool): Budget {
   const unavailable = countWhere(nodes, ({ isWorking }) => !isWorking);
   return {
@@ -253,8 +261,8 @@ function isInLine({ started, stalled, pending }: ConductorView, member: Conducte
   if (!isWaiting(member)) return false;
   if (started.has(member.name) || stalled.has(member.name)) return false;
 
-  // A late patch may select a pending node at any moment. Until that is settled, only the pending
-  // nodes may start.
+  // A pending node has a slot, and the patch that starts it may still arrive at any moment. Until
+  // that is settled, only the pending nodes may start.
   return pending.size === 0 || pending.has(member.name);
 }
 
@@ -284,6 +292,7 @@ function classifyRemoval(
   // If the node's update had not begun, its removal says nothing about that update.
   if (!isSameNode(observed, uid) && wasOnlyDrained(view, name, uid)) return 'intended';
 
+  // If the node disappeared while no conductor was watching, anything may have happened to it.
   if (observed === undefined) return snapshot.isAfterGap === true ? 'unseen' : undefined;
   if (!observed.isBeingRemoved) return undefined;
 

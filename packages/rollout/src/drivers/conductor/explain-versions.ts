@@ -15,8 +15,12 @@ export function reportVersions(
   record: ConductorRecord | undefined,
 ): { readonly versions?: PoolVersions } {
   const outdated = members.filter(needsUpdate);
-  const idle = members.filter((member) => !needsUpdate(member));
-  const updated = findNodesWithTarget(idle, outdated, estimateRolloutStart(outdated, record));
+  const withoutPendingUpdate = members.filter((member) => !needsUpdate(member));
+  const updated = findNodesWithTarget(
+    withoutPendingUpdate,
+    outdated,
+    estimateRolloutStart(outdated, record),
+  );
   const updatedNodes = updated.map(({ node }) => node);
   return poolVersions(outdated, updatedNodes);
 }
@@ -43,20 +47,20 @@ function listReasonTimes(members: readonly PoolNode[]): readonly number[] {
 }
 
 /**
- * Finds the idle nodes that show the target. An idle node may just not have been labelled yet, so
- * it counts only if it was updated in this rollout, or if each idle node is ahead of every waiting
- * one.
+ * Finds the nodes that show the target version. A node without a pending update may just not have
+ * been labelled yet. So it counts only if it was updated in this rollout, or if each such node has
+ * a newer version than every waiting one.
  */
 function findNodesWithTarget(
-  idle: readonly PoolNode[],
+  withoutPendingUpdate: readonly PoolNode[],
   outdated: readonly PoolNode[],
   rolloutStart: number,
 ): readonly PoolNode[] {
-  const updatedInRollout = idle.filter(
+  const updatedInRollout = withoutPendingUpdate.filter(
     ({ updatedAt = '' }) => Date.parse(updatedAt) > rolloutStart,
   );
   if (updatedInRollout.length > 0) return updatedInRollout;
 
   const waiting = outdated.filter((member) => !hasBegunUpdate(member));
-  return areAhead(idle, waiting) ? idle : [];
+  return areAhead(withoutPendingUpdate, waiting) ? withoutPendingUpdate : [];
 }

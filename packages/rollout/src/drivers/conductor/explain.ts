@@ -145,6 +145,8 @@ function observePool(pool: NodePool, options: ExplainNodePoolOptions, now: strin
 
   const isUnfinished = rolloutPlan !== undefined && rolloutPlan.state !== 'done';
   const isRolling = pool.isRolling || policyError !== undefined || isUnfinished;
+
+  // Without `maxUnavailable` the plan assumes a limit, which is not reported as the pool's.
   const limit = policy.maxUnavailable === undefined ? undefined : rolloutPlan?.maxUnavailable;
   const blocker = rolloutPlan && findCurrentBlocker(rolloutPlan, limit);
 
@@ -174,7 +176,8 @@ function findCurrentBlocker(
   { blocker, writes }: DrainingPlan,
   limit: number | undefined,
 ): BlockerOfConductor | undefined {
-  // A plan describes the pool as it will be after its writes.
+  // A plan describes the pool as it will be after its writes. If it starts a node, its blocker is
+  // about the node after that one.
   const startsNode = writes.some(({ purpose }) => purpose === 'select' || purpose === 'cordon');
   if (startsNode) return undefined;
 
@@ -188,6 +191,7 @@ function countAgainstLimit(names: readonly string[], setAside: SetAsideNodes): n
   return new Set(names.filter((name) => !takesNoSlot(setAside, name))).size;
 }
 
+/** @param unreleased the nodes that keep their slots because they are degraded or lost */
 function listFailedNodes(
   reports: readonly NodeReport[],
   unreleased: readonly UnreleasedNode[],

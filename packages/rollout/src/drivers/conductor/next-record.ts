@@ -50,8 +50,8 @@ export function planNextRecord(
     mustStoreClock(record, input) || JSON.stringify(next) !== JSON.stringify(stored.value);
   if (!isWriteDue) return stored.value;
 
-  // The settings are there for readers. They cause no write of their own, or conductors with
-  // different settings would overwrite each other.
+  // The policy, the limit and `drainsFirst` are added only after that comparison. If they caused a
+  // write of their own, conductors with different settings would overwrite each other.
   return withSettings(
     { ...next, stall: input.clock.stall, drainsFirst: drainsFirst(rollout) || undefined },
     input.policy,
@@ -63,9 +63,10 @@ const listSelectedNodes = (writes: readonly DrainingWrite[]): readonly string[] 
   writes.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name);
 
 /**
- * Whether the record is written for the sake of the clock alone. The policy decides whether a wait
- * is planned. So only a conductor with the stored policy stops the clock, or conductors would undo
- * each other's writes.
+ * Whether the record is written only to store the clock that times a wait without progress. That
+ * clock is stopped during a planned wait, such as a closed window, and the policy decides which
+ * waits are planned. So any conductor may store a running clock, but only one with the stored
+ * policy may stop or remove it. Otherwise conductors would undo each other's writes.
  */
 function mustStoreClock(record: ConductorRecord, { clock, policy }: RecordInput): boolean {
   if (!clock.isDue) return false;

@@ -38,6 +38,7 @@ export function explainNodeWait(member: PoolNode, context: ReasonContext): Block
   return isOverdue ? asOverdue(reason) : reason;
 }
 
+/** Returns the reason of a node that is degraded or lost, or whose health the pool waits for. */
 function healthReason({ name, phase }: PoolNode, context: ReasonContext): Blocker | undefined {
   const planned = context.plannedNodes.get(name);
   if (planned !== undefined && keepsSlot(planned)) return planned.blocker;
@@ -84,6 +85,7 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
   }
 }
 
+/** Explains a node in the phase `Idle`, which is neither a candidate nor in an update. */
 function idleReason(member: PoolNode, context: ReasonContext): Blocker {
   const problem =
     unavailableReason(member, context.now) ??
@@ -101,7 +103,7 @@ function idleReason(member: PoolNode, context: ReasonContext): Blocker {
     : blocked('DONE', 'updated');
 }
 
-/** Returns why an idle node counts against the limit, or undefined if it does not. */
+/** Returns why a node in the phase `Idle` counts against the limit, or undefined if it does not. */
 function unavailableReason(member: PoolNode, now: string): Blocker | undefined {
   if (member.hasStraySelection) {
     return blocked(
@@ -120,6 +122,7 @@ function unavailableReason(member: PoolNode, now: string): Blocker | undefined {
       });
     case 'starting':
       return blocked('NODE_TAINTED', `the taint ${findStartupTaint(member.node)} keeps pods off`, {
+        // Such a taint is expected right after the node's update.
         shownAs: isJustBack(member, Date.parse(now)) ? 'STARTING' : undefined,
         help: "if it stays, check the node's DaemonSet pods",
       });

@@ -59,11 +59,13 @@ function findWhySkipped(
   rollout: ConductorRollout,
   member: ConductedNode,
 ): BlockerOfConductor | undefined {
+  // `obstacle` is what is wrong with the node itself. `skipped` is why the policy passes it over.
   const gateBlocker = isWaiting(member) ? nodeBlocker(rollout, member) : undefined;
   const obstacle = gateBlocker && asConducted(gateBlocker, member);
   const skipped = rollout.starts().skipped.get(member.name);
 
-  // A pod's mark expires and a window opens, but neither helps a node that has an obstacle too.
+  // `skipped` comes first, unless it ends by itself: a pod's request not to be disturbed expires,
+  // and a window opens. Neither helps a node that has an obstacle too.
   const endsByItself = skipped?.code === 'HELD_BY_POD' || skipped?.code === 'WINDOW_CLOSED';
   return endsByItself ? (obstacle ?? skipped) : (skipped ?? obstacle);
 }
@@ -90,6 +92,7 @@ function describeProgress(
   return { ...base, state: 'done', detail: outOfService };
 }
 
+/** Describes a node that keeps its slot because it is degraded (`NODE_WORSE`) or lost. */
 function describeUnreleasedSlot(
   name: string,
   zone: string | undefined,

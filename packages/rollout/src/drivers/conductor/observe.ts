@@ -17,7 +17,7 @@ export interface ObservedNode extends NodeFacts {
    * next rollout begins.
    */
   readonly hasStraySelection: boolean;
-  /** The step of a running update. */
+  /** The step of a running update. Undefined if none is running. */
   readonly step: 'selected' | 'draining' | 'updating' | undefined;
   /** When a running update last entered a step. A retry renews it. */
   readonly stepSince: string | undefined;
@@ -78,6 +78,7 @@ export function observeNode(node: Node): ObservedNode {
     isUpdated: phase === 'Idle',
     isReady,
     isAvailable: away === undefined,
+    // `isWorking` also depends on the slots in the record, so `conducted-nodes.ts` replaces this.
     isWorking: away === undefined,
     zone: zone || undefined,
     isCandidate: marks.candidate,

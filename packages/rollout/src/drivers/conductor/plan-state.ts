@@ -1,5 +1,6 @@
 // Decides the `state` and the `blocker` of a conductor's plan, which tell the conductor whether to
-// keep running. Unlike in the `PoolStatus`, a wait without a failure never counts as a stop here.
+// keep running. Unlike in the `PoolStatus`, a wait without a failure is never `stopped` here.
+// That state means that a user has to act, whether or not the cause is a stop of the version.
 import { nodeBlocker } from '../../core/gates/candidates.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
@@ -38,6 +39,8 @@ export function judgeConductorState(
   }
 
   const starts = rollout.starts();
+
+  // Of the two blockers, one that needs a user comes first.
   const poolBlocker = needsUser(starts.blocker)
     ? starts.blocker
     : (selectionBlocker ?? starts.blocker);
@@ -77,6 +80,7 @@ function isStoppedByWorkload(rollout: ConductorRollout, nodes: readonly Conducto
   );
   if (hasRunningUpdate) return false;
 
+  // The conductor also waits if a node that may end the failure can start without a user.
   const dueNodes = new Set(recovery.dueNodes);
   return !rollout.nodes.some(
     (member) => dueNodes.has(member.name) && startsByItself(rollout, member),
@@ -114,7 +118,8 @@ export function judgeByNodes(
   // If the conductor ended now, a check or hook would never be called.
   if (hasTrait(poolBlocker, 'call')) return { state: 'waiting', blocker };
 
-  const areAllHeld = waiting.every(isHeld);
+  // Users have excluded every node that is left. The pool may still have to prove its health.
+  const areAllHeld = waiting.every(isHeldOrSetAside);
   if (areAllHeld && failed.length === 0) {
     if (isAboutHealth(poolBlocker)) return { state: 'waiting', blocker };
     return { state: 'held', blocker: skippedNodesBlocker(waiting) };
@@ -122,12 +127,14 @@ export function judgeByNodes(
 
   if (needsUser(blocker)) return { state: 'stopped', blocker };
 
+  // Failed nodes keep their slots. The pool goes on if they leave one, and a node could take it.
+  // With `Math.max`, a limit of 0 is not blamed on failures if there are none.
   const isSlotLeft = failed.length < Math.max(1, limit);
   if (isSlotLeft && !areAllHeld) return { state: 'waiting', blocker };
   return { state: 'stopped', blocker: failedNodesBlocker(failed) };
 }
 
-function isHeld({ blocker }: ConductorNode): boolean {
+function isHeldOrSetAside({ blocker }: ConductorNode): boolean {
   return blocker?.code === 'HELD' || blocker?.code === 'SET_ASIDE';
 }
 

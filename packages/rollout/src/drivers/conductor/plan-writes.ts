@@ -41,8 +41,9 @@ export function planWrites(
 ): PlannedWrites {
   const wanted = listWantedWrites(view, rollout, input);
 
-  // A stray selection that is not removed still counts against the limit, so no other write depends
-  // on one that is left out.
+  // Patches of nodes whose writes keep failing are left out. That is safe even for the removal of a
+  // stray `selected` label: such a node still counts against the limit, so no other node has been
+  // given its slot.
   const isLeftOut = (write: DrainingWrite): boolean =>
     view.unwritable.has(patchedNodeName(write) ?? '');
   return {
@@ -59,8 +60,8 @@ function listWantedWrites(
   const starts = rollout.starts();
   const { open, close } = planClosingWrites(view, starts, rollout.now);
 
-  // Nodes are opened before the record is written, because a slot is free only once its node is
-  // open.
+  // `close` taints a node against new pods, and `open` removes that taint. Nodes are opened before
+  // the record is written, because a slot is free only once its node is open.
   const mainWrites = keepFirstPatchPerNode([
     ...open,
     ...view.nodes.filter(({ hasStraySelection }) => hasStraySelection).map(straySelectionWrite),
@@ -135,7 +136,7 @@ function planAutoscalerWrites(
   if (!view.stored.ok) return [];
 
   return view.nodes.flatMap((observed) => {
-    // A write to a waiting node would make its selection fail.
+    // A write would change the `resourceVersion` of a waiting node, and make its selection fail.
     if (isWaiting(observed)) return [];
     if (canaries.includes(observed.name)) return protectionWrites(observed);
     return endProtectionWrites(observed);

@@ -138,7 +138,8 @@ export function decideConductor(
   abilities: Abilities,
 ): ConductorDecision {
   const view = viewConductor('planConductor', snapshot, configuredPolicy, now);
-  // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
+  // The checks and hooks that the record names stay in force even if the caller's policy lacks
+  // them. Only `runningPolicyWrites` takes one out of a running rollout.
   const policy = withRecordedActions(configuredPolicy, findRunningRecord(view.stored)?.policy);
   const rollout = createConductorRollout(view, snapshot, policy, now, abilities);
 
@@ -170,7 +171,10 @@ export function decideConductor(
   return { view, rollout, plan };
 }
 
-/** Lists the nodes that cannot start or miss a write, because writes to them keep failing. */
+/**
+ * Lists the nodes that cannot start or miss a write, because writes to them keep failing. On a
+ * single node, the code `NODES_SKIPPED` has only this meaning.
+ */
 function listUnwritableNodes(
   nodes: readonly ConductorNode[],
   unwrittenNodes: readonly string[],
@@ -194,6 +198,7 @@ function waitForUnwritableNodes(
 ): Status {
   if (names.length === 0) return status;
 
+  // `held`: only nodes that a user has put on hold or set aside are left.
   const isOver = status.state === 'done' || status.state === 'held';
   if (!isOver && hasOtherBlocker(view, status)) return status;
 
@@ -208,7 +213,8 @@ function waitForUnwritableNodes(
 function hasOtherBlocker({ stalled }: ConductorView, { state, blocker }: Status): boolean {
   if (blocker === undefined || blocker.code === 'NODES_SKIPPED') return false;
 
-  // The gates assume that every node with a slot is being updated, but a stalled node is not.
+  // A stalled node has a slot, but cannot be written to. The gates take it for a running update, so
+  // their wait for that update is really a wait for this node.
   const waitsForUpdate = blocker.code === 'CANARY_UPDATING' || blocker.code === 'WAVE_UPDATING';
   const areAllUpdatesStalled = stalled.size > 0 && state === 'waiting';
   return !(waitsForUpdate && areAllUpdatesStalled);
@@ -238,8 +244,8 @@ function listNodesReliedOn(
 /**
  * Returns the earliest time at which the plan may change although no object does.
  *
- * @param stallDueAt when the pool will be stuck or its clock has to be stored, in milliseconds
- *   since the epoch
+ * @param stallDueAt when the pool will have waited too long without progress, or the length of that
+ *   wait has to be stored, in milliseconds since the epoch
  */
 function chooseRequeueTime(
   view: ConductorView,
@@ -249,6 +255,7 @@ function chooseRequeueTime(
 ): string | undefined {
   const { record, started, deadlineMilliseconds } = view;
   const time = Date.parse(rollout.now);
+  // A pool that seems automatic counts as manual again once nothing else has selected for a while.
   const awaitsQuietPeriod = record !== undefined && seemsAutomatic(record, rollout.now);
 
   // A time that is not set is NaN or Infinity here.

@@ -21,7 +21,7 @@ export interface ReasonContext {
   readonly poolBlocker: BlockerOfConductor | undefined;
   /** The nodes as the conductor's plan describes them, by name. */
   readonly plannedNodes: ReadonlyMap<string, ConductorNode>;
-  /** The updated nodes that report `poolBlocker` as their own reason. */
+  /** The updated nodes whose health the pool waits for. They show `poolBlocker` as their reason. */
   readonly unproven: ReadonlySet<string>;
   readonly unwritable: ConductorSnapshot['unwritable'];
   readonly setAside: SetAsideNodes;
@@ -66,9 +66,11 @@ function explainDrain(rollout: ConductorRollout, name: string): Blocker {
 }
 
 /**
- * Lists the updated nodes that a blocker about health refers to. That is the unhealthy node that a
- * user may accept. Once no waiting node is left to show the blocker, it is also every node whose
- * health the plan relies on.
+ * Lists the updated nodes that show a blocker about health, such as `SOAKING`, as their own reason:
+ *
+ * - the unhealthy node, if the blocker advises a user to accept one;
+ * - once all nodes are done, also every node whose health the plan relies on. No waiting node is
+ *   left to show the blocker then.
  */
 function listUnprovenNodes(
   rollout: ConductorRollout,

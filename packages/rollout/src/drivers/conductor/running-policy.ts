@@ -36,15 +36,25 @@ export function runningPolicy(
     );
   }
 
-  const { canary, ...recorded } = running?.policy ?? {};
-  return {
-    // A recorded `canary: 0` is left out, so that a new soak implies a canary.
-    ...(canary ? { canary } : {}),
-    ...recorded,
-    // Turning canaries off ends the soak.
-    ...(changes.canary === 0 && { soak: '0s' }),
-    ...withParsedWindow(changes),
-  };
+  return applyChanges(running?.policy ?? {}, withParsedWindow(changes));
+}
+
+/**
+ * Each key of `changes` replaces the recorded one. Two more rules keep `canary` and `soak` in line,
+ * because a policy with a soak and `canary: 0` is invalid:
+ *
+ * - A recorded `canary: 0` is dropped. The default then applies, so `{ soak: '1h' }` gets a canary.
+ * - `{ canary: 0 }` also ends the recorded soak, unless `changes` has a `soak` of its own. So
+ *   `{ canary: 0, soak: '1h' }` stays as the caller wrote it, and the planner refuses it.
+ */
+function applyChanges(recorded: CanonicalPolicy, changes: CanonicalPolicy): CanonicalPolicy {
+  const { canary, ...otherKeys } = recorded;
+  const hasCanaries = canary !== undefined && canary > 0;
+  const kept = hasCanaries ? { canary, ...otherKeys } : otherKeys;
+
+  const turnsCanariesOff = changes.canary === 0;
+  const defaults = turnsCanariesOff ? { ...kept, soak: '0s' } : kept;
+  return { ...defaults, ...changes };
 }
 
 /**
@@ -57,6 +67,8 @@ export function runningPolicy(
  */
 export function runningPolicyWrites(
   snapshot: ConductorSnapshot,
+  // Only two fields are read. The `Partial` lets an object literal have the other fields of a plan
+  // too, with any type, where TypeScript would refuse them as excess properties.
   plan: Pick<ConductorPlan, 'record' | 'maxUnavailable'> &
     Partial<Record<keyof ConductorPlan, unknown>>,
   policy: PoolPolicy,
@@ -80,7 +92,10 @@ function isSamePolicy(a: PoolPolicy, b: PoolPolicy): boolean {
   return keys.every((key) => JSON.stringify(a[key]) === JSON.stringify(b[key]));
 }
 
-/** Returns the record with the settings that `kubectl inplace status` and later calls read. */
+/**
+ * Returns the record with this conductor's settings: its limit, policy and canaries.
+ * `kubectl inplace status` and later calls read them.
+ */
 export function withSettings(
   record: Omit<ConductorRecord, 'maxUnavailable'>,
   policy: PoolPolicy,

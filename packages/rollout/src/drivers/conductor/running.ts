@@ -23,8 +23,9 @@ export function chooseConductorWrites(
   { policyWrites, deniedPurposes }: ConductorState,
   now: Date,
 ): WritesToSend {
-  // The plan still waits for the checks and hooks that the new policy takes out of the record. So
-  // only the policy is stored, and the next plan follows at once.
+  // `CHECK_MISSING`: the plan waits for a check or hook that the record names and the new policy
+  // lacks. Storing that policy ends the wait, so nothing else is sent, and the next plan follows at
+  // once.
   const isStale = policyWrites.length > 0 && plan.blocker?.code === 'CHECK_MISSING';
   if (isStale) return { writes: policyWrites, plan: replanAtOnce(plan, policyWrites, now) };
 

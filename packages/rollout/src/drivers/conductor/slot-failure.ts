@@ -1,5 +1,11 @@
 // Decides whether the update in a slot has failed, and notes that in the slot. An update fails if
 // its node reports a failure, or if the node is not back in service by the slot's deadline.
+//
+//   `failure`        `retriedAt`   State of the update
+//   absent           absent        It has not failed.
+//   `overdue`        any           It has missed its deadline, and counts as failed.
+//   any other text   absent        The node has reported this failure.
+//   any other text   set           It has been retried, and has a new deadline.
 import { timestamp } from '../../objects/time.js';
 import type { ObservedNode } from './observe.js';
 import type { ConductorSlot } from './record-slot.js';
@@ -79,6 +85,7 @@ export function slotDeadline(slot: ConductorSlot, deadlineMilliseconds: number):
   return Math.max(start + deadlineMilliseconds, storedDeadline(slot));
 }
 
+/** Returns 0, which is before any deadline, if the node has never been overdue. */
 const storedDeadline = ({ deadline }: ConductorSlot): number =>
   deadline === undefined ? 0 : Date.parse(deadline);
 

@@ -9,7 +9,11 @@ import type { ConductedUpdate, ConductorSlot } from './record-slot.js';
 import { type ConductorRecord, isRunning } from './record.js';
 import { followFailure, type SlotClock } from './slot-failure.js';
 
-/** A user selects a node now and then. This many rounds in a row point to a controller. */
+/**
+ * A slot is foreign if something other than a conductor has selected its node. Its `foreignRound`
+ * is 1 for the first such nodes, 2 for those that follow them, and so on. A user selects a node now
+ * and then, but this many rounds in a row point to a controller.
+ */
 const roundsOfAutomaticPool = 3;
 /** How long such selections must have stopped before the pool counts as manual again. */
 export const quietMilliseconds = 10 * minute;
@@ -90,6 +94,7 @@ function followSlot(
   if (takesNoSlot(settings.setAside, slot.node)) return { kind: 'freed' };
 
   if (isPending(slot, observed)) return { kind: 'kept', slot };
+  // The node has changed and is still a candidate: its start has failed, or it was given back.
   if (isWaiting(observed)) return { kind: 'freed' };
   if (isUnavailable(observed)) {
     return { kind: 'kept', slot: followUpdate(slot, observed, settings) };
@@ -183,6 +188,7 @@ function nextForeignRound(
   nodes: NodesByName,
   { maxUnavailable }: Settings,
 ): number {
+  // Only recent updates count: as many as fill all slots twice.
   const lastFinished = finished.slice(-2 * maxUnavailable);
 
   // An automatic pool selects the next node as soon as the labels of the last one are gone, before
@@ -218,7 +224,7 @@ interface SlotChanges {
   readonly canaries: readonly string[];
 }
 
-/** Returns the slots after a plan. A pending node that starts again gets a new slot. */
+/** Returns the slots after a plan. If a node's start is tried again, its slot is replaced. */
 export function updateSlots(
   slots: readonly ConductorSlot[],
   { now, starting, drainsFirst, handedOver, canaries }: SlotChanges,
@@ -258,6 +264,7 @@ export function seemsAutomatic({ slots, finished }: ConductorRecord, now: string
   return [...slots, ...finished].some(({ foreignRound = 0, failedAt, endedAt }) => {
     if (foreignRound < roundsOfAutomaticPool) return false;
 
+    // An update that has neither ended nor failed is still running.
     const lastActiveAt = endedAt ?? failedAt ?? now;
     return Date.parse(now) < Date.parse(lastActiveAt) + quietMilliseconds;
   });

@@ -32,6 +32,7 @@ export function trackPossibleMarks(
 const hasDrainingSlot = (record: ConductorRecord | undefined): boolean =>
   record !== undefined && record.slots.some(({ isDraining }) => isDraining);
 
+/** Whether the node has a request to stage, a time for its drain, or the taint against new pods. */
 function hasMark({ metadata, spec }: Input<Node>): boolean {
   const annotations = metadata?.annotations;
   const annotation = annotations?.[marks.stagingRequest] ?? annotations?.[marks.drainNotBefore];
@@ -83,8 +84,8 @@ export function judgeMarkDenial(
     return { kind: 'optional', warning: describe(action, 'let nodes download before their drain') };
   }
 
-  // Only a denial by the conductor's own admission policy counts. Otherwise one node that refuses
-  // writes would make the conductor hand over the other nodes with their pods.
+  // A conductor that may not cordon selects nodes without draining them. So only a denial by its
+  // own admission policy counts, or one node that refuses writes would cost all others their drain.
   if (purpose === 'cordon' && message.includes('the conductor may')) {
     const warning = describe(`cordon node ${object.name}`, 'drain nodes before they are selected');
     return { kind: 'optional', warning };

@@ -48,6 +48,10 @@ export interface ConductorView {
   readonly stored: Result<ConductorRecord | undefined>;
   /** The record as `syncRecord` has brought it up to date. */
   readonly record: ConductorRecord | undefined;
+
+  // The slot is stored before the patch that starts its node is sent. So each slot is in one of the
+  // next three groups.
+
   /** The slots whose nodes have been cordoned or selected, by node name. */
   readonly started: ReadonlyMap<string, ConductorSlot>;
   /** The nodes that have a slot and are not cordoned or selected yet, except the `stalled`. */

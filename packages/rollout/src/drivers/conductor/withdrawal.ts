@@ -1,4 +1,4 @@
-// Takes back the marks that a conductor has set and not used, when that conductor stops.
+// Takes back the marks that a conductor has set and not used, when that conductor exits.
 import { isRecord, type Node, requireOptions } from '@gardener-inplace/api';
 import { readableMetadata, stagingOf } from '@gardener-inplace/node-state/internal';
 import { formatProgress, parseProgress } from '../../core/record/progress-format.js';
@@ -58,7 +58,7 @@ function joinPatches(first: object, second: object): object {
   return joined;
 }
 
-/** Removes the closed nodes from the record, if it has any. */
+/** A node that is closed to new pods takes a slot before it starts. This frees those slots. */
 function freeSlotsOfClosedNodes(
   pool: string,
   lease: ConductorSnapshot['lease'],

@@ -62,7 +62,7 @@ export function leaseWrite(
 
 /**
  * Selects a node for its update. The patch fails if the node has changed at all, for example
- * because it is now held or is no longer a candidate.
+ * because a user has put it on hold or it is no longer a candidate.
  */
 export const selectionWrite = (observed: ObservedNode): ConductorWrite =>
   nodeWrite('select', observed, { labels: { [marks.selected]: 'true' } });
@@ -80,6 +80,7 @@ export function protectionWrites(observed: ObservedNode): readonly ConductorWrit
   const scaleDownDisabled = current[marks.autoscalerScaleDownDisabled];
   if (scaleDownDisabled === 'true') return [];
 
+  // The first value that was saved is kept. An empty one means that the annotation was not set.
   const annotations = {
     [marks.autoscalerScaleDownDisabled]: 'true',
     [protectionAnnotation]: current[protectionAnnotation] ?? scaleDownDisabled ?? '',
