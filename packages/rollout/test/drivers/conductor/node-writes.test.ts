@@ -2,10 +2,16 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { withdrawalWrites } from '../../../src/conductor.js';
+import { formatProgress } from '../../../src/core/record/progress-format.js';
+import { noProgress, type RolloutProgress } from '../../../src/core/record/progress.js';
 import { planDrainStep } from '../../../src/core/steps/drain.js';
 import { decideHandOver } from '../../../src/drivers/conductor/drain.js';
 import { observeNode } from '../../../src/drivers/conductor/observe.js';
 import { decideConductor } from '../../../src/drivers/conductor/plan.js';
+import {
+  conductorRecordAnnotation,
+  formatConductorRecord,
+} from '../../../src/drivers/conductor/record.js';
 import { endProtectionWrites, protectionWrites } from '../../../src/drivers/conductor/writes.js';
 import { planConductor } from '../../../src/index.js';
 import { holdAnnotation } from '../../../src/node/hold.js';
@@ -73,17 +79,81 @@ const impossibleBudget = {
   status: { disruptionsAllowed: 0, expectedPods: 3, desiredHealthy: 3, currentHealthy: 3 },
 };
 
+const controlPlane = { [marks.controlPlane]: '' };
+
+/** A node that needs no update, and has not been cordoned. */
+const nodeB = (labels: Strings, ready: 'True' | 'False'): Node => ({
+  metadata: { name: 'b', uid: 'b', resourceVersion: '7', labels },
+  status: { conditions: [{ type: 'Ready', status: ready, lastTransitionTime: at('08:00:00') }] },
+});
+
+/** The Lease of a rollout that is draining the cordoned node. */
+function leaseWith(progress: Partial<RolloutProgress>) {
+  const record = formatConductorRecord({
+    version: 1,
+    startedAt: at('11:00:00'),
+    maxUnavailable: 1,
+    slots: [{ node: 'a', uid: 'a', startedAt: at('11:59:30'), isDraining: true }],
+    finished: [],
+    finishedCount: 0,
+    progress: formatProgress({ ...noProgress, running: [{ name: 'a' }], ...progress }),
+  });
+  return { metadata: { annotations: { [conductorRecordAnnotation]: record } } };
+}
+
+const recoveredPod: Pod = {
+  ...pod,
+  metadata: {
+    namespace: 'lab',
+    name: 'shop',
+    uid: 'shop',
+    ownerReferences: [
+      { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'shop', uid: 'shop', controller: true },
+    ],
+  },
+  spec: { nodeName: 'b' },
+};
+
+/** `recoveredPod` has been ready for ten seconds, which may be the time between two crashes. */
+const suspectedFailure = {
+  otherNodes: [nodeB({ [marks.pool]: 'gpu' }, 'True')],
+  lease: leaseWith({
+    failedWorkloads: [
+      {
+        kind: 'StatefulSet',
+        name: 'lab/shop',
+        lastingName: 'lab/shop',
+        witness: 'shop',
+        trouble: 'fails',
+        seen: 'it crashed',
+        seenAt: at('11:59:40'),
+        nodes: ['b'],
+        wellSince: at('11:59:50'),
+      },
+    ],
+  }),
+};
+
 interface DrainRow {
   readonly rule: string;
   readonly node?: NodeOptions;
+  readonly otherNodes?: readonly Node[];
+  readonly lease?: ReturnType<typeof leaseWith>;
   readonly pods?: readonly Pod[];
   readonly budgets?: readonly (typeof impossibleBudget)[];
   readonly writes: readonly string[];
 }
 
 /** Returns the purposes of the plan's patches of the node, and the verbs of its drain's writes. */
-function planFor({ node, pods = [], budgets = [] }: DrainRow, mayEvict: boolean): string[] {
-  const snapshot = { pool: 'gpu', lease: undefined, nodes: [cordonedNode(node)], pods, budgets };
+function planFor(row: DrainRow, mayEvict: boolean): string[] {
+  const { node, otherNodes = [], lease, pods = [], budgets = [] } = row;
+  const snapshot = {
+    pool: 'gpu',
+    lease,
+    nodes: [cordonedNode(node), ...otherNodes],
+    pods,
+    budgets,
+  };
   const policy = { drainTimeout: '10m' };
   const { writes } = mayEvict
     ? planConductor({ ...snapshot, evictions: {} }, policy, now)
@@ -107,6 +177,25 @@ describe('a conductor that may evict', () => {
     {
       rule: 'does not select an empty node that is being removed',
       node: { taint: 'ToBeDeletedByClusterAutoscaler' },
+      writes: [],
+    },
+    {
+      rule: 'does not select an empty control plane node while another one is down',
+      node: { labels: { [marks.candidate]: 'true', ...controlPlane } },
+      otherNodes: [nodeB(controlPlane, 'False')],
+      writes: [],
+    },
+    {
+      rule: 'does not select an empty node while a workload may be failing on an updated one',
+      pods: [recoveredPod],
+      ...suspectedFailure,
+      writes: [],
+    },
+    {
+      rule: 'does not select a node that is down while a workload may be failing on an updated one',
+      node: { ready: 'False' },
+      pods: [pod, recoveredPod],
+      ...suspectedFailure,
       writes: [],
     },
     {
