@@ -17,7 +17,7 @@ export interface StatusLine {
    * A blocker that only the driver knows, such as an agent that has not reported. The node is then
    * neither updated nor about to be, even if its marks say so.
    */
-  readonly doubt?: Blocker | undefined;
+  readonly driverBlocker?: Blocker | undefined;
   /** Absent if the node does not exist, or is not the pool's to update. */
   readonly member?: RolloutNode | undefined;
   /** It gets its slot with this plan. */
@@ -39,7 +39,7 @@ export function createStatusLine(
     phase,
     state: decideLineState(member, driverBlocker),
     reason,
-    doubt: driverBlocker,
+    driverBlocker,
     member,
   };
 }

@@ -43,7 +43,7 @@ function findUrgentProblem(
   rollout: RolloutContext,
   { input, openLines, describeLine }: ManualActionFacts,
 ): Problem | undefined {
-  const { stop: selectionBlocker, starts, alert } = input;
+  const { selectionBlocker, starts, alert } = input;
   const poolProblem = [rollout.driver.unreadable, selectionBlocker, starts?.blocker].find(isUrgent);
   if (poolProblem !== undefined) return poolProblem;
 
@@ -64,7 +64,7 @@ function isUrgent(blocker: Blocker | undefined): boolean {
 /** Returns the driver's own blocker of a node, or else why a waiting node may not start. */
 function findObstacle(
   rollout: RolloutContext,
-  { doubt: driverBlocker, state, member }: StatusLine,
+  { driverBlocker, state, member }: StatusLine,
 ): Blocker | undefined {
   if (driverBlocker !== undefined) return driverBlocker;
   return state === 'waiting' && member !== undefined ? rollout.obstacleOf(member) : undefined;

@@ -65,12 +65,12 @@ function whyUnhealthy(
   return rollout.silenceOn(name)?.code ?? 'PODS_NOT_STARTING';
 }
 
-function isUnavailableWithoutUpdate({ state, member, doubt }: StatusLine): boolean {
+function isUnavailableWithoutUpdate({ state, member, driverBlocker }: StatusLine): boolean {
   if (state === 'updating') return false;
 
   // A line without a member is either a Machine without a node, which is unavailable, or a node
-  // that the pool leaves alone. Only the latter has a blocker from the driver, in `doubt`.
-  if (member === undefined) return doubt === undefined;
+  // that the pool leaves alone. Only the latter has a blocker from the driver.
+  if (member === undefined) return driverBlocker === undefined;
 
   // A node that another pool has taken out of service is reported by that pool.
   if (member.isInOtherPool === true) return false;

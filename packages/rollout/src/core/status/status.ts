@@ -110,7 +110,7 @@ function observePool(rollout: RolloutContext, input: StatusInput): PoolFacts {
 
   const policyBlocker = input.starts?.blocker;
   const healthBlocker = isAboutHealth(policyBlocker) ? policyBlocker : undefined;
-  const remainingBlocker = healthBlocker ?? input.unfinished ?? driver.unreadable;
+  const remainingBlocker = healthBlocker ?? input.completionBlocker ?? driver.unreadable;
   const isComplete = openLines.length === 0 && remainingBlocker === undefined;
 
   const wait = classifyWait(rollout, input, openLines, healthBlocker);
@@ -217,13 +217,13 @@ function choosePoolBlocker(
   explainLine: (line: StatusLine) => Blocker,
 ): Blocker | undefined {
   const nextLine = findNextInLine(openLines);
-  if (nextLine === undefined) return driver.unreadable ?? healthBlocker ?? input.unfinished;
+  if (nextLine === undefined) return driver.unreadable ?? healthBlocker ?? input.completionBlocker;
 
   // No free slot would help while a node waits for the control plane to agree to its reboot.
   const awaitingReboot = openLines.find(awaitsRebootPermission);
   if (awaitingReboot !== undefined) return awaitingReboot.reason();
 
-  const selectionBlocker = input.stop;
+  const { selectionBlocker } = input;
   return isAboutNodes(selectionBlocker) ? explainLine(nextLine) : selectionBlocker;
 }
 

@@ -23,20 +23,20 @@ export interface StatusInput {
   // Four blockers of the pool. Each has another effect, and several may be set at once.
 
   /**
-   * Keeps the next node from starting. This is any reason why the pool selects no node, such as a
-   * closed window or no free slot, and not only the stop of a bad version.
+   * Keeps the next node from starting. That may be a closed window, a lack of free slots, or the
+   * stop of a bad version.
    */
-  readonly stop: Blocker | undefined;
+  readonly selectionBlocker: Blocker | undefined;
   /**
    * Keeps the pool from being complete even if all its nodes are done, as when it lacks a Machine.
    * On its own, it does not make the pool count as stuck.
    */
-  readonly unfinished?: Blocker | undefined;
+  readonly completionBlocker?: Blocker | undefined;
   /**
    * Runs the stall clock although all nodes are done. This is a cleanup that should take only
    * moments, such as giving back a node that has left the pool.
    */
-  readonly chore?: Blocker | undefined;
+  readonly pendingCleanup?: Blocker | undefined;
   /** Asks for manual action at once, whatever the stall clock says. An invalid pool does that. */
   readonly alert?: Blocker | undefined;
 
@@ -76,7 +76,8 @@ export function classifyWait(
   healthBlocker: Blocker | undefined,
 ): PoolWait | undefined {
   if (openLines.length === 0 && healthBlocker === undefined) {
-    return input.chore === undefined ? undefined : { is: 'unplanned', cause: input.chore };
+    const { pendingCleanup } = input;
+    return pendingCleanup === undefined ? undefined : { is: 'unplanned', cause: pendingCleanup };
   }
 
   // A node that has a slot, or that the driver reports a problem with, comes first, because the
@@ -152,15 +153,15 @@ function waitsForOtherHostsToAsk(budgetBlocker: Blocker): boolean {
 }
 
 /**
- * A line's `doubt` is a blocker that only the driver knows, such as an agent that has not reported.
- * It counts even in a paused pool, but not on a node that a user has put on hold.
+ * A blocker that only the driver knows, such as an agent that has not reported, counts even in a
+ * paused pool, but not on a node that a user has put on hold.
  */
 function hasUnplannedDriverBlocker(
   rollout: RolloutContext,
   input: StatusInput,
   line: StatusLine,
 ): boolean {
-  const driverBlocker = line.doubt;
+  const { driverBlocker } = line;
   if (driverBlocker === undefined) return false;
   return !isPlannedBlocker(driverBlocker, input) && !hasHold(rollout, line);
 }
@@ -190,7 +191,7 @@ function classifyWaitForStart(
   const isAllUpToUsers = dueLines.length === 0 && healthBlocker === undefined;
   if (rollout.isPaused || isAllUpToUsers) return { is: 'planned', isUpToUsers: true };
 
-  const poolBlocker = isAboutNodes(input.stop) ? undefined : input.stop;
+  const poolBlocker = isAboutNodes(input.selectionBlocker) ? undefined : input.selectionBlocker;
   if (isPlannedBlocker(input.starts?.blocker, input)) return { is: 'planned' };
   if (isPlannedBlocker(poolBlocker, input)) return { is: 'planned' };
 

@@ -25,12 +25,12 @@ export function judgeConductedPool(
   const lines = rollout.nodes.map((member) => describeNode(rollout, member, context));
   const starts = rollout.starts();
 
-  // `stop` is any blocker that lets no node start. The core does not know `NODES_FAILED`, and
-  // `NOTHING_TO_SELECT` makes it show the reason of a node instead.
-  const stop = blocker?.code === 'NODES_FAILED' ? reasons.nothingToSelect : blocker;
+  // The core does not know `NODES_FAILED`. With `NOTHING_TO_SELECT`, it shows the reason of a node
+  // instead.
+  const selectionBlocker = blocker?.code === 'NODES_FAILED' ? reasons.nothingToSelect : blocker;
   return judgePool(rollout, {
     lines: [...lines, ...lostLines(starts, lines)],
-    stop,
+    selectionBlocker,
     starts,
     starting,
   });

@@ -50,10 +50,10 @@ export function judgeMachines(
 
   const judgment = judgePool(context, {
     lines: listStatusLines(context, starts, explainMember),
-    stop: selectionBlocker,
+    selectionBlocker,
     starts,
     starting,
-    unfinished: whyUnfinished(context, starts),
+    completionBlocker: whyUnfinished(context, starts),
   });
   return { ...judgment, explainMember };
 }
@@ -69,10 +69,10 @@ function judgeUnderManager(
   const withoutRecord = { ...context, record: undefined };
   const judgment = judgePool(withoutRecord, {
     lines: listStatusLines(context, undefined, explainMember),
-    stop: reasons.nothingToSelect,
+    selectionBlocker: reasons.nothingToSelect,
     starts: undefined,
     starting,
-    unfinished: whyUnfinished(context, undefined),
+    completionBlocker: whyUnfinished(context, undefined),
   });
   return { ...judgment, explainMember };
 }

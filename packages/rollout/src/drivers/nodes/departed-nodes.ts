@@ -39,7 +39,7 @@ export interface DepartureWait {
   /** Whether an agent is still updating one of the nodes. */
   readonly isAgentAtWork: boolean;
   /** The work that is left if no agent is at work: giving the nodes back, which takes moments. */
-  readonly chore: Blocker | undefined;
+  readonly pendingCleanup: Blocker | undefined;
   /** Set if the update of one of the nodes has timed out. */
   readonly alert: Blocker | undefined;
 }
@@ -146,7 +146,7 @@ export function describeDepartureWait(
   return {
     blocker,
     isAgentAtWork,
-    chore: isAgentAtWork ? undefined : (findRefusedWrite(rollout, awaited) ?? blocker),
+    pendingCleanup: isAgentAtWork ? undefined : (findRefusedWrite(rollout, awaited) ?? blocker),
     alert: overdue.length > 0 ? notGivenBack(overdue) : undefined,
   };
 }

@@ -119,7 +119,7 @@ function describeLeftAlone(leftAlone: LeftAloneNodes): readonly StatusLine[] {
     state: 'waiting',
     reason: () => reason,
     // This field holds the driver's reason why the node is neither updated nor about to be.
-    doubt: reason,
+    driverBlocker: reason,
   }));
 }
 
@@ -138,12 +138,10 @@ function describePoolWait(
   const waitsForDepartedSlot =
     selectionBlocker?.code === 'NO_FREE_SLOT' && departures?.isAgentAtWork === true;
 
-  // `stop` is any reason why no node starts, not only a failed version. `chore` is work that is
-  // left when the nodes are done, and `isPlanned` says that the wait is expected.
   return {
-    stop: waitsForDepartedSlot ? departures.blocker : selectionBlocker,
-    unfinished: departures?.blocker ?? emptyPoolBlocker,
-    chore: departures?.chore,
+    selectionBlocker: waitsForDepartedSlot ? departures.blocker : selectionBlocker,
+    completionBlocker: departures?.blocker ?? emptyPoolBlocker,
+    pendingCleanup: departures?.pendingCleanup,
     alert: alert ?? departures?.alert,
     isPlanned: waitsForDepartedSlot || isPlanned === true,
     isEdited: isEdited === true,
@@ -187,7 +185,7 @@ function reportNodes(
 
 /** Whether the node has the target, is `Idle`, keeps no slot, and `whyNotUpdated` has no reason. */
 function isReportedAsUpdated(rollout: UpdateContext, line: StatusLine): boolean {
-  const { name, phase, member, doubt: whyNotUpdated } = line;
+  const { name, phase, member, driverBlocker: whyNotUpdated } = line;
   if (member?.isUpdated !== true || phase !== 'Idle') return false;
 
   return !rollout.starts().unreleasedSlots.has(name) && whyNotUpdated === undefined;

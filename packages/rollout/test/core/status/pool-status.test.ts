@@ -19,7 +19,7 @@ interface Pool {
   readonly rule: string;
   readonly node?: RolloutNode;
   readonly reason?: Blocker;
-  readonly doubt?: Blocker;
+  readonly driverBlocker?: Blocker;
   readonly input?: Partial<StatusInput>;
   readonly starts?: Partial<Starts>;
   readonly stall?: Stall;
@@ -36,8 +36,8 @@ function build({ node = member('a', 'waiting'), reason = blocked('SLOT', 'next')
     ...pool.rollout,
   };
   const starts = { unreleasedSlots: new Map(), skipped: new Map(), ...pool.starts } as Starts;
-  const lines = [createStatusLine(node, () => reason, pool.doubt)];
-  return { rollout, input: { lines, stop: undefined, starts, ...pool.input } };
+  const lines = [createStatusLine(node, () => reason, pool.driverBlocker)];
+  return { rollout, input: { lines, selectionBlocker: undefined, starts, ...pool.input } };
 }
 
 const done = member('a', 'done');
@@ -57,7 +57,12 @@ const waitedFor = (minutes: number): Stall => ({ at: now, waited: minutes * minu
 describe('the wait of a pool', () => {
   it.each<Pool & { is: string | undefined }>([
     { rule: 'is absent once every node is done', node: done, is: undefined },
-    { rule: 'is unplanned for a chore', node: done, input: { chore: noReport }, is: 'unplanned' },
+    {
+      rule: 'is unplanned for a cleanup',
+      node: done,
+      input: { pendingCleanup: noReport },
+      is: 'unplanned',
+    },
     { rule: 'is an update within its timeout', node: updating, reason: inTime, is: 'updating' },
     {
       rule: 'is unplanned once the timeout has passed',
@@ -71,19 +76,19 @@ describe('the wait of a pool', () => {
     { rule: 'is planned if the driver says so', input: { isPlanned: true }, is: 'planned' },
     {
       rule: 'is unplanned for a silent agent, even in a paused pool',
-      doubt: noReport,
+      driverBlocker: noReport,
       rollout: { isPaused: true },
       is: 'unplanned',
     },
-    { rule: 'is planned if that node is held', node: held, doubt: noReport, is: 'planned' },
+    { rule: 'is planned if that node is held', node: held, driverBlocker: noReport, is: 'planned' },
     {
       rule: 'is planned outside the window',
-      input: { stop: blocked('WINDOW_CLOSED', 'closed') },
+      input: { selectionBlocker: blocked('WINDOW_CLOSED', 'closed') },
       is: 'planned',
     },
     {
       rule: 'goes by the nodes if the pool only refers to them',
-      input: { stop: blocked('MANUAL', 'manual') },
+      input: { selectionBlocker: blocked('MANUAL', 'manual') },
       is: 'unplanned',
     },
     { rule: 'is planned during a soak', starts: { blocker: soaking }, is: 'planned' },
@@ -115,7 +120,12 @@ describe('a pool', () => {
       state: 'waiting',
       blocker: 'SOAKING',
     },
-    { rule: 'is not done with a doubted node', node: done, doubt: noReport, state: 'waiting' },
+    {
+      rule: 'is not done with a node that the driver blocks',
+      node: done,
+      driverBlocker: noReport,
+      state: 'waiting',
+    },
     { rule: 'rolls during an update', node: updating, reason: inTime, state: 'rolling' },
     { rule: 'rolls as soon as a node starts', input: { starting: ['a'] }, state: 'rolling' },
     { rule: 'is held by a hold on its last node', node: held, state: 'held' },
@@ -149,7 +159,7 @@ describe('a pool', () => {
     },
     {
       rule: 'has the reason of its next node if it selects nothing',
-      input: { stop: blocked('NOTHING_TO_SELECT', 'none') },
+      input: { selectionBlocker: blocked('NOTHING_TO_SELECT', 'none') },
       state: 'waiting',
       blocker: 'SLOT',
     },
@@ -157,7 +167,7 @@ describe('a pool', () => {
       rule: 'names a reboot that is refused instead of its limit',
       node: member('a', 'updating', { annotations: { [marks.reboot]: 'asked' } }),
       reason: blocked('CONTROL_PLANE', 'quorum'),
-      input: { stop: blocked('NO_FREE_SLOT', 'full') },
+      input: { selectionBlocker: blocked('NO_FREE_SLOT', 'full') },
       state: 'rolling',
       blocker: 'CONTROL_PLANE',
     },

@@ -84,9 +84,9 @@ describe('the record of a pool whose rollout is over', () => {
 describe('the wait for a departed node', () => {
   it.each([
     {
-      rule: 'is a chore if the node only has to be given back',
+      rule: 'is a cleanup if the node only has to be given back',
       node: draining(),
-      wait: { isAgentAtWork: false, chore: 'AGENT' },
+      wait: { isAgentAtWork: false, pendingCleanup: 'AGENT' },
     },
     { rule: 'lasts while its agent is at work', node: updating(), wait: { isAgentAtWork: true } },
     {
@@ -103,8 +103,10 @@ describe('the wait for a departed node', () => {
     { rule: 'ends when a user sets the node aside', node: updating(), setAside, wait: {} },
   ])('$rule', ({ wait, rule: _, ...situation }) => {
     const { rollout, departed } = observe(situation);
-    const { isAgentAtWork, chore, alert } = describeDepartureWait(rollout, departed) ?? {};
+    const { isAgentAtWork, pendingCleanup, alert } = describeDepartureWait(rollout, departed) ?? {};
 
-    expect({ isAgentAtWork, chore: chore?.code, alert: alert?.code }).toEqual(wait);
+    expect({ isAgentAtWork, pendingCleanup: pendingCleanup?.code, alert: alert?.code }).toEqual(
+      wait,
+    );
   });
 });
