@@ -75,3 +75,23 @@ describe('a soak that has passed', () => {
     expect(follow({ targets, soakedAt: twoMinutesAgo }).progress?.soakedAt).toBe(soakedAt);
   });
 });
+
+describe('a deployment without a stored target', () => {
+  it.each([
+    {
+      rule: 'joins the rollout if one of its machines is old',
+      updated: [true, false],
+      joins: true,
+    },
+    { rule: 'stays out if all its machines are updated', updated: [true, true], joins: false },
+    { rule: 'stays out if it has no machine', updated: [], joins: false },
+  ])('$rule', ({ updated, joins }) => {
+    const deployment = view.deployments[0]!;
+    const members = updated.map((isUpdated) => ({ ...deployment.members[0]!, isUpdated }));
+    const pool = { ...view, deployments: [{ ...deployment, members }] };
+
+    const { targets } = followTargets(pool, resolveRules(resolvePolicy({})), now);
+
+    expect(targets).toEqual(joins ? { 'pool-z1': firstHash } : {});
+  });
+});

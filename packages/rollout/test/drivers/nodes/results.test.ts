@@ -6,6 +6,7 @@ import type { RolloutNode } from '../../../src/core/node.js';
 import type { UpdateContext } from '../../../src/core/steps/driver.js';
 import { planBareResult } from '../../../src/drivers/nodes/bare-results.js';
 import { createNodesRollout } from '../../../src/drivers/nodes/driver.js';
+import { planNodes } from '../../../src/index.js';
 import { resolvePolicy } from '../../../src/policy/policy.js';
 import { pod, since } from '../../support/builders.js';
 import {
@@ -203,4 +204,42 @@ it('an attempt that is recorded for an agent ends after the claim', () => {
   const decision = planBareResult({ ...rollout, now: since }, member);
 
   expect(JSON.stringify(decision?.writes)).toContain('2026-12-01T12:00:00.001Z');
+});
+
+describe('a report', () => {
+  it.each([
+    {
+      rule: 'calls an idle node with the target updated',
+      node: plainNode({ annotations: reached('v2') }),
+      isUpdated: true,
+    },
+    {
+      rule: 'does not call a node updated before it is released',
+      node: succeeded({ annotations: reached('v2') }),
+      isUpdated: false,
+    },
+    {
+      rule: 'does not call a node without the target updated',
+      node: plainNode(),
+      isUpdated: false,
+    },
+  ])('$rule', ({ node, isUpdated }) => {
+    const snapshot = { nodes: [node], pods: [], budgets: [], target: 'v2', record: undefined };
+
+    expect(planNodes(snapshot, { vocabulary: 'gep' }, now).nodes).toMatchObject([{ isUpdated }]);
+  });
+});
+
+describe('the outages of a pool', () => {
+  it.each([
+    { rule: 'leave out a healthy node', node: plainNode(), outages: [] },
+    { rule: 'leave out a node that has a slot', node: draining(), outages: [] },
+    {
+      rule: 'name a node that is not ready',
+      node: plainNode({ ready: false }),
+      outages: ['a (not ready)'],
+    },
+  ])('$rule', ({ node, outages }) => {
+    expect(observe({ node }).rollout.driver.describeOutages()).toEqual(outages);
+  });
 });

@@ -207,6 +207,27 @@ describe('a request', () => {
   });
 });
 
+describe('a request that names a pool which does not select the node', () => {
+  it.each<Row<string[]>>([
+    {
+      rule: 'is reported by that pool',
+      request: 'pool=os',
+      isDeselected: true,
+      expected: ['ignored'],
+    },
+    { rule: "is reported by the node's own pool", request: 'pool=boot', expected: ['ignored'] },
+    {
+      rule: 'is not reported by any other pool',
+      request: 'pool=boot',
+      isDeselected: true,
+      expected: [],
+    },
+  ])('$rule', ({ expected, ...sketch }) => {
+    const { requests } = readPoolContext(buildSnapshot(sketch), now);
+    expect(requests.all.map(({ state }) => state.is)).toEqual(expected);
+  });
+});
+
 describe('a node whose turn has come', () => {
   it.each<Row<boolean>>([
     { rule: 'is claimed at once if it is a worker', expected: true },

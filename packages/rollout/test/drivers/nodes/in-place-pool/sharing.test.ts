@@ -1,8 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
+import { isInService } from '../../../../src/drivers/nodes/in-place-pool/sharing/node-uses.js';
 import {
   observeSharing,
   type Sharing,
 } from '../../../../src/drivers/nodes/in-place-pool/sharing/sharing.js';
+import { plainNode } from '../updating-nodes.js';
 import {
   buildNode,
   buildPool,
@@ -189,5 +191,29 @@ describe('if two pools have stored a slot for the same node', () => {
       theirs: { record: slotFor(theirTarget) },
     };
     expect(observe({ ...row, ...slots }).gate('a', [])?.cause).toBe(row.expected);
+  });
+});
+
+describe('a shared node', () => {
+  it.each([
+    { rule: 'is in service if it is ready', node: plainNode(), expected: true },
+    { rule: 'is out of service if it is gone', node: undefined, expected: false },
+    {
+      rule: 'is out of service if it is not ready',
+      node: plainNode({ ready: false }),
+      expected: false,
+    },
+    {
+      rule: 'is out of service if it is cordoned',
+      node: plainNode({ cordoned: true }),
+      expected: false,
+    },
+    {
+      rule: 'is out of service while it has a startup taint',
+      node: plainNode({ taint: 'node.cilium.io/agent-not-ready' }),
+      expected: false,
+    },
+  ])('$rule', ({ node, expected }) => {
+    expect(isInService(node)).toBe(expected);
   });
 });
