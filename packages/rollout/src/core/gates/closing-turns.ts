@@ -1,9 +1,7 @@
-// A node with do-not-disturb ("marked") jobs is not drained when its turn comes. It is first closed
-// to new pods with a taint, so that the jobs can finish. closing.ts stores that as a turn, whose
-// `since` is when the node is closed. While that time is in the future, the node is open.
+// Follows the turns that closing.ts has given to nodes with do-not-disturb ("marked") jobs: whether
+// a node keeps its turn, when it is closed to new pods, and until when it waits for its jobs.
 //
-// This file follows the stored turns: whether a node keeps its turn, when it is closed, and until
-// when it waits for its jobs.
+// A turn's `since` is when the node is closed. While that time is in the future, the node is open.
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
 import { hasTrait, needsManualAction } from '../../objects/blocker.js';

@@ -255,7 +255,6 @@ export function silenceBlocker(rollout: RolloutContext, member: RolloutNode): Bl
   return isEmpty ? undefined : blocker;
 }
 
-/** Whether a user has selected the node, or the record still tracks it or lists it as unhealthy. */
 function mayBeRepair(rollout: RolloutContext, member: RolloutNode): boolean {
   const isUnhealthy = wasUnhealthy(rollout.record?.progress, member.name);
   return hasManualSelection(member) || isTracked(rollout, member) || isUnhealthy;

@@ -69,8 +69,7 @@ function reserveForClosedNodes(
   if (notStarting.length === 0) return counters;
 
   for (const member of rollout.nodes) {
-    // `isWorking`: the node is available, has no slot, and is not about to be removed. The group's
-    // `free` allows for the other nodes already.
+    // A node that is not `isWorking` counts against the limit already.
     const needsReservation = notStarting.includes(member.name) && member.isWorking;
     if (needsReservation && fitsIntoGroup(rollout, counters, member)) {
       countAgainstGroup(rollout, counters, member);

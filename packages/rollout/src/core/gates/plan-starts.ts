@@ -83,8 +83,8 @@ function countFreeSlots(rollout: RolloutContext): number {
   // later than the nodes that were waiting, so they must not take its slot meanwhile.
   if (rollout.nodes.some((member) => isDueForRepair(rollout, member))) return noNodeMayStart;
 
-  // Only `NO_FREE_SLOT` gets here. It may be about the limits of the groups, so no slot counts as
-  // free even if the pool's own limit has some to spare.
+  // A blocker here is `NO_FREE_SLOT`. It may be about the limits of the groups, so no slot then
+  // counts as free, even if the pool's own limit has some to spare.
   const { free } = rollout.driver.limit;
   return blocker === undefined ? free : Math.min(free, 0);
 }

@@ -14,9 +14,10 @@ import { countUsableSlots, mayHaveStagedOs } from './staging.js';
 /** After this many failures, no further node is asked to stage the operating system. */
 const maximumFailures = 3;
 
-// How many nodes may be at risk at once (see `isAtRisk`): two for each slot, but at least three.
+// How many nodes may be at risk at once (see `isAtRisk`): two for each usable slot, but at least
+// as many as it takes to reach `maximumFailures`.
 const atRiskPerSlot = 2;
-const smallestAtRiskLimit = 3;
+const smallestAtRiskLimit = maximumFailures;
 
 /**
  * The two fields act separately. `gate` takes nodes out of the queue, and tells users why. `left`

@@ -1,8 +1,6 @@
 // Remembers the affected nodes: those that have a version on which a workload has failed. After a
 // new target their marks no longer show that, and in a recurring pool they have to be told apart
 // from the hosts of earlier rounds.
-//
-// A recurring pool is one whose hosts ask for updates again and again, such as for reboots.
 import { successTime } from '../../node/history.js';
 import { shortHash } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';

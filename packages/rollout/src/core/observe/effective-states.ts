@@ -35,7 +35,7 @@ export function withEffectiveStates(
 
 /**
  * A node that is set aside as gone or for a repair takes no slot, so it counts as waiting. It stays
- * done only if it has finished its update, and was last seen healthy (`back`) or has no track.
+ * done only if it has finished its update, and has no track or one in the state `back`.
  */
 function overrideSetAsideNodes(
   { setAside, nodeNamed }: StartContext,

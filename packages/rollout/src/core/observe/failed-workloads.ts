@@ -2,8 +2,7 @@
 // workload, and not by pod or node, so that removing pods or nodes does not end it.
 //
 // An entry first only counts for how long its workload has failed. It then becomes a stop
-// (`stands`), and a stop that lapses becomes a warning. A recurring pool is one whose hosts ask for
-// updates again and again, such as for reboots.
+// (`stands`), and a stop that lapses becomes a warning.
 import type { Pod } from '@gardener-inplace/api';
 import { byName, groupByNonEmptyKey, isReady, lazy } from '../../objects/helpers.js';
 import { faultsSinceUpdate, hasWayBackCordon, type RolloutNode } from '../node.js';

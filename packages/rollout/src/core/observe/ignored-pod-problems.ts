@@ -33,7 +33,6 @@ export function isIgnored(
 /** Whether the pod's workload has been healthy for long enough on the version of the pod's node. */
 export function isProven(health: HealthContext, pod: Pod): boolean {
   const { context, memory, versions } = health;
-  // By pod template, `proven` has a time: the proof covers the nodes that were updated up to then.
   if (memory.proven === undefined) return false;
 
   const provenUpTo = own(memory.proven, templateKey(pod));

@@ -2,7 +2,7 @@
 // rollout begins. tracks.ts adds the tracks, and follow-node.ts changes them.
 //
 // A track is the record's entry for a node whose update the rollout follows. Its state `back` means
-// that the node has returned to service, and is healthy.
+// that the node is updated and Ready.
 import type { RolloutProgress } from '../record/progress.js';
 import { type Track, unpackTracks } from '../record/track.js';
 import type { StartContext } from '../types.js';

@@ -2,7 +2,7 @@
 // what any of them runs now.
 //
 // So the answers rest on clues: the record, the times of updates, and kernels. If they do not
-// decide, a node is neither old nor new.
+// decide, a node that is up to date is not old, and in a recurring pool not new either.
 //
 // A recurring pool is one whose hosts ask for updates again and again, such as for reboots. There,
 // the state `done` may only mean that a host has not asked yet. A requested update is one that was
@@ -98,9 +98,6 @@ const needsNoUpdate = ({ state }: RolloutNode): boolean => state === 'done' || s
 const creationTimeOf = ({ node }: RolloutNode): number =>
   parseTime(node.metadata?.creationTimestamp) ?? 0;
 
-/**
- * Whether the node is known to be without the update, so that its pods can serve as a comparison.
- */
 function isOld(clues: VersionClues, name: string): boolean {
   const member = clues.membersByName().get(name);
   if (member === undefined || !isReadyAndUnchanged(clues, member)) return false;
@@ -111,7 +108,6 @@ function isOld(clues: VersionClues, name: string): boolean {
   return member.state === 'waiting' || member.runsOldVersion === true;
 }
 
-/** Whether the node is in service, and is known to have the version. */
 function isNew(clues: VersionClues, member: RolloutNode): boolean {
   if (member.state !== 'done' || isOld(clues, member.name)) return false;
   if (clues.context.isRecurring !== true) return true;

@@ -2,13 +2,7 @@
 // A version is known by its target and its kernel. A recurring pool may name no version, so there
 // the start times of the updates have to show that a host has got another one.
 //
-// A recurring pool is one whose hosts ask for updates again and again, such as for reboots.
-//
-// A stop keeps the result in `accused`:
-//
-// - `targets`, `kernels`: hashes of the versions on which the workload has failed.
-// - `until`: an update that began up to this time may have brought such a version.
-// - `isLeft`: a host that had such a version has since been updated to another one.
+// A stop keeps the result in `accused`, whose fields record/failed-workload.ts describes.
 //
 // For example, a workload fails on a host that rebooted on Monday. On Tuesday that host reboots
 // into another kernel. That update began after `until`, so `isLeft` is set. If a host then reboots

@@ -52,8 +52,9 @@ function deriveUpdateState(pool: PoolWithSlots, facts: NodeFacts): UpdateState {
 }
 
 /**
- * Whether no update is at work on the host: the node has no slot, or is in its first drain. A drain
- * after an attempt belongs to a retry, and that attempt may have changed the host.
+ * Whether no update is at work on the host: the node's phase holds no slot, or the node is in its
+ * first drain. A drain after an attempt belongs to a retry, and that attempt may have changed the
+ * host.
  */
 function isUntouched({ phase, marks }: NodeState): boolean {
   return phase === 'Draining' ? !hasAttemptEndedSinceClaim(marks) : !holdsSlot(phase);
@@ -111,7 +112,6 @@ export function needsSlot(pool: RolloutPool, member: RolloutNode): boolean {
   return staysInPool && !member.isUpdated && !hasSlotInPool(pool, member);
 }
 
-/** Whether the record has an entry in which it follows an update of this node. */
 export function isTracked({ record }: PoolWithRecord, { name }: NodeFacts): boolean {
   return record?.progress?.tracked?.some((track) => track.name === name) === true;
 }

@@ -165,8 +165,6 @@ export function faultsInNewRollout(
   { harms }: RolloutProgress,
 ): RolloutProgress['harms'] {
   const { isNewRollout, isNewRound, isRecurring, time } = context;
-
-  // A fault is forgotten once it needs no new canary and is a day old.
   const remaining = harms?.filter(
     ({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day,
   );

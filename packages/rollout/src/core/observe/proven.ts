@@ -4,9 +4,6 @@
 // A proof is stored as a time, and covers the nodes that were updated up to then. For example, a
 // workload has run for two hours on the first node, and the last node with the same kernel was
 // updated at 15:00. The workload is then proven on every node that was updated by 15:00.
-//
-// A recurring pool is one whose hosts ask for updates again and again, such as for reboots. A
-// requested update is one that was asked for on a single node, and brings no new version.
 import type { Pod } from '@gardener-inplace/api';
 import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
 import { findCondition, isReady } from '../../objects/helpers.js';

@@ -41,8 +41,8 @@ function resetProgress(context: StartContext, stored: RolloutProgress): RolloutP
 }
 
 /**
- * Returns what the pool knows about its health. These fields outlast a new target, and the end of a
- * rollout. `lastEndedAt` does so only in a pool whose hosts ask for updates again and again.
+ * Returns what the pool knows about its health, which a new rollout takes over from an unfinished
+ * one. Only a recurring pool also keeps it after a rollout has ended, and keeps `lastEndedAt`.
  */
 export function extractMemory(
   { isRecurring }: Pick<StartContext, 'isRecurring'>,

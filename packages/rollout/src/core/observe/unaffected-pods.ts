@@ -2,9 +2,9 @@
 // they do not show that the workload has recovered once the failing ones have left. A stop stores
 // which pods have failed, and when the newest of the others was created.
 //
-// For example, two of ten replicas crash on updated nodes and then move to old ones. The other
-// eight must not end the stop. Only a pod that has failed (`failedPods`), or one that is newer than
-// those eight (`bystandersUntil`), can do that.
+// For example, ten replicas are on updated nodes, and two crash and then move to old ones. The
+// other eight must not end the stop. Until the pool has a new target, only a pod that has failed
+// (`failedPods`), or one that is newer than those eight (`bystandersUntil`), shows a recovery.
 import type { Pod } from '@gardener-inplace/api';
 import { podName, shortHash } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';

@@ -132,7 +132,7 @@ function mayBeJudged({ setAside }: StartContext, member: RolloutNode): boolean {
  */
 function findProblemsOnJoinedNodes(pool: WatchedPool): readonly Finding[] {
   const { context, progress, workloadHealth } = pool;
-  // `wasReady` is stored when a drain moves a ready pod.
+  // `wasReady` is stored when a node starts whose drain will move a ready pod.
   const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;
   if (!hasMovedPods) return [];
 
@@ -140,7 +140,7 @@ function findProblemsOnJoinedNodes(pool: WatchedPool): readonly Finding[] {
     .filter((member) => workloadHealth.mayBeNew(member))
     .filter((member) => !isWatched(pool, member) && mayBeJudged(context, member));
 
-  // A pod counts only if its workload was healthy, and has had fewer ready pods since a drain.
+  // A pod counts only if its workload was healthy, and now has fewer ready pods than before.
   return joined.flatMap((member) =>
     workloadHealth
       .regressionsOn(member.name)

@@ -6,10 +6,11 @@
 // - `shop/db-0`: this pod had a problem, and its replacement has the same name.
 // - `kube-system/proxy on node-1`: the pod of a DaemonSet, or a static pod, had one on that node.
 // - `shop/db-1 unready`: this pod was a standby, which runs without being Ready.
-// - `shop/web fails 2`: the whole workload had this kind of problem, and two pods were healthy.
+// - `shop/web fails 2`: the whole workload had this kind of problem, and two of its pods were
+//   healthy on old nodes. The number is left out if it is zero, and for the kind `restarts`.
 //
-// A pod with a wrong image tag gets one of the first two forms. The peers of a pod are the active
-// pods of its workload that have the same template.
+// A pod with a wrong image tag gets an entry without a kind, even if its replacement has another
+// name. The peers of a pod are the active pods of its workload that have the same template.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { isReady, itemsThatFit, own, podName } from '../../objects/helpers.js';

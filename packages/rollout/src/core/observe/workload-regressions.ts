@@ -100,9 +100,8 @@ function isExpectedToStart(health: HealthContext, pod: Pod): boolean {
   const node = nodeNameOf(pod);
   const peers = health.findPeers(pod);
 
-  // A proven workload has long been healthy on the version, so its failure can only point to this
-  // node. It does so if the workload runs on an updated node, and this one is unhealthy or was
-  // updated only recently.
+  // The failure of a proven workload does not count against the version, but may point to this
+  // node. It does so only while the workload runs on an updated node, and this node is untested.
   if (isProven(health, pod)) return peers.isReadyOnNewNode && isNodeUntested(health, node);
 
   const hasWorked = peers.readyCount > 0 || readyCountBefore(health, pod) !== undefined;

@@ -21,8 +21,9 @@ import { enumShape, recent } from './shapes.js';
  *    workload trial does not have this state.
  * 4. Ended (`outcome`): the state is final.
  *
- * A trial goes from 1 to 2, and then to either 3 or 4. It also ends, from any state, when its
- * node's update is done.
+ * A trial usually goes from 1 to 2, and then to either 3 or 4. It returns to 1 if the node has pods
+ * to evict again. It ends early if its node's update is done, or if a workload trial is cut short.
+ * It is removed without an outcome if its node is gone, has failed or was given back.
  *
  * `proof/canaries.ts` begins a trial with `node` and `givesBack`, and `proof/follow-trial.ts`
  * writes the other fields. Times are RFC 3339.
