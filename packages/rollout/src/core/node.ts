@@ -73,10 +73,9 @@ export interface NodeFacts {
   /** The node takes pods, and its marks show no slot. The record may already have one for it. */
   readonly isAvailable: boolean;
   /**
-   * The node is available and is going to stay so: it has no slot in the record either, and is not
-   * about to be removed. For example, a node whose slot is stored but whose claim is not written
-   * yet `isAvailable`, but is not working. A conductor sets this for every node that does not count
-   * against its limit.
+   * The node is available, has no slot in the record either, and is not about to be removed. For
+   * example, a node whose slot is stored but whose claim is not written yet `isAvailable`, but is
+   * not working. A conductor sets this for every node that does not count against its limit.
    */
   readonly isWorking: boolean;
   /** Another InPlacePool has taken the node out of service, and judges its health meanwhile. */

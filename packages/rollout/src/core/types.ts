@@ -91,8 +91,8 @@ export interface NodeGroup {
   /** Whether that limit lets a node start that is unavailable already. */
   readonly coversUnavailable: boolean;
   /**
-   * How many more updated nodes the group needs, beyond the updates that are under way. A node can
-   * start only if this is above 0, even if a slot is `free`.
+   * How many more updated nodes the group needs, beyond the updates that are under way. Unless
+   * this is above 0, the planner selects none of its nodes, even if a slot is `free`.
    */
   readonly remaining: number;
   /** Why none of its nodes may start. Set if `free` is 0 and `remaining` is not. */

@@ -71,7 +71,6 @@ export function readPoolNode(node: Node, pods: readonly Pod[] = []): PoolNode {
 
 /** Returns the phase of an update that another program runs, and that the labels do not show. */
 function findUnlabelledPhase(node: Node, nodeMarks: NodeMarks): Phase | undefined {
-  // The signs of gardenlet count only on a node that does not have the candidate label.
   const gardenletPhase = nodeMarks.candidate ? undefined : phaseUnderGardenlet(node);
 
   // While gardenlet drains a node again, the condition still shows the failure of the last update.

@@ -100,8 +100,8 @@ function chooseStep(
   if (target === undefined) return { kind: 'leave' };
 
   if (recordedOrder === undefined) {
-    // The call is announced, but the Node no longer shows our attempt. Another replica may have
-    // taken the node over before our note was written.
+    // The call is announced, but the Node no longer shows our attempt. Other replicas count their
+    // wait from the note, so they may have taken the node over before the note was written.
     if (isAnnounced) return { kind: 'leave' };
     return isStandingBy ? { kind: 'leave' } : { kind: 'prove', target };
   }

@@ -161,7 +161,7 @@ function* admitNodes(
 function needsFreeSlot(selection: Selection, member: SimulatedNode): boolean {
   if (isAlreadyCounted(selection, member)) return false;
 
-  // A node that is out of service and needs another update takes no further capacity away.
+  // Its last update may have broken such a node, and then only the next one can bring it back.
   const isLeftBehindAndDown = !member.isWorking && selection.leftBehind.includes(member);
   return !isLeftBehindAndDown;
 }

@@ -155,7 +155,7 @@ export class SimulatedPool {
     return this.input.simulatedGates.userSelectionBlocker(this.context.now);
   }
 
-  /** Returns what a waiting node's gates say now. One with an `obstacle` never starts anyway. */
+  /** Returns what a waiting node's gates say now. They are not asked if it has an `obstacle`. */
   findNodeWait(
     { name, state, obstacle }: SimulatedNode,
     unavailable: UnavailableNodes,

@@ -1,15 +1,8 @@
 // Follows a trial from the start of its drain to its outcome. The node is drained first. The trial
 // then waits until the pods on the updated nodes are stable, or until its time is up.
 //
-// A stored trial always has its `node`. It has `givesBack` if it is a workload trial, which only
-// tries a failed workload and does not update the node. The other fields give its state:
-//
-// - none: the node is being drained.
-// - `drainedAt`: the node is empty, and pods on the updated nodes are starting or failing.
-// - `drainedAt` and `calmSince`: those pods have been stable since then.
-// - `hasFailed`: pods have landed there, and none has started in time. The node is given back.
-// - `outcome`: the trial has ended. `ran` if a moved workload runs on the new version. `idle` if
-//   none does, or a workload trial was cut short.
+// A workload trial (`givesBack`) only tries a failed workload, and does not update its node.
+// `record/trial.ts` lists the states of a stored trial, and the fields that each one has.
 import { podsToDrain } from '../../drain/pods.js';
 import { own } from '../../objects/helpers.js';
 import { selectedPods } from '../../policy/pod-selector.js';

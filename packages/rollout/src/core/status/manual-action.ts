@@ -35,10 +35,7 @@ export function findManualAction(
   return withNodeField(withoutShownAs, problem.action?.node);
 }
 
-/**
- * Finds a problem that is reported at once, even while other nodes go on. Only one is reported: an
- * urgent blocker of the pool, else a failed node, else an urgent blocker of a node, else an alert.
- */
+/** Finds a problem that is reported at once, even while other nodes go on. */
 function findUrgentProblem(
   rollout: RolloutContext,
   { input, openLines, describeLine }: ManualActionFacts,

@@ -20,7 +20,7 @@ export interface StatusInput {
   /** The nodes that get their slot with this plan. A caller that only reads leaves it out. */
   readonly starting?: readonly string[] | undefined;
 
-  // Four blockers of the pool. Each has another effect, and several may be set at once.
+  // Four blockers of the pool. Each has a different effect, and several may be set at once.
 
   /**
    * Keeps the next node from starting. That may be a closed window, a lack of free slots, or the

@@ -124,7 +124,6 @@ function isStillCurrent(
  * have opened, or may have been deleted, since the last eviction before the deadline.
  */
 function getsLastTry(response: EvictionAnswer, { time, progressDeadline }: DrainClock): boolean {
-  // `isInformative` is true for every refusal except that of a disruption budget.
   const wasRefusedByBudget = !isInformative(response);
   const isRetrySoon = Date.parse(response.retryAt) <= progressDeadline + lastTryMilliseconds;
   return wasRefusedByBudget && time > progressDeadline && isRetrySoon;

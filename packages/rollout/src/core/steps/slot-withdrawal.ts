@@ -39,8 +39,6 @@ export function isTooLate(rollout: UpdateContext, member: RolloutNode, slot: Slo
 
   const timing = createTimingContext(rollout);
   if (hasJobsToWaitFor(timing, member)) return true;
-
-  // While a canary has a problem, that alone decides. The window is not checked then.
   if (hasCanaryProblem(starts)) return !mayStartDespiteCanaryProblem(starts, member);
   return hasMissedWindow(timing, starts, member, slot);
 }
