@@ -59,13 +59,11 @@ function observeDrain(
 
 /** Whether the other pods stay until this pod leaves, as the deprecated `isAskedFirst` demands. */
 function mustLeaveFirst(pod: Pod, { held }: DrainInput): boolean {
-  // `held` has the caller's flags for each pod that has a budget or must not be deleted.
   const flags = held?.get(podName(pod));
   if (flags?.isAskedFirst !== true || whyLeaving(pod) !== undefined) return false;
 
-  // A critical pod is evicted out of turn only if it must not be deleted (`isGuarded`), because a
-  // refusal can then cancel the drain. The early eviction does no harm: the pod's budget refuses it
-  // anyway.
+  // A critical pod is evicted out of turn only if it is protected (`isGuarded`), because a refusal
+  // can then cancel the drain. The early eviction does no harm: the pod's budget refuses it anyway.
   return flags.isGuarded || !isCritical(pod);
 }
 

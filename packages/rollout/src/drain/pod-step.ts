@@ -2,7 +2,7 @@
 // waits. `plan.ts` does this for each pod that has to leave.
 //
 // A "protected" pod is one that neither the drain's timeout nor its limit on eviction attempts may
-// delete. A disruption budget alone does not make a pod protected in this sense.
+// delete. The caller says which pods those are. Nothing here infers it from a disruption budget.
 import type { Pod } from '@gardener-inplace/api';
 import { isTerminating, own, podName } from '../objects/helpers.js';
 import { isCritical } from './critical-pods.js';

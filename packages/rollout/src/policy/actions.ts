@@ -60,8 +60,8 @@ function toStoredActions({ name, when, notification }: Check): readonly Check[] 
 
 /**
  * Adds the actions that a record names and the policy lacks, as when a rollout is continued with
- * another policy. Those have no definition and cannot be called, so the rollout waits until a
- * policy defines them again.
+ * another policy. Those have no definition and cannot be called, so a caller that makes calls
+ * starts no node (`CHECK_MISSING`). A report shows their stored results instead.
  */
 export function withRecordedActions<Policy extends Actions>(
   policy: Policy,
@@ -76,7 +76,7 @@ export function withRecordedActions<Policy extends Actions>(
     const missing = recordedActions.filter(({ name }) => !hasActionNamed(defined, name));
     if (missing.length === 0) continue;
 
-    // No node starts while an action is missing, so it does no harm if defined ones are cut off.
+    // A missing action stops the rollout, so the actions that are cut off would never be reached.
     result = { ...result, [key]: [...missing, ...defined].slice(0, maximumActions) };
   }
   return result;

@@ -54,8 +54,8 @@ export async function readUnevictablePods(
   const mayBlockAlone = (budget: PodDisruptionBudget): boolean =>
     allowsNothing(budget) || tiedNamespaces.has(budget.metadata?.namespace);
 
-  // Any other budget blocks only a pod that a second budget covers too, so it is enough to read the
-  // pods that both select.
+  // Under any other budget, a pod counts as unevictable only if a second budget covers it too. So
+  // it is enough to read the pods that both select.
   const blockingAlone = budgets.filter(mayBlockAlone);
   const pairs = findOverlappingPairs(budgets.filter((budget) => !mayBlockAlone(budget)));
   if (pairs.length > maxPairs) {

@@ -116,7 +116,7 @@ function listNodesOutsideUpdate(pool: PoolOutline): readonly PoolNode[] {
   const idle = pool.members.filter(({ phase }) => phase === 'Idle');
 
   // An evicted pod also stops a rollout if it fails on a node that has joined without an update.
-  // Until a pod has been evicted, only the nodes that show a past update matter.
+  // Until a drain has disturbed a workload, only the nodes that show a past update matter.
   if (hasMovedPods(pool)) return idle;
   return idle.filter(({ updatedAt, marks }) => Boolean(updatedAt ?? marks.lastUpdate));
 }

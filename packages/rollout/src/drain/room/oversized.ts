@@ -35,7 +35,7 @@ function isOversized(pod: Pod): boolean {
 
   // These are the parts of a pod that the check goes through again for each node, selector or other
   // pod. The list is kept by hand. If the check begins to compare another part, add it here, and
-  // add a case to test/drain/large-objects.slow.test.ts. No test notices a part that both lack.
+  // add a case to test/drain/large-objects.slow.test.ts.
   const comparedLists = [
     pod.metadata?.labels,
     pod.metadata?.ownerReferences,

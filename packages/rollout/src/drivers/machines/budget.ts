@@ -79,7 +79,7 @@ function resolvePoolLimits(view: PoolView, policy: ResolvedPolicy): Fenceposts |
 
 /**
  * Whether a machine is available now (`isAvailable`), and is not about to leave service: the record
- * has no slot for it, the autoscaler has not chosen it, and its deployment is not being deleted.
+ * has no slot for it, the autoscaler has not chosen it, and it is not deleted with its deployment.
  */
 export function staysAvailable(view: PoolView, member: Member): boolean {
   if (!member.isAvailable) return false;

@@ -1,6 +1,5 @@
 // Defines the context that the steps of this driver work on, and turns a `Member`, a machine with
-// its node, into the node that the core works on. The core is the part of the planner that all
-// kinds of pool share.
+// its node, into the node that the core works on.
 import { type Machine, marks } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { lastUpdateTimes } from '../../node/history.js';

@@ -37,7 +37,7 @@ const placeholderSlot: Slot = { uid: '', target: '', since: '' };
  * many have yet to start, now or later (`remaining`).
  *
  * @param recovering updated nodes that take pods again, but count as unavailable until they are
- *   known to be healthy and `minReadySeconds` has passed
+ *   known to be healthy and, with `waitMinReadySeconds`, have been ready for long enough
  */
 export function buildDeploymentGroups(
   view: PoolView,

@@ -67,7 +67,7 @@ export interface PoolReport {
   readonly leader: Leader | undefined;
 }
 
-/** By node name: the slots that degraded or lost nodes keep after their update. */
+/** By node name: the slots of nodes that are degraded or lost, or have not passed their checks. */
 type UnreleasedSlots = Starts['unreleasedSlots'];
 
 /**

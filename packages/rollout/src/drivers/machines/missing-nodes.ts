@@ -25,7 +25,7 @@ function hasLostItsNode({ node, isGoing, machinePhase }: Member): boolean {
 
 /**
  * Counts the replicas without a node, which the pool's limit counts as down. A node that a user has
- * set aside is not missed.
+ * set aside is not missed, unless the user has only accepted it as it is.
  */
 export function countMissingNodes(view: PoolView): number {
   const setAside = findSetAsideNodes(view);
@@ -46,9 +46,10 @@ export function indexMembersByNode({ members }: PoolView): ReadonlyMap<string, M
  * Says why a node whose update the record follows is leaving or gone:
  *
  * - `intended`: it is being removed on purpose, is ready, and no update is at work on it.
- * - `unexplained`: it should still exist, or it leaves in any other state.
+ * - `unexplained`: it should still exist, or it leaves in any other state or with another UID.
  * - `unseen`: its Machine is gone and the pool is short of nodes, so anything may have happened.
- * - undefined: it is not leaving, or it is gone and the pool does not miss it.
+ * - undefined: it is not leaving, or it is gone, its Machine is leaving or gone too, and the pool
+ *   lacks no node.
  *
  * @param uid the UID that the record has for the node
  */

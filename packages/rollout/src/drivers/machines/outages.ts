@@ -51,7 +51,7 @@ function isWaitingForSurge(view: PoolView, deployment: DeploymentView): boolean 
   );
 }
 
-/** Matches a surge machine that is not up yet, and any other updated one that is out of service. */
+/** Matches a surge machine that is not up yet, and any updated one that is down without a slot. */
 function isUpdatedButDown({ isUpdated, isAvailable, holdsSlot }: Member): boolean {
   return isUpdated && !isAvailable && !holdsSlot;
 }

@@ -1,7 +1,7 @@
 // Makes the phase of a Machine follow the update of its node, as it does under
 // machine-controller-manager. The in-place phases exist only in the vocabulary that Gardener has
-// shipped, and not in that of GEP-0031. A successful update passes `Running`, `InPlaceUpdating`,
-// `InPlaceUpdateSuccessful` and `Running` again.
+// shipped, and not in that of GEP-0031. A successful update normally passes `Running`,
+// `InPlaceUpdating`, `InPlaceUpdateSuccessful` and `Running` again.
 import {
   type Machine,
   type MachineLastOperation,
