@@ -235,8 +235,8 @@ function listCaveats(
 ): PoolForecast['caveats'] {
   const caveats: PoolForecast['caveats'][number][] = [];
 
-  // The record does not hold our controller's policy. But `expected`, the duration of a node's
-  // update, comes from that policy, and so shows that there is one.
+  // The record does not hold our controller's policy. `expected`, the duration of a node's update,
+  // shows only that our controller has planned this rollout, perhaps under the default policy.
   const hasRunUnderPolicy = view.record?.progress?.expected !== undefined;
   if (view.isAuto && isLedByManager(view)) {
     // machine-controller-manager selects the nodes, and it knows no policy.

@@ -163,8 +163,8 @@ type HandOver = 'not-yet' | 'empty' | 'forced';
 
 /**
  * Decides whether Gardener gets the node with this plan. Even an empty node is kept during its
- * trial, while a workload has begun to fail on an updated node, while the node is being removed,
- * and while etcd cannot spare it.
+ * trial, while it is being removed, and while etcd cannot spare it. It may also have to wait for a
+ * workload that has begun to fail on an updated node.
  */
 export function decideHandOver(
   rollout: ConductorRollout,

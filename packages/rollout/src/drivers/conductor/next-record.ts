@@ -65,8 +65,8 @@ const listSelectedNodes = (writes: readonly DrainingWrite[]): readonly string[] 
 /**
  * Whether the record is written only to store the clock that times a wait without progress. That
  * clock is stopped during a planned wait, such as a closed window, and the policy decides which
- * waits are planned. So any conductor may store a running clock, but only one with the stored
- * policy may stop or remove it. Otherwise conductors would undo each other's writes.
+ * waits are planned. So any conductor writes for a running clock, but only one with the stored
+ * policy writes just to stop or remove it. Otherwise conductors would undo each other's writes.
  */
 function mustStoreClock(record: ConductorRecord, { clock, policy }: RecordInput): boolean {
   if (!clock.isDue) return false;

@@ -1,5 +1,5 @@
 // Decides the `state` and the `blocker` of a conductor's plan, which tell the conductor whether to
-// keep running. Unlike in the `PoolStatus`, a wait without a failure is never `stopped` here.
+// keep running. Unlike in the `PoolStatus`, a wait does not become `stopped` here by lasting long.
 // That state means that a user has to act, whether or not the cause is a stop of the version.
 import { nodeBlocker } from '../../core/gates/candidates.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
@@ -118,7 +118,7 @@ export function judgeByNodes(
   // If the conductor ended now, a check or hook would never be called.
   if (hasTrait(poolBlocker, 'call')) return { state: 'waiting', blocker };
 
-  // Users have excluded every node that is left. The pool may still have to prove its health.
+  // Even if users have excluded every waiting node, the pool may still have to prove its health.
   const areAllHeld = waiting.every(isHeldOrSetAside);
   if (areAllHeld && failed.length === 0) {
     if (isAboutHealth(poolBlocker)) return { state: 'waiting', blocker };

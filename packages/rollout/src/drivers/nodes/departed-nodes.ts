@@ -38,7 +38,7 @@ export interface DepartureWait {
   readonly blocker: Blocker;
   /** Whether an agent is still updating one of the nodes. */
   readonly isAgentAtWork: boolean;
-  /** The work that is left if no agent is at work: giving the nodes back, which takes moments. */
+  /** Set if the nodes only have to be given back, which should take moments. */
   readonly pendingCleanup: Blocker | undefined;
   /** Set if the update of one of the nodes has timed out. */
   readonly alert: Blocker | undefined;

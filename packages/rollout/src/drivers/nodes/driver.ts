@@ -34,7 +34,7 @@ export interface Overlay extends NodeReader {
   readonly completeNodeFacts: (member: NodeFacts) => NodeFacts;
   /** The nodes that another pool has claimed first. Our slots for them are void. */
   readonly claimedElsewhere: readonly string[];
-  /** Whether a node has the claim of a pool that neither selects it nor has it in its record. */
+  /** Whether a node's claim names a pool that is gone, or neither selects nor has recorded it. */
   readonly hasUnbackedClaim: (node: Node) => boolean;
   /** The records of the other pools. */
   readonly otherRecords: readonly string[];
@@ -202,8 +202,9 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
  * Counts how much of the limit is in use. A member that is not set aside is one of three things:
  *
  * - It has a slot, and counts as `selected`, even if it still takes pods.
- * - It has no slot and takes pods (`isWorking`), and counts as `available`.
- * - It has no slot and takes no pods. `computeLimitUse` counts this remainder as down.
+ * - It has no slot and is available (`isWorking`), and counts as `available`.
+ * - It has no slot, and is out of service or with another pool. `computeLimitUse` counts this
+ *   remainder as down.
  *
  * The core adds the slots that lost nodes keep.
  */
@@ -226,10 +227,7 @@ function countLimitUse(pool: RolloutPool, policy: PoolPolicy, departed: Departed
   });
 }
 
-/**
- * Lists the members that `countLimitUse` counts as down, each as `name (cause)`. `isWorking` is
- * `isAvailable` without a slot, so the two agree on every node that is listed here.
- */
+/** Lists the members that `countLimitUse` counts as down, each as `name (cause)`. */
 function describeOutages(pool: RolloutPool): readonly string[] {
   const isOutage = (member: RolloutNode): boolean =>
     !member.isAvailable && !hasSlotInPool(pool, member) && !takesNoSlot(pool.setAside, member.name);

@@ -118,7 +118,6 @@ function describeLeftAlone(leftAlone: LeftAloneNodes): readonly StatusLine[] {
     phase: 'Idle',
     state: 'waiting',
     reason: () => reason,
-    // This field holds the driver's reason why the node is neither updated nor about to be.
     driverBlocker: reason,
   }));
 }

@@ -117,7 +117,7 @@ function isTooEarlyToClaim({ rollout, context }: PoolRollout, { member, slot }: 
   const { name, node, phase } = member;
   const isSlotStored = own(record?.selected, name)?.since === slot.since;
 
-  // If the pool shares no nodes, or the node has a slot already, only the control plane is at risk.
+  // If the pool shares no nodes, or the node is past its selection, only the control plane waits.
   if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isSlotStored;
   if (!isSlotStored) return true;
 

@@ -1,7 +1,7 @@
-// Decides which nodes take part in the rollout of an InPlacePool. Those are the nodes that
-// it selects, with two exceptions. The pool leaves a node alone whose agent does not obey it
-// because other pools select the node too. And it keeps a node that it no longer selects, for as
-// long as that node has not proved healthy after its update.
+// Decides which nodes take part in the rollout of an InPlacePool. Those are the nodes that it
+// selects, with two exceptions. The pool leaves a node alone whose agent does not obey it because
+// other pools select the node too. And it keeps a node that it no longer selects while the result
+// of that node's update is in doubt, unless the node is set aside or has moved to another pool.
 import type { Node } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/helpers';
 import { readMarks } from '@gardener-inplace/node-state/internal';

@@ -1,8 +1,8 @@
 // Writes and reads the annotation on an unhealthy node of an InPlacePool. It outlasts the pool's
 // record, so a pool that is created again still knows the node, and can compare the numbers of
 // ready pods. Its value is `pool:NAME:KEY=READY,…`. Each KEY is the template key of a pod that
-// was on the node (a hash of its template), and READY is how many ready pods that workload had
-// before a drain disturbed it (`wasReady` in the record).
+// was on the node (a hash of its template's name), and READY is how many ready pods that workload
+// had when a drain disturbed it (`wasReady` in the record).
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { templateKey } from '../../../core/observe/workload-names.js';

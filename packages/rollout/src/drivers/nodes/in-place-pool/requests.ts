@@ -3,9 +3,9 @@
 // brings no new version: it begins no round, and does not change what the pool has learned about a
 // version. `request-targets.ts` gives such an update a target of its own.
 //
-// An agent that has seen a request reports `outdated` with the flag `onRequest`. `hostAnswers`
-// leaves requests aside, so there such a node is still `up-to-date`, and `outdated` means that the
-// host itself needs the pool's update.
+// If its host is up to date, an agent that has seen a request reports `outdated` with the flag
+// `onRequest`. `hostAnswers` leaves requests aside, so there such a node is still `up-to-date`, and
+// `outdated` means that the host itself needs the pool's update.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import type { Phase } from '@gardener-inplace/node-state';
@@ -164,7 +164,7 @@ function hasYetToProveHealthy(stored: StoredProgress, name: string, phase: Phase
   if (track === undefined) return false;
 
   switch (track.state) {
-    // The node was last seen degraded, failing or missing.
+    // The node was last seen degraded, not Ready, failing or missing, or has yet to pass a check.
     case 'worse':
     case 'unhealthy':
     case 'lost':

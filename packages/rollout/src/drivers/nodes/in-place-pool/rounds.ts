@@ -48,8 +48,8 @@ export function observeRound(
 ): Round {
   const { record, requests } = facts;
   const outdated = members.filter((node) => asksForUpdate(facts, nameOf(node)));
-  // The nodes whose marks are about this pool: the members that no other pool is using, and every
-  // node that this pool has claimed.
+  // The nodes whose marks are read below: the members that no other pool is using, and every node
+  // that this pool has claimed.
   const ownNodes = [
     ...members.filter((node) => useByOtherPool(facts, nameOf(node)) === undefined),
     ...facts.allNodes.filter((node) => isClaimedByPool(facts, node)),
@@ -117,8 +117,8 @@ function hasRoundEnded(record: NodesRecord | undefined): boolean {
 }
 
 /**
- * Whether the nodes that the round has updated have nothing left to prove: all are Ready again
- * (`back`), and the canaries have soaked. A requested update is not part of the round.
+ * Whether the nodes that the round has updated have nothing left to prove: all are Ready and not
+ * degraded (`back`), and the canaries have soaked. A requested update is not part of the round.
  */
 function isRoundProven(
   { progress = noProgress, selected }: NodesRecord,
@@ -133,10 +133,10 @@ function isRoundProven(
   }
 
   const { tracked = [], canaries } = progress;
-  const areAllReady = tracked.every(
+  const areAllBack = tracked.every(
     ({ name, state }) => state === 'back' || wasLatestSlotRequested(name),
   );
-  return areAllReady && (canaries.length === 0 || classifySoak(progress) === 'passed');
+  return areAllBack && (canaries.length === 0 || classifySoak(progress) === 'passed');
 }
 
 /** Whether the node's agent has run the commands for this target to their end. */

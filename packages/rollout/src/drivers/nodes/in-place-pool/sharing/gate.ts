@@ -40,8 +40,9 @@ import type { PoolState } from './pool-state.js';
 /** What the gate needs for all nodes alike. */
 export interface SharingGate extends Overlap {
   /**
-   * The other pools as this gate sees them. Usually that is `otherPools`. If two pools have stored
-   * slots at the same time, `sharing.ts` leaves out the slots that the other pool has to withdraw.
+   * The other pools as this gate sees them. Usually that is `otherPools`. For a node whose slot we
+   * have stored, `sharing.ts` leaves out the `granted` and `returning` nodes of the pools that
+   * would lose a tie with us.
    */
   readonly consideredPools: readonly PoolState[];
   /** Our own limit, and those of the overlapping pools that we have to respect. */

@@ -25,7 +25,7 @@ export const nodeUses = [
   'returning',
   // The pool has recorded the node as unhealthy.
   'unhealthy',
-  // The node is updated, but was last seen degraded, not ready, failing or missing.
+  // The node was last seen degraded, not Ready, failing or missing, or has yet to pass a check.
   'unproven',
   // The node is unhealthy, and a workload that has failed on it stops the pool.
   'suspect',
