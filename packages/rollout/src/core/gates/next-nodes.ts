@@ -63,7 +63,6 @@ function createQueue(input: QueueInput): Queue {
     freeSlots: input.freeSlots,
     room: input.freeSlots,
     selectionBlocker: input.selectionBlocker,
-    restrictedTo: [],
     stagingPlaces: Infinity,
     turns: emptyMap,
     late: emptyMap,
@@ -72,9 +71,8 @@ function createQueue(input: QueueInput): Queue {
     picked: [],
     staging: emptyMap,
     toStage: [],
-    blocker: undefined,
     stored: {},
-    lateSince: () => undefined,
+    decideLateSince: () => undefined,
   };
 }
 

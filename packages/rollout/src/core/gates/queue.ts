@@ -19,21 +19,24 @@ export interface Queue {
   readonly hasManualSelection: boolean;
   /** The nodes that an earlier queue has picked in this plan. They count as unavailable. */
   readonly pickedEarlier: readonly Track[];
-  /** The nodes that have passed all stages so far. */
+  /** The nodes that no stage has taken out. `eligibleNodes` says which of them may be picked. */
   readonly nodes: readonly RolloutNode[];
-  /** Why nodes have to wait, by name. */
+  /** Why nodes have to wait, by name. Only a report: such a node may still be in `nodes`. */
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
-  /** The free slots under the limit. If negative, not even an unavailable node may start. */
+  /**
+   * What the limit alone allows. No stage changes it. If negative, not even an unavailable node may
+   * start.
+   */
   readonly freeSlots: number;
   /**
-   * How many nodes may be picked now. The policy may allow fewer than `freeSlots`, and nodes that
-   * are unavailable already may start without a free slot.
+   * How many nodes may be picked now. It begins as `freeSlots`. The policy may lower it, and it may
+   * rise for nodes that are unavailable already.
    */
   readonly room: number;
   /** Why the pool may not start its next node, or may not end. No stage changes it. */
   readonly selectionBlocker: BlockerOfPolicy | undefined;
-  /** Unless this list is empty, only its nodes may be picked. */
-  readonly restrictedTo: readonly RolloutNode[];
+  /** Set if the `room` is only for these nodes. Never empty. */
+  readonly restrictedTo?: readonly RolloutNode[];
   /** The next node is only drained, so it has nothing to stage. */
   readonly isWorkloadTrial?: boolean;
   /** How many more nodes may stage an operating system before the soak has ended. */
@@ -44,7 +47,7 @@ export interface Queue {
   readonly late: ReadonlyMap<string, BlockerOfPolicy>;
   /** The nodes that go first when a window opens. */
   readonly firstInWindow: ReadonlySet<Node>;
-  /** The nodes whose drain would try the canary. */
+  /** The nodes whose drain would try the canary. This only affects the order. */
   readonly trialNodes?: ReadonlySet<Node>;
   /** The lost nodes that have registered again and start now. If there are any, none is picked. */
   readonly reregistered: readonly string[];
@@ -54,12 +57,18 @@ export interface Queue {
   readonly staging: ReadonlyMap<string, BlockerOfPolicy>;
   /** The nodes whose agents are to be asked to stage the update. */
   readonly toStage: readonly string[];
-  /** Why no node is picked although a slot may be used. */
-  readonly blocker: BlockerOfPolicy | undefined;
-  /** What the stages want to store in the progress. */
+  /** The shortest wait for a window, if every node that could start is `late`. */
+  readonly windowBlocker?: BlockerOfPolicy | undefined;
+  /** The first wait for staging, if no picked node is ready to start. */
+  readonly stagingBlocker?: BlockerOfPolicy | undefined;
+  /** Set if nothing starts because the room goes to nodes that wait for their jobs. */
+  readonly jobsBlocker?: BlockerOfPolicy | undefined;
+  /** The one of those three that the pool shows if it has no other blocker. */
+  readonly nodeWaitBlocker?: BlockerOfPolicy | undefined;
+  /** What the stages want to store in the progress. They add to it with `store`. */
   readonly stored: Pick<RolloutProgress, 'zone' | 'podHoldSince' | 'closed'>;
   /** Returns the `lateSince` to store, given how many of the picked nodes do start. */
-  readonly lateSince: (started: number) => string | undefined;
+  readonly decideLateSince: (started: number) => string | undefined;
 }
 
 /** All queues share this map, so nothing may be added to it. */
@@ -84,9 +93,14 @@ export function applyGate(
   return { nodes: passed, skipped: new Map([...skipped, ...refused]) };
 }
 
+/** Adds fields to `stored`, and keeps those of the earlier stages. */
+export function store({ stored }: Queue, fields: Queue['stored']): Pick<Queue, 'stored'> {
+  return { stored: { ...stored, ...fields } };
+}
+
 /** Returns the nodes of the queue that may be picked. */
 export function eligibleNodes({ nodes, restrictedTo }: Queue): readonly RolloutNode[] {
-  if (restrictedTo.length === 0) return nodes;
+  if (restrictedTo === undefined) return nodes;
   return nodes.filter((member) => restrictedTo.includes(member));
 }
 

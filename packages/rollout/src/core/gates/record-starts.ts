@@ -27,7 +27,7 @@ export function recordStarts(
     ...callGate.stored,
     ...queue.stored,
     failedWorkloads,
-    lateSince: queue.lateSince(started.length),
+    lateSince: queue.decideLateSince(started.length),
   };
   // The queue picks only nodes of this context.
   const graceTimeOf = (name: string) => computeGraceTime(context, context.nodeNamed(name)!)?.time;

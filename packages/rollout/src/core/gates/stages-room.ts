@@ -1,9 +1,13 @@
-// The stages that decide how many nodes may start now (`room`), and whether only certain nodes may
-// (`restrictedTo`). They have the exceptions by which a node starts although the pool is blocked or
-// has no free slot. stages.ts has their order.
+// The stages that decide how many nodes may start now (`room`), and which. For the nodes that we
+// select, stages.ts runs them in this order:
 //
-// An exception applies only while `room` is not positive, so the first one that makes room wins.
-// With a `freeSlots` of zero, a node that is unavailable already may start. Below zero, none may.
+// 1. `countRoom` gives the ordinary room.
+// 2. If there is none, `allowRepairs`, `allowCountedNodes` and `allowWorkloadTrial` may make room
+//    for certain nodes only (`restrictedTo`). The first one that makes room wins.
+// 3. `awaitBetterCanary` takes nodes out of the queue (`applyGate`), unless step 2 has applied.
+// 4. `preferTrialNodes` moves some of the remaining nodes ahead (`trialNodes`), and excludes none.
+//
+// So a node may be picked if no gate has taken it out, and `restrictedTo` is unset or includes it.
 import type { Node } from '@gardener-inplace/api';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
@@ -18,6 +22,19 @@ import { countAllowedStarts } from './policy.js';
 import { applyGate, eligibleNodes, type Queue } from './queue.js';
 import { blockerFor, hasSomethingToFix } from './table.js';
 
+/**
+ * - `free`: the limit lets another node become unavailable.
+ * - `usedUp`: only a node that counts against the limit already may start.
+ * - `noneMayStart`: not even that one may. The limit is exceeded, or the state of the pool forbids
+ *   any start (`noNodeMayStart` in starts.ts).
+ */
+type SlotState = 'free' | 'usedUp' | 'noneMayStart';
+
+function slotState({ freeSlots }: Queue): SlotState {
+  if (freeSlots > 0) return 'free';
+  return freeSlots === 0 ? 'usedUp' : 'noneMayStart';
+}
+
 /** Unless the pool is blocked, as many nodes may start as both the limit and the policy allow. */
 export function countRoom(queue: Queue, observation: Observation): Partial<Queue> {
   if (queue.selectionBlocker !== undefined) return { room: 0 };
@@ -25,28 +42,30 @@ export function countRoom(queue: Queue, observation: Observation): Partial<Queue
 }
 
 /**
- * Lets repairs start when no other node may.
+ * Lets repairs start when no other node may. A repair is one of two kinds of update:
  *
- * Only another update helps a node that the last version broke. So that node waits neither for the
- * pods that it lost nor for the slot that it uses itself, and a fix does not wait for the problem
- * that it may end.
+ * - While an unhealthy node or a failing workload blocks the pool, it is a fix: an update that may
+ *   end that problem, such as that of the unhealthy node itself (`takesFix`).
+ * - Otherwise it is another update of a node that its last one has left behind (`isLeftBehind`).
+ *
+ * A repair waits neither for that problem, nor for the pods of the last wave, nor for the slot that
+ * its node uses itself.
  */
-export function allowRepairs(
-  { nodes, freeSlots, room }: Queue,
-  observation: Observation,
-  driverView: StartContext,
-): Partial<Queue> {
-  if (room > 0 || freeSlots < 0) return {};
+export function allowRepairs(queue: Queue, observation: Observation): Partial<Queue> {
+  if (queue.room > 0 || slotState(queue) === 'noneMayStart') return {};
 
-  const needsRepair = hasSomethingToFix(observation) ? takesFix : isLeftBehind;
-  const hasFreeSlot = freeSlots > 0;
-  const repairs = nodes.filter(
+  // Both kinds pass only the gates for a `fix`, which ignore the problem. So while there is one,
+  // being left behind is not enough: such a node could get the very version that is stopped.
+  const isRepair = hasSomethingToFix(observation) ? takesFix : isLeftBehind;
+  const hasFreeSlot = slotState(queue) === 'free';
+  const repairs = queue.nodes.filter(
     (member) =>
-      needsRepair(observation, member) && (hasFreeSlot || usesSlotAlready(driverView, member)),
+      isRepair(observation, member) &&
+      (hasFreeSlot || usesSlotAlready(observation.context, member)),
   );
   if (repairs.length === 0 || blockerFor('fix', observation) !== undefined) return {};
 
-  const slots = hasFreeSlot ? freeSlots : repairs.length;
+  const slots = hasFreeSlot ? queue.freeSlots : repairs.length;
   return {
     restrictedTo: repairs,
     room: Math.min(slots, countAllowedStarts(observation), maximumParallelFixes(observation)),
@@ -63,10 +82,13 @@ function isLeftBehind({ tracks }: Observation, { node }: RolloutNode): boolean {
 
 /** Whether a waiting node counts against the limit already, so that it needs no free slot. */
 function usesSlotAlready({ isCounted }: StartContext, { node, isWorking }: RolloutNode): boolean {
-  // The limit counts every node that is not `isWorking`. If it is Ready and uncordoned all the
-  // same, something else keeps it out of service, such as a startup taint.
+  // Something else keeps such a node out of service, such as a startup taint.
   const isReadyAndUncordoned = isReady(node) && node.spec?.unschedulable !== true;
-  if (!isWorking && isReadyAndUncordoned) return true;
+  const isOutOfServiceOtherwise = !isWorking && isReadyAndUncordoned;
+  if (isOutOfServiceOtherwise) return true;
+
+  // For a node that is cordoned or not Ready, being out of service is not enough. `isCounted` also
+  // requires that the other unavailable nodes leave it a slot.
   return isCounted?.(node) ?? false;
 }
 
@@ -74,14 +96,11 @@ function usesSlotAlready({ isCounted }: StartContext, { node, isWorking }: Rollo
  * If the limit is used up, lets the nodes start that count against it without being updated. A node
  * is not counted twice.
  */
-export function allowCountedNodes(
-  { nodes, freeSlots, room }: Queue,
-  observation: Observation,
-  { isCounted }: StartContext,
-): Partial<Queue> {
-  if (isCounted === undefined || room > 0 || freeSlots !== 0) return {};
+export function allowCountedNodes(queue: Queue, observation: Observation): Partial<Queue> {
+  const { isCounted } = observation.context;
+  if (isCounted === undefined || queue.room > 0 || slotState(queue) !== 'usedUp') return {};
 
-  const counted = nodes.filter(({ node }) => isCounted(node));
+  const counted = queue.nodes.filter(({ node }) => isCounted(node));
   if (counted.length === 0 || blockerFor('next', observation) !== undefined) return {};
 
   return { restrictedTo: counted, room: Math.min(counted.length, countAllowedStarts(observation)) };
@@ -91,11 +110,8 @@ export function allowCountedNodes(
  * Lets one node be drained to try a workload, if a slot is free but no node may be updated. That
  * node is not updated, so it waits neither for the end of a stop nor for a soak.
  */
-export function allowWorkloadTrial(
-  { nodes, freeSlots, room }: Queue,
-  observation: Observation,
-): Partial<Queue> {
-  if (room > 0 || freeSlots <= 0) return {};
+export function allowWorkloadTrial(queue: Queue, observation: Observation): Partial<Queue> {
+  if (queue.room > 0 || slotState(queue) !== 'free') return {};
 
   const triesWorkload = createWorkloadTrialTest(
     observation.context,
@@ -105,21 +121,18 @@ export function allowWorkloadTrial(
   if (triesWorkload === undefined) return {};
   if (blockerFor('workloadTrial', observation) !== undefined) return {};
 
-  const trialNodes = nodes.filter(
+  const drainable = queue.nodes.filter(
     (member) => triesWorkload(member.name) && !takesFix(observation, member),
   );
-  if (trialNodes.length === 0) return {};
+  if (drainable.length === 0) return {};
 
-  return { restrictedTo: trialNodes, room: 1, isWorkloadTrial: true };
+  return { restrictedTo: drainable, room: 1, isWorkloadTrial: true };
 }
 
 /** If the next node becomes a canary, skips the nodes that should wait for a better one. */
-export function awaitBetterCanary(
-  queue: Queue,
-  observation: Observation,
-  { notYetCanary, nodeNamed }: StartContext,
-): Partial<Queue> {
-  const isOrdinaryStart = queue.room > 0 && queue.restrictedTo.length === 0;
+export function awaitBetterCanary(queue: Queue, observation: Observation): Partial<Queue> {
+  const { notYetCanary, nodeNamed } = observation.context;
+  const isOrdinaryStart = queue.room > 0 && queue.restrictedTo === undefined;
   if (notYetCanary === undefined || !isOrdinaryStart || !isCanaryNext(observation)) return {};
 
   return applyGate(queue, (node) => {
@@ -161,11 +174,15 @@ export function allowUserSelection(queue: Queue, observation: Observation): Part
     return takesFix(observation, member) ? blockerForFixes : blockerForOthers;
   };
 
+  // This limits only fixes, although it caps the whole queue: it is finite only while the version
+  // is stopped, and then the gate refuses every other node.
+  const roomForFixes = maximumParallelFixes(observation);
+
   // After a fault, the next node is updated alone, whoever has selected it.
   const roomAfterFault = needsNextCanary(observation) ? 1 - queue.pickedEarlier.length : Infinity;
 
   return {
     ...applyGate(queue, gate),
-    room: Math.min(queue.room, maximumParallelFixes(observation), roomAfterFault),
+    room: Math.min(queue.room, roomForFixes, roomAfterFault),
   };
 }

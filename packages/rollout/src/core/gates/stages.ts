@@ -1,5 +1,8 @@
 // The stages that decide which waiting nodes start next. Each stage reads the queue and returns
-// what it changes. Only checks and hooks come after them.
+// the fields that it replaces. Only checks and hooks come after them. queue.ts explains the fields.
+//
+// A job is a do-not-disturb ("marked") pod that ends by itself, or whose annotation expires. A node
+// with jobs gets a turn before it starts: it is closed to new pods, so that the jobs can finish.
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
@@ -18,6 +21,7 @@ import {
   createQueueSorter,
   eligibleNodes,
   type Queue,
+  store,
 } from './queue.js';
 import {
   awaitEtcdAgreement,
@@ -39,8 +43,11 @@ import { canaryPlaces } from './staging-canaries.js';
 import { windowTurns } from './window-turns.js';
 
 /**
- * @param driverView the pool as the driver sees it. In `observation.context`, a node with an
- *   unreleased slot counts as updating or failed instead.
+ * A stage reads the pool from `observation.context`, where a degraded or lost node that keeps its
+ * slot counts as updating or failed, and one that is set aside may count as waiting.
+ *
+ * @param driverView the same pool without those changes, so only `nodes` and `nodeNamed` differ. A
+ *   stage needs it only to see such a node as the driver does.
  */
 export type Stage = (
   queue: Queue,
@@ -48,37 +55,50 @@ export type Stage = (
   driverView: StartContext,
 ) => Partial<Queue>;
 
-/** The stages for the nodes that we select, in order. */
+/**
+ * The stages for the nodes that we select, in order. A stage that reads a field must come after
+ * those that set it, or it silently gets the default of `createQueue` in next-nodes.ts. The notes
+ * name these fields, apart from `nodes`, `skipped`, `room` and `restrictedTo`, which most use.
+ */
 export const stages: readonly Stage[] = [
   // Which nodes wait for a user?
   applyUserRequests,
-  awaitEtcdAgreement,
+  awaitEtcdAgreement, // Comes before `restoreTurns`, and so sees no `turns`.
 
-  // How many nodes may start, and of which kind?
+  // How many nodes may start, and of which kind? `room` and `restrictedTo` are final after these.
   countRoom,
   allowRepairs,
   allowCountedNodes,
-  allowWorkloadTrial,
+  allowWorkloadTrial, // Sets `isWorkloadTrial`.
   awaitBetterCanary,
-  preferTrialNodes,
+  preferTrialNodes, // Sets `trialNodes`.
 
   // Whose turn is it?
-  restoreTurns,
-  applyZonesAndCanaryPlaces,
+  restoreTurns, // Sets `turns`.
+  applyZonesAndCanaryPlaces, // Sets `stored.zone`, `stagingPlaces`.
   applyNeighbourRules,
-  applyPodMarks,
-  applyWindows,
-  putWorkersFirst,
-  restartLostNodes,
-  pickNodes,
+  applyPodMarks, // Reads `stored.zone`, `turns`.
+  findLateNodes, // Changes `turns`. Sets `late`, `firstInWindow`, `windowBlocker`.
+  putWorkersFirst, // Reads `turns`, `late`.
+  restartLostNodes, // Reads `turns`. Sets `reregistered`.
+  pickNodes, // Reads `reregistered`, `turns`, `late`, `firstInWindow`, `trialNodes`. Sets `picked`.
 
-  // What do the picked nodes and their peers still wait for?
-  awaitStaging,
-  awaitJobs,
-  explainControlPlaneWaits,
+  // Which of the picked nodes cannot start yet? Each of these takes nodes out of `picked`.
+  // `awaitStaging` also sorts nodes, by the same fields as `pickNodes`.
+  awaitStaging, // Reads `isWorkloadTrial`, `stagingPlaces`, `reregistered`. Sets `staging`.
+  awaitJobs, // Reads `turns`, `late`, `staging`. Sets `stored.closed`.
+  unpickLateNodes, // Reads `late`.
+
+  // What are users told?
+  explainControlPlaneWaits, // Reads `turns`, `picked`, `stored.closed`.
+  chooseNodeWaitBlocker, // Reads the blockers of `findLateNodes`, `awaitStaging` and `awaitJobs`.
 ];
 
-/** Fewer stages apply to a node that a user has selected, because the user has chosen its time. */
+/**
+ * Fewer stages apply to a node that a user has selected, because the user has chosen its time. The
+ * fields of the others keep their defaults: no node has a turn or is late, and `stagingPlaces` is
+ * unlimited.
+ */
 export const stagesForUserSelection: readonly Stage[] = [
   applyUserRequests,
   applyNeighbourRules,
@@ -118,8 +138,8 @@ function applyZonesAndCanaryPlaces(
 
   return {
     ...applyGate(queue, (node) => zoneGate(node, zone) ?? places.gate(node)),
+    ...store(queue, { zone }),
     stagingPlaces: places.left,
-    stored: { zone },
   };
 }
 
@@ -133,10 +153,11 @@ function applyNeighbourRules(
   const unavailable = collectUnavailable(queue, observation, driverView);
   if (unavailable.size === 0) return {};
 
-  // For the nodes that we select, the caller's gates have already seen the nodes whose marks show
-  // them as unavailable.
-  const hasFurtherNodes = unavailable.size > (unavailableNodes?.size ?? 0);
-  const gates = hasFurtherNodes || queue.hasManualSelection ? callerGates : [];
+  // gates.ts has already asked the caller's gates, given `unavailableNodes`. For the nodes that we
+  // select, they are asked again only if that list lacks a node, such as one that is degraded.
+  const hasUnlistedNode = [...unavailable.keys()].some((name) => !unavailableNodes?.has(name));
+  const asksCallerGates = hasUnlistedNode || queue.hasManualSelection;
+  const gates = asksCallerGates ? callerGates : [];
   if (policy.maxUnavailablePer === undefined && gates.length === 0) return {};
 
   const rules = { policy, gates, podsOn, now };
@@ -158,18 +179,19 @@ function applyPodMarks(queue: Queue, { context, progress }: Observation): Partia
 
   const gate = (node: Node) =>
     waitsForJobs(context, queue.turns, node) ? undefined : podMarkGate(context, node, podHoldSince);
-  return { ...applyGate(queue, gate), stored: { zone, podHoldSince } };
+  return { ...applyGate(queue, gate), ...store(queue, { podHoldSince }) };
 }
 
 /**
  * Finds the nodes that have to wait for a later window, because their pods take long to stop.
  *
- * These nodes stay in the queue. A job that finishes needs no grace period, so its node is closed
- * to new pods whether it fits the window or not.
+ * Such a node is reported in `skipped`, but stays in `nodes`. If it has jobs, it may be picked so
+ * that `awaitJobs` closes it, because a job that finishes needs no grace period. `unpickLateNodes`
+ * keeps it from starting.
  */
-function applyWindows(queue: Queue, { context, progress }: Observation): Partial<Queue> {
+function findLateNodes(queue: Queue, { context, progress }: Observation): Partial<Queue> {
   const { room } = queue;
-  const { fitting, late, firstInWindow, blocker, lateSince } = windowTurns(
+  const { fitting, late, firstInWindow, blocker, decideLateSince } = windowTurns(
     context,
     progress,
     eligibleNodes(queue),
@@ -184,34 +206,45 @@ function applyWindows(queue: Queue, { context, progress }: Observation): Partial
     firstInWindow,
     turns: yieldTurns(context, queue.turns, { fitting, late, room }),
     skipped: reportsLateNodes ? new Map([...queue.skipped, ...late]) : queue.skipped,
-    blocker,
-    lateSince: (started) => lateSince(room, started),
+    windowBlocker: blocker,
+    decideLateSince: (started) => decideLateSince(room, started),
   };
 }
 
-/** Keeps back the picked nodes that have to stage their update first. */
+/**
+ * Keeps back the picked nodes that have to stage their update first, and chooses further nodes to
+ * stage ahead of their turn.
+ */
 function awaitStaging(queue: Queue, observation: Observation): Partial<Queue> {
   // The node of a workload trial is only drained, so it has nothing to stage.
   if (queue.isWorkloadTrial === true) return {};
 
   const { context } = observation;
+
+  // While a lost node restarts, `pickNodes` picks no other node, and none stages ahead either.
+  const isLostNodeRestarting = queue.reregistered.length > 0;
+
+  // This bounds how many nodes stage ahead. Users have their own limit, which their queue has. For
+  // our nodes it is the driver's count, from which `queue.freeSlots` differs by also taking off the
+  // slots of degraded or lost nodes that the driver has overlooked.
+  const freeSlots = queue.hasManualSelection ? queue.freeSlots : context.freeSlots;
+
   const { picked, waits, toAsk } = stageFirst(context, {
     picked: queue.picked,
-    candidates: queue.reregistered.length > 0 ? [] : eligibleNodes(queue),
+    candidates: isLostNodeRestarting ? [] : eligibleNodes(queue),
     inOrder: createQueueSorter(queue, observation),
     places: queue.stagingPlaces,
-    freeSlots: queue.hasManualSelection ? queue.freeSlots : context.freeSlots,
+    freeSlots,
     blocker: queue.selectionBlocker,
   });
 
   const [firstWait] = waits.values();
-  const stagingBlocker = picked.length === 0 ? firstWait : undefined;
   return {
     picked,
     staging: waits,
     toStage: toAsk.map(nameOf),
     skipped: waits.size === 0 ? queue.skipped : new Map([...queue.skipped, ...waits]),
-    blocker: queue.blocker ?? stagingBlocker,
+    stagingBlocker: picked.length === 0 ? firstWait : undefined,
   };
 }
 
@@ -232,10 +265,22 @@ function awaitJobs(queue: Queue, { context }: Observation): Partial<Queue> {
       : new Map([...queue.skipped, ...closing.skipped, ...queue.staging]);
 
   return {
-    // A node that waits for a later window was only picked to be closed.
-    picked: closing.picked.filter(({ name }) => !queue.late.has(name)),
+    ...store(queue, { closed: closing.closed }),
+    picked: closing.picked,
     skipped,
-    blocker: closing.blocker ?? queue.blocker,
-    stored: { ...queue.stored, closed: closing.closed },
+    jobsBlocker: closing.blocker,
   };
+}
+
+/** A node that waits for a later window was only picked to be closed, and must not start. */
+function unpickLateNodes({ picked, late }: Queue): Partial<Queue> {
+  return { picked: picked.filter(({ name }) => !late.has(name)) };
+}
+
+/**
+ * Chooses the one wait of single nodes that the pool shows. A `selectionBlocker` is about the whole
+ * pool instead, and starts.ts shows it first.
+ */
+function chooseNodeWaitBlocker(queue: Queue): Partial<Queue> {
+  return { nodeWaitBlocker: queue.jobsBlocker ?? queue.windowBlocker ?? queue.stagingBlocker };
 }

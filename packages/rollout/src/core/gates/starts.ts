@@ -266,7 +266,7 @@ function chooseShownBlocker(
   const hasUserSelection = pool.freeForUsers !== undefined;
   if (hasUserSelection && callGate.blocker !== undefined) return callGate.blocker;
 
-  return queue.selectionBlocker ?? callGate.blocker ?? queue.blocker;
+  return queue.selectionBlocker ?? callGate.blocker ?? queue.nodeWaitBlocker;
 }
 
 const collectWarnings = (observation: Observation): readonly WindowWarning[] => [

@@ -22,7 +22,7 @@ interface WindowTurns {
    * when a node that fits no window was first passed over although a slot was free. It lets such a
    * node start at any time of a later window, and is removed as soon as any node starts.
    */
-  readonly lateSince: (room: number, started: number) => string | undefined;
+  readonly decideLateSince: (room: number, started: number) => string | undefined;
 }
 
 /** Decides which of the nodes the windows let start now. */
@@ -51,7 +51,7 @@ export function windowTurns(
     late,
     firstInWindow: new Set(first.map(({ node }) => node)),
     blocker: findShortestWait(startable, late),
-    lateSince(room, started) {
+    decideLateSince(room, started) {
       if (started > 0 || tooSlow.length === 0) return undefined;
 
       const isPassedOver = room > 0 && isAnyKeptBackByWindow(context, tooSlow, late);
