@@ -23,8 +23,9 @@ export interface Probe {
   readonly when: Moment;
   readonly node: string;
   /**
-   * A check passes only with a fresh answer. A stored failure lasts until the check passes, so that
-   * it survives a restart, and a program that makes no calls sees it too.
+   * A check passes only with a fresh answer. Without one, it has `failed` if the record names this
+   * node, so that a failure survives a restart, and a program that makes no calls sees it too. The
+   * record names one failing node for each check and moment. Any other node is then `unknown`.
    */
   readonly state: 'passed' | 'failed' | 'unknown';
   /** The state comes from a fresh answer, and not from the record. */
@@ -38,7 +39,9 @@ type ProbeSubject = Pick<Probe, 'id' | 'action' | 'when' | 'node'>;
 /**
  * Builds a probe for each check that runs before or after a node.
  *
- * @param occasion part of the id, so that the checks have to run again when it changes
+ * @param occasion part of the id, so that the checks have to run again when it changes. For a check
+ *   after a node, it is when that node's update started. For one before, it is when the pool's last
+ *   update ended.
  */
 export function buildProbes(
   context: StartContext,

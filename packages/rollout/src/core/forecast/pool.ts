@@ -27,7 +27,10 @@ export class SimulatedPool {
   readonly lostNodes: readonly RolloutNode[];
   /** When each node that is being updated will be back, by name. */
   readonly updateEnds = new Map<string, number>();
-  /** Until when `minReadySeconds` makes an updated node count as unavailable, by name. */
+  /**
+   * Until when `minReadySeconds` makes an updated node count as unavailable, by name. The caller
+   * deletes an entry when its time has come: `setTime` does not.
+   */
   readonly minReadyEnds = new Map<string, number>();
   /** The waiting nodes that a user has selected, and that are not blocked for good. */
   readonly selectedByUser = new Set<SimulatedNode>();
@@ -82,7 +85,10 @@ export class SimulatedPool {
     this.currentContext = createSimulatedContext(initial, this.nodes);
   }
 
-  /** What the gates read: the simulated time, progress, nodes and pods. */
+  /**
+   * What the gates read. Its time, progress, `nodeNamed` and `podsOn` follow the simulation. But
+   * its `nodes` stay as they were at the start, and its `pods` are empty.
+   */
   get context(): StartContext {
     return this.currentContext;
   }
@@ -111,6 +117,10 @@ export class SimulatedPool {
     return member;
   }
 
+  /**
+   * Leaves the node's entries in `updateEnds` and `minReadyEnds`. The caller must not remove a node
+   * during its update, because `finishUpdate` would then throw.
+   */
   removeNode(name: string): void {
     this.removeFromIndexes(this.requireNode(name));
     this.nodes.delete(name);
@@ -194,7 +204,8 @@ function findLeftBehind(progress: RolloutProgress | undefined): ReadonlySet<stri
 
 /**
  * Returns a context whose `nodeNamed` and `podsOn` follow the changes of `nodes`. An update leaves
- * its node empty: the simulation does not place evicted pods anywhere.
+ * its node empty: the simulation does not place evicted pods anywhere. For a removed node,
+ * `nodeNamed` and `podsOn` answer as at the start.
  */
 function createSimulatedContext(
   initial: StartContext,

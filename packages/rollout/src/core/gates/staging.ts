@@ -1,6 +1,22 @@
 // A node is drained only once its agent has fetched what the update needs, which is called staging.
-// This file decides which picked nodes wait for that, and which agents are asked to begin. A node
-// whose agent reports nothing has nothing to stage, but may still wait for a canary that has.
+// This file decides which picked nodes wait for that, and which agents are asked to begin.
+//
+// We write a request on the Node, and the agent writes a report. Each names a config by its
+// checksum. An agent counts as asked if the two checksums match. The first row that fits applies:
+//
+//   report                            the node                               decided by
+//   none                              need not wait                          stagingWait
+//   `failed`                          is not picked                          stagingFailure
+//   `staging`, past the timeout (1)   is not picked                          stagingFailure
+//   `staging`                         waits                                  stagingWait
+//   `waiting`, or another config (2)  waits up to a minute (1), then starts  stagingWait
+//   `staged` or `skipped`             need not wait                          stagingWait
+//
+// (1) Both times run from our request. The timeout is the pool's update timeout.
+// (2) The report's checksum is not the pool's. The rows above this one hold for any config.
+//
+// `report.os` is present if a command stages the operating system. It plays no part in the table.
+// It decides which nodes are asked ahead of their turn, and which have a place (see `places`).
 import { marks, type Node } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
 import { agentResponseMilliseconds, stagingRequestedAt } from '../../node/staging-requests.js';
@@ -28,9 +44,17 @@ interface Selection {
   readonly candidates: readonly RolloutNode[];
   /** Sorts nodes as they would be picked. */
   readonly inOrder: (nodes: readonly Node[]) => readonly Node[];
-  /** How many more nodes may begin to stage an operating system. See `canaryPlaces`. */
+  /**
+   * Limits the risk, because staging an operating system may damage a node that is in service. This
+   * many more nodes may start or be asked to stage, besides those that `mayHaveStagedOs`. It is at
+   * most the number of missing canaries while the pool needs some, and may be negative or infinite.
+   * staging-canaries.ts computes it.
+   */
   readonly places: number;
-  /** The free slots under the limit of these nodes. If negative, the pool starts none. */
+  /**
+   * The free slots under the pool's limit, or under that for a user's selection. Here it only
+   * limits how many nodes stage ahead of their turn. If it is negative, none is asked to.
+   */
   readonly freeSlots: number;
   /** Why no node of the pool may start. */
   readonly blocker: BlockerOfPolicy | undefined;
@@ -45,7 +69,13 @@ interface StagingPlan {
   readonly toAsk: readonly Node[];
 }
 
-/** Splits the picked nodes into those that start and those that stage first. */
+/**
+ * Splits the picked nodes into those that start and those that stage first. Places that are left
+ * over go to the next nodes in line, which stage ahead of their turn.
+ *
+ * A picked node that gets no place is in no part of the result, so it has no blocker from here.
+ * Unless something else blocks it or the pool, its status says that it "is about to be selected".
+ */
 export function stageFirst(context: StartContext, selection: Selection): StagingPlan {
   const { staging, policy, now } = context;
   if (staging === undefined) return { picked: selection.picked, waits: new Map(), toAsk: [] };
@@ -59,9 +89,9 @@ export function stageFirst(context: StartContext, selection: Selection): Staging
   for (const track of selection.picked) {
     const { node } = context.nodeNamed(track.name)!;
 
-    // A node that may have staged the operating system is counted in `places` already. Any other
-    // picked node needs one of them, or it neither starts nor stages in this plan.
-    if (!mayHaveStagedOs(node)) {
+    // Even a node with nothing to stage needs a place, so it may wait for a canary that stages.
+    const hasPlaceAlready = mayHaveStagedOs(node);
+    if (!hasPlaceAlready) {
       if (placesLeft <= 0) continue;
       placesLeft -= 1;
     }
@@ -110,8 +140,9 @@ function stagingWait(
     return blocked('STAGING', `${nameOf(node)} is staging its update${detail}`, { until });
   }
 
-  const isAboutOtherConfig = checksum !== undefined && report.checksum !== checksum;
-  if (report.state !== 'waiting' && !isAboutOtherConfig) return undefined;
+  const isAboutPoolConfig = checksum === undefined || report.checksum === checksum;
+  const hasEnded = ['staged', 'skipped', 'failed'].includes(report.state);
+  if (isAboutPoolConfig && hasEnded) return undefined;
 
   // An agent that does not answer may have been replaced, so the node goes on without it.
   const answerDeadline = since + agentResponseMilliseconds;
@@ -132,9 +163,9 @@ function mayStageAhead({ freeSlots, blocker }: Selection): boolean {
 }
 
 /**
- * An operating system takes minutes to stage, so the next nodes begin ahead of their turn. As many
- * nodes stage at a time as the limit lets update. Images need no request: each agent fetches them
- * after its own delay.
+ * An operating system takes minutes to stage, so the next nodes begin ahead of their turn. One node
+ * stages for each slot that is free now, or will be when the running updates end. Images need no
+ * request: each agent fetches them after its own delay.
  */
 function chooseNodesToStageAhead(
   context: StartContext,
@@ -150,9 +181,9 @@ function chooseNodesToStageAhead(
   );
   if (unasked.length === 0) return [];
 
-  const underWay = unstaged.length - unasked.length;
-  const room = Math.max(0, countUsableSlots(context, freeSlots) - underWay);
-  return inOrder(unasked).slice(0, room);
+  const stagingOrPicked = unstaged.length - unasked.length;
+  const slotsToStageFor = Math.max(0, countUsableSlots(context, freeSlots) - stagingOrPicked);
+  return inOrder(unasked).slice(0, slotsToStageFor);
 }
 
 function hasOsToStage(node: Node): boolean {
@@ -166,10 +197,15 @@ export function countUsableSlots({ nodes }: StartContext, freeSlots: number): nu
   return freeSlots + countWhere(nodes, ({ state }) => state === 'updating');
 }
 
-/** Says why a node must not be drained until its agent reports again. Other nodes go first. */
+/**
+ * Says why a node must not be drained until its agent reports again. Other nodes go first.
+ *
+ * Unlike `stagingWait`, this does not compare the report with the pool's checksum. So a failure for
+ * an earlier config counts too, as does a malformed report, which reads as `failed`.
+ */
 export function stagingFailure(
   node: Node,
-  { policy, now }: StagingFacts,
+  { policy, now }: Pick<StagingFacts, 'policy' | 'now'>,
 ): BlockerOfPolicy | undefined {
   const staging = stagingOf(node);
   const { report } = staging;

@@ -54,6 +54,7 @@ function listProblems(pool: JudgedPool, member: RolloutNode): readonly Problem[]
   ];
 }
 
+/** A node with an unreleased slot has a slot too, but no update is at work on it any more. */
 function isBeingUpdated({ unreleasedSlots }: JudgedPool, member: RolloutNode): boolean {
   const { name, state, phase } = member;
   const hasSlot = state === 'updating' || state === 'failed' || holdsSlot(phase);
@@ -64,16 +65,19 @@ function judgeOutage(pool: JudgedPool, { name }: RolloutNode): readonly Problem[
   if (!countsNodeProblems(pool.context, pool.progress, name)) return [];
 
   const slot = pool.unreleasedSlots.get(name);
-  if (slot !== undefined && !hasHadTimeToRecover(pool, name, slot)) return [];
+  if (slot !== undefined && !mustBeHealthyByNow(pool, name, slot)) return [];
   return [failure(notReady.text)];
 }
 
 /**
- * A node is often degraded for a moment after its update, until its own pods have started. So it
- * gets five minutes, unless it was unhealthy already or has failed. A node that only has to pass
- * its checks gets the time until it fails.
+ * A node is often degraded for a moment after its update, until its own pods have started. So a
+ * node with an unreleased slot must be healthy:
+ *
+ * - at once, if it was unhealthy already or counts as failed
+ * - only when it counts as failed, if it just has to pass its checks
+ * - otherwise, after five minutes
  */
-function hasHadTimeToRecover(pool: JudgedPool, name: string, slot: UnreleasedSlot): boolean {
+function mustBeHealthyByNow(pool: JudgedPool, name: string, slot: UnreleasedSlot): boolean {
   if (wasUnhealthy(pool.progress, name) || slot.isFailed) return true;
   if (slot.isCheck === true) return false;
 
@@ -102,7 +106,7 @@ function judgeDegradation(pool: JudgedPool, member: RolloutNode): readonly Probl
   const { name } = member;
 
   const slot = pool.unreleasedSlots.get(name);
-  if (slot !== undefined && hasHadTimeToRecover(pool, name, slot)) {
+  if (slot !== undefined && mustBeHealthyByNow(pool, name, slot)) {
     return [failure(`it ${slot.cause}`, slot.subjects)];
   }
 

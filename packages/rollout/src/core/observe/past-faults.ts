@@ -1,9 +1,19 @@
-// The faults that updated nodes have had. An entry is removed only if we see that the version was
-// not the cause, or that a user allows the fault. The entry of an accepted node stays, but needs no
-// new canary.
+// Remembers the faults that updated nodes have had. A recovery removes no entry, because a user may
+// only have taken the version off that host. The record's key for these past faults is `harms`.
 //
-// After a fault, the next node is updated alone, as a new canary. `isAnswered` marks a fault that
-// no longer needs one. The record stores the faults as `harms`.
+// After a fault, the next node is updated alone, as a new canary. `isAnswered` means only that the
+// entry needs no such canary. It still keeps its node or workload from proving the version.
+//
+// An entry is marked `isAnswered`:
+// - by proof/canaries.ts, when the new canary has been tried
+// - when a user accepts its node (`answerFaultsOfAcceptedNodes`)
+// - from the start, if it only notes that a workload has failed (`noteWorkloadFailures`)
+// - when a recurring pool gets another version (`faultsInNewRollout`)
+//
+// This file removes an entry:
+// - when a user allows the fault, or old nodes have it too (`dropExplainedFaults`)
+// - when a new rollout begins, by age or with all others (`faultsInNewRollout`)
+// - when there are too many, and one entry about all nodes replaces them (`fitIntoRecord`)
 import { successTime } from '../../node/history.js';
 import { day, minute, timestamp } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
@@ -31,16 +41,39 @@ export function followPastFaults(
   currentFaults: readonly Fault[],
   workloadHealth: WorkloadHealth,
 ): RolloutProgress['harms'] {
-  // An entry about all nodes covers every further fault, for as long as it needs a new canary.
+  // An entry about all nodes covers every further fault, for as long as it needs a new canary. It
+  // replaced all others and names no node or subject, so there is nothing to accept or explain.
   if (faultsAwaitingCanary(stored).some(isAboutAll)) return stored;
 
-  const faults = [
-    ...answerFaultsOfAcceptedNodes(context, stored),
-    ...findBriefFailures(context, failedWorkloads),
-    ...findNewFaults(context, stored, currentFaults),
-  ];
+  const faults = mergeFaults({
+    stored: answerFaultsOfAcceptedNodes(context, stored),
+    workloadFailures: noteWorkloadFailures(context, failedWorkloads),
+    newFaults: findNewFaults(context, stored, currentFaults),
+  });
   const unexplained = dropExplainedFaults(context, faults, failedWorkloads, workloadHealth);
-  return fitIntoRecord(context, latestOfEachFault(unexplained));
+  return fitIntoRecord(context, unexplained);
+}
+
+interface FaultSources {
+  readonly stored: readonly PastFault[];
+  readonly workloadFailures: readonly PastFault[];
+  readonly newFaults: readonly PastFault[];
+}
+
+/**
+ * Returns one entry for each node and subject, sorted by them. A new fault replaces a workload
+ * failure, and both replace a stored entry, whatever their `seenAt` and `isAnswered`.
+ *
+ * A workload failure names no node, so it never replaces a fault on a node. But the fault of a
+ * lapsed stop names none either. If that workload fails again for a minute, the fault is replaced,
+ * and no longer needs its canary.
+ */
+function mergeFaults({ stored, workloadFailures, newFaults }: FaultSources): readonly PastFault[] {
+  const byKey = new Map<string, PastFault>();
+  for (const fault of [...stored, ...workloadFailures, ...newFaults]) {
+    byKey.set(faultKey(fault), fault);
+  }
+  return [...byKey.values()].sort((a, b) => (faultKey(a) < faultKey(b) ? -1 : 1));
 }
 
 /**
@@ -61,20 +94,25 @@ function isOnAcceptedNode(context: StartContext, { node }: Fault): boolean {
 }
 
 /**
- * A failure of a few minutes needs no new canary. But a quick downgrade may have ended it, so the
- * time that follows must not clear the version for the nodes that still wait.
+ * Notes the workloads whose ended failures add up to a minute or more, while nodes still wait for
+ * the version. Such an entry needs no new canary. But a quick downgrade may have ended the failure,
+ * so the entry keeps proven.ts from counting the workload's healthy time on nodes updated before.
+ *
+ * There is no upper bound. A failure that reaches five minutes gets its canary through other
+ * entries: current-faults.ts then reports a fault for each of the workload's nodes.
  */
-function findBriefFailures(
+function noteWorkloadFailures(
   context: StartContext,
   workloads: readonly FailedWorkload[],
 ): readonly PastFault[] {
-  const brieflyFailed = workloads.filter(
-    ({ failedFor = 0, hasNewTarget }) => failedFor >= minute && hasNewTarget !== true,
-  );
-  if (brieflyFailed.length === 0) return [];
+  const failed = workloads.filter(({ failedFor = 0, hasNewTarget }) => {
+    const failedOnlyOnEarlierTarget = hasNewTarget === true;
+    return failedFor >= minute && !failedOnlyOnEarlierTarget;
+  });
+  if (failed.length === 0) return [];
   if (!context.nodes.some(({ state }) => state === 'waiting')) return [];
 
-  return brieflyFailed.map(({ name, seenAt, nodes }) => ({
+  return failed.map(({ name, seenAt, nodes }) => ({
     subject: name,
     seenAt: notBeforeUpdates(context, seenAt, nodes),
     isAnswered: true,
@@ -141,12 +179,6 @@ function dropExplainedFaults(
   return faults.filter(({ subject }) => subject === undefined || !isExplained(subject));
 }
 
-/** Keeps the last entry for each node and subject, and sorts the entries. */
-function latestOfEachFault(faults: readonly PastFault[]): readonly PastFault[] {
-  const byKey = new Map(faults.map((fault) => [faultKey(fault), fault]));
-  return [...byKey.values()].sort((a, b) => (faultKey(a) < faultKey(b) ? -1 : 1));
-}
-
 /** If there are too many faults, one entry about all nodes replaces them. */
 function fitIntoRecord(
   { now }: StartContext,
@@ -159,19 +191,25 @@ function fitIntoRecord(
   return [{ seenAt: now, isAnswered: needsCanary ? undefined : true }];
 }
 
-/** Returns the past faults that a new rollout takes over from the one before. */
+/**
+ * Returns the past faults that a new rollout takes over from the one before.
+ *
+ * A rollout is new if the driver reports a new target (`context.isNewRollout`), but also if a
+ * finished node needs the version again (see rollout-change.ts).
+ */
 export function faultsInNewRollout(
   context: StartContext,
   { harms }: RolloutProgress,
 ): RolloutProgress['harms'] {
-  const { isNewRollout, isNewRound, isRecurring, time } = context;
-  const remaining = harms?.filter(
-    ({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day,
-  );
+  const { isNewRound, isRecurring, time } = context;
+  const isExpired = ({ isAnswered, seenAt }: PastFault): boolean =>
+    isAnswered === true && time - Date.parse(seenAt) >= day;
+  const remaining = harms?.filter((fault) => !isExpired(fault));
 
-  // The version may be the same if the driver has reported no new target, or only the next round of
-  // a recurring pool, whose hosts ask for updates again and again.
-  const mayBeSameVersion = isNewRollout !== true || isNewRound === true;
+  // The target of a recurring pool, whose hosts ask for updates again and again, also changes with
+  // each round. That need not bring another version.
+  const isNewTargetReported = context.isNewRollout === true;
+  const mayBeSameVersion = !isNewTargetReported || isNewRound === true;
   if (mayBeSameVersion) return remaining;
 
   // A new target is another version, and has its own canary. A recurring pool still keeps the

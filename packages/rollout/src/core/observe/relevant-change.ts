@@ -28,10 +28,13 @@ function serializeRelevantFields(node: Node): string {
   return JSON.stringify([
     metadata?.uid,
     metadata?.deletionTimestamp,
+    // This covers `spec.unschedulable` and the reason of the `InPlaceUpdate` condition.
     readMarks(node),
     metadata?.annotations?.[holdAnnotation],
     relevantMarkValues(metadata?.labels),
     relevantMarkValues(metadata?.annotations),
+    // A node in several InPlacePools has its host report and staging annotations once for each
+    // pool, under keys that end in the pool's name.
     suffixedKeys(node).map((key) => metadata?.annotations?.[key]),
     spec?.taints?.map(({ key, value, effect }) => [key, value, effect]),
     (status?.conditions ?? []).map(({ type, status: value }) => `${type}=${value}`).sort(),
