@@ -113,6 +113,7 @@ function findOutlook(
   { pod, budgets }: PodToEvict,
 ): ReplacementOutlook {
   const [budget] = budgets;
+  // A pod under several budgets cannot be evicted at all, which its `blocker` already says.
   if (budget === undefined || budgets.length > 1) return ordinaryOutlook;
 
   const maxDisruptions = maximumDisruptions(budget);
@@ -144,7 +145,9 @@ export const needsReplacement = ({ spec }: Pod): boolean =>
 export function maximumDisruptions(budget: PodDisruptionBudget): number | undefined {
   // Rook replaces this budget after the first eviction.
   if (isRookOsdBudget(budget)) return undefined;
-  if (allowedDisruptions(budget) === undefined) return undefined;
+
+  const isStatusMissingOrStale = allowedDisruptions(budget) === undefined;
+  if (isStatusMissingOrStale) return undefined;
 
   const { expectedPods = 0, desiredHealthy } = budget.status ?? {};
   if (expectedPods <= 0 || desiredHealthy === undefined) return undefined;

@@ -76,6 +76,7 @@ function addRequirement(constraint: LabelConstraint, { operator, values = [] }: 
       constraint.isRequired = true;
       break;
     case 'DoesNotExist':
+      // No value is allowed, so a pod that has the label fails. One without it is not tested.
       constraint.allowedValues = new Set();
       break;
     default:

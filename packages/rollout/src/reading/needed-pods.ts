@@ -1,5 +1,7 @@
-// Reads only the pods that a report needs. It begins with the pods of some nodes, and each later
-// step adds the pods that those have turned out to depend on.
+// Reads only the pods that a report needs. Each step below fetches what some part of the report
+// looks at, and names that part (paths are from `src/`). If a report begins to look at other pods,
+// a step has to read them. The package's test/reading/same-answers.slow.test.ts checks this: on
+// generated clusters, it compares the report from these pods with the report from all pods.
 import {
   type Pod,
   type PodDisruptionBudget,
@@ -19,7 +21,7 @@ import { plainList, readableBudget } from '../objects/read.js';
 import { readBudgetPods, readUnevictablePods } from './budget-pods.js';
 import { neverReadAll, PodLists, type PodSourceInput } from './pod-lists.js';
 import { buildPodQuery } from './pod-query.js';
-import { listPools, type ObjectsWithoutPods } from './pools.js';
+import { listPools, type ObjectsWithoutPods, type PoolOutline } from './pools.js';
 import {
   findScope,
   hasMovedPods,
@@ -93,49 +95,57 @@ export async function readNeededPods(
   return lists.pods;
 }
 
-/** Runs the steps. Their order matters, because each one looks at the pods read so far. */
+/** Runs the steps. Any of them may switch to one list of all pods, which ends the requests. */
 async function readScope(
   lists: PodLists,
   scope: Scope,
   budgets: readonly PodDisruptionBudget[],
 ): Promise<void> {
-  // For a pool that is known by its nodes' label alone (not `isDriven`), a report needs to know of
-  // each pod whether it has a ready replica on another node. That may take a request for each pod.
-  const needsReplicas = scope.about === 'reports' && scope.pools.some(({ isDriven }) => !isDriven);
-  if (needsReplicas) await lists.expectListPerPod(scope.subjectNodes.length);
+  // This comes first, so that no short list is sent in vain.
+  if (needsReplicas(scope)) await lists.readAllIfCheaperThanListPerPod(scope.subjectNodes.length);
 
+  // These nodes include those whose pods the health and replica steps start from.
   await lists.readNodes(listFirstNodes(scope));
   await readHealthComparisons(lists, scope);
   await readAwaitedPods(lists, scope);
   await readNodesAheadOfSubject(lists, scope, budgets);
-  await readNextDrainObstacles(lists, scope, budgets);
 
-  const knownNodes = scope.allNodes.filter(({ name }) => lists.hasNode(name));
-  await readBudgetPods(lists, podsToFollow(lists, knownNodes), budgets);
-  if (needsReplicas) await readReplicasElsewhere(lists, podsToFollow(lists, scope.subjectNodes));
+  // These two depend on which nodes the steps above have read: the first is for the unread nodes,
+  // and the second for the others.
+  await readNextDrainObstacles(lists, scope, budgets);
+  await readBudgetPodsOfReadNodes(lists, scope, budgets);
+
+  if (needsReplicas(scope)) await readReplicasOfSubject(lists, scope);
+
+  // This comes last, because any list that is not by node may return just the failing pods of one.
   await readNodesWhereNothingStarts(lists, listUpdatedNodes(scope));
 }
 
-/** Returns the known pods of these nodes, or none if no further list could add a pod. */
-function podsToFollow(lists: PodLists, nodes: readonly PoolNode[]): readonly Pod[] {
-  if (lists.isComplete) return [];
+/** Returns the pods of these nodes that have been read so far. */
+function knownPodsOn(lists: PodLists, nodes: readonly PoolNode[]): readonly Pod[] {
   return nodeNames(nodes).flatMap(indexPods(lists.pods));
 }
 
-/** Reads the pods that are needed to judge the health of the updated nodes. */
+/**
+ * Reads the pods that are needed to judge the health of the updated nodes. Both a canary's trial
+ * (core/proof/trial.ts) and the comparison of a failing pod with the others of its workload
+ * (core/observe/workload-health.ts) look at the pods of the whole pool.
+ */
 async function readHealthComparisons(lists: PodLists, scope: Scope): Promise<void> {
-  const judgedNodes = listJudgedNodes(scope);
+  if (lists.isComplete) return;
 
-  // A canary gets its trial from the first node that has pods, and a pod with a problem is compared
-  // with the others of its workload in the pool. Both need the pods of the whole pool.
-  if (scope.progress.some(mayNeedTrial) || podsToFollow(lists, judgedNodes).some(hasHadProblem)) {
+  const judgedNodes = listJudgedNodes(scope);
+  const listProblemPods = (): readonly Pod[] =>
+    knownPodsOn(lists, judgedNodes).filter(hasHadProblem);
+
+  if (scope.progress.some(mayNeedTrial) || listProblemPods().length > 0) {
     await lists.readNodes(nodeNames(scope.rollingPools.flatMap(({ members }) => members)));
+    if (lists.isComplete) return;
   }
 
-  const failingPods = podsToFollow(lists, judgedNodes).filter(
-    (pod) => hasHadProblem(pod) && !staysBecause(pod),
-  );
-  await readWorkloads(lists, failingPods.map(formatOwner));
+  // The workload of a pod that a drain would evict may also run outside the pool.
+  const evictablePods = listProblemPods().filter((pod) => !staysBecause(pod));
+  await readWorkloads(lists, evictablePods.map(formatOwner));
 }
 
 function mayNeedTrial(progress: RolloutProgress): boolean {
@@ -152,8 +162,9 @@ function hasHadProblem(pod: Pod): boolean {
 }
 
 /**
- * Reads the pods that a rollout waits for: those of the workloads that it has evicted, and all pods
- * in the namespace of a workload whose failure has stopped it.
+ * Reads the pods that a rollout waits for: those of the workloads that it has evicted
+ * (core/observe/evicted-workloads.ts), those without a node (`findUnplacedPod` in
+ * core/observation.ts), and all pods in the namespace of a workload whose failure has stopped it.
  */
 async function readAwaitedPods(lists: PodLists, { rollingPools, progress }: Scope): Promise<void> {
   for (const poolProgress of progress) await readEvictedWorkloads(lists, poolProgress);
@@ -164,10 +175,14 @@ async function readAwaitedPods(lists: PodLists, { rollingPools, progress }: Scop
 
   const failedWorkloads = progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads);
   const queries = namespacesWithStops(failedWorkloads).map((namespace) => buildPodQuery(namespace));
+  // These lists are left out of the cost estimate, which would count each namespace as one pod.
   await lists.read(queries, neverReadAll);
 }
 
-/** For a question about one node, reads the waiting nodes that may start before it. */
+/**
+ * For a question about one node, reads the waiting nodes that may start before it
+ * (core/gates/order.ts).
+ */
 async function readNodesAheadOfSubject(
   lists: PodLists,
   { soleNode, rollingPools, now }: Scope,
@@ -179,8 +194,8 @@ async function readNodesAheadOfSubject(
 
 /**
  * Reads the pods that would block the next drain of a node that needs no update now, because a
- * report warns of them. For a pool that is known by its label alone, a report does so only while
- * none of its nodes needs an update or is in one.
+ * report warns of them (`doneReason` in core/status/reasons.ts, `nextDrainReason` in
+ * drivers/conductor/node-reasons.ts).
  */
 async function readNextDrainObstacles(
   lists: PodLists,
@@ -188,19 +203,59 @@ async function readNextDrainObstacles(
   budgets: readonly PodDisruptionBudget[],
 ): Promise<void> {
   const unread = subjectNodes.filter(({ name }) => !lists.hasNode(name)).map(({ node }) => node);
-  const warnsOfNextDrain = pools.some(({ isDriven, pending }) => isDriven || pending.length === 0);
-  if (unread.length > 0 && warnsOfNextDrain) await readUnevictablePods(lists, unread, budgets);
+
+  // The pods are listed by budget and not by pool, so one pool that warns is enough to read them.
+  if (unread.length > 0 && pools.some(mayWarnOfNextDrain)) {
+    await readUnevictablePods(lists, unread, budgets);
+  }
+}
+
+/** A pool that is known by its nodes' label alone does not warn while a node's update is due. */
+function mayWarnOfNextDrain({ isDriven, pending }: PoolOutline): boolean {
+  return isDriven || pending.length === 0;
 }
 
 /**
- * Reads all pods of each updated node of which only failing pods are known so far. Either nothing
- * starts on such a node, or a report would wrongly say so.
+ * Reads the pods that share a budget with those of the read nodes, where the budget's status does
+ * not suffice (`withEstimatedStatus` in drain/budget-status.ts is one such case).
+ */
+async function readBudgetPodsOfReadNodes(
+  lists: PodLists,
+  { allNodes }: Scope,
+  budgets: readonly PodDisruptionBudget[],
+): Promise<void> {
+  if (lists.isComplete) return;
+
+  const readNodes = allNodes.filter(({ name }) => lists.hasNode(name));
+  await readBudgetPods(lists, knownPodsOn(lists, readNodes), budgets);
+}
+
+/**
+ * Whether the report says of each pod if it has a ready replica on another node
+ * (`checkSingleReplica` in drain/risks.ts). It does for a pool that is known by its nodes' label
+ * alone, and that may take a request for each pod.
+ */
+function needsReplicas({ about, pools }: Scope): boolean {
+  return about === 'reports' && pools.some(({ isDriven }) => !isDriven);
+}
+
+async function readReplicasOfSubject(lists: PodLists, { subjectNodes }: Scope): Promise<void> {
+  if (lists.isComplete) return;
+  await readReplicasElsewhere(lists, knownPodsOn(lists, subjectNodes));
+}
+
+/**
+ * Reads the rest of each updated node whose known pods all fail. From those alone, the report would
+ * warn that nothing starts there (`nothingStartsOnNodeWarnings` in core/status/warnings.ts), even
+ * if the node also has healthy pods that have not been read.
  */
 async function readNodesWhereNothingStarts(
   lists: PodLists,
   updatedNodes: readonly string[],
 ): Promise<void> {
-  // To find such a node among the unread ones, list the Pending pods that have a node.
+  // Under `reasons`, a pool without a rollout has only the nodes read that were updated in the last
+  // day (`listDescribedNodes` in scope.ts). The others are searched for Pending pods only, so one
+  // whose pods all crash can be missed. This is the exception that `readNeededPods` documents.
   if (!updatedNodes.every((name) => lists.hasNode(name))) {
     await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName!=' }]);
   }

@@ -128,10 +128,10 @@ export class PodLists {
   }
 
   /**
-   * Call this if a short list will be needed for each pod of some nodes. It reads all pods instead
-   * if that costs no more, which is so from a tenth of the cluster's nodes.
+   * Reads all pods if that costs no more than a short list for each pod of this many nodes, which
+   * is so from a tenth of the cluster's nodes.
    */
-  async expectListPerPod(affectedNodeCount: number): Promise<void> {
+  async readAllIfCheaperThanListPerPod(affectedNodeCount: number): Promise<void> {
     if (affectedNodeCount * costInShortList >= this.nodeCount) await this.readAll();
   }
 

@@ -1,5 +1,11 @@
-// One attempt of `runNodeRollout` to update a node with its option `update`, and the ways in which
-// an attempt ends on the Node: with a result, with a failure, or with a new drain.
+// How an attempt of `runNodeRollout` to update a node ends on the Node: with a result, with a
+// failure, or with a new drain. The words, in the sequence in which they occur:
+// - An *order* is the permission to update a drained node, with this process's attempt at it.
+// - An *attempt* is the annotation that says that the update has begun. Its start time is its ID.
+// - A *call* is one run of the user's function `update`.
+// - An *outcome* is how the call ended, success or failure, as this process knows it.
+// - A *result* is an outcome that is written on the Node. An outcome that cannot be written is
+//   *carried*: kept in a note in a Lease (update-notes.ts) for a later attempt to write.
 import type { Node } from '@gardener-inplace/api';
 import { transitionNode } from '@gardener-inplace/node-state';
 import {
@@ -13,8 +19,8 @@ import {
 import type { CarriedOutcome, UpdateNote } from './update-notes.js';
 
 /**
- * For how long the outcome of an update that deleted its Node is kept for the Node that registers
- * next.
+ * For how long a carried outcome counts for its machine, such as for the Node that registers after
+ * an update has deleted the old one.
  */
 const carriedMilliseconds = 30 * 60_000;
 const maxCarriedFailureLength = 200;
@@ -39,10 +45,11 @@ export type ResultStep =
   /** The Node that was updated is gone or has lost its marks. Call `carryOutcome`. */
   | { readonly kind: 'carry' };
 
-interface CallResult {
+/** What is known once a call has ended. */
+interface AfterCall {
   /** The Node as the server has it now. Undefined if it is gone. */
   readonly node: Node | undefined;
-  /** Undefined for a success. */
+  /** The outcome: the message of a failure, or undefined for a success. */
   readonly failure: string | undefined;
 }
 
@@ -53,7 +60,7 @@ interface CallResult {
  */
 export function decideResult(
   order: UpdateOrder,
-  { node, failure }: CallResult,
+  { node, failure }: AfterCall,
   now: number,
 ): ResultStep {
   if (node === undefined || node.metadata?.uid !== order.node.metadata?.uid) {
@@ -62,8 +69,7 @@ export function decideResult(
 
   // A result would return the node to service while the replica that took over is updating it.
   const { attempt: lastAttempt } = readiness(node);
-  const isTakenOver = Date.parse(lastAttempt?.started ?? '') > Date.parse(order.attempt.started);
-  if (isTakenOver) return { kind: 'drop' };
+  if (isLaterAttempt(lastAttempt, order.attempt)) return { kind: 'drop' };
 
   const patch = orderView(node, order).endPatch(new Date(now), failure);
   if (patch !== undefined) return { kind: 'write', patch };
@@ -71,6 +77,15 @@ export function decideResult(
   // The Node takes no result. Without any attempt, it has lost its marks. Otherwise no result is
   // expected for our attempt any more.
   return lastAttempt === undefined ? { kind: 'carry' } : { kind: 'drop' };
+}
+
+/**
+ * Compares whole milliseconds, without the digits of `takeOrder`. That suffices for attempts that
+ * follow each other on a Node: `orderOf` starts each at least a millisecond after the one that the
+ * Node shows, and the patch that records it conflicts if the Node has changed since.
+ */
+function isLaterAttempt(attempt: Attempt | undefined, ours: Attempt): boolean {
+  return attempt !== undefined && Date.parse(attempt.started) > Date.parse(ours.started);
 }
 
 /**
@@ -91,12 +106,21 @@ export function carryOutcome(
     uid: node.metadata?.uid,
     until: now + carriedMilliseconds,
   };
-  return { stopped: attempt.started, carried };
+  // `stopped` is not a time. It says which attempt has stopped.
+  const attemptId = attempt.started;
+  return { stopped: attemptId, carried };
 }
 
-/** Whether a Node has registered in place of the one that a carried outcome is about. */
-export function isReregistered(node: Node, carried: CarriedOutcome, now: number): boolean {
-  if (systemUuidOf(node) !== carried.host) return false;
+/**
+ * Whether a carried outcome counts for this Node, which may be the updated one or a new one of the
+ * same name. It must be the same machine, and the outcome must not have expired.
+ *
+ * @param now in milliseconds since 1970
+ */
+export function isCarriedOutcomeFor(node: Node, carried: CarriedOutcome, now: number): boolean {
+  // If neither has a system UUID, the machine is taken to be the same.
+  const isSameMachine = systemUuidOf(node) === carried.host;
+  if (!isSameMachine) return false;
   if (now < carried.until) return true;
 
   // This clock may be ahead, so the server's time of the registration counts too.
@@ -131,19 +155,26 @@ export function buildFailurePatches(
  * @param now in milliseconds since 1970
  */
 export function buildDrainAgainPatch(node: Node, attempt: Attempt, now: number): object {
-  // The end must be later than the claim and the last attempt, even if this clock is behind. A new
-  // attempt never starts earlier than those, so one is built here only to read its start.
-  const anyDigits = '000000';
-  const earliestStart = takeOrder(node, anyDigits, now).attempt.started;
-  const ended = new Date(Date.parse(earliestStart) + 1).toISOString();
+  // The end must be later than the claim and the last attempt, even if this clock is behind.
+  const ended = new Date(earliestNextStart(node, now) + 1).toISOString();
   return attemptPatch(node, { ...attempt, ended });
 }
 
 /**
- * Takes the order of a node that is ready for its update, with a new attempt.
+ * Returns when a new attempt would start, in milliseconds: not before `now` or the claim, and after
+ * the Node's last attempt. `orderOf` has that rule, so an order is built and thrown away.
+ */
+function earliestNextStart(node: Node, now: number): number {
+  const anyDigits = '000000';
+  return Date.parse(takeOrder(node, anyDigits, now).attempt.started);
+}
+
+/**
+ * Takes the order of a node that is ready for its update, with a new attempt. It writes nothing.
  *
- * @param digits six digits that follow the milliseconds in the attempt's start, to keep two
- *   attempts apart. `Date.parse` ignores them.
+ * @param digits six random digits that follow the milliseconds in the attempt's start. If two
+ *   replicas choose the same millisecond, the digits tell each whether the stored attempt is its
+ *   own (`isRecorded` of `orderView` compares the strings).
  */
 export const takeOrder = (node: Node, digits: string, now: number): Order =>
   orderOf(node, { now: new Date(now), bootID: node.status?.nodeInfo?.bootID || 'unknown', digits });

@@ -14,7 +14,12 @@ import { formatDuration, type Node } from '@gardener-inplace/api';
 import { attemptPatch, mayStart, orderView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, readableNode } from '@gardener-inplace/node-state/internal';
 import { nameOf } from '../objects/helpers.js';
-import { buildDrainAgainPatch, isReregistered, takeOrder, type UpdateOrder } from './attempts.js';
+import {
+  buildDrainAgainPatch,
+  isCarriedOutcomeFor,
+  takeOrder,
+  type UpdateOrder,
+} from './attempts.js';
 import { measureSilence, type Silence } from './silence.js';
 import type { CarriedOutcome, PreviousCall, UpdateNote } from './update-notes.js';
 
@@ -241,7 +246,7 @@ function findKnownOutcome(
 ): CarriedOutcome | undefined {
   const { carried, isSameAttempt } = previousCall;
   if (carried?.target !== target) return undefined;
-  return isSameAttempt || isReregistered(node, carried, now) ? carried : undefined;
+  return isSameAttempt || isCarriedOutcomeFor(node, carried, now) ? carried : undefined;
 }
 
 function describeSilence(node: Node, limitMilliseconds: number): string {

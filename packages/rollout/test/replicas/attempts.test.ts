@@ -5,7 +5,7 @@ import {
   buildFailurePatches,
   carryOutcome,
   decideResult,
-  isReregistered,
+  isCarriedOutcomeFor,
 } from '../../src/replicas/attempts.js';
 import { attempt, laterAttempt, now, order, readyNode } from './builders.js';
 
@@ -86,7 +86,7 @@ describe('a carried outcome', () => {
       uid: 'first',
       until: Date.parse(`2026-12-01T${until}:00Z`),
     };
-    expect(isReregistered(readyNode(traits), carried, now)).toBe(counts);
+    expect(isCarriedOutcomeFor(readyNode(traits), carried, now)).toBe(counts);
   });
 });
 

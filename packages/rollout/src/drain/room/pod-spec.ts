@@ -78,7 +78,11 @@ export function readSchedulingSpec({ spec }: Pod): SchedulingSpec | undefined {
   return problems.length === 0 ? value : undefined;
 }
 
-/** Returns the required anti-affinity terms of a pod, without the parts that are malformed. */
+/**
+ * Returns the required anti-affinity terms of a pod, without the parts that are malformed. Such a
+ * part also makes `readSchedulingSpec` reject the whole spec, so that `notes.ts` reports the pod as
+ * not fully modeled. The terms that can be read still apply.
+ */
 export function readAntiAffinityTerms({ spec = {} }: Pod): readonly AntiAffinityTerm[] {
   const { value } = readAs<Affinity>(Reflect.get(spec, 'affinity'), affinityShape);
   return value?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
@@ -89,6 +93,8 @@ function isNonNegativeQuantity(value: unknown): boolean {
   return parseMilliValue(value) >= 0;
 }
 
+// The shapes leave out `restartPolicy`, `whenUnsatisfiable`, `nodeAffinityPolicy` and
+// `nodeTaintsPolicy`. Those pass unchecked, and are only ever compared with a fixed string.
 const resourceListShape = map(scalar('a quantity', isNonNegativeQuantity));
 const resourcesShape = object({ requests: resourceListShape, limits: resourceListShape });
 const portShape = object({

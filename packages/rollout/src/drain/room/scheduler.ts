@@ -200,6 +200,9 @@ function scoreNode(scheduler: Scheduler, incoming: IncomingPod, node: NodeInfo):
   // has spread constraints of its own (`initPreScoreState`, podtopologyspread/scoring.go). The
   // model does not score `ScheduleAnyway` constraints, so a pod with only those keeps the default.
   if (incoming.requirements.spreadConstraints.length > 0) return leastAllocatedScore;
+
+  // Pods without a controller all have the UID undefined, so they count as replicas of each other.
+  // That affects only the choice among the feasible nodes.
   const controllerUid = controllerOf(incoming.pod)?.uid;
   const replicaCount = countWhere(
     currentPodsOn(scheduler, node),

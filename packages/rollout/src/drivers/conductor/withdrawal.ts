@@ -49,7 +49,10 @@ function withdrawFromNode(node: Node, owner: string): readonly ConductorWrite[] 
   return [{ ...first, body: writes.map(({ body }) => body).reduce(joinPatches) }];
 }
 
-/** Joins two merge patches. Unlike applying one to the other, this keeps each null. */
+/**
+ * Joins two merge patches. Unlike applying one to the other, this keeps each null. An array in the
+ * second replaces one in the first. Here only `openWrites` has an array, the node's taints.
+ */
 function joinPatches(first: object, second: object): object {
   const joined: Record<string, unknown> = { ...first };
   for (const [key, value] of Object.entries(second)) {
@@ -58,7 +61,13 @@ function joinPatches(first: object, second: object): object {
   return joined;
 }
 
-/** A node that is closed to new pods takes a slot before it starts. This frees those slots. */
+/**
+ * A node that is closed to new pods takes a slot before it starts. This frees those slots.
+ *
+ * If the patch that opens a node is refused, the node keeps its taint without a slot. It has not
+ * been drained, and the next conductor opens each waiting node that it does not want closed
+ * (`planClosingWrites`).
+ */
 function freeSlotsOfClosedNodes(
   pool: string,
   lease: ConductorSnapshot['lease'],

@@ -7,8 +7,10 @@ export function machinePhaseOf(machine: Machine | undefined): MachinePhase {
 }
 
 /**
- * Whether machine-controller-manager marked the machine as just moved. It is never surplus while it
- * has that label, because its new set may not count it yet.
+ * Whether the machine has just moved to its new set. On a Machine, the label of a successful update
+ * means that: the patch that moves it sets the label (steps/move.ts), as machine-controller-manager
+ * does, and a later one removes it (steps/configure.ts). The machine is never surplus while it has
+ * the label, because its new set may not count it yet.
  *
  * @source machine-controller-manager, machineset.go
  */

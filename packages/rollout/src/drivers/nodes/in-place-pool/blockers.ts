@@ -1,5 +1,5 @@
-// The reasons that an InPlacePool adds to those of the core why a node must not start, or must not
-// get the pool's current commands.
+// The blockers that only an InPlacePool has, on top of the core's. They keep a node from starting
+// its update, or from being given the commands that the pool's spec has now.
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
@@ -12,7 +12,15 @@ import { poolsBefore } from './after.js';
 import type { PoolContext } from './context.js';
 import { whyUnknown } from './host-answers.js';
 
-/** Returns why the node must not start. This is the gate that the pool gives to the core. */
+/**
+ * Returns why the node must not start. This is the gate that the pool gives to the core. The first
+ * of these is reported:
+ * 1. The node must not get the current commands.
+ * 2. The pool does not know whether the node needs the update.
+ * 3. The pool does not know whether a node that this round has updated is up to date.
+ * 4. The pool waits for one that it names in `spec.after`.
+ * 5. Another InPlacePool that shares nodes with this one is in the way.
+ */
 export function findStartBlocker(
   context: PoolContext,
   node: Node,
@@ -29,8 +37,8 @@ export function findStartBlocker(
 }
 
 /**
- * Returns why the node must not get the pool's current commands: the pool is invalid, the review
- * refuses the node, or the node's agent is too old.
+ * Returns why the node must not get the pool's current commands: the pool is invalid, the
+ * caller's `review` says that the node must not be drained, or the node's agent is too old.
  */
 export function findRefusal(
   { invalid, snapshot, oldAgents }: PoolContext,
@@ -57,6 +65,7 @@ function isAwaitedRepair(
   { pool, otherPools, sharing }: PoolContext,
   { name, node, phase, marks }: NodeFacts,
 ): boolean {
+  // The node holds a slot, and `Draining` is the first phase that does. Any other comes after it.
   const hasUpdateBegun = phase !== 'Draining' || hasOpenAttempt(marks);
   if (!hasUpdateBegun) return false;
 

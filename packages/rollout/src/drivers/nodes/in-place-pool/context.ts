@@ -17,8 +17,9 @@ import { type ObservedPool, readRequests } from './requests.js';
 import { observeRound, type Round } from './rounds.js';
 
 /**
- * The ready mark and the results are labels in this vocabulary, so an update leaves no condition
- * behind.
+ * What applies where `spec.policy` does not say otherwise. In the vocabulary `gep`, the ready mark
+ * and the results are labels, so an update leaves no condition behind. `withPodHold` makes the pool
+ * respect the do-not-disturb annotations of pods.
  */
 export const defaultPoolPolicy: Omit<PoolPolicy, 'window'> = withPodHold({ vocabulary: 'gep' });
 
