@@ -129,7 +129,7 @@ function findZoneProblem(text: string): string | undefined {
   return `has ${JSON.stringify(zone)} after the time; give a time zone with timeZone or --time-zone`;
 }
 
-/** Returns why a text, which has been split into `times`, is not a range such as `22:00-04:00`. */
+/** Returns why a string that was split into `times` is not a range such as `22:00-04:00`. */
 function findTimeRangeProblem(text: string, times: readonly string[]): string | undefined {
   const wrongTime = times.find((time) => !canonicalTimeOfDay.test(time));
   if (wrongTime !== undefined) return describeWrongPart(wrongTime, timeOfDay.schema.title);

@@ -231,11 +231,11 @@ function readArguments(
   options: SteeringOptions,
 ): SteeredNode {
   requireOptions(caller, options, ['now']);
-  const [mistake] = [
+  const mistakes = [
     ...nearMisses(options, ['updateStrategy', 'phase', 'pool', 'target', 'leader'], 'option'),
     ...strategyMistakes(options.updateStrategy),
   ];
-  if (mistake !== undefined) throw new TypeError(`${caller}: ${mistake}`);
+  if (mistakes.length > 0) throw new TypeError(`${caller}: ${mistakes[0]}`);
 
   const { node, name, phase, marks: nodeMarks } = readPoolNode(readableNode(given));
   if (name === '') throw new TypeError(`${caller}: the first argument must be a Node with a name`);

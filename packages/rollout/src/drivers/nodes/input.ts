@@ -55,7 +55,8 @@ const mapFields: readonly MapField[] = [
 export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions): void {
   requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
 
-  const [mistake] = [...snapshotMistakes(snapshot), ...optionMistakes(options)];
+  const mistakes = [...snapshotMistakes(snapshot), ...optionMistakes(options)];
+  const [mistake] = mistakes;
   if (mistake === undefined) return;
 
   const sentence = mistake.endsWith('?') ? mistake : `${mistake}.`;
