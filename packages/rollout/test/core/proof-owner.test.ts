@@ -17,7 +17,6 @@ it('outside core/proof, only the descriptions of the format name the stored fiel
   expect(naming.sort()).toEqual([
     'core/record/progress-format.ts',
     'core/record/progress.ts',
-    'core/record/trial.ts',
     'drivers/conductor/record-additions.ts',
   ]);
 });
