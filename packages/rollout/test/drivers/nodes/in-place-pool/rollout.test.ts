@@ -59,6 +59,12 @@ describe("a kubelet with a later patch than the pool's version", () => {
   it.each<Row<boolean>>([
     { rule: 'is up to date if its node has joined with it', expected: true },
     { rule: 'is not up to date if an update brought it', updatedTo: formerRound, expected: false },
+    {
+      rule: 'is up to date if the pool has completed',
+      record: { completed: 1 },
+      updatedTo: firstRound,
+      expected: true,
+    },
   ])('$rule', ({ expected, ...sketch }) => {
     const spec = { kubernetesVersion: '1.36.2' };
     const snapshot = buildSnapshot({ ...sketch, spec, kubelet: 'v1.36.3' });
