@@ -17,7 +17,9 @@ export function formProblems(pages: readonly Page[], exists: Exists, read: Read)
       ...page.lines.map(
         (text, index) => [index + 1, widthProblem(text, page.rows.has(index + 1))] as const,
       ),
-      ...linesAboutToday(page).map((text, index) => [index + 1, historyProblem(text)] as const),
+      ...(isManual(page.path) ? page.lines : []).map(
+        (text, index) => [index + 1, historyProblem(text)] as const,
+      ),
       ...page.links.map(
         ({ line, target }) => [line, linkProblem(target, page, pages, exists)] as const,
       ),
@@ -39,15 +41,6 @@ const widthProblem = ({ length }: string, isRow: boolean): string | undefined =>
 
 const commitHash = /(?:`|commit )(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,8}|[\da-f]{40})\b(?!-)`?/;
 const pastRelease = /\b(?:earlier releases?|new since)\b/i;
-
-/**
- * The manual, without the one section that has to name older builds. That is the last of its page.
- */
-function linesAboutToday({ path, lines }: Page): readonly string[] {
-  if (!isManual(path)) return [];
-  const start = path === 'docs/upgrading.md' ? lines.indexOf('## Builds from source') : -1;
-  return start === -1 ? lines : lines.slice(0, start);
-}
 
 function historyProblem(text: string): string | undefined {
   const match = commitHash.exec(text) ?? pastRelease.exec(text);

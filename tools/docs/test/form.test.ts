@@ -47,12 +47,12 @@ it.each([
   expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]);
 });
 
-it('lets only the section on builds from source name a commit', () => {
-  const text = 'From `19d03a0`\n\n## Builds from source\n\nFrom `417bbd0`';
+it('lets only the pages for maintainers name a commit', () => {
+  const text = 'From `19d03a0`';
   expect(problemsOf(text, 'docs/upgrading.md')).toEqual([
     expect.stringContaining(':1: "`19d03a0`" is history'),
   ]);
-  expect(problemsOf(text, 'docs/a.md')).toHaveLength(2);
+  expect(problemsOf(text, 'docs/maintainers/builds-from-source.md')).toEqual([]);
 });
 
 it('holds READMEs to 20 to 60 lines', () => {
