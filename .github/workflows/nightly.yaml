@@ -22,6 +22,7 @@ jobs:
           - garden
           - server-conformance
           - e2e
+          - oldest-kubernetes
           - manual
           - matrix
           - explore

@@ -60,6 +60,7 @@ jobs:
           - garden
           - server-conformance
           - e2e
+          - oldest-kubernetes
           - manual
           - matrix
           - explore

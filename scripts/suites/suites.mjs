@@ -95,6 +95,13 @@ export const suites = [
     builds: [controlPlane],
   },
   {
+    name: 'oldest-kubernetes',
+    after: 'the chart, the manifests, the CRD of InPlacePools, requests to the API server',
+    command: 'npm run e2e -- chart helm-wait manifests drain shell-agent --oldest --require',
+    needsConda: true,
+    builds: [controlPlane],
+  },
+  {
     name: 'manual',
     after: 'pages with `cluster: real`, metrics, alerts',
     command: 'npm run check -- docs --only real-cluster',

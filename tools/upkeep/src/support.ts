@@ -13,6 +13,8 @@ export interface Support {
   readonly gardener: readonly string[];
   /** One version of each major, for `npm run check -- node-matrix`. */
   readonly node: readonly string[];
+  /** The release for `npm run e2e -- --oldest`. conda-forge must have it. */
+  readonly oldestApiServer: string;
   readonly oldestNode: string;
   readonly oldestTypeScript: string;
 }
@@ -35,6 +37,7 @@ function renderTable({
   kubernetes,
   gardener,
   node,
+  oldestApiServer,
   oldestNode,
   oldestTypeScript,
 }: Support): string {
@@ -60,7 +63,7 @@ function renderTable({
       `${range(controlPlanes)}, worker pools from 1.${oldestMinor}`,
       `Gardener ${newestGardener}`,
     ],
-    ['Kubernetes, API server', range([`1.${oldestMinor}`, server]), server],
+    ['Kubernetes, API server', range([oldestApiServer, server]), `${oldestApiServer}, ${server}`],
     ['Kubernetes, declared features', range(kubernetes), kubernetes.join(', ')],
     ['Gardener', minorOf(newestGardener), newestGardener],
     [

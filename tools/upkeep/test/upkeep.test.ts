@@ -209,6 +209,13 @@ describe('npm run upkeep -- support', () => {
     ]);
   });
 
+  it('promises no API server that is older than the oldest one tested', () => {
+    expect(supportFiles({ ...readSupport(), oldestApiServer: '1.31.4' })).toContainEqual({
+      path: 'docs/reference/support.md',
+      text: expect.stringMatching(/\| Kubernetes, API server \| 1\.31 to 1\.\d+ \| 1\.31\.4, /),
+    });
+  });
+
   it('writes the table and the engines from support.json', () => {
     const files = supportFiles({ ...readSupport(), oldestNode: '22.12' });
     expect(files).toContainEqual({

@@ -19,7 +19,7 @@ import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
 import type { Check, Story } from '../checks/check.js';
 import { eventually, happens, unless } from '../checks/eventually.js';
 import { checksInCluster, type Cluster } from './in-cluster.js';
-import { findHelm } from './kubeadm/cluster/supplies.js';
+import { findHelm } from './conda-forge.js';
 import { run } from './real-node/parts/run.js';
 
 const name = 'metal';

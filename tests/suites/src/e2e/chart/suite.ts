@@ -7,7 +7,7 @@ import { createKubeClient, type KubeObject } from '@gardener-inplace/kube-runtim
 import type { Check, Story } from '../../checks/check.js';
 import { eventually, unless } from '../../checks/eventually.js';
 import { checksInCluster, type Cluster } from '../in-cluster.js';
-import { findHelm } from '../kubeadm/cluster/supplies.js';
+import { findHelm } from '../conda-forge.js';
 import { run } from '../real-node/parts/run.js';
 import { chart, firstChart } from './charts.js';
 import { renderChecks } from './renders.js';

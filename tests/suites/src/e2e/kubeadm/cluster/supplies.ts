@@ -2,14 +2,13 @@ import { createHash } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { chmod, copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { Unavailable } from '../../../checks/check.js';
+import { download, findHelm, helmVersion } from '../../conda-forge.js';
 import { writeArchive } from '../../real-node/machines/registry.js';
 import { cached } from '../../real-node/parts/cache.js';
 import { run } from '../../real-node/parts/run.js';
 
 /** The last two minors that conda-forge has. `new` is the target of examples/pools/kubeadm.yaml. */
 export const versions = { old: '1.33.4', new: '1.34.3' } as const;
-const helmVersion = '4.2.0';
 
 /** Images are imported, so this name is never resolved. */
 export const imageRepository = 'images.test';
@@ -61,7 +60,7 @@ export function findSupplies(
     const scratch = join(draft, 'scratch');
     for (const name of ['scratch', 'images', 'bin']) await mkdir(join(draft, name));
     for (const version of Object.values(versions)) {
-      const programs = await download(`kubernetes=${version}`, join(scratch, version));
+      const programs = await download([`kubernetes=${version}`], join(scratch, version));
       await writeRepository(
         programs,
         version,
@@ -87,42 +86,8 @@ export function findSupplies(
   });
 }
 
-/** The program. It is downloaded once. */
-export async function findHelm(): Promise<string> {
-  const folder = await cached(`helm-${helmVersion}`, async (draft) => {
-    const scratch = join(draft, 'scratch');
-    await copyFile(
-      join(await download(`kubernetes-helm=${helmVersion}`, scratch), 'helm'),
-      join(draft, 'helm'),
-    );
-    await rm(scratch, { recursive: true });
-  });
-  return join(folder, 'helm');
-}
-
 const sha256 = (content: string | Buffer): string =>
   createHash('sha256').update(content).digest('hex');
-
-/** Resolves to the folder with the package's programs. */
-async function download(wanted: string, folder: string): Promise<string> {
-  const args = [
-    'create',
-    '--yes',
-    '--quiet',
-    '--prefix',
-    folder,
-    '--override-channels',
-    '--channel',
-    'conda-forge',
-    wanted,
-  ];
-  await run('micromamba', args).catch((error: Error) => {
-    throw new Unavailable(
-      `it needs ${wanted} from conda-forge, and ${error.message.replaceAll('\n', ' ')}`,
-    );
-  });
-  return join(folder, 'bin');
-}
 
 /**
  * conda-forge's programs need the dynamic loader, which ldd lists only for a program that also uses

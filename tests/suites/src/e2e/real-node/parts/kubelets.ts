@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { readFile, rename, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { linkerFlagsOf, runGo } from '@gardener-inplace-tests/cluster/control-plane';
+import { downloadPrograms } from '../../conda-forge.js';
 import { cached } from './cache.js';
-import { run } from './run.js';
 
 /** A kubelet of this machine. */
 export interface Kubelet {
@@ -57,25 +57,10 @@ export async function findKubelet(
 
 /** conda-forge has some versions built, which saves the minutes where micromamba is installed. */
 async function download(version: string, draft: string): Promise<boolean> {
-  const folder = join(draft, 'conda');
   try {
-    const wanted = `kubernetes-node=${version}`;
-    await run('micromamba', [
-      'create',
-      '--yes',
-      '--quiet',
-      '--prefix',
-      folder,
-      '--override-channels',
-      '--channel',
-      'conda-forge',
-      wanted,
-    ]);
-    await rename(join(folder, 'bin/kubelet'), join(draft, 'kubelet'));
+    await downloadPrograms([`kubernetes-node=${version}`], ['kubelet'], draft);
     return true;
   } catch {
     return false;
-  } finally {
-    await rm(folder, { recursive: true, force: true });
   }
 }
