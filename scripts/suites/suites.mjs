@@ -147,10 +147,10 @@ export const suites = [
   {
     name: 'bench',
     after: 'code on a hot path: plans, informers, filters',
-    command: 'npm run bench -- --smoke',
-    long: 'npm run bench',
+    command: 'npm run bench -- --all',
     isTiming: true,
     needs: 'Go',
+    builds: [controlPlane],
   },
 ];
 

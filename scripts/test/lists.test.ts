@@ -127,12 +127,12 @@ describe('verify', () => {
   });
 
   it.each([
-    ['after --', ['bench', 'explore', '--all'], {}],
-    ['that npm has taken for its own', ['bench', 'explore'], { npm_config_all: 'true' }],
+    ['after --', ['agent-crashes', 'explore', '--all'], {}],
+    ['that npm has taken for its own', ['agent-crashes', 'explore'], { npm_config_all: 'true' }],
   ])('runs the long forms for an --all %s', (_, args, env) => {
     expect(plan(args, env)).toEqual([
+      'agent-crashes, 240 min: npm run check -- agent-crashes --all',
       'explore, 120 min: npm run check -- explore',
-      'bench, 240 min: npm run bench',
     ]);
   });
 

@@ -1,46 +1,47 @@
-import { measuredLibrary } from '@gardener-inplace-tests/oracle/measured-library';
-import { feasibleNodes } from './comparisons/feasible-nodes.js';
-import { featureInference } from './comparisons/feature-inference.js';
-import {
-  everySize,
-  featureIndexGrowth,
-  featureMatching,
-  goalSize,
-} from './comparisons/feature-matching.js';
-import { poolForecast } from './comparisons/pool-forecast.js';
-import { poolHash } from './comparisons/pool-hash.js';
-import { poolPlan } from './comparisons/pool-plan.js';
-import { poolsLinear } from './comparisons/pools-linear.js';
-import { preflightLinear } from './comparisons/preflight-linear.js';
-import { requiredFeatures } from './comparisons/required-features.js';
-import { shootStructure } from './comparisons/shoot-structure.js';
-import { shootUpdate } from './comparisons/shoot-update.js';
-import { updatePath } from './comparisons/update-path.js';
-import {
-  kubernetesChoicesOfManyPools,
-  versionChoicesOfPool,
-} from './comparisons/version-choices.js';
-import type { Comparison } from './row.js';
+// The rows of `npm run bench`. Each holds us against something that a user could pick instead, or
+// against a physical floor. The first table of docs/reference/performance.md has all of them.
+import { conductorTime, conductorTimeRow } from './controller-memory/conductor-cost.js';
+import { evictionRows, realEvictions, simulatedEvictions } from './evictions/evictions.js';
+import { informerCache, informerRows } from './informer/informer-cache.js';
+import { jsonFile, jsonFileRow } from './json-file.js';
+import { feasibleNodes, feasibleNodesRow } from './libraries/feasible-nodes.js';
+import { featureInference, inferenceRow } from './libraries/feature-inference.js';
+import { featureMatching, matchingRows } from './libraries/feature-matching.js';
+import { featureMemory, memoryRow } from './libraries/feature-memory.js';
+import { poolHash, poolHashRow } from './libraries/pool-hash.js';
+import { planAgainstParsing, planRow } from './libraries/pool-plan.js';
+import { requiredFeatures, requiredFeaturesRow } from './libraries/required-features.js';
+import { shootUpdate, shootUpdateRow } from './libraries/shoot-update.js';
+import { lacksControlPlane, lacksGo, lacksProc } from './machine-needs.js';
+import type { Effort } from './measure.js';
+import { lightnessRows, validateStart } from './plugin/lightness.js';
+import { downloadedBytes, readRows } from './plugin/reads.js';
+import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './rollout-time.js';
+import { rolloutWaits, rolloutWaitsRow } from './rollout-waits.js';
+import type { Comparison, Measurement } from './row.js';
 
-/**
- * What is measured, package by package; each is set up when it is its turn. A short run leaves out
- * upstream's library, which has to be built, and all sizes but the one with goals.
- */
-export function* comparisons(isShort: boolean): Generator<Comparison> {
-  yield shootUpdate(isShort);
-  yield shootStructure();
-  yield* poolsLinear();
-  yield updatePath();
-  yield versionChoicesOfPool();
-  yield kubernetesChoicesOfManyPools();
-  yield poolHash();
-  yield* poolPlan();
-  yield* poolForecast();
-  yield requiredFeatures();
-  yield feasibleNodes();
-  yield preflightLinear();
-  const library = isShort ? undefined : measuredLibrary();
-  for (const size of isShort ? [goalSize] : everySize) yield* featureMatching(size, library);
-  yield featureIndexGrowth();
-  yield featureInference(library);
-}
+export const comparisons = (effort: Effort): readonly Measurement<Comparison>[] => [
+  { names: [rolloutWaitsRow], isLong: true, run: rolloutWaits },
+  { names: [rolloutTimeRow], isLong: true, run: rolloutTimes },
+  { names: [totalWorkRow], isLong: true, run: timesAgainstWork },
+  { names: [evictionRows.real], isLong: true, lacks: lacksControlPlane, run: realEvictions },
+  { names: [evictionRows.simulated], run: simulatedEvictions },
+  { names: [shootUpdateRow], run: () => shootUpdate(effort) },
+  {
+    names: Object.values(matchingRows),
+    isLong: true,
+    lacks: lacksGo,
+    run: () => featureMatching(effort),
+  },
+  { names: [inferenceRow], isLong: true, lacks: lacksGo, run: () => featureInference(effort) },
+  { names: [feasibleNodesRow], run: () => feasibleNodes(effort) },
+  { names: [requiredFeaturesRow], run: () => requiredFeatures(effort) },
+  { names: [memoryRow], run: featureMemory },
+  { names: [poolHashRow], run: () => poolHash(effort) },
+  { names: [planRow], run: () => planAgainstParsing(effort) },
+  { names: Object.values(informerRows), isLong: true, run: informerCache },
+  { names: [conductorTimeRow], isLong: true, lacks: lacksProc, run: conductorTime },
+  { names: [jsonFileRow], isLong: true, run: jsonFile },
+  { names: [lightnessRows.start], isLong: true, run: validateStart },
+  { names: [readRows.bytes], run: downloadedBytes },
+];

@@ -2,8 +2,10 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readManifests } from '@gardener-inplace/cli';
-import { shootOf } from './comparisons/shoot-update.js';
-import type { Row } from './row.js';
+import { shootOf } from './libraries/shoot-update.js';
+import type { Comparison } from './row.js';
+
+export const jsonFileRow = 'reading a JSON file';
 
 async function processorTime(work: () => Promise<unknown>): Promise<number> {
   const before = process.cpuUsage();
@@ -17,7 +19,7 @@ async function processorTime(work: () => Promise<unknown>): Promise<number> {
  * List into items takes a second pass over its text, which is the price of reading any size. The
  * best of five rounds counts.
  */
-export async function jsonFile(): Promise<Row> {
+export async function jsonFile(): Promise<Comparison> {
   const text = JSON.stringify(
     { kind: 'List', items: Array.from({ length: 8_000 }, () => shootOf(3, '1.34.1', '1877.1.0')) },
     null,
@@ -39,16 +41,12 @@ export async function jsonFile(): Promise<Row> {
   } finally {
     await rm(folder, { recursive: true });
   }
-  const ratio = Number((ours / floor).toFixed(2));
-  const goal = 6;
   return {
-    name: 'reading a JSON file',
+    name: jsonFileRow,
     input: `a List of ${Math.round(text.length / 1e6)} MB`,
     unit: 'ms',
     ours,
-    floor,
-    ratio,
-    goal,
-    met: ratio <= goal,
+    baseline: { name: 'readFile and JSON.parse', value: floor },
+    limit: 6,
   };
 }

@@ -1,53 +1,54 @@
-import type { Comparison, Row } from './row.js';
+// Times a function of ours, alone or in turn with another one.
+import type { Baseline } from './row.js';
 
 export interface Effort {
-  /** How often both are measured in turn; the best counts. */
+  /** How often each function is measured; the best round counts. */
   readonly rounds: number;
-  /** How long one measurement repeats its work, in milliseconds. */
+  /** How long one round repeats its work, in milliseconds. */
   readonly roundMs: number;
   /** How long the work runs before it is measured, so that it is measured compiled. */
   readonly warmUpMs: number;
 }
 
+type Work = () => unknown;
+
+interface Timed {
+  readonly unit: 'µs';
+  readonly ours: number;
+  readonly baseline: Baseline;
+}
+
 // Keeps results reachable, so that no measured work is optimised away.
 let _sink: unknown;
 
-/**
- * Measures both sides in turn and compares the best of each: whatever else the machine does only
- * ever makes a round slower, so the fastest one is nearest to what the work itself takes.
- */
-export const measure = (
-  { name, input, goal, ours, peer, peerTook, floor, warmUpMs: leastWarmUpMs = 0 }: Comparison,
-  effort: Effort,
-): Row => {
-  const other = peer ?? floor;
-  const own: number[] = [];
-  const others: number[] = [];
-  warmUp(ours, { ...effort, warmUpMs: Math.max(effort.warmUpMs, leastWarmUpMs) });
-  if (other !== undefined) warmUp(other, effort);
-  for (let round = 0; round < effort.rounds; round += 1) {
-    own.push(once(ours, effort.roundMs));
-    if (other !== undefined) others.push(once(other, effort.roundMs));
-  }
-  const mine = Math.min(...own);
-  const aimed = goal === undefined ? {} : { goal };
-  const theirs = others.length > 0 ? Math.min(...others) : peerTook;
-  if (theirs === undefined) return { name, input, ours: rounded(mine), ...aimed };
-  const ratio = mine / theirs;
-  const compared = floor === undefined ? { peer: rounded(theirs) } : { floor: rounded(theirs) };
-  const met = goal === undefined ? {} : { met: ratio <= goal };
-  return { name, input, ours: rounded(mine), ...compared, ratio: rounded(ratio), ...aimed, ...met };
-};
+/** Microseconds of processor time per call. */
+export const timeAlone = (work: Work, effort: Effort): number => bestTimes([work], effort)[0]!;
 
-const warmUp = (work: () => unknown, { warmUpMs }: Effort): void => {
-  once(work, warmUpMs);
-};
+/** Times both in turn, so that a busy moment of the machine hits both. */
+export function timeAgainst(
+  ours: Work,
+  baseline: { readonly name: string; readonly work: Work },
+  effort: Effort,
+): Timed {
+  const [ourTime = NaN, baselineTime = NaN] = bestTimes([ours, baseline.work], effort);
+  return { unit: 'µs', ours: ourTime, baseline: { name: baseline.name, value: baselineTime } };
+}
+
+/**
+ * Whatever else the machine does only ever makes a round slower, so the fastest one is nearest to
+ * what the work itself takes.
+ */
+function bestTimes(works: readonly Work[], { rounds, roundMs, warmUpMs }: Effort): number[] {
+  for (const work of works) timeRound(work, warmUpMs);
+  const times = Array.from({ length: rounds }, () => works.map((work) => timeRound(work, roundMs)));
+  return works.map((_, index) => Math.min(...times.map((round) => round[index]!)));
+}
 
 /**
  * Microseconds of processor time per call, over as many calls as fit into the time. Waiting for a
  * busy machine costs none.
  */
-const once = (work: () => unknown, ms: number): number => {
+function timeRound(work: Work, ms: number): number {
   const begun = performance.now();
   const before = process.cpuUsage();
   let calls = 0;
@@ -62,6 +63,4 @@ const once = (work: () => unknown, ms: number): number => {
   }
   const { user, system } = process.cpuUsage(before);
   return (user + system) / calls;
-};
-
-const rounded = (value: number): number => Number(value.toPrecision(4));
+}

@@ -11,11 +11,9 @@ import {
   workload,
   World,
 } from '@gardener-inplace-tests/mixed-clusters';
-import type { Row } from './row.js';
+import type { Comparison } from './row.js';
 
 export const rolloutTimeRow = 'rollout against kubectl drain';
-
-const goal = 1.25;
 
 /** The operators are modelled, and their durations are assumptions. */
 const situations: Readonly<Record<string, (world: World, nodes: readonly string[]) => void>> = {
@@ -48,9 +46,9 @@ const situations: Readonly<Record<string, (world: World, nodes: readonly string[
 
 /**
  * The simulated time of a rollout with each kind of pool. The peer is the shell loop. A rollout
- * that kills a pod misses the goal.
+ * that kills a pod fails.
  */
-export function* rolloutTimes(): Generator<Row> {
+export function* rolloutTimes(): Generator<Comparison> {
   for (const [situation, build] of Object.entries(situations)) {
     const minutesOf = (driver: Driver): number => {
       const world = new World(4);
@@ -61,18 +59,13 @@ export function* rolloutTimes(): Generator<Row> {
     };
     const peer = minutesOf(loop);
     for (const [kind, driver] of Object.entries(kinds)) {
-      const ours = minutesOf(driver);
-      const ratio = Number((ours / peer).toFixed(2));
-      const met = Number.isFinite(peer) && ours <= goal * peer;
       yield {
         name: rolloutTimeRow,
         input: `${situation}; ${kind}`,
         unit: 'min',
-        ours,
-        peer,
-        ratio,
-        goal,
-        met,
+        ours: minutesOf(driver),
+        baseline: { name: 'a kubectl drain loop', value: peer },
+        limit: 1.25,
       };
     }
   }
@@ -81,9 +74,9 @@ export function* rolloutTimes(): Generator<Row> {
 export const totalWorkRow = 'rollout against its total work';
 
 /**
- * What the health gates cost. The peer is the sum of all drains and reboots, divided by the limit.
+ * What the health gates cost. The floor is the sum of all drains and reboots, divided by the limit.
  */
-export function* timesAgainstWork(): Generator<Row> {
+export function* timesAgainstWork(): Generator<Comparison> {
   for (const limit of [1, 5]) {
     for (const [kind, driver] of Object.entries(kinds).filter(([name]) => !name.includes('hand'))) {
       const world = new World(40);
@@ -91,20 +84,15 @@ export function* timesAgainstWork(): Generator<Row> {
       for (const [app, start] of Object.entries({ web: 1, api: 2, model: 8 })) {
         workload(world, { app, start }, world.names);
       }
-      const peer =
+      const floor =
         world.names.reduce((sum, name) => sum + 1 + world.rebootMinutes(name), 0) / limit;
-      const ours = rollOut(world, driver, 1440, limit);
-      const ratio = Number((ours / peer).toFixed(2));
-      const met = ours <= 1.15 * peer;
       yield {
         name: totalWorkRow,
-        input: `limit ${limit}; ${kind}`,
+        input: `maxUnavailable ${limit}; ${kind}`,
         unit: 'min',
-        ours,
-        peer,
-        ratio,
-        goal: 1.15,
-        met,
+        ours: rollOut(world, driver, 1440, limit),
+        baseline: { name: 'the drains and reboots alone', value: floor },
+        limit: 1.15,
       };
     }
   }

@@ -8,7 +8,7 @@ import {
   storyOf,
   type World,
 } from '@gardener-inplace-tests/mixed-clusters';
-import type { Row } from './row.js';
+import type { Comparison } from './row.js';
 
 export const rolloutWaitsRow = 'waits of a good rollout';
 
@@ -88,8 +88,7 @@ const meanOf = (minutes: Minutes, use: string): number =>
  * For each policy: the cluster with the median ratio, and the mean minutes beyond the loop by what
  * they were spent on.
  */
-export function* rolloutWaits(): Generator<Row> {
-  const row = { name: rolloutWaitsRow, unit: 'min' } as const;
+export function* rolloutWaits(): Generator<Comparison> {
   for (const [name, policy] of Object.entries(policies)) {
     const runs = Array.from({ length: clusters }, (_, seed) => play(seed, policy));
     const totals = runs.map(({ ours, peer }) => ({
@@ -98,24 +97,19 @@ export function* rolloutWaits(): Generator<Row> {
       ratio: ours.length / peer.length,
     }));
     const median = totals.sort((a, b) => a.ratio - b.ratio)[clusters / 2]!;
-    yield { ...row, ...median, input: `${name}; median`, ratio: Number(median.ratio.toFixed(2)) };
-
     const ours = runs.flatMap((run) => run.ours);
     const peer = runs.flatMap((run) => run.peer);
-    yield {
-      ...row,
-      input: `${name}; mean of the loop`,
-      ours: peer.length / clusters,
-      informs: true,
-    };
-    for (const use of new Set([...ours, ...peer].sort())) {
+    const details = [...new Set([...ours, ...peer].sort())].map((use) => {
       const beyond = meanOf(ours, use) - meanOf(peer, use);
-      yield {
-        ...row,
-        input: `${name}; beyond the loop: ${use}`,
-        ours: Number(beyond.toFixed(1)),
-        informs: true,
-      };
-    }
+      return `${beyond.toFixed(1)} min more than the loop on average: ${use}`;
+    });
+    yield {
+      name: rolloutWaitsRow,
+      input: `${name}; median of ${clusters} clusters`,
+      unit: 'min',
+      ours: median.ours,
+      baseline: { name: 'a kubectl drain loop', value: median.peer },
+      details: [`the loop takes ${(peer.length / clusters).toFixed(1)} min on average`, ...details],
+    };
   }
 }

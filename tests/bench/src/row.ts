@@ -1,43 +1,48 @@
-/**
- * One line of the benchmark, as a machine reads it. Times are microseconds of processor time per
- * operation, unless a unit says otherwise.
- */
+/** What a figure is held against. */
+export interface Baseline {
+  /** It reads well after "against", such as `ajv` or `parsing the input`. */
+  readonly name: string;
+  /** In the unit of the row. */
+  readonly value: number;
+}
+
+/** One figure of the benchmark. */
 export interface Row {
   readonly name: string;
   /** What was measured on, in words. */
   readonly input: string;
-  readonly unit?: 'µs' | 'ms' | 's' | 'min' | 'bytes' | 'MB' | 'requests' | 'evictions';
+  /** `µs` is processor time per call. */
+  readonly unit: 'µs' | 'ms' | 's' | 'min' | 'bytes' | 'MB' | 'MiB' | 'requests' | 'evictions';
   readonly ours: number;
-  /** Another way to answer the same question; absent when it is not installed. */
-  readonly peer?: number;
-  /** The least that any answer has to do, for example reading the input once. */
-  readonly floor?: number;
-  /** Ours by the peer or the floor. */
-  readonly ratio?: number;
-  /** Highest ratio that is good enough, or the highest figure if there is no ratio. */
-  readonly goal?: number;
-  /** Nothing answers the same question: the figure stands for itself. */
-  readonly informs?: true;
-  /** Absent when there was nothing to compare with, or no goal. */
-  readonly met?: boolean;
+  readonly baseline?: Baseline;
+  /**
+   * The row fails above this ratio to the baseline, or above this figure if it has no baseline. A
+   * limit is an alarm, and claims nothing about the product.
+   */
+  readonly limit?: number | undefined;
+  /** Lines that explain the figure. */
+  readonly details?: readonly string[];
 }
 
-export interface Comparison {
-  readonly name: string;
-  readonly input: string;
-  readonly goal?: number;
-  /**
-   * Least time to run before measuring, in milliseconds: many small functions take long to compile
-   * on a busy machine.
-   */
-  readonly warmUpMs?: number;
-  readonly ours: () => unknown;
-  /** At most one of these; none when the peer is not installed here. */
-  readonly peer?: () => unknown;
-  /**
-   * A peer of another language, timed in its own process: microseconds of processor time of its
-   * best round.
-   */
-  readonly peerTook?: number;
-  readonly floor?: () => unknown;
+/** A row that holds us against something that a user could pick instead, or a physical floor. */
+export interface Comparison extends Row {
+  readonly baseline: Baseline;
 }
+
+/** A row that only notices that we got slower or larger. */
+export interface Ceiling extends Row {
+  readonly limit: number;
+}
+
+/** Some rows that are measured together. */
+export interface Measurement<Kind extends Row> {
+  /** The names of its rows, for `--only`. */
+  readonly names: readonly string[];
+  /** `--smoke` leaves it out. */
+  readonly isLong?: true;
+  /** Says what this machine lacks for it, if anything. */
+  readonly lacks?: () => string | undefined;
+  readonly run: () => Kind | Promise<Kind> | Iterable<Kind> | AsyncIterable<Kind>;
+}
+
+export const toMebibytes = (bytes: number): number => bytes / 2 ** 20;

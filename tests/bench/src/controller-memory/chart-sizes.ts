@@ -11,13 +11,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { programOf } from '@gardener-inplace-tests/cluster';
 import { freePorts } from '@gardener-inplace-tests/cluster/control-plane';
 import { resources } from '@gardener-inplace/api';
-import type { Row } from '../row.js';
+import type { Ceiling } from '../row.js';
 import { nodeOptions } from './controller-memory.js';
 import { startLargeCluster } from './large-cluster.js';
 import { startLimitedProgram } from './limited-program.js';
 import { plainNodeRows, plainNodes, pool } from './plain-nodes.js';
 
-export const chartRow = 'chart: peak memory';
+export const chartRows = {
+  webhook: 'chart: peak memory of the webhook',
+  controller: 'chart: peak memory of the controller',
+} as const;
 
 const mebibytes = 512;
 const podsPerNode = 30;
@@ -52,7 +55,7 @@ async function review(port: number, ca: string): Promise<void> {
   if (!answer.includes('"allowed":true')) throw new Error(`the webhook answered ${answer}`);
 }
 
-async function webhookSize(nodes: number): Promise<Row> {
+async function webhookSize(nodes: number): Promise<Ceiling> {
   const cluster = await startLargeCluster(nodes, 0, 0, false);
   cluster.store.put(resources.validatingWebhookConfigurations, registration);
   const folder = mkdtempSync(join(tmpdir(), 'chart-sizes-'));
@@ -82,10 +85,7 @@ async function webhookSize(nodes: number): Promise<Row> {
     await webhook.until('its registration', () => authority() !== '');
     await sleep(1000);
     for (let count = 0; count < reviews; count += 1) await review(port, authority());
-    return webhook.peak(
-      `${chartRow} of the webhook`,
-      `${nodes} nodes, after ${reviews} writes of a pool`,
-    );
+    return webhook.peak(chartRows.webhook, `${nodes} nodes, after ${reviews} writes of a pool`);
   } finally {
     await webhook.stop();
     await cluster.stop();
@@ -93,12 +93,12 @@ async function webhookSize(nodes: number): Promise<Row> {
   }
 }
 
-export async function* chartSizes(): AsyncGenerator<Row> {
+export async function* chartSizes(): AsyncGenerator<Ceiling> {
   for (const nodes of [100, 1000, 5000]) {
     yield await webhookSize(nodes);
     for await (const row of plainNodes(nodes, podsPerNode * nodes, mebibytes)) {
       if (row.name === plainNodeRows.memory && row.input.includes('two rollouts')) {
-        yield { ...row, name: `${chartRow} of the controller` };
+        yield { ...row, name: chartRows.controller };
       }
     }
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import type { Row } from '../row.js';
+import type { Ceiling, Comparison } from '../row.js';
 import { nodeOptions } from './controller-memory.js';
 import { type LargeCluster, startLargeCluster } from './large-cluster.js';
 import { type LimitedProgram, startLimitedProgram } from './limited-program.js';
@@ -24,10 +24,10 @@ const pool = 'pool-0';
 const pollMilliseconds = 10_000;
 
 /** Runs the conductor through a first list, two waves, changes of pods and two more lists. */
-export async function* conductorCost(): AsyncGenerator<Row> {
+export async function* conductorCost(): AsyncGenerator<Ceiling> {
   const pods = 100_000;
   const { cluster, conductor, isWaveSelected, finishWave, stop } = await startRollout(pods);
-  const peakAfter = async (step: string, isDone: () => boolean): Promise<Row> => {
+  const peakAfter = async (step: string, isDone: () => boolean): Promise<Ceiling> => {
     await conductor.until(step, isDone);
     return conductor.peak(
       conductorRows.memory,
@@ -50,7 +50,7 @@ export async function* conductorCost(): AsyncGenerator<Row> {
   }
 }
 
-async function requestsDuringChanges(cluster: LargeCluster): Promise<Row> {
+async function requestsDuringChanges(cluster: LargeCluster): Promise<Ceiling> {
   const changes = 1_000;
   // The wave's own writes cause one more plan.
   await sleep(5000);
@@ -62,13 +62,11 @@ async function requestsDuringChanges(cluster: LargeCluster): Promise<Row> {
   const polls = Math.ceil((performance.now() - begun) / pollMilliseconds);
   return {
     name: conductorRows.requests,
-    input: `${changes} changes, against the reads of the Lease that are due every ${pollMilliseconds / 1000} s anyway`,
+    input: `${changes} changes`,
     unit: 'requests',
     ours: made,
-    floor: polls,
-    ratio: Number((made / polls).toFixed(2)),
-    goal: 1,
-    met: made <= polls,
+    baseline: { name: 'the reads of the Lease that are due anyway', value: polls },
+    limit: 1,
   };
 }
 
@@ -77,7 +75,7 @@ async function requestsDuringChanges(cluster: LargeCluster): Promise<Row> {
  * to check, trim and store the pod, and as much again to collect the garbage. That leaves nothing
  * for a plan.
  */
-const goalRatio = 3;
+const highestRatio = 3;
 const warmUpRounds = 10;
 const measuredRounds = 31;
 /** A round lasts a second, so it would also contain plans that are gathered for half a second. */
@@ -91,7 +89,7 @@ const changesPerRound = 100;
  * The median round counts. A few rounds contain the plan that is due every 30 seconds, or a
  * collection of the whole heap.
  */
-export async function conductorTime(): Promise<Row> {
+export async function conductorTime(): Promise<Comparison> {
   const pods = 10_000;
   const { cluster, conductor, isWaveSelected, stop } = await startRollout(pods);
   const bare = startProgram([join(import.meta.dirname, 'bare-watch.js'), cluster.watchCopyUrl]);
@@ -107,17 +105,16 @@ export async function conductorTime(): Promise<Row> {
     await changeOtherPods(cluster, warmUpRounds * changesPerRound);
     const rounds = [];
     while (rounds.length < measuredRounds) rounds.push(await measureRound());
-    const { ours, floor, ratio } = rounds.toSorted((a, b) => a.ratio - b.ratio)[
+    const { ours, floor } = rounds.toSorted((a, b) => a.ratio - b.ratio)[
       Math.floor(measuredRounds / 2)
     ]!;
     return {
       name: conductorTimeRow,
-      input: `${pods} pods, median of ${measuredRounds} rounds of ${changesPerRound} changes, against a process that only parses them`,
-      ours: Math.round(ours),
-      floor: Math.round(floor),
-      ratio: Number(ratio.toFixed(2)),
-      goal: goalRatio,
-      met: ratio <= goalRatio,
+      input: `${pods} pods, median of ${measuredRounds} rounds of ${changesPerRound} changes`,
+      unit: 'µs',
+      ours,
+      baseline: { name: 'a process that only parses them', value: floor },
+      limit: highestRatio,
     };
   } finally {
     await bare.stop();

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { resources } from '@gardener-inplace/api';
 import { controllerManifests } from '@gardener-inplace/controller';
 import { readiness } from '@gardener-inplace/node-state/agent';
-import type { Row } from '../row.js';
+import type { Ceiling } from '../row.js';
 import { startLargeCluster } from './large-cluster.js';
 import { startLimitedProgram } from './limited-program.js';
 
@@ -30,7 +30,7 @@ export function nodeOptions(mebibytes: number): string {
  * Runs the real program through a first list, a wave of drains, 20,000 pod changes and two more
  * lists. Reads /proc, so it needs Linux.
  */
-export async function* controllerMemory(): AsyncGenerator<Row> {
+export async function* controllerMemory(): AsyncGenerator<Ceiling> {
   const cluster = await startLargeCluster(nodes, pods, 4500);
   const folder = mkdtempSync(join(tmpdir(), 'controller-memory-'));
   const kubeconfig = join(folder, 'kubeconfig');
@@ -55,7 +55,7 @@ export async function* controllerMemory(): AsyncGenerator<Row> {
     nodeOptions(memoryMebibytes),
     memoryMebibytes,
   );
-  const peakAfter = async (step: string, isDone: () => boolean): Promise<Row> => {
+  const peakAfter = async (step: string, isDone: () => boolean): Promise<Ceiling> => {
     await controller.until(step, isDone);
     return controller.peak(
       controllerMemoryRow,

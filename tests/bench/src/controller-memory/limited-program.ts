@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Row } from '../row.js';
+import { type Ceiling, toMebibytes } from '../row.js';
 import { createMemoryLimit } from './memory-limit.js';
 
 /**
@@ -14,7 +14,7 @@ export interface LimitedProgram {
   /** Rejects if the program ends first, or after ten minutes. */
   until(step: string, isDone: () => boolean): Promise<void>;
   /** Its peak memory so far, against the limit. */
-  peak(name: string, input: string): Row;
+  peak(name: string, input: string): Ceiling;
   /** The processor time that its threads have used. */
   cpuMicroseconds(): number;
   stop(): Promise<void>;
@@ -25,8 +25,7 @@ export function startLimitedProgram(
   nodeOptions: string,
   mebibytes: number,
 ): LimitedProgram {
-  const limit = mebibytes * 2 ** 20;
-  const cgroup = createMemoryLimit(limit);
+  const cgroup = createMemoryLimit(mebibytes * 2 ** 20);
   const [command = '', ...args] = [...(cgroup?.prefix ?? []), process.execPath, ...words];
   const child = spawn(command, args, {
     env: { NODE_OPTIONS: nodeOptions },
@@ -51,13 +50,10 @@ export function startLimitedProgram(
       const bytes = Number(/VmHWM:\s+(\d+)/.exec(read('status'))?.[1]) * 1024;
       return {
         name,
-        input: `${input}, ${cgroup ? 'in a cgroup of' : 'without a cgroup, against'} ${mebibytes} MiB`,
-        unit: 'MB',
-        ours: Math.round(bytes / 1e6),
-        floor: Math.round(limit / 1e6),
-        ratio: Number((bytes / limit).toFixed(2)),
-        goal: 1,
-        met: bytes <= limit,
+        input: `${input}, ${cgroup ? 'in' : 'without'} a cgroup`,
+        unit: 'MiB',
+        ours: toMebibytes(bytes),
+        limit: mebibytes,
       };
     },
     cpuMicroseconds() {

@@ -13,7 +13,7 @@ import {
   stagingOf,
   type StagingReport,
 } from '@gardener-inplace/node-state/agent';
-import type { Row } from '../row.js';
+import type { Ceiling } from '../row.js';
 import { nodeOptions } from './controller-memory.js';
 import { type LargeCluster, startLargeCluster } from './large-cluster.js';
 import { startLimitedProgram } from './limited-program.js';
@@ -111,7 +111,7 @@ export async function* plainNodes(
   nodes = 5000,
   pods = 100_000,
   memoryMebibytes = 256,
-): AsyncGenerator<Row> {
+): AsyncGenerator<Ceiling> {
   const cluster = await startLargeCluster(nodes, pods, 4500, false);
   const { store } = cluster;
   const agents = startAgents(cluster);
@@ -155,7 +155,7 @@ export async function* plainNodes(
     nodeOptions(memoryMebibytes),
     memoryMebibytes,
   );
-  const peakAfter = (step: string): Row =>
+  const peakAfter = (step: string): Ceiling =>
     controller.peak(
       plainNodeRows.memory,
       `${pods} pods of 4.5 KB on ${nodes} nodes, after ${step}`,
@@ -185,15 +185,7 @@ export async function* plainNodes(
       );
       const ours = Number(((agents.writes() - before - writesPerRollout) / outdated).toFixed(1));
       const input = `${outdated} of ${nodes} nodes, ${maxUnavailable} at a time, by controller and agent`;
-      yield {
-        name: plainNodeRows.writes,
-        input,
-        unit: 'requests',
-        ours,
-        informs: true,
-        goal: mostWrites,
-        met: ours <= mostWrites,
-      };
+      yield { name: plainNodeRows.writes, input, unit: 'requests', ours, limit: mostWrites };
     }
     const watches = cluster.watches();
     cluster.expire();

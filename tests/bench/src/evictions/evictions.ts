@@ -1,8 +1,8 @@
-import { findControlPlane, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
+import { startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
 import { createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import { startScheduler, startWorkloads } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
-import type { Row } from '../row.js';
+import type { Comparison } from '../row.js';
 import { evictionsPerPod, size, type Variant } from './rollout.js';
 
 export const evictionRows = {
@@ -10,8 +10,7 @@ export const evictionRows = {
   real: 'evictions per pod, kube-scheduler',
 };
 
-const goal = 1.05;
-const input = `${size.nodes} nodes, one at a time, with ${size.deployments * size.replicas} pods that fill two thirds`;
+const scene = `${size.nodes} nodes, one at a time, with ${size.deployments * size.replicas} pods that fill two thirds`;
 
 /** The two scheduling profiles of a Shoot. */
 const profiles = [
@@ -25,41 +24,33 @@ const profiles = [
   },
 ];
 
-const rounded = (value: number): number => Number(value.toFixed(2));
-
 /** The floor is the same rollout with a taint that was put on beforehand. */
 async function rowOf(
   name: string,
+  input: string,
   runs: number,
   rollOut: (variant: Variant) => Promise<number>,
-): Promise<Row> {
+): Promise<Comparison> {
   const mean = async (variant: Variant): Promise<number> => {
     // The runs have pools of their own and mostly wait, so they go on at the same time.
     const results = await Promise.all(Array.from({ length: runs }, () => rollOut(variant)));
     return results.reduce((sum, each) => sum + each) / runs;
   };
-  const about = {
-    input: runs === 1 ? input : `${input}; mean of ${runs} runs`,
-    unit: 'evictions',
-  } as const;
-  const ours = await mean('ours');
-  const floor = await mean('anchor');
   return {
     name,
-    ...about,
-    ours: rounded(ours),
-    floor: rounded(floor),
-    ratio: rounded(ours / floor),
-    goal,
-    met: ours / floor <= goal,
+    input,
+    unit: 'evictions',
+    ours: await mean('ours'),
+    baseline: { name: 'nodes that were tainted in advance', value: await mean('anchor') },
+    limit: 1.05,
   };
 }
 
 /**
  * How often a rollout evicts each pod in the simulation, whose scheduler leaves nothing to chance.
  */
-export const simulatedEvictions = (): Promise<Row> =>
-  rowOf(evictionRows.simulated, 1, async (variant) => {
+export const simulatedEvictions = (): Promise<Comparison> =>
+  rowOf(evictionRows.simulated, scene, 1, async (variant) => {
     const cluster = await startTestCluster();
     const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'bench' });
     const stopping = new AbortController();
@@ -82,23 +73,19 @@ export const simulatedEvictions = (): Promise<Row> =>
  * The same with kube-scheduler, which chooses between equal nodes at random. The profiles need a
  * control plane of our own.
  */
-export async function* realEvictions(): AsyncGenerator<Row> {
-  if (findControlPlane().from !== 'binaries') {
-    console.error(
-      `skipped: ${evictionRows.real}; run \`npm run control-plane\`, and unset KUBECONFIG`,
-    );
-    return;
-  }
+export async function* realEvictions(): AsyncGenerator<Comparison> {
   const cluster = await startControlPlane({
     controllers: ['deployment-controller', 'replicaset-controller'],
     controllerManagerFlags: ['--kube-api-qps=200', '--kube-api-burst=400'],
     scheduler: { profiles },
   });
   const client = await createKubeClient({ kubeconfig: cluster.kubeconfig(), userAgent: 'bench' });
+  const runs = 5;
   let pools = 0;
   try {
     for (const { schedulerName } of profiles) {
-      yield await rowOf(`${evictionRows.real}, ${schedulerName}`, 5, (variant) => {
+      const input = `${schedulerName}; ${scene}; mean of ${runs} runs`;
+      yield await rowOf(evictionRows.real, input, runs, (variant) => {
         pools += 1;
         return evictionsPerPod(client, `pool-${pools}`, variant, schedulerName);
       });

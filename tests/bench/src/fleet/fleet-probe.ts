@@ -1,3 +1,5 @@
+// A process with a whole fleet: API server, kubelets, machines, agents and controller. It updates a
+// wave of each pool, and then sends its resident memory in bytes.
 import {
   type Machine,
   type MachineClass,
@@ -17,20 +19,6 @@ import {
   startMachineProvider,
 } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
-
-/**
- * What a fleet in one process took: API server, kubelets, machines, agents and controller together.
- */
-export interface FleetFinding {
-  /** From the first Machine to the last node that is ready. */
-  readonly startSeconds: number;
-  /** From the new template to the first wave that runs it. */
-  readonly stepSeconds: number;
-  /** What the wave took in the fleet's own time. */
-  readonly virtualSeconds: number;
-  readonly rssBytes: number;
-  readonly heapBytes: number;
-}
 
 const [pools = 0, nodesPerPool = 0, wavePerPool = 0] = process.argv.slice(2).map(Number);
 const namespace = 'shoot--dev--demo';
@@ -122,11 +110,6 @@ const running = [
 
 const list = <T>(resource: (typeof resources)[keyof typeof resources]): readonly T[] =>
   cluster.store.list(resource) as unknown as readonly T[];
-const secondsOf = async (work: () => Promise<void>): Promise<number> => {
-  const began = performance.now();
-  await work();
-  return (performance.now() - began) / 1000;
-};
 
 for (const name of ['metal-v1', 'metal-v2']) {
   await client.create<MachineClass>(machineClasses, {
@@ -134,38 +117,26 @@ for (const name of ['metal-v1', 'metal-v2']) {
     nodeTemplate: {},
   });
 }
-const startSeconds = await secondsOf(async () => {
-  for (const pool of poolNames) await client.create(machineDeployments, deploymentOf(pool));
-  await time.runUntil(() =>
-    list<MachineDeployment>(machineDeployments).every(
-      ({ status }) => status?.availableReplicas === nodesPerPool,
-    ),
+for (const pool of poolNames) await client.create(machineDeployments, deploymentOf(pool));
+await time.runUntil(() =>
+  list<MachineDeployment>(machineDeployments).every(
+    ({ status }) => status?.availableReplicas === nodesPerPool,
+  ),
+);
+
+const body = { spec: { template: { spec: { class: { name: 'metal-v2' } } } } };
+for (const pool of poolNames) {
+  await client.patch(
+    machineDeployments,
+    { namespace, name: `${pool}-z1` },
+    { type: 'merge', body },
   );
-});
-const began = time.clock.now();
-const stepSeconds = await secondsOf(async () => {
-  const body = { spec: { template: { spec: { class: { name: 'metal-v2' } } } } };
-  for (const pool of poolNames) {
-    await client.patch(
-      machineDeployments,
-      { namespace, name: `${pool}-z1` },
-      { type: 'merge', body },
-    );
-  }
-  const updated = (): number =>
-    list<Machine>(resources.machines).filter(({ spec }) => spec.class.name === 'metal-v2').length;
-  const isOver = (): boolean => updated() >= pools * wavePerPool;
-  await time.runUntil(isOver);
-});
-const { rss: rssBytes, heapUsed: heapBytes } = process.memoryUsage();
-const finding: FleetFinding = {
-  startSeconds,
-  stepSeconds,
-  virtualSeconds: (time.clock.now() - began) / 1000,
-  rssBytes,
-  heapBytes,
-};
-process.send?.(finding);
+}
+const updated = (): number =>
+  list<Machine>(resources.machines).filter(({ spec }) => spec.class.name === 'metal-v2').length;
+const isOver = (): boolean => updated() >= pools * wavePerPool;
+await time.runUntil(isOver);
+process.send?.(process.memoryUsage().rss);
 stopping.abort();
 await Promise.all(running);
 await connection.close();

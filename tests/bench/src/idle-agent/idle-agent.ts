@@ -6,10 +6,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { buildAgentBinary } from '@gardener-inplace-tools/agent-binary';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import type { RequestFacts, TestCluster } from '@gardener-inplace/test-cluster';
-import type { Row } from '../row.js';
+import type { Ceiling } from '../row.js';
 import { nodeName, poolSecret, secretName, startMachine } from './machine.js';
 
-export const idleAgentRow = 'idle node agent';
+export const idleAgentRows = {
+  memory: 'idle node agent: resident memory',
+  requests: 'idle node agent: requests other than watches and Leases',
+} as const;
 
 const limitMegabytes = 90;
 const settleSeconds = 35;
@@ -19,7 +22,7 @@ const idleSeconds = 60;
  * Measures the single executable after its first config, and the same process after an update.
  * Reads /proc, so it needs Linux.
  */
-export async function* idleAgent(): AsyncGenerator<Row> {
+export async function* idleAgent(): AsyncGenerator<Ceiling> {
   const { path } = await buildAgentBinary();
   const { cluster, root, config, stop } = await startMachine();
   // As on a node. The builder's own file may be cached in huge pages, of which the kernel maps far
@@ -34,7 +37,7 @@ export async function* idleAgent(): AsyncGenerator<Row> {
   });
   const exited = once(agent, 'exit');
   const node = (): Node => cluster.store.get(resources.nodes, { name: nodeName }) as Node;
-  async function* after(step: string, isDone: () => boolean): AsyncGenerator<Row> {
+  async function* after(step: string, isDone: () => boolean): AsyncGenerator<Ceiling> {
     const deadline = Date.now() + 180_000;
     while (!isDone()) {
       if ((agent.exitCode ?? agent.signalCode) !== null || Date.now() > deadline) {
@@ -77,7 +80,11 @@ const readyForUpdate = ({ metadata, status }: Node): Node => ({
   },
 });
 
-async function* whileIdle(cluster: TestCluster, pid: number, input: string): AsyncGenerator<Row> {
+async function* whileIdle(
+  cluster: TestCluster,
+  pid: number,
+  input: string,
+): AsyncGenerator<Ceiling> {
   const requests: RequestFacts[] = [];
   const stopCounting = cluster.onRequest((request) => requests.push(request));
   // An API server ends each watch after some minutes. Resuming it must not cost a list or a get.
@@ -93,25 +100,12 @@ async function* whileIdle(cluster: TestCluster, pid: number, input: string): Asy
   }
   stopCounting();
   yield {
-    name: `${idleAgentRow}: resident memory`,
+    name: idleAgentRows.memory,
     input: `highest in ${input}`,
     unit: 'MB',
-    ours: Math.round(megabytes),
-    floor: limitMegabytes,
-    ratio: Number((megabytes / limitMegabytes).toFixed(2)),
-    goal: 1,
-    met: megabytes <= limitMegabytes,
+    ours: megabytes,
+    limit: limitMegabytes,
   };
-  const kinds = requests.map(({ verb, resource }) => `${verb} ${resource}`);
-  for (const kind of new Set(kinds.toSorted())) {
-    yield {
-      name: `${idleAgentRow}: ${kind}`,
-      input,
-      unit: 'requests',
-      ours: kinds.filter((other) => other === kind).length,
-      informs: true,
-    };
-  }
   // An agent that hangs sends no other requests either. Expected are 6 renewals and 2 watches.
   const renewals = requests.filter(({ resource }) => resource === 'leases').length;
   const watches = requests.filter(({ verb }) => verb === 'watch').length;
@@ -124,13 +118,9 @@ async function* whileIdle(cluster: TestCluster, pid: number, input: string): Asy
   const ours = requests.filter(
     ({ verb, resource }) => verb !== 'watch' && resource !== 'leases',
   ).length;
-  yield {
-    name: `${idleAgentRow}: all but watches and leases`,
-    input,
-    unit: 'requests',
-    ours,
-    informs: true,
-    goal: 0,
-    met: ours === 0,
-  };
+  const kinds = requests.map(({ verb, resource }) => `${verb} ${resource}`);
+  const details = [...new Set(kinds.toSorted())].map(
+    (kind) => `${kinds.filter((other) => other === kind).length} times: ${kind}`,
+  );
+  yield { name: idleAgentRows.requests, input, unit: 'requests', ours, limit: 0, details };
 }

@@ -12,11 +12,10 @@ import { runInPlacePools } from '@gardener-inplace/controller';
 import { createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import type { Row } from '../row.js';
+import type { Ceiling } from '../row.js';
 
 export const poolTrafficRow = 'idle agent of an InPlacePool: bytes a minute';
 
-const goal = 1.1;
 /** The agent looks at the pools twice a minute. Here it runs 20 times as fast. */
 const listsPerMinute = 2;
 const poll = '50ms';
@@ -37,20 +36,16 @@ const pool: InPlacePool = {
  * What the agent of an updated node receives, headers included, while the other nodes of its pool
  * are in a rollout.
  */
-export async function poolTraffic(): Promise<Row> {
+export async function poolTraffic(): Promise<Ceiling> {
   const small = await measure(30);
   const large = await measure(3000);
-  const ratio = Number((large.bytes / small.bytes).toFixed(2));
-  const input = `3000 nodes with a status of ${large.statusBytes} bytes, against 30 nodes with ${small.statusBytes}`;
   return {
     name: poolTrafficRow,
-    input,
+    input: `3000 nodes with a status of ${large.statusBytes} bytes`,
     unit: 'bytes',
     ours: large.bytes,
-    floor: small.bytes,
-    ratio,
-    goal,
-    met: ratio <= goal,
+    baseline: { name: `30 nodes with a status of ${small.statusBytes} bytes`, value: small.bytes },
+    limit: 1.1,
   };
 }
 

@@ -10,13 +10,8 @@ import { slimNode, slimPod } from './objects.js';
 export interface Finding {
   /** Of the process, for the whole sync or for all pages. */
   readonly processorMilliseconds: number;
-  readonly wallMilliseconds: number;
   /** What is kept after a forced collection, in bytes. */
   readonly heapBytes: number;
-  /** Of the process at the end. */
-  readonly rssBytes: number;
-  /** From an event's writing by the server to the handler, in milliseconds, sorted. */
-  readonly latencies: readonly number[];
 }
 
 const [way = '', server = ''] = process.argv.slice(2);
@@ -114,27 +109,6 @@ const asInformers = async (): Promise<Caches> => {
   };
 };
 
-const measureLatencies = async ({ nodes }: Caches): Promise<readonly number[]> => {
-  const latencies: number[] = [];
-  let onUpdate: () => void = () => undefined;
-  nodes.onChange({
-    updated: ({ metadata }) => {
-      latencies.push(
-        performance.timeOrigin + performance.now() - Number(metadata?.annotations?.['written']),
-      );
-      onUpdate();
-    },
-  });
-  for (let index = 0; index < 500; index += 1) {
-    const updateArrived = new Promise<void>((resolve) => {
-      onUpdate = resolve;
-    });
-    await read(`${server}/touch?node=${index}`);
-    await updateArrived;
-  }
-  return latencies.sort((a, b) => a - b);
-};
-
 const load = (): Promise<Caches | readonly object[] | undefined> => {
   if (way === 'informer') return asInformers();
   if (way === 'array') return asArray();
@@ -142,22 +116,12 @@ const load = (): Promise<Caches | readonly object[] | undefined> => {
 };
 
 const before = heap();
-const began = performance.now();
 const cpu = process.cpuUsage();
 const kept = await load();
-const wallMilliseconds = performance.now() - began;
 const { user, system } = process.cpuUsage(cpu);
 const heapBytes = heap() - before;
-const rssBytes = process.memoryUsage().rss;
 const caches = kept !== undefined && 'nodes' in kept ? kept : undefined;
-const latencies = caches === undefined ? [] : await measureLatencies(caches);
-const finding: Finding = {
-  processorMilliseconds: (user + system) / 1000,
-  wallMilliseconds,
-  heapBytes,
-  rssBytes,
-  latencies,
-};
+const finding: Finding = { processorMilliseconds: (user + system) / 1000, heapBytes };
 await caches?.stop();
 agent.destroy();
 process.send?.({ ...finding, kept: kept !== undefined });

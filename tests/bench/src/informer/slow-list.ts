@@ -10,7 +10,7 @@ import {
   waitForSync,
 } from '@gardener-inplace/kube-runtime';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
-import type { Row } from '../row.js';
+import type { Ceiling } from '../row.js';
 
 export const slowListRow = 'a first list that outlasts its continue token';
 
@@ -18,7 +18,6 @@ const pods = 10_000;
 const pageSize = 50;
 const pageSeconds = 5;
 const historySeconds = 300;
-const goal = 1.05;
 
 const podAt = (index: number, state = 'old') => ({
   metadata: {
@@ -33,20 +32,17 @@ const podAt = (index: number, state = 'old') => ({
  * The requests that a slow first list needs until the cache equals the server, beside those of a
  * quick one.
  */
-export async function slowList(): Promise<Row> {
+export async function slowList(): Promise<Ceiling> {
   const quick = await requestsUntilCurrent(0);
   const slow = await requestsUntilCurrent(pageSeconds);
   const input = `${pods / pageSize} pages of ${pageSeconds} s, a history of ${historySeconds} s, pods that change meanwhile`;
-  const ratio = Number((slow / quick).toPrecision(3));
   return {
     name: slowListRow,
     input,
     unit: 'requests',
     ours: slow,
-    floor: quick,
-    ratio,
-    goal,
-    met: ratio <= goal,
+    baseline: { name: 'a quick list', value: quick },
+    limit: 1.05,
   };
 }
 

@@ -3,14 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { stringify } from 'yaml';
-import type { Row } from '../row.js';
+import type { Ceiling } from '../row.js';
 import { budgets, node, podsPerNode, podTemplate, podText } from './cluster.js';
-import { memoryLimit, rowOf, runPlugin, type Usage } from './run-plugin.js';
+import { peakMemoryRow, runPlugin, type Usage } from './run-plugin.js';
 
 export const dumpRows = {
   cpu: 'plugin: processor time for a YAML dump',
-  memory: 'plugin: peak memory for a YAML dump',
-  limit: 'plugin: peak memory for the largest dump',
+  memory: 'plugin: peak memory for a dump',
 } as const;
 
 /** As kubectl prints a List: without managed fields, and with `kind` after the items. */
@@ -61,30 +60,19 @@ async function checkDump(
   }
 }
 
-/** A dump as YAML against the same dump as JSON. */
-export async function* dumps(isSmoke: boolean): AsyncGenerator<Row> {
-  for (const nodes of isSmoke ? [50] : [500, 5000]) {
-    const json = await checkDump('json', nodes);
-    const yaml = await checkDump('yaml', nodes);
-    yield rowOf(
-      dumpRows.cpu,
-      `${yaml.input}, against JSON`,
-      's',
-      yaml.cpuSeconds,
-      json.cpuSeconds,
-      3,
-    );
-    yield rowOf(
-      dumpRows.memory,
-      `${yaml.input}, against JSON`,
-      'MB',
-      yaml.peakBytes,
-      json.peakBytes,
-      2,
-    );
-    if (nodes < 5000) continue;
-    for (const { input, peakBytes } of [json, yaml]) {
-      yield rowOf(dumpRows.limit, `${input}, against 512 MiB`, 'MB', peakBytes, memoryLimit, 1);
-    }
-  }
+/** The dump of the largest cluster that Kubernetes supports, as JSON and as YAML. */
+export async function* dumps(): AsyncGenerator<Ceiling> {
+  const nodes = 5000;
+  const json = await checkDump('json', nodes);
+  const yaml = await checkDump('yaml', nodes);
+  yield peakMemoryRow(dumpRows.memory, json.input, json);
+  yield peakMemoryRow(dumpRows.memory, yaml.input, yaml);
+  yield {
+    name: dumpRows.cpu,
+    input: yaml.input,
+    unit: 's',
+    ours: yaml.cpuSeconds,
+    baseline: { name: 'the same dump as JSON', value: json.cpuSeconds },
+    limit: 3,
+  };
 }

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Row } from '../row.js';
+import type { Ceiling, Comparison } from '../row.js';
 
 export const lightnessRows = {
   size: 'plugin: installed size',
@@ -17,7 +17,7 @@ const quickstart = fileURLToPath(new URL('../../../../examples/quickstart/', imp
 /**
  * The built plugin is all that npm installs. scripts/check-packages.mjs weighs a real installation.
  */
-export function installedSize(): Row {
+export function installedSize(): Ceiling {
   const { dependencies } = JSON.parse(readFileSync(join(plugin, 'package.json'), 'utf8')) as {
     readonly dependencies?: object;
   };
@@ -31,16 +31,12 @@ export function installedSize(): Row {
     (sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size,
     0,
   );
-  const ours = Number((bytes / 1e6).toFixed(1));
-  const goal = 20;
   return {
     name: lightnessRows.size,
     input: `${files.length} files`,
     unit: 'MB',
-    ours,
-    goal,
-    informs: true,
-    met: ours <= goal,
+    ours: bytes / 1e6,
+    limit: 20,
   };
 }
 
@@ -67,7 +63,7 @@ function timesOf(args: readonly string[]): Times {
  * `validate` against a Node that does nothing. The best of 20 runs counts, in wall or processor
  * time, whichever compares worse.
  */
-export function validateStart(): Row {
+export function validateStart(): Comparison {
   const files = [
     '-f',
     join(quickstart, 'shoot.yaml'),
@@ -81,15 +77,20 @@ export function validateStart(): Row {
   const best = (clock: keyof Times) => {
     const ours = Math.min(...runs.map((run) => run.ours[clock]));
     const floor = Math.min(...runs.map((run) => run.floor[clock]));
-    return { clock, ours, floor, ratio: Number((ours / floor).toFixed(2)) };
+    return { clock, ours, floor, ratio: ours / floor };
   };
   const wall = best('wall');
   const processor = best('processor');
-  const { clock, ...worse } = wall.ratio > processor.ratio ? wall : processor;
-  // Node 20 reads these certificates at every start, which more than doubles the floor. The goal of
-  // 2.5 was set with them.
+  const { clock, ours, floor } = wall.ratio > processor.ratio ? wall : processor;
+  // Node 20 reads these certificates at every start, which more than doubles the floor. The limit
+  // of 2.5 was set with them.
   const certificates = process.env['NODE_EXTRA_CA_CERTS'] ? ', with NODE_EXTRA_CA_CERTS' : '';
-  const input = `a Shoot and its CloudProfile against node -e 0, ${clock} time${certificates}`;
-  const goal = certificates === '' ? 5 : 2.5;
-  return { name: lightnessRows.start, input, unit: 'ms', ...worse, goal, met: worse.ratio <= goal };
+  return {
+    name: lightnessRows.start,
+    input: `a Shoot and its CloudProfile, ${clock} time${certificates}`,
+    unit: 'ms',
+    ours,
+    baseline: { name: 'node -e 0', value: floor },
+    limit: certificates === '' ? 5 : 2.5,
+  };
 }

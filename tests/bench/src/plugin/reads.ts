@@ -1,6 +1,6 @@
-import type { Row } from '../row.js';
+import type { Ceiling, Comparison } from '../row.js';
 import { podsPerNode } from './cluster.js';
-import { memoryLimit, rowOf, runPlugin } from './run-plugin.js';
+import { peakMemoryRow, runPlugin } from './run-plugin.js';
 import { machineNamespace, startServer } from './server.js';
 
 export const readRows = {
@@ -13,10 +13,10 @@ const sizeOf = (nodes: number): string => `${nodes} nodes and ${nodes * podsPerN
 
 /**
  * What a command downloads, against the compressed nodes, budgets, pods of the nodes in question
- * and their workloads' other pods. A cluster of about 30 nodes or fewer can miss the goal, because
- * its lists are too short for the API server to compress.
+ * and their workloads' other pods. A cluster of about 30 nodes or fewer can exceed the limit,
+ * because its lists are too short for the API server to compress.
  */
-export async function* downloadedBytes(): AsyncGenerator<Row> {
+export async function* downloadedBytes(): AsyncGenerator<Comparison> {
   const nodes = 500;
   for (const isRolling of [false, true]) {
     const server = await startServer(nodes, isRolling);
@@ -30,15 +30,18 @@ export async function* downloadedBytes(): AsyncGenerator<Row> {
       for (const [command, isAsked] of questions) {
         const before = server.bytes();
         await runPlugin(command, server.url);
-        const input = `${command}, ${sizeOf(nodes)}, ${isRolling ? 'a tenth of them in a rollout' : 'no rollout'}, against what is necessary`;
-        yield rowOf(
-          readRows.bytes,
-          input,
-          'MB',
-          server.bytes() - before,
-          server.necessaryBytes(isAsked),
-          3,
-        );
+        const rollout = isRolling ? 'a tenth of them in a rollout' : 'no rollout';
+        yield {
+          name: readRows.bytes,
+          input: `${command}, ${sizeOf(nodes)}, ${rollout}`,
+          unit: 'MB',
+          ours: (server.bytes() - before) / 1e6,
+          baseline: {
+            name: 'the objects in question',
+            value: server.necessaryBytes(isAsked) / 1e6,
+          },
+          limit: 3,
+        };
       }
     } finally {
       server.stop();
@@ -57,20 +60,13 @@ const longReads = [
   ...['status -o yaml', 'plan', 'simulate'].map((command) => `${command} -n ${machineNamespace}`),
 ];
 
-export async function* serverMemory(): AsyncGenerator<Row> {
+export async function* serverMemory(): AsyncGenerator<Ceiling> {
   const nodes = 5000;
   const server = await startServer(nodes, true);
   try {
     for (const command of longReads) {
-      const { peakBytes } = await runPlugin(command, server.url);
-      yield rowOf(
-        readRows.memory,
-        `${command}, ${sizeOf(nodes)}, against 512 MiB`,
-        'MB',
-        peakBytes,
-        memoryLimit,
-        1,
-      );
+      const usage = await runPlugin(command, server.url);
+      yield peakMemoryRow(readRows.memory, `${command}, ${sizeOf(nodes)}`, usage);
     }
   } finally {
     server.stop();
@@ -78,7 +74,7 @@ export async function* serverMemory(): AsyncGenerator<Row> {
 }
 
 /** `features` reads all nodes and pods too, and does next to nothing with them. */
-export async function* drainCheckTime(): AsyncGenerator<Row> {
+export async function* drainCheckCost(): AsyncGenerator<Ceiling> {
   const nodes = 5000;
   for (const isFull of [false, true]) {
     const server = await startServer(nodes, false, isFull);
@@ -86,23 +82,17 @@ export async function* drainCheckTime(): AsyncGenerator<Row> {
     try {
       const reading = await runPlugin('features --kubelet-version 1.37.0', server.url);
       for (const command of ['drain-check node-10', 'drain-check']) {
-        const { cpuSeconds, peakBytes } = await runPlugin(command, server.url);
-        yield rowOf(
-          readRows.time,
-          `${command}, ${cluster}, against reading them`,
-          's',
-          cpuSeconds,
-          reading.cpuSeconds,
-          1.5,
-        );
-        yield rowOf(
-          readRows.memory,
-          `${command}, ${cluster}, against 512 MiB`,
-          'MB',
-          peakBytes,
-          memoryLimit,
-          1,
-        );
+        const usage = await runPlugin(command, server.url);
+        const input = `${command}, ${cluster}`;
+        yield {
+          name: readRows.time,
+          input,
+          unit: 's',
+          ours: usage.cpuSeconds,
+          baseline: { name: 'a command that only reads them', value: reading.cpuSeconds },
+          limit: 1.5,
+        };
+        yield peakMemoryRow(readRows.memory, input, usage);
       }
     } finally {
       server.stop();

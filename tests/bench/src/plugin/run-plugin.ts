@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import type { Row } from '../row.js';
+import { type Ceiling, toMebibytes } from '../row.js';
 
 export interface Usage {
   readonly cpuSeconds: number;
@@ -60,27 +60,11 @@ export async function runPlugin(command: string, server?: string): Promise<Usage
   return { cpuSeconds: (userCPUTime + systemCPUTime) / 1e6, peakBytes: maxRSS * 1024 };
 }
 
-const rounded = (value: number): number => Number(value.toPrecision(3));
-
-export const rowOf = (
-  name: string,
-  input: string,
-  unit: 'MB' | 's',
-  ours: number,
-  floor: number,
-  goal: number,
-): Row => {
-  const scale = unit === 'MB' ? 1e6 : 1;
-  return {
-    name,
-    input,
-    unit,
-    ours: rounded(ours / scale),
-    floor: rounded(floor / scale),
-    ratio: rounded(ours / floor),
-    goal,
-    met: ours <= goal * floor,
-  };
-};
-
-export const memoryLimit = 512 * 2 ** 20;
+/** The plugin must fit into 512 MiB with the largest cluster that Kubernetes supports. */
+export const peakMemoryRow = (name: string, input: string, { peakBytes }: Usage): Ceiling => ({
+  name,
+  input,
+  unit: 'MiB',
+  ours: toMebibytes(peakBytes),
+  limit: 512,
+});

@@ -28,12 +28,13 @@ export interface Timings {
   readonly inference: number;
 }
 
-/** Upstream's newest library, ready to be timed; undefined where Go is missing. */
-export const measuredLibrary = (): ((workload: Workload) => Timings) | undefined => {
+/**
+ * Builds upstream's newest library, unless that is done, and times it.
+ * @throws Error if it cannot be built
+ */
+export function timeLibrary(workload: Workload): Timings {
   const program = buildGoProgram(newest.source);
-  if (!program.ok) return undefined;
-  return (workload) =>
-    JSON.parse(
-      program.run(JSON.stringify({ target: newest.target, ...workload }), ['measure']),
-    ) as Timings;
-};
+  if (!program.ok) throw new Error(program.reason);
+  const input = JSON.stringify({ target: newest.target, ...workload });
+  return JSON.parse(program.run(input, ['measure'])) as Timings;
+}

@@ -1,7 +1,10 @@
 import { schemas, type CloudProfile, type JsonSchema, type Shoot } from '@gardener-inplace/api';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { Ajv } from 'ajv';
+import { type Effort, timeAgainst } from '../measure.js';
 import type { Comparison } from '../row.js';
+
+export const shootUpdateRow = 'verdict on a Shoot update';
 
 const strategies = [
   { updateStrategy: 'AutoInPlaceUpdate', maxSurge: 0, maxUnavailable: 1 },
@@ -42,7 +45,7 @@ export const shootOf = (pools: number, kubernetes: string, image: string): Shoot
  * A CloudProfile of 5 images with 40 versions each; every version can be reached from the three
  * before it.
  */
-export const cloudProfile: CloudProfile = {
+const cloudProfile: CloudProfile = {
   apiVersion: 'core.gardener.cloud/v1beta1',
   kind: 'CloudProfile',
   metadata: { name: 'metal' },
@@ -80,7 +83,7 @@ const options = {
  * check that ajv compiles for the same three objects. Like the verdict it tells every error and
  * looks at own members only.
  */
-export const shootUpdate = (isShort: boolean): Comparison => {
+export const shootUpdate = (effort: Effort): Comparison => {
   const old = shootOf(10, '1.33.4', '1877.10.0');
   const shoot = shootOf(10, '1.34.1', '1877.12.0');
   const ajv = new Ajv({ allErrors: true, ownProperties: true, allowUnionTypes: true });
@@ -91,15 +94,13 @@ export const shootUpdate = (isShort: boolean): Comparison => {
   if (errors.length > 0 || !isShoot(shoot) || !isCloudProfile(cloudProfile)) {
     throw new Error('the update is meant to be allowed');
   }
+  const ours = () => reviewShoot({ old, shoot, cloudProfile }, options);
+  const work = () => [isShoot(old), isShoot(shoot), isCloudProfile(cloudProfile)];
   return {
-    name: 'verdict on a Shoot update',
-    input:
-      'an allowed update of 10 pools, against a CloudProfile of 5 images with 40 versions each',
-    // The figure comes near its goal, for which a short run is too short: it tells only what is far
-    // off.
-    goal: isShort ? 3 : 2,
-    warmUpMs: 2_500,
-    ours: () => reviewShoot({ old, shoot, cloudProfile }, options),
-    peer: () => [isShoot(old), isShoot(shoot), isCloudProfile(cloudProfile)],
+    name: shootUpdateRow,
+    input: 'an allowed update of 10 pools, with a CloudProfile of 5 images with 40 versions each',
+    // Many small functions take long to compile on a busy machine.
+    ...timeAgainst(ours, { name: "ajv's schema check", work }, { ...effort, warmUpMs: 2_500 }),
+    limit: 2,
   };
 };

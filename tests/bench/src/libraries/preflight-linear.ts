@@ -1,6 +1,9 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { forVersion, preflight } from '@gardener-inplace/declared-features';
-import type { Comparison } from '../row.js';
+import { type Effort, timeAgainst } from '../measure.js';
+import type { Ceiling } from '../row.js';
+
+export const preflightRow = 'preflight of a kubelet downgrade';
 
 const nodeCount = 5_000;
 const podCount = 100_000;
@@ -34,13 +37,16 @@ const downgradeOf = (nodesAsked: number, podsAsked: number): (() => unknown) => 
  * What a kubelet downgrade does to a large cluster, and that its time grows with the cluster and no
  * faster.
  */
-export const preflightLinear = (): Comparison => {
+export const preflightLinear = (effort: Effort): Ceiling => {
   const tenth = downgradeOf(nodeCount / 10, podCount / 10);
+  const inTenths = {
+    name: 'ten runs on a tenth of the cluster',
+    work: () => Array.from({ length: 10 }, tenth),
+  };
   return {
-    name: 'preflight of a kubelet downgrade',
-    input: `${nodeCount} nodes, ${podCount} pods, against ten times a tenth of them`,
-    goal: 1.5,
-    ours: downgradeOf(nodeCount, podCount),
-    floor: () => Array.from({ length: 10 }, tenth),
+    name: preflightRow,
+    input: `${nodeCount} nodes, ${podCount} pods`,
+    ...timeAgainst(downgradeOf(nodeCount, podCount), inTenths, effort),
+    limit: 1.5,
   };
 };

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { createNodeFeatureIndex } from '@gardener-inplace/declared-features';
-import type { Row } from '../row.js';
+import type { Comparison } from '../row.js';
 import { fleetOf } from './feature-fleet.js';
 
 const count = 100_000;
@@ -26,7 +26,7 @@ const bytesPerNode = (build: () => unknown): number => {
 export const memoryRow = 'memory of the index per node';
 
 /** What the index adds to the nodes themselves, against a map from name to node. */
-export const featureMemory = (): Row => {
+export const featureMemory = (): Comparison => {
   const { nodes } = fleetOf(count, signatures);
   const ours = bytesPerNode(() => createNodeFeatureIndex(nodes));
   const floor = bytesPerNode(() => new Map(nodes.map((node) => [node.metadata?.name, node])));
@@ -35,7 +35,6 @@ export const featureMemory = (): Row => {
     input: `${count} nodes, ${signatures} different lists`,
     unit: 'bytes',
     ours,
-    floor,
-    ratio: Number((ours / floor).toPrecision(4)),
+    baseline: { name: 'a Map from name to node', value: floor },
   };
 };

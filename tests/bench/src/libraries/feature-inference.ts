@@ -1,7 +1,10 @@
+import { timeLibrary } from '@gardener-inplace-tests/oracle/measured-library';
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
+import { type Effort, timeAlone } from '../measure.js';
 import type { Comparison } from '../row.js';
-import type { Library } from './feature-matching.js';
+
+export const inferenceRow = 'features that a pod requires, against Go';
 
 /** Pods of which some use what not every node has. */
 const pods: readonly Pod[] = Array.from({ length: 1_000 }, (_, index) => ({
@@ -26,17 +29,19 @@ const pods: readonly Pod[] = Array.from({ length: 1_000 }, (_, index) => ({
 }));
 
 /** What a pod requires, against upstream's library. */
-export const featureInference = (library: Library | undefined): Comparison => {
-  const theirs = library?.({ names: [], nodes: [], required: [], pods, rounds: 7, roundMs: 200 });
+export const featureInference = (effort: Effort): Comparison => {
+  const theirs = timeLibrary({ names: [], nodes: [], required: [], pods, rounds: 7, roundMs: 200 });
   let turn = 0;
+  const ours = () => {
+    turn = turn + 1 === pods.length ? 0 : turn + 1;
+    return requiredForScheduling(pods[turn] ?? {}, '1.38.0');
+  };
   return {
-    name: 'features that a pod requires, by library',
+    name: inferenceRow,
     input: `${pods.length} pods of 3 containers in turn`,
-    goal: 3,
-    ours: () => {
-      turn = turn + 1 === pods.length ? 0 : turn + 1;
-      return requiredForScheduling(pods[turn] ?? {}, '1.38.0');
-    },
-    ...(theirs ? { peerTook: theirs.inference } : {}),
+    unit: 'µs',
+    ours: timeAlone(ours, effort),
+    baseline: { name: "Kubernetes' Go library", value: theirs.inference },
+    limit: 3,
   };
 };

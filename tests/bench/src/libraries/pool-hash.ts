@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto';
 import { inPlaceHash, inPlaceHashItems } from '@gardener-inplace/worker-pool';
+import { type Effort, timeAgainst } from '../measure.js';
 import type { Comparison } from '../row.js';
+
+export const poolHashRow = 'in-place hash of a pool';
 
 const pool = {
   poolName: 'compute',
@@ -19,15 +22,16 @@ const native = (text: string): string => createHash('sha256').update(text).diges
  * The hash that tells whether a pool is up to date, against hashing the same texts with Node's own
  * SHA-256.
  */
-export const poolHash = (): Comparison => {
+export const poolHash = (effort: Effort): Comparison => {
   const items = inPlaceHashItems(pool);
   const texts = items.ok ? items.value.map(({ text }) => text) : [];
+  const ours = () => inPlaceHash(pool);
+  const work = () => native(texts.map(native).join('')).slice(0, 16);
   return {
-    name: 'in-place hash of a pool',
+    name: poolHashRow,
     input: `a pool with kubelet settings, ${texts.length} texts`,
-    goal: 8,
-    warmUpMs: 2_000,
-    ours: () => inPlaceHash(pool),
-    peer: () => native(texts.map(native).join('')).slice(0, 16),
+    // Many small functions take long to compile on a busy machine.
+    ...timeAgainst(ours, { name: "Node's own SHA-256", work }, { ...effort, warmUpMs: 2_000 }),
+    limit: 8,
   };
 };

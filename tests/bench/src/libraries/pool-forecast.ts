@@ -3,7 +3,10 @@ import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-
 import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '@gardener-inplace/rollout';
 import { forecastConductor } from '@gardener-inplace/rollout/conductor';
 import { planRollout } from '@gardener-inplace/rollout/machines';
-import type { Comparison } from '../row.js';
+import { type Effort, timeAgainst } from '../measure.js';
+import type { Ceiling } from '../row.js';
+
+export const forecastRow = 'forecast of 1000 nodes';
 
 const assumptions = { now: '2026-11-30T12:00:00Z', minutesPerNode: 10 };
 const podsPerNode = 10;
@@ -104,23 +107,13 @@ function forecastsOf(size: number, { policy, replicas }: Case) {
  * The forecast of a pool in three zones: with Machines against the same pool seen from its nodes
  * alone, and against a tenth of the pool.
  */
-export function* poolForecast(): Generator<Comparison> {
+export function* poolForecast(effort: Effort): Generator<Ceiling> {
   for (const scenario of cases) {
-    const { withMachines: ours, fromNodes } = forecastsOf(1_000, scenario);
-    const name = 'forecast of 1000 nodes';
-    yield {
-      name,
-      input: `${scenario.input}, against nodes alone`,
-      goal: 5,
-      ours,
-      floor: fromNodes,
-    };
-    yield {
-      name,
-      input: `${scenario.input}, against 100 nodes`,
-      goal: 15,
-      ours,
-      floor: forecastsOf(100, scenario).withMachines,
-    };
+    const { withMachines, fromNodes } = forecastsOf(1_000, scenario);
+    const withoutMachines = { name: 'the same pool without Machines', work: fromNodes };
+    const tenth = { name: '100 nodes', work: forecastsOf(100, scenario).withMachines };
+    const row = { name: forecastRow, input: scenario.input };
+    yield { ...row, ...timeAgainst(withMachines, withoutMachines, effort), limit: 5 };
+    yield { ...row, ...timeAgainst(withMachines, tenth, effort), limit: 15 };
   }
 }

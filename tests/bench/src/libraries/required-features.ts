@@ -1,6 +1,9 @@
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
+import { type Effort, timeAgainst } from '../measure.js';
 import type { Comparison } from '../row.js';
+
+export const requiredFeaturesRow = 'features that a pod requires, against parsing';
 
 const pod: Pod = {
   metadata: { name: 'web-0', namespace: 'shop', labels: { app: 'web' } },
@@ -20,13 +23,13 @@ const pod: Pod = {
 };
 
 /** The features that a pod needs, against the least that anybody does with a pod: parsing it. */
-export const requiredFeatures = (): Comparison => {
+export const requiredFeatures = (effort: Effort): Comparison => {
   const json = JSON.stringify(pod);
+  const ours = () => requiredForScheduling(pod, '1.37.0');
   return {
-    name: 'features that a pod requires',
+    name: requiredFeaturesRow,
     input: `a pod of 3 containers, ${json.length} bytes of JSON`,
-    goal: 1,
-    ours: () => requiredForScheduling(pod, '1.37.0'),
-    floor: () => JSON.parse(json),
+    ...timeAgainst(ours, { name: 'parsing the pod', work: () => JSON.parse(json) }, effort),
+    limit: 1,
   };
 };

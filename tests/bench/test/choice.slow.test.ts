@@ -1,0 +1,36 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from '@jest/globals';
+import { chooseMeasurements, type Flags } from '../src/choice.js';
+
+const page = readFileSync(
+  new URL('../../../docs/reference/performance.md', import.meta.url),
+  'utf8',
+);
+
+/** The texts of `--only` in a part of the page: in its commands, and in its tables' last column. */
+const namesIn = (text: string): readonly string[] =>
+  [...text.matchAll(/(?:--only |\| `)'([^']+)'/g)].map(([, name]) => name!);
+
+describe('the flags of the benchmark', () => {
+  it.each<[Flags, string[]]>([
+    [{}, ['comparison']],
+    [{ all: true }, ['comparison', 'ceiling']],
+    [{ only: 'forecast' }, ['ceiling']],
+    [{ only: 'no such row' }, []],
+  ])('%j choose rows of the kinds %j', (flags, kinds) => {
+    expect([...new Set(chooseMeasurements(flags).map(({ kind }) => kind))]).toEqual(kinds);
+  });
+});
+
+describe('the page on performance', () => {
+  it('names only rows that exist', () => {
+    expect(namesIn(page)).toContain('forecast');
+    expect(namesIn(page).filter((only) => chooseMeasurements({ only }).length === 0)).toEqual([]);
+  });
+
+  it('has every comparison in its first table', () => {
+    const listed = namesIn(/(?:^\|.*\n)+/m.exec(page)![0]);
+    const names = chooseMeasurements({}).flatMap(({ measurement }) => measurement.names);
+    expect(names.filter((name) => !listed.some((text) => name.includes(text)))).toEqual([]);
+  });
+});
