@@ -32,17 +32,22 @@ const tested = [
 ].filter((folder) => existsSync(join(root, folder, 'test')));
 
 const allFiles = '<rootDir>/test/**/*.test.ts';
-const slowFiles = '<rootDir>/test/**/*.slow.test.ts';
+const slowFiles = '**/*.slow.test.ts';
+const upstreamFiles = '**/*.upstream.test.ts';
 
 /**
- * `npm test` leaves out the slow files; see docs/maintainers/testing.md. A jest that a test starts
- * chooses for itself.
+ * `npm test` leaves out the slow files. The files that read upstream's manifests need Go, so only
+ * `npm run check -- upstream` runs them. See docs/maintainers/testing.md.
  */
-const level = process.env.JEST_LEVEL;
+const filesOfLevel = {
+  quick: [allFiles, `!${slowFiles}`, `!${upstreamFiles}`],
+  slow: [`<rootDir>/test/${slowFiles}`],
+  upstream: [`<rootDir>/test/${upstreamFiles}`],
+};
+const testMatch = filesOfLevel[process.env.JEST_LEVEL] ?? [allFiles, `!${upstreamFiles}`];
+
+// A jest that a test starts chooses for itself.
 delete process.env.JEST_LEVEL;
-const testMatch = { quick: [allFiles, '!**/*.slow.test.ts'], slow: [slowFiles] }[level] ?? [
-  allFiles,
-];
 
 /** Coverage counts sources, and the other flags follow changes to them. */
 const needsSources = process.argv.some((flag) =>

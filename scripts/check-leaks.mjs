@@ -45,7 +45,7 @@ const rules = [
   },
   { what: 'a path of one machine', pattern: new RegExp(literally(root)) },
   { what: 'the address of a registry', pattern: new RegExp(registryHosts()) },
-  // `… ? describe : describe.skip` is for the tests that need Linux or upstream's files.
+  // `… ? describe : describe.skip` is for the tests that need Linux.
   {
     what: 'a focused or skipped test',
     pattern:

@@ -10,7 +10,7 @@ import { packCommand } from './pack.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
 import { lintSite, prepareSite } from './site.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
-import { test, testAll, testMatrix } from './test.mjs';
+import { test, testAll, testMatrix, testUpstream } from './test.mjs';
 
 /** These start clusters. If they fail, the ends of the programs' logs are printed. */
 const withClusters = ['e2e', 'interop', 'garden', 'server-conformance', 'docs'];
@@ -70,6 +70,10 @@ const singles = {
     about: 'the slow tests that run a sample in CI, with every kind of pool, state and seed',
     run: testMatrix,
   },
+  upstream: {
+    about: "our schemas and the node agent, against upstream's CRDs, examples and Secrets",
+    run: testUpstream,
+  },
   explore: {
     about: 'the invariants, in every state of small pools',
     run: programCommand('explore', 'tests/explore'),
@@ -95,7 +99,7 @@ const singles = {
     run: suiteCommand('agent-crashes'),
   },
   'node-matrix': {
-    about: 'all tests of jest, on the other supported versions of Node',
+    about: 'the quick and the slow tests, on the other supported versions of Node',
     run: afterBuild('node-matrix', (args) => node([inRoot('scripts/node-matrix.mjs'), ...args])),
   },
   release: { about: 'a rehearsal of a release, with registries on loopback', run: rehearse },

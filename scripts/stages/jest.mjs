@@ -18,8 +18,8 @@ const readCounts = () => {
 
 /**
  * @param {string[]} args
- * @param {{ node?: string, level?: 'quick' | 'slow' }} options the program of Node, and which files
- *   to run; by default, all
+ * @param {{ node?: string, level?: 'quick' | 'slow' | 'upstream' }} options the program of Node,
+ *   and which files to run; by default, the quick and the slow ones
  * @returns {Promise<{ code: number, passed: number, failed: number, skipped: number }>} never
  *   without a failure where jest failed
  */

@@ -1,5 +1,6 @@
 // `npm test` and `npm run test:all`. Every stage runs even if an earlier one has failed, so that
 // one run shows all there is to mend.
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { closingLine } from '../suites/verdict.mjs';
@@ -7,15 +8,13 @@ import { build } from './build.mjs';
 import { checks, runChecks } from './checks.mjs';
 import { jest } from './jest.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
-import { stage } from './stage.mjs';
+import { node, stage } from './stage.mjs';
 
 const quickChecks = Object.keys(checks).filter((name) => checks[name].isQuick);
 const otherChecks = Object.keys(checks).filter((name) => !checks[name].isQuick);
 
-const lacking = existsSync('/proc/sys') ? "upstream's files" : "Linux's /proc, or upstream's files";
-
 const realPrograms =
-  'The manual and the suites against real programs: `.ci/run` and `npm run verify`. See tests/README.md.';
+  "The manual, upstream's files and the suites against real programs: `.ci/run` and `npm run verify`. See tests/README.md.";
 const leftOutOfQuick = [
   `Left out: the files named *.slow.test.ts, and the checks ${otherChecks.join(', ')}.`,
   'Run everything with `npm run test:all`, some tests with `npm test -- PATTERN`, or one check with `npm run check -- NAME`.',
@@ -27,10 +26,10 @@ const leftOutOfQuick = [
  * @param {{
  *   names?: string[],
  *   jestArgs?: string[],
- *   level?: 'quick' | 'slow',
+ *   level?: 'quick' | 'slow' | 'upstream',
  *   notes?: string[]
  * }} plan
- *   without arguments, jest does not run; without a level, it has all files
+ *   without arguments, jest does not run; without a level, it has the quick and the slow files
  * @returns {Promise<number>} the exit code of the first stage that failed
  */
 const runTests = async ({ names = [], jestArgs, level, notes = [] }) => {
@@ -47,7 +46,7 @@ const runTests = async ({ names = [], jestArgs, level, notes = [] }) => {
 
   const failures = codes.filter(([, code]) => code !== 0);
   if (counts.skipped > 0 && jestArgs?.length === 0) {
-    console.log(`The skipped tests need ${lacking}; see docs/maintainers/testing.md.`);
+    console.log("The skipped tests need Linux's /proc; see docs/maintainers/testing.md.");
   }
   for (const note of built === 0 ? notes : []) console.log(note);
   if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
@@ -81,6 +80,27 @@ export const testMatrix = (args) => {
   return runTests({ jestArgs: [...args, '--findRelatedTests', ...samplingFiles()] });
 };
 
+/**
+ * Takes upstream's files from its Go modules, and runs the tests named `*.upstream.test.ts`.
+ * @param {string[]} args for jest
+ */
+export const testUpstream = async (args) => {
+  // `.ci/run` accepts this skip only if it could not install Go.
+  if (spawnSync('go', ['version']).status !== 0) {
+    console.log("skipped: Go is not installed, and upstream's files come from its Go modules");
+    console.log(closingLine({ passed: 0, failed: 0, skipped: 1 }));
+    return 0;
+  }
+  const folder = inRoot('.cache/upstream');
+  const writer = inRoot('tests/oracle/dist/gardener/write-upstream-files.js');
+  process.env.UPSTREAM_FOLDER = folder;
+  return (
+    (await build({ projects: ['tests/oracle'] })) ||
+    (await stage("upstream's files", () => node([writer, folder]))) ||
+    runTests({ jestArgs: args, level: 'upstream' })
+  );
+};
+
 /** @type {Readonly<Record<string, Parameters<typeof runTests>[0]>>} */
 const plans = {
   '': { names: Object.keys(checks), jestArgs: [], notes: [realPrograms] },
@@ -91,7 +111,7 @@ const plans = {
 
 const usage = `Usage: npm run test:all [-- --checks | --slow | --rest]
 
-Runs the checks ${Object.keys(checks).join(', ')}, and then every test of jest.
+Runs the checks ${Object.keys(checks).join(', ')}, and then the quick and the slow tests.
   --checks  run only the checks that npm test leaves out
   --slow    run only the slow tests
   --rest    run both of these`;

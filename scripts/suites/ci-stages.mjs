@@ -3,7 +3,7 @@
 /** @typedef {import('./run-stages.mjs').Stage} Stage */
 
 /** @type {readonly Stage['needs'][]} */
-const knownNeeds = ['Go', 'Chromium', 'upstream'];
+const knownNeeds = ['Go', 'Chromium'];
 
 const inBackground = /\| *in the background *$/;
 

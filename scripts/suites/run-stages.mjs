@@ -15,8 +15,7 @@ import { closingLine, judge } from './verdict.mjs';
  * @property {string} title
  * @property {string} command words separated by spaces; no shell reads them
  * @property {number} minutes a stage that takes longer has hung, and fails
- * @property {Program | 'upstream' | undefined} [needs] a program to install first, or upstream's
- *   files, without which some tests skip
+ * @property {Program | undefined} [needs] a program to install first
  * @property {boolean} [inBackground] the later stages don't wait for it, and its output follows
  *   theirs
  *
@@ -96,9 +95,7 @@ const runStage = async (
   };
   // If the installer throws, the stage may not skip.
   const missing =
-    needs === 'Go' || needs === 'Chromium'
-      ? await provide(needs).catch((error) => onOutput(`${error}\n`))
-      : undefined;
+    needs === undefined ? undefined : await provide(needs).catch((error) => onOutput(`${error}\n`));
   // Suites break their clusters on purpose, so they never get the developer's.
   const { KUBECONFIG: _, ...inherited } = process.env;
   const env = { ...inherited, [logsVariable]: folder };
@@ -109,11 +106,7 @@ const runStage = async (
     onOutput,
     signal,
   });
-  const verdict = judge(end, output, {
-    seconds,
-    missing: (maySkip && missing) || undefined,
-    skipsUpstream: needs === 'upstream',
-  });
+  const verdict = judge(end, output, { seconds, missing: (maySkip && missing) || undefined });
   /** @type {Outcome} */
   const outcome = { ...verdict, title, took: since(begun), details: [], files: timedFiles(output) };
   if (verdict.result === 'FAILED') {

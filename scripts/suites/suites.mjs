@@ -84,6 +84,7 @@ export const suites = [
     name: 'server-conformance',
     after: '`kube-runtime`, `test-cluster`, the CRDs of `api`',
     command: 'npm run check -- server-conformance',
+    needs: 'Go',
     builds: [controlPlane],
   },
   {
@@ -141,7 +142,6 @@ export const suites = [
     name: 'newer-node',
     after: "code that uses Node's built-ins, dependencies, how a client's objects are read",
     command: 'npm run check -- node-matrix',
-    needs: 'upstream',
     builds: [controlPlane],
   },
   {

@@ -1,5 +1,5 @@
-// Decides whether a stage passed. A skipped check fails the stage, unless the list of stages allows
-// a reason for skipping, and that reason applies.
+// Decides whether a stage passed. A skipped check fails the stage, unless the stage needs a
+// program that cannot be installed.
 import { stripVTControlCharacters } from 'node:util';
 import { formatDuration } from '../stages/duration.mjs';
 
@@ -15,7 +15,6 @@ import { formatDuration } from '../stages/duration.mjs';
  * @property {number} seconds the deadline
  * @property {string | undefined} [missing] why a program that the stage needs is missing and cannot
  *   be installed
- * @property {boolean} [skipsUpstream] whether the stage has tests that need upstream's files
  */
 
 /**
@@ -49,7 +48,7 @@ export const closingLine = ({ passed, failed, skipped }) =>
 export const judge = (
   { code, isTimedOut, isInterrupted, leftOver },
   output,
-  { seconds, missing, skipsUpstream = false },
+  { seconds, missing },
 ) => {
   const reported = closingCounts(stripVTControlCharacters(output));
   const counts = reported ?? { passed: 1, failed: 0, skipped: 0 };
@@ -71,14 +70,10 @@ export const judge = (
   if (counts.skipped > 0 && missing !== undefined) {
     return { result: 'SKIPPED', reason: missing, counts };
   }
-  if (counts.skipped > 0 && !skipsUpstream) {
+  if (counts.skipped > 0) {
     const why = /^(?:== .*: )?skip(?:ped)?[:,]? (.+)$/m.exec(output)?.[1];
     return fail(`it skipped ${counts.skipped} of its checks${why === undefined ? '' : `: ${why}`}`);
   }
   if (counts.passed === 0) return fail('it checked nothing');
-  return {
-    result: 'passed',
-    counts,
-    ...(counts.skipped > 0 && { reason: `${counts.skipped} skipped for lack of upstream's files` }),
-  };
+  return { result: 'passed', counts };
 };

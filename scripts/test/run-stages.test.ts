@@ -203,13 +203,6 @@ describe('a skipped check', () => {
       1,
       'FAILED: it skipped 1',
     ],
-    [
-      "is counted if it needs upstream's files",
-      'upstream',
-      { maySkip: false },
-      0,
-      "passed: 1 skipped for lack of upstream's files",
-    ],
   ])('%s', async (_, needs, options, code, result) => {
     const expected = {
       code,

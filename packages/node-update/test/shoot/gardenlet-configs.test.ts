@@ -1,8 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { marks, type OperatingSystemConfig, type Secret } from '@gardener-inplace/api';
-import { parse } from 'yaml';
+import { marks } from '@gardener-inplace/api';
 import { paths } from '../../src/index.js';
 import {
   annotationsOf,
@@ -14,27 +11,14 @@ import {
   settledNode,
   textFile,
 } from '../fixture.js';
-import {
-  apply,
-  bootWithFreshEtc,
-  newNode,
-  resultOf,
-  settle,
-  textOf,
-  updateCommand,
-} from './shoot-node.js';
+import { agentKubeconfig, binary, installed, name, unitFile } from './installed-agent.js';
+import { apply, bootWithFreshEtc, newNode, resultOf, settle, textOf } from './shoot-node.js';
 
-const name = 'gardener-node-agent.service';
-const unitFile = `${paths.units}/${name}`;
-const binary = '/opt/bin/gardener-node-agent';
 const settingsFile = '/var/lib/gardener-node-agent/config-v1.yaml';
 const gardener = {
   units: [{ name, content: `ExecStart=${binary}` }],
   files: [textFile(binary, 'theirs')],
 };
-const installed = { [unitFile]: 'ours', [binary]: 'ours' };
-const kubeconfig = '{"clusters":[{"name":"c","cluster":{"server":"https://api.example"}}]}';
-const agentKubeconfig = { '/var/lib/gardener-node-agent/credentials/kubeconfig': kubeconfig };
 
 describe("gardener-node-agent's unit and binary", () => {
   it.each([name, 'other.service'])(
@@ -151,64 +135,5 @@ describe('a node of a Shoot', () => {
     const before = memory.tokenSyncs();
     await apply(memory, config({ files: [textFile(settingsFile, 'path: /var/lib/token')] }));
     expect(memory.tokenSyncs()).toBe(before + 1);
-  });
-});
-
-const upstream =
-  process.env['GARDENER_INPLACE_UPSTREAM'] ??
-  join(import.meta.dirname, '../../../../../shared/data/upstream');
-const folder = join(upstream, 'gardenlet-secrets');
-
-// Upstream's Secrets are not ours to publish: these run where a copy lies beside the repository.
-(existsSync(folder) ? describe : describe.skip)('the Secrets that gardenlet made', () => {
-  it('are carried out whole, one after another', async () => {
-    const files = { ...installed, ...agentKubeconfig, [paths.bootstrapToken]: 'token' };
-    const memory = newNode(config(), {
-      files,
-      osRelease: osRelease('1443.8.0'),
-      command: updateCommand,
-    });
-    const drained: string[] = [];
-    for (const [at, file] of readdirSync(folder).toSorted().entries()) {
-      const secret = JSON.parse(readFileSync(join(folder, file), 'utf8')) as Secret;
-      const { spec } = parse(
-        Buffer.from(secret.data?.['osc.yaml'] ?? '', 'base64').toString(),
-      ) as OperatingSystemConfig;
-      memory.setSecret({ ...secret, metadata: { ...secret.metadata, name: secretName } });
-      await settle(memory);
-      if (annotationsOf(memory)[marks.heldBack] !== undefined) {
-        drained.push(file);
-        makeReady(memory, `2026-02-0${at}T00:00:00Z`);
-        await settle(memory);
-      }
-      expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(
-        secret.metadata?.annotations?.[marks.secretChecksum],
-      );
-      for (const {
-        path,
-        permissions,
-        content: { inline, imageRef },
-      } of (spec.files ?? []).filter((entry) => entry.path !== binary)) {
-        const data =
-          inline &&
-          Buffer.from(inline.data, inline.encoding === 'b64' ? 'base64' : 'utf8').toString();
-        expect(memory.files.get(path)).toEqual({
-          content: data ?? `${imageRef?.image}:${imageRef?.filePathInImage}`,
-          mode: permissions,
-        });
-      }
-      for (const unit of (spec.units ?? []).filter((entry) => entry.name !== name)) {
-        expect(textOf(memory, `${paths.units}/${unit.name}`)).toBe(unit.content);
-        expect(memory.jobs).toContain(`restart ${unit.name}`);
-      }
-      expect(textOf(memory, '/etc/containerd/config.toml')).toContain(
-        `"${spec.criConfig?.containerd?.sandboxImage}"`,
-      );
-      expect([textOf(memory, binary), textOf(memory, unitFile) ?? 'ours']).toEqual([
-        'ours',
-        'ours',
-      ]);
-    }
-    expect(drained).toEqual(['3-reserved.json', '4-minor-and-os.json', '5-ca.json']);
   });
 });

@@ -1,7 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { parse } from 'yaml';
 import { checkStructure, type StructureKind } from '../../src/index.js';
 import { shoot } from '../builders.js';
 
@@ -88,24 +85,5 @@ describe('checkStructure', () => {
     expect(checkStructure('Secrets' as StructureKind, {})).toMatchObject([
       { type: 'NotSupported', field: 'kind', value: 'Secrets' },
     ]);
-  });
-});
-
-// Upstream's manifests are not ours to publish: these run where a copy lies beside the repository.
-const upstream =
-  process.env['GARDENER_INPLACE_UPSTREAM'] ??
-  join(import.meta.dirname, '../../../../../shared/data/upstream');
-const examples = [
-  ['Shoot', 'shoot.yaml'],
-  ['CloudProfile', 'cloudprofile.yaml'],
-  ['NamespacedCloudProfile', 'namespacedcloudprofile.yaml'],
-] as const;
-const present = examples.filter(([, file]) => existsSync(join(upstream, file)));
-if (present.length === 0) console.log(`no upstream manifests at ${upstream}: left out`);
-
-// Upstream's manifests are not ours to publish: these run where a copy lies beside the repository.
-(present.length > 0 ? describe : describe.skip)('example manifests of Gardener', () => {
-  it.each(present.length > 0 ? present : examples)('%s has nothing wrong', (kind, file) => {
-    expect(told(kind, parse(readFileSync(join(upstream, file), 'utf8')))).toEqual([]);
   });
 });

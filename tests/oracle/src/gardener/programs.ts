@@ -66,6 +66,26 @@ export function releaseOf(module: string): string {
 }
 
 /**
+ * Downloads a module that the programs are built with, unless Go has it already.
+ * @returns the folder with the module's files
+ * @throws Error if Go is not installed, or cannot download the module
+ */
+export function downloadModule(module: string): string {
+  const reason = whyNoGo();
+  if (reason !== undefined) throw new Error(reason);
+  const { stdout, stderr } = spawnSync('go', ['mod', 'download', '-json', module], {
+    cwd: `${sources}gardener`,
+    encoding: 'utf8',
+    env: { ...process.env, ...environment },
+  });
+  const answer = JSON.parse(stdout || '{}') as { Dir?: string; Error?: string };
+  if (answer.Dir === undefined) {
+    throw new Error(`${module} can't be downloaded: ${answer.Error ?? firstLine(stderr)}`);
+  }
+  return answer.Dir;
+}
+
+/**
  * Builds a program once per machine. The first one takes minutes, since it compiles Gardener and
  * Kubernetes' libraries.
  * @param report called before each step that takes long

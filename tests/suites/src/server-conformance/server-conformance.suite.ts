@@ -12,7 +12,7 @@ import { type BothServers, connect } from './rows/both-servers.js';
 import { installDefinitions } from './session/definitions.js';
 import { endInOrder, interrupted } from './session/interruption.js';
 import type { Server } from './session/server.js';
-import { knownDefinitions, upstreamFolder } from './session/upstream.js';
+import { knownDefinitions } from './session/upstream.js';
 
 const minutes = 60_000;
 const source = findControlPlane();
@@ -47,11 +47,7 @@ async function start(): Promise<void> {
     forget,
   };
   console.log(`test-cluster ${cluster.url} and control plane ${plane.url}`);
-  const folder = upstreamFolder();
-  if (folder === undefined) {
-    console.log("upstream's own CRDs are not there: those that packages/api ships stand in");
-  }
-  await installDefinitions([mine, real], knownDefinitions(folder), undo);
+  await installDefinitions([mine, real], knownDefinitions(), undo);
   both = await connect([mine, real], plane.kubectl);
   await undo.add(() => both.close());
 }

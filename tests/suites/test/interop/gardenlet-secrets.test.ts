@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { fillIn, gardenletSteps } from '../../src/interop/agents/gardenlet-secrets.js';
 
@@ -18,11 +19,8 @@ describe("gardenlet's Secrets", () => {
     );
   });
 
-  it('are skipped with a reason where they are missing', async () => {
-    const message = expect.stringContaining('set GARDENER_INPLACE_UPSTREAM');
-    await expect(gardenletSteps(import.meta.dirname)).rejects.toMatchObject({
-      name: 'Unavailable',
-      message,
-    });
+  it('fail the scene if the program that makes them is missing', async () => {
+    const missing = join(import.meta.dirname, 'no-such-program');
+    await expect(gardenletSteps(missing)).rejects.toMatchObject({ code: 'ENOENT' });
   });
 });

@@ -1,6 +1,8 @@
 // Runs what a seed does for the nodes of one Shoot: gardenlet's tasks for them, its controllers for
 // the Shoot's status and the seed's heartbeat, and the controllers of a provider extension and an
 // operating system extension.
+//
+// `seed secret` runs no controller. It prints the Secret that gardenlet writes for node agents.
 package main
 
 import (
@@ -43,6 +45,15 @@ type settings struct {
 }
 
 func main() {
+	logf.SetLogger(textlogger.NewLogger(textlogger.NewConfig()))
+	features.RegisterFeatureGates()
+	if len(os.Args) == 2 && os.Args[1] == "secret" {
+		if err := printSecret(context.Background(), os.Stdin, os.Stdout); err != nil {
+			log.Fatal(err)
+		}
+		return
+	}
+
 	lifeline.Hold()
 	var given settings
 	// controller-runtime has a flag of its own for the kubeconfig.
@@ -55,8 +66,6 @@ func main() {
 	flags.StringVar(&given.image, "image", "", "Name of the machine image")
 	flags.StringVar(&given.command, "update-command", "", "Program that updates a machine to the version in its argument")
 	_ = flags.Parse(os.Args[1:])
-	logf.SetLogger(textlogger.NewLogger(textlogger.NewConfig()))
-	features.RegisterFeatureGates()
 	log.Fatal(run(context.Background(), given))
 }
 

@@ -118,5 +118,5 @@ export async function* compareOnSequence(context: SceneContext): AsyncIterable<C
 }
 
 export async function* compareOnGardenletSecrets(context: SceneContext): AsyncIterable<Check> {
-  yield* compareAgents(context, await gardenletSteps(), 1);
+  yield* compareAgents(context, await gardenletSteps(context.originals('seed')), 1);
 }

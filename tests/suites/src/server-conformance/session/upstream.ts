@@ -1,28 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { readDefinitions } from '@gardener-inplace-tests/oracle/upstream-files';
 import { parse } from 'yaml';
 import { at, type Json } from './json.js';
-
-const beside = fileURLToPath(new URL('../../../../../../shared/data/upstream', import.meta.url));
-
-/** The folder with upstream's own manifests, where there is one. */
-export const upstreamFolder = (): string | undefined => {
-  const folder = process.env['GARDENER_INPLACE_UPSTREAM'] ?? beside;
-  return existsSync(folder) ? folder : undefined;
-};
-
-const definitionsIn = (
-  folder: string,
-  isDefinition: (file: string) => boolean,
-): ReadonlyMap<string, Json> => {
-  const files = readdirSync(folder).filter(isDefinition);
-  const definitions = files.map((file) => parse(readFileSync(join(folder, file), 'utf8')) as Json);
-  return new Map(
-    definitions.map((definition) => [String(at(definition, 'metadata.name')), definition]),
-  );
-};
 
 const shipped = join(
   dirname(createRequire(import.meta.url).resolve('@gardener-inplace/api/package.json')),
@@ -30,11 +11,16 @@ const shipped = join(
 );
 
 /**
- * CustomResourceDefinitions by name: upstream's own, and those that api ships for what upstream's
- * folder lacks.
+ * CustomResourceDefinitions by name: upstream's own, and those that api ships for the other kinds.
+ * @throws Error if one of upstream's is missing
  */
-export const knownDefinitions = (folder: string | undefined): ReadonlyMap<string, Json> =>
-  new Map([
-    ...definitionsIn(shipped, (file) => file.endsWith('.yaml')),
-    ...(folder === undefined ? [] : definitionsIn(folder, (file) => file.startsWith('crd-'))),
-  ]);
+export function knownDefinitions(): ReadonlyMap<string, Json> {
+  const ours = readdirSync(shipped)
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => readFileSync(join(shipped, file), 'utf8'));
+  // Upstream's come last, so each replaces ours of the same name.
+  const definitions = [...ours, ...readDefinitions().values()].map((text) => parse(text) as Json);
+  return new Map(
+    definitions.map((definition) => [String(at(definition, 'metadata.name')), definition]),
+  );
+}

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { Ajv } from 'ajv';
@@ -10,12 +10,8 @@ import {
 } from '@gardener-inplace/worker-pool';
 import { manualPool, poolWith, rollingPool, shootWith, valueOf } from './shoots.js';
 
-// Upstream's manifests are not ours to publish: these run where a copy lies beside the repository.
-const upstream =
-  process.env['GARDENER_INPLACE_UPSTREAM'] ??
-  join(import.meta.dirname, '../../../../shared/data/upstream');
-const isPresent = existsSync(upstream);
-if (!isPresent) console.log(`upstream-schemas: skipped, there are no CRDs in ${upstream}`);
+// `npm run check -- upstream` fills this folder and runs these tests.
+const folder = process.env['UPSTREAM_FOLDER']!;
 
 interface CustomResourceDefinition {
   readonly spec: {
@@ -44,7 +40,7 @@ function closed(schema: unknown): unknown {
 }
 
 const complaints = (file: string, object: unknown): readonly string[] => {
-  const documents = parseAllDocuments(readFileSync(join(upstream, file), 'utf8')).map(
+  const documents = parseAllDocuments(readFileSync(join(folder, file), 'utf8')).map(
     (document) => document.toJS() as CustomResourceDefinition | null,
   );
   const schema = documents.find((document) => document?.spec)?.spec.versions[0]?.schema
@@ -86,11 +82,8 @@ const shoot = shootWith({
   },
 });
 
-// Upstream's schemas are not ours to publish: these run where a copy lies beside the repository.
-(isPresent ? describe : describe.skip)('objects fit the schemas of the real CRDs', () => {
-  const worker = isPresent
-    ? valueOf(buildWorker({ shoot, namespace: 'shoot--dev--a' }))
-    : undefined;
+describe('objects fit the schemas of the real CRDs', () => {
+  const worker = valueOf(buildWorker({ shoot, namespace: 'shoot--dev--a' }));
 
   it('Worker', () => {
     expect(complaints('crd-extensions.gardener.cloud_workers.yaml', worker)).toEqual([]);
@@ -99,8 +92,8 @@ const shoot = shootWith({
   it.each(pools.map(({ name }) => name))(
     'MachineDeployments and MachineClasses of pool %s',
     (name) => {
-      const pool = worker?.spec.pools.find((candidate) => candidate.name === name);
-      if (worker === undefined || pool === undefined) {
+      const pool = worker.spec.pools.find((candidate) => candidate.name === name);
+      if (pool === undefined) {
         throw new Error(`the Worker has no pool ${name}`);
       }
       const { machineDeployments, machineClasses } = valueOf(
@@ -108,12 +101,12 @@ const shoot = shootWith({
       );
       expect(
         machineDeployments.flatMap((object) =>
-          complaints('crd-machine.sapcloud.io_machinedeployments.yaml', object),
+          complaints('machine.sapcloud.io_machinedeployments.yaml', object),
         ),
       ).toEqual([]);
       expect(
         machineClasses.flatMap((object) =>
-          complaints('crd-machine.sapcloud.io_machineclasses.yaml', object),
+          complaints('machine.sapcloud.io_machineclasses.yaml', object),
         ),
       ).toEqual([]);
     },
@@ -143,7 +136,7 @@ const shoot = shootWith({
   it('and a field that a server would drop is noticed', () => {
     expect(
       complaints('crd-extensions.gardener.cloud_workers.yaml', {
-        spec: { ...worker?.spec, unknown: true },
+        spec: { ...worker.spec, unknown: true },
       }),
     ).toEqual(['/spec must NOT have additional properties {"additionalProperty":"unknown"}']);
   });

@@ -1,16 +1,22 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
+import { parse } from 'yaml';
 import { schemas } from '../../src/index.js';
-import { readUpstream, upstreamIsPresent } from './upstream.js';
 import { problemsOf, type Kind } from './validators.js';
 
-// Upstream's manifests are not ours to publish: these run where a copy lies beside the repository.
-const describeWithUpstream = upstreamIsPresent ? describe : describe.skip;
+// `npm run check -- upstream` fills this folder and runs these tests.
+const folder = process.env['UPSTREAM_FOLDER']!;
 
-describeWithUpstream('example manifests of upstream pass, misspelling check included', () => {
+/** The document in an upstream file, with its `<placeholders>` filled in. */
+const readUpstream = (file: string): unknown =>
+  parse(readFileSync(join(folder, file), 'utf8').replace(/<[^>\n]*>/g, 'placeholder'));
+
+describe('example manifests of upstream pass, misspelling check included', () => {
   it.each([
-    ['shoot.yaml', 'Shoot'],
-    ['cloudprofile.yaml', 'CloudProfile'],
-    ['namespacedcloudprofile.yaml', 'NamespacedCloudProfile'],
+    ['90-shoot.yaml', 'Shoot'],
+    ['30-cloudprofile.yaml', 'CloudProfile'],
+    ['35-namespacedcloudprofile.yaml', 'NamespacedCloudProfile'],
   ] as const)('%s', (file, kind) => {
     expect(problemsOf(kind, readUpstream(file))).toEqual([]);
   });
@@ -55,12 +61,12 @@ const accepts = (root: Schema, schema: Schema, path: readonly string[]): boolean
   return named ? accepts(root, named, rest) : schema.additionalProperties !== false;
 };
 
-describeWithUpstream('every field of a CRD is known or let through', () => {
+describe('every field of a CRD is known or let through', () => {
   it.each([
-    ['crd-machine.sapcloud.io_machinedeployments.yaml', 'MachineDeployment'],
-    ['crd-machine.sapcloud.io_machinesets.yaml', 'MachineSet'],
-    ['crd-machine.sapcloud.io_machines.yaml', 'Machine'],
-    ['crd-machine.sapcloud.io_machineclasses.yaml', 'MachineClass'],
+    ['machine.sapcloud.io_machinedeployments.yaml', 'MachineDeployment'],
+    ['machine.sapcloud.io_machinesets.yaml', 'MachineSet'],
+    ['machine.sapcloud.io_machines.yaml', 'Machine'],
+    ['machine.sapcloud.io_machineclasses.yaml', 'MachineClass'],
     ['crd-extensions.gardener.cloud_workers.yaml', 'Worker'],
     ['crd-extensions.gardener.cloud_operatingsystemconfigs.yaml', 'OperatingSystemConfig'],
   ] as const satisfies readonly (readonly [string, Kind])[])('%s', (file, kind) => {
@@ -111,12 +117,12 @@ const crdHas = (
   return inner !== undefined && crdHas(inner, rest);
 };
 
-describeWithUpstream('what we name beyond a CRD is known by name', () => {
+describe('what we name beyond a CRD is known by name', () => {
   it.each([
-    ['crd-machine.sapcloud.io_machinedeployments.yaml', 'MachineDeployment', []],
-    ['crd-machine.sapcloud.io_machinesets.yaml', 'MachineSet', []],
-    ['crd-machine.sapcloud.io_machines.yaml', 'Machine', []],
-    ['crd-machine.sapcloud.io_machineclasses.yaml', 'MachineClass', []],
+    ['machine.sapcloud.io_machinedeployments.yaml', 'MachineDeployment', []],
+    ['machine.sapcloud.io_machinesets.yaml', 'MachineSet', []],
+    ['machine.sapcloud.io_machines.yaml', 'Machine', []],
+    ['machine.sapcloud.io_machineclasses.yaml', 'MachineClass', []],
     [
       'crd-extensions.gardener.cloud_workers.yaml',
       'Worker',
