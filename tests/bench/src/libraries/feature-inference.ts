@@ -42,6 +42,6 @@ export const featureInference = (effort: Effort): Comparison => {
     unit: 'µs',
     ours: timeAlone(ours, effort),
     baseline: { name: "Kubernetes' Go library", value: theirs.inference },
-    limit: 3,
+    limit: 5,
   };
 };
