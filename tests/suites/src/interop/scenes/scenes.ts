@@ -148,7 +148,7 @@ const singleNodes: readonly Scene[] = [
   {
     name: 'gardenlet-secrets',
     title: "both agents apply gardenlet's own Secrets, and their nodes are compared",
-    isDefault: false,
+    isDefault: true,
     programs: ['seed'],
     run: compareOnGardenletSecrets,
   },
