@@ -9,26 +9,27 @@ import { idleAgent, idleAgentRows } from './idle-agent/idle-agent.js';
 import { poolTraffic, poolTrafficRow } from './idle-agent/pool-traffic.js';
 import { slowList, slowListRow } from './informer/slow-list.js';
 import { forecastRow, poolForecast } from './libraries/pool-forecast.js';
-import { planAgainstMarks, planRow } from './libraries/pool-plan.js';
+import { planRow, poolPlan } from './libraries/pool-plan.js';
 import { preflightLinear, preflightRow } from './libraries/preflight-linear.js';
 import { lacksProc } from './machine-needs.js';
 import type { Effort } from './measure.js';
 import { planGrowth } from './plan-growth/plan-growth.js';
 import { dumpRows, dumps } from './plugin/dumps.js';
 import { installedSize, lightnessRows } from './plugin/lightness.js';
-import { drainCheckCost, readRows, serverMemory } from './plugin/reads.js';
+import { downloadedBytes, drainCheckCost, readRows, serverMemory } from './plugin/reads.js';
 import type { Ceiling, Measurement } from './row.js';
 
 /** These watch a real process through /proc. */
 const ofProgram = { isLong: true, lacks: lacksProc } as const;
 
 export const ceilings = (effort: Effort): readonly Measurement<Ceiling>[] => [
-  { names: [planRow], run: () => planAgainstMarks(effort) },
+  { names: [planRow], run: () => poolPlan(effort) },
   { names: [planRow], isLong: true, run: () => planGrowth(effort) },
   { names: [forecastRow], run: () => poolForecast(effort) },
   { names: [preflightRow], run: () => preflightLinear(effort) },
   { names: [slowListRow], run: slowList },
   { names: [lightnessRows.size], run: installedSize },
+  { names: [readRows.bytes], run: downloadedBytes },
   { names: [readRows.memory], isLong: true, run: serverMemory },
   { names: [readRows.time, readRows.memory], isLong: true, run: drainCheckCost },
   { names: Object.values(dumpRows), isLong: true, run: dumps },

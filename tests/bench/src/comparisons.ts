@@ -9,13 +9,10 @@ import { featureInference, inferenceRow } from './libraries/feature-inference.js
 import { featureMatching, matchingRows } from './libraries/feature-matching.js';
 import { featureMemory, memoryRow } from './libraries/feature-memory.js';
 import { poolHash, poolHashRow } from './libraries/pool-hash.js';
-import { planAgainstParsing, planRow } from './libraries/pool-plan.js';
-import { requiredFeatures, requiredFeaturesRow } from './libraries/required-features.js';
 import { shootUpdate, shootUpdateRow } from './libraries/shoot-update.js';
 import { lacksControlPlane, lacksGo, lacksProc } from './machine-needs.js';
 import type { Effort } from './measure.js';
 import { lightnessRows, validateStart } from './plugin/lightness.js';
-import { downloadedBytes, readRows } from './plugin/reads.js';
 import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './rollout-time.js';
 import { rolloutWaits, rolloutWaitsRow } from './rollout-waits.js';
 import type { Comparison, Measurement } from './row.js';
@@ -35,13 +32,10 @@ export const comparisons = (effort: Effort): readonly Measurement<Comparison>[] 
   },
   { names: [inferenceRow], isLong: true, lacks: lacksGo, run: () => featureInference(effort) },
   { names: [feasibleNodesRow], run: () => feasibleNodes(effort) },
-  { names: [requiredFeaturesRow], run: () => requiredFeatures(effort) },
   { names: [memoryRow], run: featureMemory },
   { names: [poolHashRow], run: () => poolHash(effort) },
-  { names: [planRow], run: () => planAgainstParsing(effort) },
   { names: Object.values(informerRows), isLong: true, run: informerCache },
   { names: [conductorTimeRow], isLong: true, lacks: lacksProc, run: conductorTime },
   { names: [jsonFileRow], isLong: true, run: jsonFile },
   { names: [lightnessRows.start], isLong: true, run: validateStart },
-  { names: [readRows.bytes], run: downloadedBytes },
 ];

@@ -21,7 +21,7 @@ interface NotMeasured {
 export type Result = Measured | NotMeasured;
 
 function judge(kind: Kind, row: Row): Measured {
-  const { ours, baseline, limit = Infinity } = row;
+  const { ours, baseline, limit } = row;
   const ratio = baseline && ours / baseline.value;
   // A side that never finished has no finite figure, and proves nothing.
   const isKnown = [ours, baseline?.value ?? 0, ratio ?? 0].every(Number.isFinite);
@@ -65,6 +65,6 @@ export function formatResult(result: Result): string {
     figures += ` against ${rounded(baseline.value)} ${unit} for ${baseline.name}`;
     figures += `, ratio ${rounded(ratio)}`;
   }
-  if (limit !== undefined) figures += `; fails above ${limit}`;
+  figures += `; fails above ${limit}`;
   return [`${start} (${input}): ${figures}`, ...details].join(`\n${' '.repeat(22)}`);
 }

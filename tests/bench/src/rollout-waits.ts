@@ -109,6 +109,7 @@ export function* rolloutWaits(): Generator<Comparison> {
       unit: 'min',
       ours: median.ours,
       baseline: { name: 'a kubectl drain loop', value: median.peer },
+      limit: 1.5,
       details: [`the loop takes ${(peer.length / clusters).toFixed(1)} min on average`, ...details],
     };
   }

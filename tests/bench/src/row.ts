@@ -19,7 +19,7 @@ export interface Row {
    * The row fails above this ratio to the baseline, or above this figure if it has no baseline. A
    * limit is an alarm, and claims nothing about the product.
    */
-  readonly limit?: number | undefined;
+  readonly limit: number;
   /** Lines that explain the figure. */
   readonly details?: readonly string[];
 }
@@ -30,9 +30,7 @@ export interface Comparison extends Row {
 }
 
 /** A row that only notices that we got slower or larger. */
-export interface Ceiling extends Row {
-  readonly limit: number;
-}
+export type Ceiling = Row;
 
 /** Some rows that are measured together. */
 export interface Measurement<Kind extends Row> {

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { formatResult, type Result, takeMeasurement } from '../src/results.js';
 import type { Measurement, Row } from '../src/row.js';
 
-const row: Row = { name: 'plan', input: '10 nodes', unit: 'ms', ours: 6 };
+const row: Row = { name: 'plan', input: '10 nodes', unit: 'ms', ours: 6, limit: 10 };
 const against = (value: number) => ({ baseline: { name: 'parsing', value } });
 
 async function resultsOf(measurement: Omit<Measurement<Row>, 'names'>): Promise<Result[]> {
@@ -20,9 +20,9 @@ describe('a row', () => {
     ['a figure at its limit', { limit: 6 }, 'passed'],
     ['a figure above its limit', { limit: 5 }, 'failed'],
     ['a figure above a limit of 0', { limit: 0 }, 'failed'],
-    ['a comparison that we lose, without a limit', against(1), 'passed'],
+    ['a comparison that we lose, within its limit', against(1), 'passed'],
     ['a figure that is no number', { ours: NaN, limit: 6 }, 'failed'],
-    ['a rollout that never ends, without a limit', { ours: Infinity, ...against(1) }, 'failed'],
+    ['a rollout that never ends', { ours: Infinity, ...against(1) }, 'failed'],
     ['a peer that never ends', { ...against(Infinity), limit: 2 }, 'failed'],
     ['a peer that took no time', against(0), 'failed'],
   ])('with %s', async (_, part, result) => {

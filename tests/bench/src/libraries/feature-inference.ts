@@ -4,7 +4,7 @@ import { requiredForScheduling } from '@gardener-inplace/declared-features';
 import { type Effort, timeAlone } from '../measure.js';
 import type { Comparison } from '../row.js';
 
-export const inferenceRow = 'features that a pod requires, against Go';
+export const inferenceRow = 'features that a pod requires';
 
 /** Pods of which some use what not every node has. */
 const pods: readonly Pod[] = Array.from({ length: 1_000 }, (_, index) => ({

@@ -36,5 +36,6 @@ export const featureMemory = (): Comparison => {
     unit: 'bytes',
     ours,
     baseline: { name: 'a Map from name to node', value: floor },
+    limit: 4,
   };
 };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { stringify } from 'yaml';
-import type { Ceiling } from '../row.js';
+import { type Ceiling, toMebibytes } from '../row.js';
 import { budgets, node, podsPerNode, podTemplate, podText } from './cluster.js';
 import { peakMemoryRow, runPlugin, type Usage } from './run-plugin.js';
 
@@ -67,6 +67,14 @@ export async function* dumps(): AsyncGenerator<Ceiling> {
   const yaml = await checkDump('yaml', nodes);
   yield peakMemoryRow(dumpRows.memory, json.input, json);
   yield peakMemoryRow(dumpRows.memory, yaml.input, yaml);
+  yield {
+    name: dumpRows.memory,
+    input: yaml.input,
+    unit: 'MiB',
+    ours: toMebibytes(yaml.peakBytes),
+    baseline: { name: 'the same dump as JSON', value: toMebibytes(json.peakBytes) },
+    limit: 2,
+  };
   yield {
     name: dumpRows.cpu,
     input: yaml.input,

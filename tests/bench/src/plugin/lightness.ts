@@ -46,8 +46,11 @@ type Times = Readonly<Record<'wall' | 'processor', number>>;
 /** Node cannot tell the processor time of a child, but bash can. */
 function timesOf(args: readonly string[]): Times {
   const script = 'TIMEFORMAT="%3R %3U %3S"; time "$@" &> /dev/null';
+  // Node 20 reads these certificates at every start, which would more than double the floor.
+  const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
   const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, ...args], {
     encoding: 'utf8',
+    env,
   });
   if (status !== 0) throw new Error(`node ${args.join(' ')} exited with ${status}`);
   // The locale decides between a point and a comma.
@@ -82,15 +85,12 @@ export function validateStart(): Comparison {
   const wall = best('wall');
   const processor = best('processor');
   const { clock, ours, floor } = wall.ratio > processor.ratio ? wall : processor;
-  // Node 20 reads these certificates at every start, which more than doubles the floor. The limit
-  // of 2.5 was set with them.
-  const certificates = process.env['NODE_EXTRA_CA_CERTS'] ? ', with NODE_EXTRA_CA_CERTS' : '';
   return {
     name: lightnessRows.start,
-    input: `a Shoot and its CloudProfile, ${clock} time${certificates}`,
+    input: `a Shoot and its CloudProfile, ${clock} time`,
     unit: 'ms',
     ours,
     baseline: { name: 'node -e 0', value: floor },
-    limit: certificates === '' ? 5 : 2.5,
+    limit: 5,
   };
 }

@@ -1,4 +1,4 @@
-import type { Ceiling, Comparison } from '../row.js';
+import type { Ceiling } from '../row.js';
 import { podsPerNode } from './cluster.js';
 import { peakMemoryRow, runPlugin } from './run-plugin.js';
 import { machineNamespace, startServer } from './server.js';
@@ -16,7 +16,7 @@ const sizeOf = (nodes: number): string => `${nodes} nodes and ${nodes * podsPerN
  * and their workloads' other pods. A cluster of about 30 nodes or fewer can exceed the limit,
  * because its lists are too short for the API server to compress.
  */
-export async function* downloadedBytes(): AsyncGenerator<Comparison> {
+export async function* downloadedBytes(): AsyncGenerator<Ceiling> {
   const nodes = 500;
   for (const isRolling of [false, true]) {
     const server = await startServer(nodes, isRolling);
