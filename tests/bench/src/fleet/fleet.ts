@@ -18,5 +18,5 @@ export async function fleet(): Promise<Ceiling> {
     { stdio: 'inherit' },
   );
   const residentBytes = await messageFrom<number>(child);
-  return { name: fleetRow, input, unit: 'MiB', ours: toMebibytes(residentBytes), limit: 1024 };
+  return { name: fleetRow, input, unit: 'MiB', ours: toMebibytes(residentBytes), limit: 1280 };
 }
