@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readManifests } from '@gardener-inplace/cli';
 import { shootOf } from './libraries/shoot-update.js';
+import { medianRound, type Round } from './measure.js';
 import type { Comparison } from './row.js';
 
 export const jsonFileRow = 'reading a JSON file';
@@ -16,8 +17,7 @@ async function processorTime(work: () => Promise<unknown>): Promise<number> {
 
 /**
  * Reading a dump of `kubectl get -o json`, against reading the file and `JSON.parse`. Cutting a
- * List into items takes a second pass over its text, which is the price of reading any size. The
- * best of five rounds counts.
+ * List into items takes a second pass over its text, which is the price of reading any size.
  */
 export async function jsonFile(): Promise<Comparison> {
   const text = JSON.stringify(
@@ -27,26 +27,25 @@ export async function jsonFile(): Promise<Comparison> {
   );
   const folder = await mkdtemp(join(tmpdir(), 'bench-'));
   const file = join(folder, 'dump.json');
-  let ours = Infinity;
-  let floor = Infinity;
+  const rounds: Round[] = [];
   try {
     await writeFile(file, text);
-    for (let round = 0; round < 5; round += 1) {
-      ours = Math.min(ours, await processorTime(() => readManifests(file)));
-      floor = Math.min(
-        floor,
-        await processorTime(async () => JSON.parse(await readFile(file, 'utf8'))),
-      );
+    while (rounds.length < 9) {
+      rounds.push({
+        ours: await processorTime(() => readManifests(file)),
+        baseline: await processorTime(async () => JSON.parse(await readFile(file, 'utf8'))),
+      });
     }
   } finally {
     await rm(folder, { recursive: true });
   }
+  const { ours, baseline } = medianRound(rounds);
   return {
     name: jsonFileRow,
     input: `a List of ${Math.round(text.length / 1e6)} MB`,
     unit: 'ms',
     ours,
-    baseline: { name: 'readFile and JSON.parse', value: floor },
+    baseline: { name: 'readFile and JSON.parse', value: baseline },
     limit: 6,
   };
 }

@@ -1,16 +1,27 @@
-// Times a function of ours, alone or in turn with another one.
+// Times a function of ours in turn with its baseline.
 import type { Baseline } from './row.js';
 
 export interface Effort {
-  /** How often each function is measured; the best round counts. */
+  /** How often both sides are measured in turn. */
   readonly rounds: number;
-  /** How long one round repeats its work, in milliseconds. */
+  /** How long one round repeats the work of one side, in milliseconds. */
   readonly roundMs: number;
   /** How long the work runs before it is measured, so that it is measured compiled. */
   readonly warmUpMs: number;
 }
 
+/** What both sides took, one right after the other. */
+export interface Round {
+  readonly ours: number;
+  readonly baseline: number;
+}
+
 type Work = () => unknown;
+
+/** The other side: a function to time here, or one that has another process time a round. */
+type OtherSide =
+  | { readonly name: string; readonly work: Work }
+  | { readonly name: string; readonly timeRound: (ms: number) => number };
 
 interface Timed {
   readonly unit: 'µs';
@@ -21,27 +32,26 @@ interface Timed {
 // Keeps results reachable, so that no measured work is optimised away.
 let _sink: unknown;
 
-/** Microseconds of processor time per call. */
-export const timeAlone = (work: Work, effort: Effort): number => bestTimes([work], effort)[0]!;
-
-/** Times both in turn, so that a busy moment of the machine hits both. */
-export function timeAgainst(
-  ours: Work,
-  baseline: { readonly name: string; readonly work: Work },
-  effort: Effort,
-): Timed {
-  const [ourTime = NaN, baselineTime = NaN] = bestTimes([ours, baseline.work], effort);
-  return { unit: 'µs', ours: ourTime, baseline: { name: baseline.name, value: baselineTime } };
+/**
+ * The round with the median ratio. A shared machine changes its speed from second to second, so the
+ * best time of one side and that of the other may come from different speeds.
+ */
+export function medianRound(rounds: readonly Round[]): Round {
+  const byRatio = rounds.toSorted((a, b) => a.ours / a.baseline - b.ours / b.baseline);
+  return byRatio[Math.floor(rounds.length / 2)]!;
 }
 
-/**
- * Whatever else the machine does only ever makes a round slower, so the fastest one is nearest to
- * what the work itself takes.
- */
-function bestTimes(works: readonly Work[], { rounds, roundMs, warmUpMs }: Effort): number[] {
-  for (const work of works) timeRound(work, warmUpMs);
-  const times = Array.from({ length: rounds }, () => works.map((work) => timeRound(work, roundMs)));
-  return works.map((_, index) => Math.min(...times.map((round) => round[index]!)));
+export function timeAgainst(ours: Work, other: OtherSide, effort: Effort): Timed {
+  const timeOther = (ms: number): number =>
+    'work' in other ? timeRound(other.work, ms) : other.timeRound(ms);
+  timeRound(ours, effort.warmUpMs);
+  timeOther(effort.warmUpMs);
+  const rounds = Array.from({ length: effort.rounds }, () => ({
+    ours: timeRound(ours, effort.roundMs),
+    baseline: timeOther(effort.roundMs),
+  }));
+  const median = medianRound(rounds);
+  return { unit: 'µs', ours: median.ours, baseline: { name: other.name, value: median.baseline } };
 }
 
 /**

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { marks, type Node, resources } from '@gardener-inplace/api';
+import { medianRound, type Round } from '../measure.js';
 import type { Ceiling, Comparison } from '../row.js';
 import { nodeOptions } from './controller-memory.js';
 import { type LargeCluster, startLargeCluster } from './large-cluster.js';
@@ -93,27 +94,25 @@ export async function conductorTime(): Promise<Comparison> {
   const pods = 10_000;
   const { cluster, conductor, isWaveSelected, stop } = await startRollout(pods);
   const bare = startProgram([join(import.meta.dirname, 'bare-watch.js'), cluster.watchCopyUrl]);
-  const measureRound = async (): Promise<{ ours: number; floor: number; ratio: number }> => {
+  const measureRound = async (): Promise<Round> => {
     const before = { ours: conductor.cpuMicroseconds(), floor: bare.cpuMicroseconds() };
     await changeOtherPods(cluster, changesPerRound);
     const ours = (conductor.cpuMicroseconds() - before.ours) / changesPerRound;
     const floor = (bare.cpuMicroseconds() - before.floor) / changesPerRound;
-    return { ours, floor, ratio: ours / floor };
+    return { ours, baseline: floor };
   };
   try {
     await conductor.until('the first list and a wave', isWaveSelected);
     await changeOtherPods(cluster, warmUpRounds * changesPerRound);
     const rounds = [];
     while (rounds.length < measuredRounds) rounds.push(await measureRound());
-    const { ours, floor } = rounds.toSorted((a, b) => a.ratio - b.ratio)[
-      Math.floor(measuredRounds / 2)
-    ]!;
+    const { ours, baseline } = medianRound(rounds);
     return {
       name: conductorTimeRow,
       input: `${pods} pods, median of ${measuredRounds} rounds of ${changesPerRound} changes`,
       unit: 'µs',
       ours,
-      baseline: { name: 'a process that only parses them', value: floor },
+      baseline: { name: 'a process that only parses them', value: baseline },
       limit: highestRatio,
     };
   } finally {

@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { medianRound, type Round } from '../measure.js';
 import { messageFrom } from '../message-from.js';
 import type { Comparison } from '../row.js';
 import type { Finding } from './probe.js';
@@ -13,7 +14,7 @@ export const informerRows = {
 const nodes = 5_000;
 const pods = 100_000;
 const input = `${nodes} nodes, ${pods} pods`;
-const rounds = 3;
+const roundCount = 3;
 
 const start = (file: string, args: readonly string[]): ChildProcess =>
   fork(join(import.meta.dirname, file), args, { stdio: 'inherit' });
@@ -37,23 +38,21 @@ export async function* informerCache(): AsyncGenerator<Comparison> {
         child.kill();
       }
     };
-    // The best of some rounds: whatever else the machine does only ever makes one slower.
-    const best = async (way: string): Promise<Finding> => {
-      let fastest = await probe(way);
-      for (let round = 1; round < rounds; round += 1) {
-        const again = await probe(way);
-        if (again.processorMilliseconds < fastest.processorMilliseconds) fastest = again;
-      }
-      return fastest;
-    };
-    const parse = await best('parse');
-    const array = await best('array');
-    const informer = await best('informer');
+    const rounds: Round[] = [];
+    let heapBytes = 0;
+    while (rounds.length < roundCount) {
+      const informer = await probe('informer');
+      const parse = await probe('parse');
+      rounds.push({ ours: informer.processorMilliseconds, baseline: parse.processorMilliseconds });
+      heapBytes = Math.max(heapBytes, informer.heapBytes);
+    }
+    const sync = medianRound(rounds);
+    const array = await probe('array');
     yield {
       name: informerRows.heap,
       input,
       unit: 'MB',
-      ours: informer.heapBytes / 1e6,
+      ours: heapBytes / 1e6,
       baseline: { name: 'the same objects in an array', value: array.heapBytes / 1e6 },
       limit: 1.2,
     };
@@ -61,8 +60,8 @@ export async function* informerCache(): AsyncGenerator<Comparison> {
       name: informerRows.sync,
       input,
       unit: 'ms',
-      ours: informer.processorMilliseconds,
-      baseline: { name: 'reading and parsing the pages', value: parse.processorMilliseconds },
+      ours: sync.ours,
+      baseline: { name: 'reading and parsing the pages', value: sync.baseline },
       limit: 2,
     };
   } finally {

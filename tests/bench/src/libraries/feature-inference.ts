@@ -1,7 +1,7 @@
 import { timeLibrary } from '@gardener-inplace-tests/oracle/measured-library';
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
-import { type Effort, timeAlone } from '../measure.js';
+import { type Effort, timeAgainst } from '../measure.js';
 import type { Comparison } from '../row.js';
 
 export const inferenceRow = 'features that a pod requires';
@@ -30,7 +30,11 @@ const pods: readonly Pod[] = Array.from({ length: 1_000 }, (_, index) => ({
 
 /** What a pod requires, against upstream's library. */
 export const featureInference = (effort: Effort): Comparison => {
-  const theirs = timeLibrary({ names: [], nodes: [], required: [], pods, rounds: 7, roundMs: 200 });
+  const library = {
+    name: "Kubernetes' Go library",
+    timeRound: (roundMs: number) =>
+      timeLibrary({ names: [], nodes: [], required: [], pods, roundMs }).inference,
+  };
   let turn = 0;
   const ours = () => {
     turn = turn + 1 === pods.length ? 0 : turn + 1;
@@ -39,9 +43,7 @@ export const featureInference = (effort: Effort): Comparison => {
   return {
     name: inferenceRow,
     input: `${pods.length} pods of 3 containers in turn`,
-    unit: 'µs',
-    ours: timeAlone(ours, effort),
-    baseline: { name: "Kubernetes' Go library", value: theirs.inference },
+    ...timeAgainst(ours, library, effort),
     limit: 5,
   };
 };

@@ -1,6 +1,6 @@
 import { createNodeFeatureIndex, match } from '@gardener-inplace/declared-features';
 import { timeLibrary } from '@gardener-inplace-tests/oracle/measured-library';
-import { type Effort, timeAlone } from '../measure.js';
+import { type Effort, timeAgainst } from '../measure.js';
 import type { Comparison } from '../row.js';
 import { fleetOf, type Fleet } from './feature-fleet.js';
 
@@ -31,14 +31,14 @@ const inTurn = (
 export function* featureMatching(effort: Effort): Generator<Comparison> {
   const { nodes, names, positions, required } = fleetOf(count, signatures);
   const index = createNodeFeatureIndex(nodes);
-  const theirs = timeLibrary({
-    names,
-    nodes: positions,
-    required,
-    pods: [],
-    rounds: 7,
-    roundMs: 200,
-  });
+  const askLibrary = (roundMs: number) =>
+    timeLibrary({ names, nodes: positions, required, pods: [], roundMs });
+  const library = {
+    name: "Kubernetes' Go library",
+    timeRound: (ms: number) => askLibrary(ms).match,
+  };
+
+  const theirs = askLibrary(1);
   const feasibleCount = required.reduce((sum, each) => sum + index.feasible(each).size, 0);
   if (theirs.feasible !== feasibleCount) {
     throw new Error(`the library finds ${theirs.feasible} nodes, the index ${feasibleCount}`);
@@ -52,9 +52,7 @@ export function* featureMatching(effort: Effort): Generator<Comparison> {
   ): Comparison => ({
     name,
     input,
-    unit: 'µs',
-    ours: timeAlone(inTurn(required, answer), effort),
-    baseline: { name: "Kubernetes' Go library", value: theirs.match },
+    ...timeAgainst(inTurn(required, answer), library, effort),
     limit,
   });
   yield row(matchingRows.count, 0.2, (each) => index.feasible(each).size);

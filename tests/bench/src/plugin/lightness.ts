@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { medianRound } from '../measure.js';
 import type { Ceiling, Comparison } from '../row.js';
 
 export const lightnessRows = {
@@ -63,8 +64,8 @@ function timesOf(args: readonly string[]): Times {
 }
 
 /**
- * `validate` against a Node that does nothing. The best of 20 runs counts, in wall or processor
- * time, whichever compares worse.
+ * `validate` against a Node that does nothing. The median of 21 rounds counts, in wall or
+ * processor time, whichever compares worse.
  */
 export function validateStart(): Comparison {
   const files = [
@@ -73,24 +74,24 @@ export function validateStart(): Comparison {
     '--cloudprofile',
     join(quickstart, 'cloudprofile.yaml'),
   ];
-  const runs = Array.from({ length: 20 }, () => ({
+  const runs = Array.from({ length: 21 }, () => ({
     ours: timesOf([join(plugin, 'dist/bin.js'), 'validate', ...files]),
     floor: timesOf(['-e', '0']),
   }));
-  const best = (clock: keyof Times) => {
-    const ours = Math.min(...runs.map((run) => run.ours[clock]));
-    const floor = Math.min(...runs.map((run) => run.floor[clock]));
-    return { clock, ours, floor, ratio: ours / floor };
+  const median = (clock: keyof Times) => {
+    const rounds = runs.map(({ ours, floor }) => ({ ours: ours[clock], baseline: floor[clock] }));
+    const { ours, baseline } = medianRound(rounds);
+    return { clock, ours, baseline, ratio: ours / baseline };
   };
-  const wall = best('wall');
-  const processor = best('processor');
-  const { clock, ours, floor } = wall.ratio > processor.ratio ? wall : processor;
+  const wall = median('wall');
+  const processor = median('processor');
+  const { clock, ours, baseline } = wall.ratio > processor.ratio ? wall : processor;
   return {
     name: lightnessRows.start,
     input: `a Shoot and its CloudProfile, ${clock} time`,
     unit: 'ms',
     ours,
-    baseline: { name: 'node -e 0', value: floor },
+    baseline: { name: 'node -e 0', value: baseline },
     limit: 5,
   };
 }

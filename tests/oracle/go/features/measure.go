@@ -24,11 +24,10 @@ type workload struct {
 	// Required is what pods require, asked for in turn.
 	Required [][]string `json:"required"`
 	Pods     []v1.Pod   `json:"pods"`
-	Rounds   int        `json:"rounds"`
 	RoundMs  int        `json:"roundMs"`
 }
 
-// timings are microseconds of processor time: the best round of each.
+// timings are microseconds of processor time.
 type timings struct {
 	// Match is one pass over all nodes whose feature sets are kept.
 	Match float64 `json:"match"`
@@ -85,13 +84,13 @@ func (w *workload) match() (microseconds float64, feasible int) {
 		feasible += pass(each)
 	}
 	turn := 0
-	return w.best(func() { sink += pass(required[turn%len(required)]); turn++ }), feasible
+	return w.timeRound(func() { sink += pass(required[turn%len(required)]); turn++ }), feasible
 }
 
 func (w *workload) inference() float64 {
 	target := version.MustParse(w.Target)
 	turn := 0
-	return w.best(func() {
+	return w.timeRound(func() {
 		required := must(framework.InferForPodScheduling(info(&w.Pods[turn%len(w.Pods)]), target))
 		turn++
 		if !required.IsEmpty() {
@@ -103,16 +102,9 @@ func (w *workload) inference() float64 {
 // sink keeps results reachable.
 var sink int
 
-// best is the processor time of one call in the fastest round, as the other side of the benchmark
-// measures it.
-func (w *workload) best(work func()) float64 {
-	fastest := 0.0
-	for range w.Rounds {
-		if took := once(work, time.Duration(w.RoundMs)*time.Millisecond); fastest == 0 || took < fastest {
-			fastest = took
-		}
-	}
-	return fastest
+// timeRound is the processor time of one call, over as many calls as fit into a round.
+func (w *workload) timeRound(work func()) float64 {
+	return once(work, time.Duration(w.RoundMs)*time.Millisecond)
 }
 
 func once(work func(), atLeast time.Duration) float64 {

@@ -14,11 +14,11 @@ export interface Workload {
   /** What pods require; asked in turn. */
   readonly required: readonly (readonly string[])[];
   readonly pods: readonly Pod[];
-  readonly rounds: number;
+  /** How long the library repeats its work. */
   readonly roundMs: number;
 }
 
-/** Microseconds of processor time; the best round of each. */
+/** Microseconds of processor time. */
 export interface Timings {
   /** One pass over all nodes, whose feature sets are kept. */
   readonly match: number;
