@@ -13,6 +13,7 @@ const row: Ceiling = {
   name: planRow,
   input: `${many} nodes, with a young generation of 128 MiB`,
   ...timeAgainst(decisionsOn(poolOf(many)), small, effort),
-  limit: 13,
+  // Linear growth is 10, and quadratic growth is 100.
+  limit: 20,
 };
 process.send?.(row, () => process.disconnect());

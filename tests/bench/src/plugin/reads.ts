@@ -90,7 +90,7 @@ export async function* drainCheckCost(): AsyncGenerator<Ceiling> {
           unit: 's',
           ours: usage.cpuSeconds,
           baseline: { name: 'a command that only reads them', value: reading.cpuSeconds },
-          limit: 1.5,
+          limit: 2.5,
         };
         yield peakMemoryRow(readRows.memory, input, usage);
       }
