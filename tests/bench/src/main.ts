@@ -1,7 +1,10 @@
 // `npm run bench`. Rows go to standard output, and everything else to standard error.
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { chooseMeasurements } from './choice.js';
-import { formatResult, takeMeasurement } from './results.js';
+import { chooseMeasurements, type Flags } from './choice.js';
+import { formatResult, type Result } from './results.js';
 
 const usage = `usage: npm run bench -- [--all] [--only TEXT] [--smoke] [--json]
 
@@ -25,6 +28,26 @@ function readFlags() {
   }).values;
 }
 
+/**
+ * Each measurement has a process of its own. Otherwise its figures would depend on those before it:
+ * V8 makes a function up to three times slower once it has seen many shapes of objects.
+ * @returns how the process ended: its exit code, or the signal
+ */
+async function measureApart(
+  flags: Flags,
+  position: number,
+  report: (result: Result) => void,
+): Promise<unknown> {
+  const file = join(import.meta.dirname, 'measurement-process.js');
+  // Unlike JSON, this serialization keeps Infinity and NaN.
+  const child = fork(file, [JSON.stringify(flags), String(position)], {
+    serialization: 'advanced',
+  });
+  child.on('message', report);
+  const [code, signal] = await once(child, 'close');
+  return code ?? signal;
+}
+
 async function main(): Promise<number> {
   const flags = readFlags();
   if (flags.help) {
@@ -39,10 +62,15 @@ async function main(): Promise<number> {
   }
 
   const counts = { passed: 0, failed: 0, skipped: 0 };
-  for (const { kind, measurement } of chosen) {
-    for await (const result of takeMeasurement(kind, measurement)) {
-      counts[result.result] += 1;
-      console.log(flags.json ? JSON.stringify(result) : formatResult(result));
+  const report = (result: Result): void => {
+    counts[result.result] += 1;
+    console.log(flags.json ? JSON.stringify(result) : formatResult(result));
+  };
+  for (const [position, { kind, measurement }] of chosen.entries()) {
+    const end = await measureApart(flags, position, report);
+    if (end !== 0) {
+      const name = measurement.names.join(', ');
+      report({ kind, name, reason: `its process ended with ${String(end)}`, result: 'failed' });
     }
   }
   if (!flags.all && flags.only === undefined) {
