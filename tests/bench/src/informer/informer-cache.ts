@@ -62,7 +62,7 @@ export async function* informerCache(): AsyncGenerator<Comparison> {
       unit: 'ms',
       ours: sync.ours,
       baseline: { name: 'reading and parsing the pages', value: sync.baseline },
-      limit: 2,
+      limit: 3,
     };
   } finally {
     server.kill();
