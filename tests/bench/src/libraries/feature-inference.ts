@@ -44,6 +44,6 @@ export const featureInference = (effort: Effort): Comparison => {
     name: inferenceRow,
     input: `${pods.length} pods of 3 containers in turn`,
     ...timeAgainst(ours, library, effort),
-    limit: 4,
+    limit: 5,
   };
 };

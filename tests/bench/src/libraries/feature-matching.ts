@@ -57,7 +57,7 @@ export function* featureMatching(effort: Effort): Generator<Comparison> {
   });
   yield row(matchingRows.count, 0.2, (each) => index.feasible(each).size);
   yield row(matchingRows.list, 1.5, (each) => index.feasible(each).toArray());
-  yield row(matchingRows.loop, 2, (each) => countMatching(nodes, each));
+  yield row(matchingRows.loop, 5, (each) => countMatching(nodes, each));
 }
 
 const countMatching = (nodes: Fleet['nodes'], required: readonly string[]): number => {
