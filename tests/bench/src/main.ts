@@ -29,8 +29,8 @@ function readFlags() {
 }
 
 /**
- * Each measurement has a process of its own. Otherwise its figures would depend on those before it:
- * V8 makes a function up to three times slower once it has seen many shapes of objects.
+ * Each measurement has a process of its own. Otherwise its figures would depend on the code that V8
+ * compiled for those before it, and on their garbage.
  * @returns how the process ended: its exit code, or the signal
  */
 async function measureApart(
