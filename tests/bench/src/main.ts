@@ -54,6 +54,7 @@ async function main(): Promise<number> {
     console.log(usage);
     return 0;
   }
+  if (flags.only === '') throw new Error('--only needs a part of the name of a row.');
   const chosen = chooseMeasurements(flags);
   if (chosen.length === 0) {
     const known = chooseMeasurements({ all: true, smoke: flags.smoke });

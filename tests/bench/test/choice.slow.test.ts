@@ -20,6 +20,11 @@ describe('the flags of the benchmark', () => {
   ])('%j choose rows of the kinds %j', (flags, kinds) => {
     expect([...new Set(chooseMeasurements(flags).map(({ kind }) => kind))]).toEqual(kinds);
   });
+
+  it('leave out the long rows of a smoke run', () => {
+    expect(chooseMeasurements({ smoke: true, only: 'fleet' })).toHaveLength(0);
+    expect(chooseMeasurements({ smoke: true, only: 'installed size' })).toHaveLength(1);
+  });
 });
 
 describe('the page on performance', () => {
