@@ -47,6 +47,7 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'packages/validation/test/malformed.slow.test.ts': muted,
   'packages/worker-pool/test/malformed-input.slow.test.ts': muted,
   'packages/worker-pool/test/odd-content.test.ts': muted,
+  'tests/bench/test/measure.test.ts': 'the clock and the processor time of the process',
   'tests/conformance/test/clients/dropped-fields.test.ts': 'a warning on the console',
   'tests/conformance/test/clients/every-function.slow.test.ts': muted,
   'tests/conformance/test/clients/lookups-and-ports.test.ts': muted,
