@@ -10,6 +10,8 @@ export const forecastRow = 'forecast of 1000 nodes';
 
 const assumptions = { now: '2026-11-30T12:00:00Z', minutesPerNode: 10 };
 const podsPerNode = 10;
+/** The limit for ten times the nodes. Linear growth is 10, and quadratic growth is 100. */
+const growthLimit = 20;
 
 interface Case {
   readonly input: string;
@@ -19,8 +21,6 @@ interface Case {
    * pods.
    */
   readonly replicas?: (nodes: number) => number;
-  /** The limit for ten times the nodes. Linear growth is 10, and quadratic growth is 100. */
-  readonly growthLimit?: number;
 }
 
 const schedule: PoolPolicy = { canary: 2, soak: '1h', window: { start: '22:00', end: '04:00' } };
@@ -40,22 +40,29 @@ const cases: readonly Case[] = [
     input: 'one budget on every node',
     policy: { maxUnavailable: '10%' },
     replicas: (nodes) => nodes,
-    growthLimit: 35,
   },
 ];
 
+/** A rollout would take each pod without a controller for a workload of its own. */
+const replicaOf = (app: string, name: string, nodeName: string): Pod => ({
+  metadata: {
+    name,
+    namespace: 'apps',
+    uid: name,
+    labels: { app },
+    ownerReferences: [
+      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: app, uid: app, controller: true },
+    ],
+  },
+  spec: { nodeName },
+  status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+});
+
 /** A tenth of the pods has a disruption budget that allows one eviction. */
 function workloads(nodes: number, replicas: number): Pick<PoolSnapshot, 'pods' | 'budgets'> {
-  const pods = Array.from({ length: nodes * podsPerNode }, (_, index): Pod => ({
-    metadata: {
-      name: `pod-${index}`,
-      namespace: 'apps',
-      uid: `pod-${index}`,
-      labels: { app: `app-${Math.floor(index / replicas)}` },
-    },
-    spec: { nodeName: `node-${(index * 7) % nodes}` },
-    status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
-  }));
+  const pods = Array.from({ length: nodes * podsPerNode }, (_, index) =>
+    replicaOf(`app-${Math.floor(index / replicas)}`, `pod-${index}`, `node-${(index * 7) % nodes}`),
+  );
   const budgets = Array.from({ length: nodes / replicas }, (_, index): PodDisruptionBudget => ({
     metadata: { name: `app-${index}`, namespace: 'apps', generation: 1 },
     spec: { selector: { matchLabels: { app: `app-${index}` } }, maxUnavailable: 1 },
@@ -115,7 +122,6 @@ export function* poolForecast(effort: Effort): Generator<Ceiling> {
     const { withMachines, fromNodes } = forecastsOf(1_000, scenario);
     const withoutMachines = { name: 'the same pool without Machines', work: fromNodes };
     const tenth = { name: '100 nodes', work: forecastsOf(100, scenario).withMachines };
-    const { growthLimit = 20 } = scenario;
     const row = { name: forecastRow, input: scenario.input };
     yield { ...row, ...timeAgainst(withMachines, withoutMachines, effort), limit: 5 };
     yield { ...row, ...timeAgainst(withMachines, tenth, effort), limit: growthLimit };
