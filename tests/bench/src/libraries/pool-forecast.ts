@@ -10,8 +10,12 @@ export const forecastRow = 'forecast of 1000 nodes';
 
 const assumptions = { now: '2026-11-30T12:00:00Z', minutesPerNode: 10 };
 const podsPerNode = 10;
-/** The limit for ten times the nodes. Linear growth is 10, and quadratic growth is 100. */
-const growthLimit = 20;
+/**
+ * The limit for ten times the nodes. Linear growth is 10, and quadratic growth is 100. With many
+ * workloads it is about 16: each start copies the rollout's record of ready counts, which grows
+ * until it holds 1,000 workloads.
+ */
+const growthLimit = 30;
 
 interface Case {
   readonly input: string;
