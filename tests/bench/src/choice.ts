@@ -18,7 +18,7 @@ export interface Chosen {
 
 const usualEffort: Effort = { rounds: 9, roundMs: 300, warmUpMs: 1_000 };
 /** A smoke run measures the same, only shorter: a smaller input would be another question. */
-const smokeEffort: Effort = { rounds: 6, roundMs: 60, warmUpMs: 400 };
+const smokeEffort: Effort = { rounds: 7, roundMs: 60, warmUpMs: 400 };
 
 /** The comparisons come first. `--only` finds ceilings too. */
 export function chooseMeasurements({ all, smoke, only }: Flags): readonly Chosen[] {

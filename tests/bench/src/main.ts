@@ -59,7 +59,9 @@ async function main(): Promise<number> {
   if (chosen.length === 0) {
     const known = chooseMeasurements({ all: true, smoke: flags.smoke });
     const names = new Set(known.flatMap(({ measurement }) => measurement.names));
-    throw new Error([`No row has "${flags.only}" in its name. There are:`, ...names].join('\n  '));
+    const noRow = flags.smoke ? 'No row that --smoke runs' : 'No row';
+    const problem = `${noRow} has "${flags.only}" in its name. There are:`;
+    throw new Error([problem, ...names].join('\n  '));
   }
 
   const counts = { passed: 0, failed: 0, skipped: 0 };
