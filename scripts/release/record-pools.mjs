@@ -204,6 +204,20 @@ const poolCourses = {
     isOver: (world) => says(world, 'Soaking'),
     isForAgent: false,
   },
+  'older-names': {
+    spec: {
+      apply: ['sh', '-c', '. "$INPLACE_ROOT/bin/apply"', '$(NODE)', '$(INPLACE_TARGET)'],
+      policy: {
+        vocabulary: 'shipped',
+        failureBudget: 0,
+        drainTimeoutMilliseconds: 600_000,
+        updateTimeoutMilliseconds: 1_200_000,
+        healthTimeoutMilliseconds: 1_800_000,
+      },
+    },
+    files: { broken: '' },
+    isOver: (world) => world.pool().status?.failedNodes === 1,
+  },
 };
 
 const recordPool = async (

@@ -22,7 +22,7 @@ export const openRelease = async (script) => {
     throw new Error(`usage: node scripts/release/${script} BUILT_CHECKOUT`);
   }
   const packages = resolve(checkout, 'packages');
-  const release = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], {
+  const release = execFileSync('git', ['rev-parse', '--short=8', 'HEAD'], {
     cwd: checkout,
     encoding: 'utf8',
   }).trim();

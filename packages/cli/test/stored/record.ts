@@ -1,4 +1,4 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { marks, resources } from '@gardener-inplace/api';
@@ -74,7 +74,26 @@ shoot.cluster.store.put(resources.pods, webPod('web-b', 'b', '11:00'));
 await roll('12:00', 'lasts until', ' --canary 1 --soak 1h');
 shoot.cluster.store.put(resources.pods, webPod('web-unaffected', 'a', '12:01'));
 shoot.cluster.store.put(resources.pods, crashing(webPod('web-failing', 'a', '12:01')));
-await roll('12:15', 'crash-looping');
+await roll('12:15', 'stopped:');
 shoot.cluster.store.remove(resources.pods, { namespace: 'default', name: 'web-failing' });
 await save('failed-pods');
 await shoot.stop();
+
+// The policy comes from a file, and has keys that no flag sets. Two of them are deprecated.
+const policyFile = join(directory, 'policy.json');
+const policy = {
+  canary: 1,
+  soak: '1h',
+  failureBudget: 0,
+  updateTimeoutMilliseconds: 1_200_000,
+  recoveryTimeout: '45m',
+  mayChange: ['nvidia.com/gpu'],
+  drainDespiteImpossibleBudgets: ['db/primary'],
+};
+await writeFile(policyFile, JSON.stringify(policy));
+shoot = await startShootCluster(['a', 'b']);
+shoot.onSelected = () => undefined;
+await roll('12:00', 'node/a selected', ` --policy ${policyFile}`);
+await save('policy-file');
+await shoot.stop();
+await rm(policyFile);

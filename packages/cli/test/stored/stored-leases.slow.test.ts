@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resources } from '@gardener-inplace/api';
-import { readConductorRecord } from '@gardener-inplace/rollout/conductor';
+import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { interruptAt, type ShootCluster, startShootCluster } from '../conductor/shoot-cluster.js';
 import { webPod } from './pods.js';
@@ -11,8 +11,10 @@ afterEach(() => shoot.stop());
 
 const recordKey = 'inplace.gardener.cloud/conductor-record';
 
-/** The progress is stored in two parts, and read as one. */
+/** The policy and the progress may each be stored in two parts, and are read as one. */
 interface StoredRecord {
+  readonly policy: object;
+  readonly morePolicy?: object;
   readonly progress: string;
   readonly moreProgress?: object;
 }
@@ -28,7 +30,7 @@ async function open(
   );
   if (change === undefined) return;
   const { metadata } = lease()!;
-  const record = JSON.parse(metadata.annotations?.[recordKey] ?? '') as { policy: object };
+  const record = storedRecord();
   const annotations = { [recordKey]: JSON.stringify({ ...record, policy: change(record.policy) }) };
   shoot.cluster.store.put(resources.leases, {
     ...lease()!,
@@ -38,12 +40,16 @@ async function open(
 
 const at = (time: string) => ({ now: () => new Date(`2026-11-30T${time}:00Z`) });
 const lease = () => shoot.cluster.store.list(resources.leases)[0];
+const storedRecord = () =>
+  JSON.parse(lease()?.metadata.annotations?.[recordKey] ?? '') as StoredRecord;
 
 function expectWholeRecord(): void {
-  const stored = JSON.parse(lease()?.metadata.annotations?.[recordKey] ?? '') as StoredRecord;
-  const { progress, moreProgress, ...rest } = stored;
+  const { policy, morePolicy, progress, moreProgress, ...rest } = storedRecord();
   const read = readConductorRecord(lease());
-  expect(read).toMatchObject({ ok: true, value: rest });
+  expect(read).toMatchObject({
+    ok: true,
+    value: { ...rest, policy: { ...policy, ...morePolicy } },
+  });
   expect(read.ok && JSON.parse(read.value?.progress ?? '')).toEqual({
     ...JSON.parse(progress),
     ...moreProgress,
@@ -52,7 +58,7 @@ function expectWholeRecord(): void {
 
 // No call repeats the flags: canary, soak and limit come from the Lease. f2acea1 stores these three
 // as 91cee8a does.
-describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a'])(
+describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a', 'c67c324f'])(
   'a rollout that the conductor of %s left half way',
   (release) => {
     it.each(['canary-away', 'soaking', 'failed'])('%s: the record opens whole', async (name) => {
@@ -98,7 +104,7 @@ describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a'])(
   },
 );
 
-describe.each(['f2acea1'])(
+describe.each(['f2acea1', 'c67c324f'])(
   'a rollout that the conductor of %s left with a canceled drain',
   (release) => {
     it('uncordons the held node, keeps its pod, and updates it only after its release', async () => {
@@ -122,7 +128,7 @@ describe.each(['f2acea1'])(
   },
 );
 
-describe.each(['f2acea1'])(
+describe.each(['f2acea1', 'c67c324f'])(
   'a rollout that the conductor of %s left stopped by one of two pods on its canary',
   (release) => {
     /** Runs `roll` until it says what it waits for, and returns that line. */
@@ -164,6 +170,42 @@ describe.each(['f2acea1'])(
         0,
         ['b'],
       ]);
+    });
+  },
+);
+
+describe.each(['c67c324f'])(
+  'a rollout that the conductor of %s left with a policy from a file',
+  (release) => {
+    const policy = {
+      canary: 1,
+      soak: '1h',
+      failureBudget: 0,
+      updateTimeoutMilliseconds: 1_200_000,
+      recoveryTimeout: '45m',
+      mayChange: ['nvidia.com/gpu'],
+      drainDespiteImpossibleBudgets: ['db/primary'],
+    };
+
+    it('joins morePolicy and moreProgress with the rest of the record', async () => {
+      await open(release, 'policy-file');
+      expect(storedRecord()).toMatchObject({
+        morePolicy: { recoveryTimeout: '45m' },
+        moreProgress: { tracked: [{ name: 'a' }] },
+      });
+      expectWholeRecord();
+      expect(runningPolicy(lease())).toEqual(policy);
+    });
+
+    it('finishes after the soak, and keeps the whole policy', async () => {
+      await open(release, 'policy-file');
+      shoot.finish('a');
+      await shoot.run('roll gpu --yes', { ...interruptAt('lasts until'), ...at('12:10') });
+      expect(runningPolicy(lease())).toEqual(policy);
+      expect(shoot.selections).toEqual([]);
+
+      const { code } = await shoot.run('roll gpu --yes', at('13:20'));
+      expect([code, shoot.selections]).toEqual([0, ['b']]);
     });
   },
 );

@@ -95,7 +95,7 @@ async function record(
     );
     await useClass(fleet, 'metal-v3');
   }
-  if (scenario === scenarios[0]) {
+  if (scenario.name === 'automatic-shipped') {
     await fleet.runUntil(() =>
       fleet.nodes().some(({ metadata }) => metadata?.annotations?.[marks.attempt] !== undefined),
     );

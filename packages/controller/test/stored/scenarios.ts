@@ -132,6 +132,7 @@ export const scenarios: readonly Scenario[] = [
       again(name, release),
     ),
   ),
+  ...[...firstScenarios, withCanary].map(({ name }) => again(name, 'c67c324f')),
 ];
 
 /** Names the machine class that every machine must have from now on. */

@@ -34,7 +34,7 @@ const recordOf = ({ status }: Pick<InPlacePool, 'status'>) =>
   JSON.parse(status?.record ?? '{}') as Record<string, unknown>;
 
 // f2acea1 stores these courses as 91cee8a does, so it has no copies of them.
-const releases = ['19d03a0', '417bbd0', '0d44562', '91cee8a'];
+const releases = ['19d03a0', '417bbd0', '0d44562', '91cee8a', 'c67c324f'];
 
 describe.each(releases)('an InPlacePool that %s left half way', (release) => {
   const moments = [...landmarks(release, 'automatic'), ...landmarks(release, 'manual')].filter(
@@ -78,6 +78,7 @@ describe.each(releases)('an InPlacePool that %s left half way', (release) => {
 describe.each([
   { release: '0d44562', exclusion: 'gardener-inplace' },
   { release: '91cee8a', exclusion: 'true' },
+  { release: 'c67c324f', exclusion: 'true' },
 ])('an InPlacePool that $release left', ({ release, exclusion }) => {
   const isExcluded = ({ state }: { readonly state: StoredState }): boolean =>
     nodesOf(state).some(
@@ -94,7 +95,7 @@ describe.each([
   );
 });
 
-describe.each(['0d44562', '91cee8a', 'f2acea1'])(
+describe.each(['0d44562', '91cee8a', 'f2acea1', 'c67c324f'])(
   'an InPlacePool that %s left with an active stop',
   (release) => {
     it('stays stopped although the failing pod is gone, until the failure is accepted', async () => {
@@ -114,7 +115,7 @@ describe.each(['0d44562', '91cee8a', 'f2acea1'])(
   },
 );
 
-describe.each(['91cee8a', 'f2acea1'])(
+describe.each(['91cee8a', 'f2acea1', 'c67c324f'])(
   'an InPlacePool that %s left with a stop on v2 that has lapsed for v3',
   (release) => {
     const soaking = statesOf(release, 'lapsed').at(-1)!;
@@ -157,62 +158,71 @@ describe.each(['91cee8a', 'f2acea1'])(
   },
 );
 
-describe.each(['91cee8a'])('an InPlacePool that %s left with requests for two nodes', (release) => {
-  const moments = landmarks(release, 'requested');
+describe.each(['91cee8a', 'c67c324f'])(
+  'an InPlacePool that %s left with requests for two nodes',
+  (release) => {
+    const moments = landmarks(release, 'requested');
 
-  it('opens the record whole, and reports both requests', () => {
-    const { state } = moments.find(({ phases }) => phases === 'Updating,Candidate,Idle')!;
-    const plan = planOf(state);
-    expect(recordOf(plan)).toEqual(recordOf(poolOf(state)));
-    expect(plan.warnings).toMatchObject(
-      ['node-1', 'node-2'].map((name) => ({
-        code: 'UPDATE_REQUESTED',
-        detail: expect.stringContaining('GPU error'),
-        nodes: [name],
-      })),
+    it('opens the record whole, and reports both requests', () => {
+      const { state } = moments.find(({ phases }) => phases === 'Updating,Candidate,Idle')!;
+      const plan = planOf(state);
+      expect(recordOf(plan)).toEqual(recordOf(poolOf(state)));
+      expect(plan.warnings).toMatchObject(
+        ['node-1', 'node-2'].map((name) => ({
+          code: 'UPDATE_REQUESTED',
+          detail: expect.stringContaining('GPU error'),
+          nodes: [name],
+        })),
+      );
+    });
+
+    it.each(moments)(
+      'goes on from $phases, and carries out each request once',
+      async ({ state }) => {
+        const waiting = nodesOf(state).filter(
+          (node) => isRequested(node) && phaseOf(node) !== 'Updating',
+        );
+        const { observed, nodes, finish } = await goOnFrom(state);
+        await finish();
+        expect(observed.started).toEqual(waiting.map(nameOf));
+        expect(nodes().filter(isRequested)).toEqual([]);
+      },
     );
-  });
+  },
+);
 
-  it.each(moments)('goes on from $phases, and carries out each request once', async ({ state }) => {
-    const waiting = nodesOf(state).filter(
-      (node) => isRequested(node) && phaseOf(node) !== 'Updating',
+describe.each(['f2acea1', 'c67c324f'])(
+  'an InPlacePool that %s left with a canceled drain',
+  (release) => {
+    const isHeld = (state: StoredState): boolean =>
+      holdOf(nodesOf(state)[0]!, state.now) !== undefined;
+    const moments = statesOf(release, 'canceled-drain')
+      .filter(isHeld)
+      .map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
+
+    it('reads the hold of the node that is still cordoned', () => {
+      const { state } = moments[0]!;
+      const node = nodesOf(state)[0]!;
+      expect(isCordoned(node)).toBe(true);
+      expect(holdOf(node, state.now)).toEqual({ reason: 'long job', cancelDrain: true });
+    });
+
+    it.each(moments)(
+      'goes on from state $index, $phases, and updates the held node only after its release',
+      async ({ state }) => {
+        const { observed, nodes, releaseHold, pass, finish } = await goOnFrom(state);
+        await pass(20 * minute);
+        expect(observed.started).toEqual(['node-2', 'node-3']);
+        expect(nodes().filter(isCordoned)).toEqual([]);
+        releaseHold('node-1');
+        await finish();
+        expect(observed.started).toEqual(['node-2', 'node-3', 'node-1']);
+      },
     );
-    const { observed, nodes, finish } = await goOnFrom(state);
-    await finish();
-    expect(observed.started).toEqual(waiting.map(nameOf));
-    expect(nodes().filter(isRequested)).toEqual([]);
-  });
-});
+  },
+);
 
-describe.each(['f2acea1'])('an InPlacePool that %s left with a canceled drain', (release) => {
-  const isHeld = (state: StoredState): boolean =>
-    holdOf(nodesOf(state)[0]!, state.now) !== undefined;
-  const moments = statesOf(release, 'canceled-drain')
-    .filter(isHeld)
-    .map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
-
-  it('reads the hold of the node that is still cordoned', () => {
-    const { state } = moments[0]!;
-    const node = nodesOf(state)[0]!;
-    expect(isCordoned(node)).toBe(true);
-    expect(holdOf(node, state.now)).toEqual({ reason: 'long job', cancelDrain: true });
-  });
-
-  it.each(moments)(
-    'goes on from state $index, $phases, and updates the held node only after its release',
-    async ({ state }) => {
-      const { observed, nodes, releaseHold, pass, finish } = await goOnFrom(state);
-      await pass(20 * minute);
-      expect(observed.started).toEqual(['node-2', 'node-3']);
-      expect(nodes().filter(isCordoned)).toEqual([]);
-      releaseHold('node-1');
-      await finish();
-      expect(observed.started).toEqual(['node-2', 'node-3', 'node-1']);
-    },
-  );
-});
-
-describe.each(['f2acea1'])(
+describe.each(['f2acea1', 'c67c324f'])(
   'an InPlacePool that %s left stopped by one of two pods on its canary',
   (release) => {
     const states = statesOf(release, 'failed-pods');
@@ -264,7 +274,7 @@ describe.each(['f2acea1'])(
   },
 );
 
-describe.each(['f2acea1'])(
+describe.each(['f2acea1', 'c67c324f'])(
   'an InPlacePool that %s left with a workload that was broken before the rollout',
   (release) => {
     const soaking = statesOf(release, 'broken-before').at(-1)!;
@@ -283,6 +293,24 @@ describe.each(['f2acea1'])(
       putPod({ ...failingPod, spec: { nodeName: 'node-1' } });
       await finish();
       expect(observed.started).toEqual(['node-2', 'node-3']);
+    });
+  },
+);
+
+describe.each(['c67c324f'])(
+  'an InPlacePool that %s left with deprecated keys in its policy',
+  (release) => {
+    const failed = statesOf(release, 'older-names').at(-1)!;
+
+    it('has spent its failureBudget', () => {
+      expect(planOf(failed).poolStatus.blocker?.code).toBe('FAILURE_BUDGET_SPENT');
+    });
+
+    it('finishes once its failed node is retried', async () => {
+      const { observed, nodes, send, finish } = await goOnFrom(failed);
+      await send(nodes()[0]!, 'retry-requested');
+      await finish();
+      expect(observed.started).toEqual(['node-1', 'node-2', 'node-3']);
     });
   },
 );

@@ -118,7 +118,7 @@ async function goOnFrom(state: StoredState) {
   return { store, updated, nodes, pass, finish, retry };
 }
 
-const releases = ['417bbd0', '0d44562', '91cee8a'];
+const releases = ['417bbd0', '0d44562', '91cee8a', 'c67c324f'];
 
 describe.each(releases)(
   'a rollout that runNodeRollout of %s left half way, with the option update',

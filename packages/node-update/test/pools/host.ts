@@ -55,7 +55,7 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     node: plain,
     // The stored pools run scripts of these names through a shell.
     command: ({ command, args }) =>
-      perform((command === 'sh' ? /(\w+)"$/.exec(args.join())![1] : command) as keyof Behaviour),
+      perform((command === 'sh' ? /(\w+)"$/.exec(args[1]!)![1] : command) as keyof Behaviour),
     beforeEffect: (effect) => {
       process.signal.throwIfAborted();
       if (effects.push(effect) === state.killedAt) process.abort();

@@ -27,6 +27,12 @@ const courses = [
   { release: '0d44562', course: 'failed-gep', states: 36, vocabulary: 'gep' },
   { release: '0d44562', course: 'retried', states: 57, vocabulary: 'shipped' },
   { release: '0d44562', course: 'replaced', states: 68, vocabulary: 'shipped' },
+  { release: 'c67c324f', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
+  { release: 'c67c324f', course: 'updated-gep', states: 53, vocabulary: 'gep' },
+  { release: 'c67c324f', course: 'failed-shipped', states: 36, vocabulary: 'shipped' },
+  { release: 'c67c324f', course: 'failed-gep', states: 36, vocabulary: 'gep' },
+  { release: 'c67c324f', course: 'retried', states: 57, vocabulary: 'shipped' },
+  { release: 'c67c324f', course: 'replaced', states: 68, vocabulary: 'shipped' },
 ] as const;
 
 const success = {

@@ -69,7 +69,7 @@ function order(host: Host, ...events: readonly ('retry-requested' | 'drained')[]
   }
 }
 
-describe.each(['19d03a0', '417bbd0', '0d44562', '91cee8a'])(
+describe.each(['19d03a0', '417bbd0', '0d44562', '91cee8a', 'c67c324f'])(
   'a host of an InPlacePool whose agent of %s was killed',
   (release) => {
     const statesOf = (course: string) => readStates<StoredHost>(release, `pool-${course}`);
@@ -129,7 +129,7 @@ describe.each(['19d03a0', '417bbd0', '0d44562', '91cee8a'])(
   },
 );
 
-describe.each(['91cee8a'])(
+describe.each(['91cee8a', 'c67c324f'])(
   'a host that is up to date, and whose agent of %s was killed during a requested update',
   (release) => {
     const states = readStates<StoredHost>(release, 'pool-requested');
@@ -178,3 +178,17 @@ describe.each(['91cee8a'])(
     });
   },
 );
+
+describe.each(['c67c324f'])('a host that %s left in a pool with older names', (release) => {
+  it('gets $(NODE), the prefix INPLACE_ and updateTimeoutMilliseconds as before', async () => {
+    const states = readStates<StoredHost>(release, 'pool-older-names');
+    const host = await wakeUp(states.find(({ node }) => readiness(node).ready)!);
+    await host.pass(2);
+    expect(host.memory.commands.find(({ args }) => args[1]?.includes('apply'))).toMatchObject({
+      args: ['-c', '. "$INPLACE_ROOT/bin/apply"', 'node-1', 'v2'],
+      environment: { INPLACE_NODE: 'node-1', INPLACE_TARGET: 'v2' },
+      deadlineMilliseconds: 1_200_000,
+    });
+    expect(host.result()).toBe('successful');
+  });
+});
