@@ -9,6 +9,7 @@ import { webPod } from './pods.js';
 let shoot: ShootCluster;
 afterEach(() => shoot.stop());
 
+const releases = ['c67c324f'];
 const recordKey = 'inplace.gardener.cloud/conductor-record';
 
 /** The policy and the progress may each be stored in two parts, and are read as one. */
@@ -20,13 +21,13 @@ interface StoredRecord {
 }
 
 async function open(
-  release: string,
+  folder: string,
   name: string,
   change?: (policy: object) => object,
 ): Promise<void> {
   shoot = await startShootCluster([]);
   shoot.cluster.load(
-    readFileSync(join(import.meta.dirname, `${release}/${name}.golden.yaml`), 'utf8'),
+    readFileSync(join(import.meta.dirname, `${folder}/${name}.golden.yaml`), 'utf8'),
   );
   if (change === undefined) return;
   const { metadata } = lease()!;
@@ -56,13 +57,13 @@ function expectWholeRecord(): void {
   });
 }
 
-// No call repeats the flags: canary, soak and limit come from the Lease. f2acea1 stores these three
-// as 91cee8a does.
-describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a', 'c67c324f'])(
-  'a rollout that the conductor of %s left half way',
-  (release) => {
+// No call repeats the flags: canary, soak and limit come from the Lease. The records in
+// progress-without-tracks have no `tracked`, `stall` or `drainsFirst`.
+describe.each([...releases, 'progress-without-tracks'])(
+  '%s: a rollout that a conductor left half way',
+  (folder) => {
     it.each(['canary-away', 'soaking', 'failed'])('%s: the record opens whole', async (name) => {
-      await open(release, name);
+      await open(folder, name);
       expectWholeRecord();
     });
 
@@ -85,7 +86,7 @@ describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a', 'c67c324f'])(
     it.each(['canary-away', 'soaking'])(
       '%s: the canary soaks for its hour, then the others follow',
       async (name) => {
-        await open(release, name);
+        await open(folder, name);
         if (name === 'canary-away') shoot.finish('a');
         await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('12:10') });
         await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:09') });
@@ -95,7 +96,7 @@ describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a', 'c67c324f'])(
     );
 
     it('failed: the running and the failed update keep their slots until they end', async () => {
-      await open(release, 'failed');
+      await open(folder, 'failed');
       await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:16') });
       expect(shoot.selections).toEqual([]);
       for (const name of ['b', 'c']) shoot.finish(name);
@@ -104,7 +105,7 @@ describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a', 'c67c324f'])(
   },
 );
 
-describe.each(['f2acea1', 'c67c324f'])(
+describe.each(releases)(
   'a rollout that the conductor of %s left with a canceled drain',
   (release) => {
     it('uncordons the held node, keeps its pod, and updates it only after its release', async () => {
@@ -128,7 +129,7 @@ describe.each(['f2acea1', 'c67c324f'])(
   },
 );
 
-describe.each(['f2acea1', 'c67c324f'])(
+describe.each(releases)(
   'a rollout that the conductor of %s left stopped by one of two pods on its canary',
   (release) => {
     /** Runs `roll` until it says what it waits for, and returns that line. */
@@ -174,7 +175,7 @@ describe.each(['f2acea1', 'c67c324f'])(
   },
 );
 
-describe.each(['c67c324f'])(
+describe.each(releases)(
   'a rollout that the conductor of %s left with a policy from a file',
   (release) => {
     const policy = {
@@ -210,11 +211,15 @@ describe.each(['c67c324f'])(
   },
 );
 
-describe('a rollout of 1330c7a with the time zone BST, which it took for Dhaka', () => {
+describe('a stored policy with the time zone BST, which Intl takes for Dhaka', () => {
   // At 13:20 this window is open in Dhaka, and closed in London.
   const window = { start: '18:00', end: '22:00' };
   const openWithZone = () =>
-    open('1330c7a', 'soaking', (policy) => ({ ...policy, window, timeZone: 'BST' }));
+    open('progress-without-tracks', 'soaking', (policy) => ({
+      ...policy,
+      window,
+      timeZone: 'BST',
+    }));
 
   it('the record opens whole, and status and simulate say why nothing starts', async () => {
     await openWithZone();

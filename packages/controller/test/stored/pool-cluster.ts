@@ -1,4 +1,4 @@
-// Today's controller on an InPlacePool that an earlier release has stored.
+// Today's controller on a stored InPlacePool.
 import { expect } from '@jest/globals';
 import { type InPlacePool, marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { findCondition, mergePatch, nameOf } from '@gardener-inplace/api/helpers';
@@ -14,8 +14,8 @@ import { readStates, savedCluster, type StoredState } from './stored-states.js';
 
 export const minute = 60_000;
 
-export const statesOf = (release: string, course: string) =>
-  readStates({ release, name: `pool-${course}` });
+export const statesOf = (folder: string, course: string) =>
+  readStates({ folder, name: `pool-${course}` });
 export const nodesOf = ({ objects }: StoredState) =>
   Object.values(objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
 export const phaseOf = (node: Node) => decodeNode(node).phase;
@@ -36,7 +36,7 @@ export const snapshotOf = (
   review: { errors: [], refusals: {} },
 });
 
-/** What an agent repeats in its report, if its release does. */
+/** What an agent repeats in its report, if that has the field `heard`. */
 function latestClaimOf(node: Node): string {
   const { claim, lastUpdate = '' } = decodeNode(node).marks;
   return claim === undefined ? lastUpdate : claimId(claim);
@@ -203,10 +203,10 @@ export async function goOnFrom(state: StoredState) {
  * The last state for each combination of phases, in which the record is furthest ahead of the
  * nodes.
  */
-export const landmarks = (release: string, course: string) =>
+export const landmarks = (folder: string, course: string) =>
   [
     ...new Map(
-      statesOf(release, course).map((state) => [nodesOf(state).map(phaseOf).join(), state]),
+      statesOf(folder, course).map((state) => [nodesOf(state).map(phaseOf).join(), state]),
     ),
   ].map(([phases, state]) => ({
     course,

@@ -116,7 +116,7 @@ async function record(
 const directory = process.argv[2];
 if (directory === undefined) throw new Error('usage: record.js DIRECTORY');
 await mkdir(directory, { recursive: true });
-for (const scenario of scenarios.filter(({ release }) => release === basename(directory))) {
+for (const scenario of scenarios.filter(({ folder }) => folder === basename(directory))) {
   const lines = await record(scenario, async (yaml) =>
     writeFile(join(directory, 'saved-cluster.golden.yaml'), yaml),
   );

@@ -5,8 +5,7 @@ const isFullMatrix = process.env['FULL_MATRIX'] === '1';
 
 /**
  * Every third state.
- * @param turn shifts the choice, so that three releases with the same course try all of its states
- *   between them
+ * @param turn shifts the choice, so that folders with the same course try different states
  */
 export const sampleOf = <State>(states: readonly State[], turn: number): readonly State[] =>
   states.filter((_, index) => isFullMatrix || (index + turn) % 3 === 0);

@@ -10,8 +10,8 @@ import { type Fleet, namespace } from './fleet.js';
 
 export interface Scenario {
   readonly name: string;
-  /** The commit that recorded it, and the folder of its states. */
-  readonly release: string;
+  /** The folder of its states, which is named after a release or after a stored form. */
+  readonly folder: string;
   readonly policy: PoolPolicy;
   readonly servers: readonly string[];
   readonly deployments: readonly MachineDeployment[];
@@ -58,7 +58,7 @@ const deploymentsOf = ({
     },
   }));
 
-const courses: readonly Omit<Scenario, 'policy' | 'release'>[] = [
+const courses: readonly Omit<Scenario, 'policy' | 'folder'>[] = [
   { name: 'automatic', servers: ['node-0', 'node-1'], deployments: deploymentsOf({}) },
   { name: 'manual', servers: ['node-0', 'node-1'], deployments: deploymentsOf({ type: 'Manual' }) },
   {
@@ -89,15 +89,16 @@ const courses: readonly Omit<Scenario, 'policy' | 'release'>[] = [
 const isToldByMachines = ({ name }: { readonly name: string }): boolean =>
   name === 'surge' || name === 'zones';
 
+type Course = Omit<Scenario, 'folder'>;
+
 /**
  * Every course of a rollout, in the vocabulary of Gardener's components and in that of GEP-0031.
  */
-const firstScenarios: readonly Scenario[] = courses.flatMap((course) =>
+const withoutCanary: readonly Course[] = courses.flatMap((course) =>
   (isToldByMachines(course) ? (['shipped'] as const) : (['shipped', 'gep'] as const)).map(
     (vocabulary) => ({
       ...course,
       name: `${course.name}-${vocabulary}`,
-      release: '58ec471',
       policy: { vocabulary },
     }),
   ),
@@ -105,9 +106,8 @@ const firstScenarios: readonly Scenario[] = courses.flatMap((course) =>
 
 export const soakMinutes = 10;
 
-const withCanary: Scenario = {
+const withCanary: Course = {
   name: 'canary-shipped',
-  release: '1330c7a',
   policy: {
     vocabulary: 'shipped',
     canary: 1,
@@ -119,20 +119,15 @@ const withCanary: Scenario = {
   deployments: deploymentsOf({ replicas: 4, unavailable: 2 }),
 };
 
-const again = (name: string, release: string): Scenario => ({
-  ...[...firstScenarios, withCanary].find((scenario) => scenario.name === name)!,
-  release,
-});
+const storedIn = (folder: string, stored: readonly Course[]): readonly Scenario[] =>
+  stored.map((course) => ({ ...course, folder }));
 
 export const scenarios: readonly Scenario[] = [
-  ...firstScenarios,
-  withCanary,
-  ...['417bbd0', '0d44562', '91cee8a'].flatMap((release) =>
-    ['canary-shipped', 'failed-gep', 'manual-shipped', 'retargeted-shipped'].map((name) =>
-      again(name, release),
-    ),
-  ),
-  ...[...firstScenarios, withCanary].map(({ name }) => again(name, 'c67c324f')),
+  // The first stored form, in which a pool's record has slots and no progress.
+  ...storedIn('format-1', withoutCanary),
+  // A progress without `tracked` and `targets`.
+  ...storedIn('progress-without-tracks', [withCanary]),
+  ...storedIn('c67c324f', [...withoutCanary, withCanary]),
 ];
 
 /** Names the machine class that every machine must have from now on. */

@@ -33,16 +33,24 @@ const planOf = (state: StoredState) =>
 const recordOf = ({ status }: Pick<InPlacePool, 'status'>) =>
   JSON.parse(status?.record ?? '{}') as Record<string, unknown>;
 
-// f2acea1 stores these courses as 91cee8a does, so it has no copies of them.
-const releases = ['19d03a0', '417bbd0', '0d44562', '91cee8a', 'c67c324f'];
+const releases = ['c67c324f'];
 
-describe.each(releases)('an InPlacePool that %s left half way', (release) => {
-  const moments = [...landmarks(release, 'automatic'), ...landmarks(release, 'manual')].filter(
-    ({ phases }) => /Selected|Draining|Ready|Updating|Succ/.test(phases),
+// The host reports in report-without-level have no `agentLevel` and no `heard`.
+const courses = [
+  ...releases.flatMap((folder) => [
+    { folder, course: 'automatic' },
+    { folder, course: 'manual' },
+  ]),
+  { folder: 'report-without-level', course: 'automatic' },
+];
+
+describe.each(courses)('$folder: an InPlacePool in the course $course', (stored) => {
+  const moments = landmarks(stored.folder, stored.course).filter(({ phases }) =>
+    /Selected|Draining|Ready|Updating|Succ/.test(phases),
   );
 
-  it.each(sampleOf(moments, releases.indexOf(release)))(
-    '$course: goes on from $phases, and starts no update twice',
+  it.each(sampleOf(moments, courses.indexOf(stored)))(
+    'goes on from $phases, and starts no update twice',
     async ({ state }) => {
       const waiting = nodesOf(state).filter(
         (node) => node.status?.nodeInfo?.osImage === 'v1' && phaseOf(node) !== 'Updating',
@@ -52,7 +60,9 @@ describe.each(releases)('an InPlacePool that %s left half way', (release) => {
       expect(observed.started.toSorted()).toEqual(waiting.map(nameOf));
     },
   );
+});
 
+describe.each(releases)('an InPlacePool that %s left half way', (release) => {
   it('lets its canary soak to the end, and takes no second one', async () => {
     const state = statesOf(release, 'soaking').at(-1)!;
     const { observed, nodes, pass, finish } = await goOnFrom(later(state, 50));
@@ -76,16 +86,15 @@ describe.each(releases)('an InPlacePool that %s left half way', (release) => {
 });
 
 describe.each([
-  { release: '0d44562', exclusion: 'gardener-inplace' },
-  { release: '91cee8a', exclusion: 'true' },
-  { release: 'c67c324f', exclusion: 'true' },
-])('an InPlacePool that $release left', ({ release, exclusion }) => {
+  ...releases.map((folder) => ({ folder, exclusion: 'true' })),
+  { folder: 'exclusion-without-annotation', exclusion: 'gardener-inplace' },
+])('$folder: an InPlacePool with the label value $exclusion', ({ folder, exclusion }) => {
   const isExcluded = ({ state }: { readonly state: StoredState }): boolean =>
     nodesOf(state).some(
       ({ metadata }) => metadata?.labels?.[marks.excludeFromLoadBalancers] === exclusion,
     );
 
-  it.each(landmarks(release, 'load-balancers').filter(isExcluded))(
+  it.each(landmarks(folder, 'load-balancers').filter(isExcluded))(
     'under loadBalancerDelay: goes on from $phases, and returns every node to its load balancers',
     async ({ state }) => {
       const { nodes, finish } = await goOnFrom(state);
@@ -95,12 +104,13 @@ describe.each([
   );
 });
 
-describe.each(['0d44562', '91cee8a', 'f2acea1', 'c67c324f'])(
-  'an InPlacePool that %s left with an active stop',
-  (release) => {
+// The stop in stop-without-versions has no `accused` and no `failedPods`.
+describe.each([...releases, 'stop-without-versions'])(
+  '%s: an InPlacePool with an active stop',
+  (folder) => {
     it('stays stopped although the failing pod is gone, until the failure is accepted', async () => {
       const { observed, pool, accept, pass, finish } = await goOnFrom(
-        statesOf(release, 'verdict').at(-1)!,
+        statesOf(folder, 'verdict').at(-1)!,
       );
       await pass(60 * minute);
       expect(observed.started).toEqual([]);
@@ -115,7 +125,7 @@ describe.each(['0d44562', '91cee8a', 'f2acea1', 'c67c324f'])(
   },
 );
 
-describe.each(['91cee8a', 'f2acea1', 'c67c324f'])(
+describe.each(releases)(
   'an InPlacePool that %s left with a stop on v2 that has lapsed for v3',
   (release) => {
     const soaking = statesOf(release, 'lapsed').at(-1)!;
@@ -158,71 +168,62 @@ describe.each(['91cee8a', 'f2acea1', 'c67c324f'])(
   },
 );
 
-describe.each(['91cee8a', 'c67c324f'])(
-  'an InPlacePool that %s left with requests for two nodes',
-  (release) => {
-    const moments = landmarks(release, 'requested');
+describe.each(releases)('an InPlacePool that %s left with requests for two nodes', (release) => {
+  const moments = landmarks(release, 'requested');
 
-    it('opens the record whole, and reports both requests', () => {
-      const { state } = moments.find(({ phases }) => phases === 'Updating,Candidate,Idle')!;
-      const plan = planOf(state);
-      expect(recordOf(plan)).toEqual(recordOf(poolOf(state)));
-      expect(plan.warnings).toMatchObject(
-        ['node-1', 'node-2'].map((name) => ({
-          code: 'UPDATE_REQUESTED',
-          detail: expect.stringContaining('GPU error'),
-          nodes: [name],
-        })),
-      );
-    });
-
-    it.each(moments)(
-      'goes on from $phases, and carries out each request once',
-      async ({ state }) => {
-        const waiting = nodesOf(state).filter(
-          (node) => isRequested(node) && phaseOf(node) !== 'Updating',
-        );
-        const { observed, nodes, finish } = await goOnFrom(state);
-        await finish();
-        expect(observed.started).toEqual(waiting.map(nameOf));
-        expect(nodes().filter(isRequested)).toEqual([]);
-      },
+  it('opens the record whole, and reports both requests', () => {
+    const { state } = moments.find(({ phases }) => phases === 'Updating,Candidate,Idle')!;
+    const plan = planOf(state);
+    expect(recordOf(plan)).toEqual(recordOf(poolOf(state)));
+    expect(plan.warnings).toMatchObject(
+      ['node-1', 'node-2'].map((name) => ({
+        code: 'UPDATE_REQUESTED',
+        detail: expect.stringContaining('GPU error'),
+        nodes: [name],
+      })),
     );
-  },
-);
+  });
 
-describe.each(['f2acea1', 'c67c324f'])(
-  'an InPlacePool that %s left with a canceled drain',
-  (release) => {
-    const isHeld = (state: StoredState): boolean =>
-      holdOf(nodesOf(state)[0]!, state.now) !== undefined;
-    const moments = statesOf(release, 'canceled-drain')
-      .filter(isHeld)
-      .map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
-
-    it('reads the hold of the node that is still cordoned', () => {
-      const { state } = moments[0]!;
-      const node = nodesOf(state)[0]!;
-      expect(isCordoned(node)).toBe(true);
-      expect(holdOf(node, state.now)).toEqual({ reason: 'long job', cancelDrain: true });
-    });
-
-    it.each(moments)(
-      'goes on from state $index, $phases, and updates the held node only after its release',
-      async ({ state }) => {
-        const { observed, nodes, releaseHold, pass, finish } = await goOnFrom(state);
-        await pass(20 * minute);
-        expect(observed.started).toEqual(['node-2', 'node-3']);
-        expect(nodes().filter(isCordoned)).toEqual([]);
-        releaseHold('node-1');
-        await finish();
-        expect(observed.started).toEqual(['node-2', 'node-3', 'node-1']);
-      },
+  it.each(moments)('goes on from $phases, and carries out each request once', async ({ state }) => {
+    const waiting = nodesOf(state).filter(
+      (node) => isRequested(node) && phaseOf(node) !== 'Updating',
     );
-  },
-);
+    const { observed, nodes, finish } = await goOnFrom(state);
+    await finish();
+    expect(observed.started).toEqual(waiting.map(nameOf));
+    expect(nodes().filter(isRequested)).toEqual([]);
+  });
+});
 
-describe.each(['f2acea1', 'c67c324f'])(
+describe.each(releases)('an InPlacePool that %s left with a canceled drain', (release) => {
+  const isHeld = (state: StoredState): boolean =>
+    holdOf(nodesOf(state)[0]!, state.now) !== undefined;
+  const moments = statesOf(release, 'canceled-drain')
+    .filter(isHeld)
+    .map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
+
+  it('reads the hold of the node that is still cordoned', () => {
+    const { state } = moments[0]!;
+    const node = nodesOf(state)[0]!;
+    expect(isCordoned(node)).toBe(true);
+    expect(holdOf(node, state.now)).toEqual({ reason: 'long job', cancelDrain: true });
+  });
+
+  it.each(moments)(
+    'goes on from state $index, $phases, and updates the held node only after its release',
+    async ({ state }) => {
+      const { observed, nodes, releaseHold, pass, finish } = await goOnFrom(state);
+      await pass(20 * minute);
+      expect(observed.started).toEqual(['node-2', 'node-3']);
+      expect(nodes().filter(isCordoned)).toEqual([]);
+      releaseHold('node-1');
+      await finish();
+      expect(observed.started).toEqual(['node-2', 'node-3', 'node-1']);
+    },
+  );
+});
+
+describe.each(releases)(
   'an InPlacePool that %s left stopped by one of two pods on its canary',
   (release) => {
     const states = statesOf(release, 'failed-pods');
@@ -274,7 +275,7 @@ describe.each(['f2acea1', 'c67c324f'])(
   },
 );
 
-describe.each(['f2acea1', 'c67c324f'])(
+describe.each(releases)(
   'an InPlacePool that %s left with a workload that was broken before the rollout',
   (release) => {
     const soaking = statesOf(release, 'broken-before').at(-1)!;
@@ -297,7 +298,7 @@ describe.each(['f2acea1', 'c67c324f'])(
   },
 );
 
-describe.each(['c67c324f'])(
+describe.each(releases)(
   'an InPlacePool that %s left with deprecated keys in its policy',
   (release) => {
     const failed = statesOf(release, 'older-names').at(-1)!;

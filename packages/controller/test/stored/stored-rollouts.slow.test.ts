@@ -63,14 +63,14 @@ const uidsOf = ({ objects }: StoredState, kind: string): readonly string[] =>
     object.kind === kind ? [object.metadata.uid ?? ''] : [],
   );
 
-const releases = [...new Set(scenarios.map(({ release }) => release))];
-const turnOf = ({ release }: Scenario): number => releases.indexOf(release);
+const folders = [...new Set(scenarios.map(({ folder }) => folder))];
+const turnOf = ({ folder }: Scenario): number => folders.indexOf(folder);
 
 const keepsMachines = ({ name }: Scenario): boolean => !name.startsWith('surge');
 
-describe('a rollout that an earlier release left half way', () => {
+describe('a stored rollout that was left half way', () => {
   it.each(scenarios)(
-    '$release, $name: finishes successfully from the states that were stored',
+    '$folder, $name: finishes successfully from the states that were stored',
     (scenario) => {
       const states = readStates(scenario);
       expect(states.length).toBeGreaterThan(30);
@@ -92,10 +92,10 @@ describe('a rollout that an earlier release left half way', () => {
  * The first state in which a node is in each phase: one start of the whole controller for every
  * state would take minutes.
  */
-function landmarks(release: string) {
+function landmarks(folder: string) {
   const visited = new Set<string>();
-  const ofRelease = scenarios.filter((scenario) => scenario.release === release);
-  return ofRelease.flatMap((scenario) =>
+  const inFolder = scenarios.filter((scenario) => scenario.folder === folder);
+  return inFolder.flatMap((scenario) =>
     readStates(scenario).flatMap((state) => {
       const nodes = Object.values(state.objects).filter(
         ({ kind }) => kind === 'Node',
@@ -105,28 +105,29 @@ function landmarks(release: string) {
         const landmark = `${scenario.policy.vocabulary} ${phase}`;
         if (visited.has(landmark)) return [];
         visited.add(landmark);
-        return [{ name: `${scenario.release}, ${scenario.name}`, phase, scenario, state }];
+        return [{ name: `${scenario.folder}, ${scenario.name}`, phase, scenario, state }];
       });
     }),
   );
 }
 
-describe('the controller on a saved cluster of an earlier release', () => {
+describe('the controller on a saved cluster', () => {
   let fleet: Fleet;
   afterEach(() => fleet.stop());
-  it('opens the file whole, and goes on', async () => {
+  const withSavedCluster = scenarios.filter(({ name }) => name === 'automatic-shipped');
+
+  it.each(withSavedCluster)('$folder: opens the file whole, and goes on', async (scenario) => {
     const saved = readFileSync(
-      join(import.meta.dirname, '58ec471/saved-cluster.golden.yaml'),
+      join(import.meta.dirname, scenario.folder, 'saved-cluster.golden.yaml'),
       'utf8',
     );
-    const [scenario] = scenarios;
     const cluster = await startTestCluster();
     cluster.load(saved);
     const reopened = parse(cluster.save()) as object;
     await cluster.stop();
-    fleet = await startFleet({ ...scenario!, now: '2026-12-01T08:10:01Z', saved });
+    fleet = await startFleet({ ...scenario, now: '2026-12-01T08:10:01Z', saved });
     expect(reopened).toEqual(parse(saved));
-    await rollOut(fleet, scenario!);
+    await rollOut(fleet, scenario);
     const pool = {
       deployments: fleet.deployments(),
       machineSets: fleet.sets(),
@@ -139,7 +140,7 @@ describe('the controller on a saved cluster of an earlier release', () => {
   const canaries = scenarios.filter(({ policy }) => policy.canary !== undefined);
 
   it.each(canaries)(
-    'lets the canary of $release soak to its end, and takes no second one',
+    '$folder: lets the canary soak to its end, and takes no second one',
     async (withCanary) => {
       const states = readStates(withCanary);
       const isBack = ({ objects }: StoredState): boolean =>
@@ -162,7 +163,7 @@ describe('the controller on a saved cluster of an earlier release', () => {
     },
   );
 
-  it.each(releases.flatMap((release, turn) => sampleOf(landmarks(release), turn)))(
+  it.each(folders.flatMap((folder, turn) => sampleOf(landmarks(folder), turn)))(
     '$name: goes on from $phase',
     async ({ scenario, state }) => {
       fleet = await startFleet({ ...scenario, now: state.now, saved: savedCluster(state) });

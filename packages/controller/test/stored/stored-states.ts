@@ -24,11 +24,11 @@ export interface StoredState {
 
 /** The recorded states of a scenario: every line says what changed since the one before it. */
 export function readStates({
-  release,
+  folder,
   name,
-}: Pick<Scenario, 'release' | 'name'>): readonly StoredState[] {
+}: Pick<Scenario, 'folder' | 'name'>): readonly StoredState[] {
   let objects: unknown = {};
-  const lines = readFileSync(join(import.meta.dirname, release, `${name}.golden.jsonl`), 'utf8')
+  const lines = readFileSync(join(import.meta.dirname, folder, `${name}.golden.jsonl`), 'utf8')
     .trim()
     .split('\n');
   return lines.map((line) => {

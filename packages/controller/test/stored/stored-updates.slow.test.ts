@@ -118,19 +118,23 @@ async function goOnFrom(state: StoredState) {
   return { store, updated, nodes, pass, finish, retry };
 }
 
-const releases = ['417bbd0', '0d44562', '91cee8a', 'c67c324f'];
+const releases = ['c67c324f'];
+// The notes in note-without-timeout have no `timeout` or `deaths`, and their outcome has no `uid`.
+const folders = [...releases, 'note-without-timeout'];
 
-describe.each(releases)(
-  'a rollout that runNodeRollout of %s left half way, with the option update',
-  (release) => {
-    const statesOf = (course: string) => readStates({ release, name: `update-${course}` });
-    const moments = statesOf('stopped').map((state, index) => ({
+const statesOf = (folder: string, course: string) =>
+  readStates({ folder, name: `update-${course}` });
+
+describe.each(folders)(
+  '%s: a rollout that runNodeRollout left half way, with the option update',
+  (folder) => {
+    const moments = statesOf(folder, 'stopped').map((state, index) => ({
       index,
       phases: nodesOf(state).map(phaseOf).join(),
       state,
     }));
 
-    it.each(sampleOf(moments, releases.indexOf(release)))(
+    it.each(sampleOf(moments, folders.indexOf(folder)))(
       'goes on from state $index, $phases, and repeats only an update that has no result',
       async ({ state }) => {
         const waiting = nodesOf(state).filter(
@@ -142,18 +146,8 @@ describe.each(releases)(
       },
     );
 
-    it('stays stopped by its failed node until that is retried', async () => {
-      const { updated, nodes, pass, finish, retry } = await goOnFrom(statesOf('failed').at(-1)!);
-      await pass(2 * minute);
-      expect([nodes().map(phaseOf), updated]).toEqual([['Failed', 'Candidate', 'Candidate'], []]);
-      expect(decodeNode(nodes()[0]!).marks.failureMessage).toBe('no answer from the BMC');
-      await retry(nodes()[0]!);
-      await finish();
-      expect(updated).toEqual(names);
-    });
-
     it('does not update a machine again whose Node was gone when its update ended', async () => {
-      const { store, updated, finish } = await goOnFrom(statesOf('reinstalled').at(-1)!);
+      const { store, updated, finish } = await goOnFrom(statesOf(folder, 'reinstalled').at(-1)!);
       store.put(resources.nodes, {
         metadata: { name: 'node-1', labels: { pool: 'metal' } },
         status: {
@@ -166,3 +160,17 @@ describe.each(releases)(
     });
   },
 );
+
+describe.each(releases)('a rollout that runNodeRollout of %s left with a failure', (release) => {
+  it('stays stopped by its failed node until that is retried', async () => {
+    const { updated, nodes, pass, finish, retry } = await goOnFrom(
+      statesOf(release, 'failed').at(-1)!,
+    );
+    await pass(2 * minute);
+    expect([nodes().map(phaseOf), updated]).toEqual([['Failed', 'Candidate', 'Candidate'], []]);
+    expect(decodeNode(nodes()[0]!).marks.failureMessage).toBe('no answer from the BMC');
+    await retry(nodes()[0]!);
+    await finish();
+    expect(updated).toEqual(names);
+  });
+});

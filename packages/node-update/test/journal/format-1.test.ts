@@ -23,10 +23,7 @@ interface Line {
   readonly journal: Journal;
 }
 
-/**
- * Journals that the agent of commit 58ec471 wrote on its way from the one config to the other, each
- * as it was.
- */
+/** Journals of format 1, as an agent wrote them on its way from the one config to the other. */
 const lines = readFileSync(join(import.meta.dirname, 'format-1.jsonl'), 'utf8')
   .trim()
   .split('\n')

@@ -5,34 +5,18 @@ import { readStates, type StoredNode, wakeUp } from './stored-node.js';
 import { ordered, osRelease, superviseUntilIdle } from './updates.js';
 
 const courses = [
-  { release: '58ec471', course: 'updated-shipped', states: 38, vocabulary: 'shipped' },
-  { release: '58ec471', course: 'updated-gep', states: 38, vocabulary: 'gep' },
-  { release: '58ec471', course: 'failed-shipped', states: 22, vocabulary: 'shipped' },
-  { release: '58ec471', course: 'failed-gep', states: 22, vocabulary: 'gep' },
-  { release: '58ec471', course: 'retried', states: 42, vocabulary: 'shipped' },
-  { release: '58ec471', course: 'replaced', states: 47, vocabulary: 'shipped' },
-  { release: '1330c7a', course: 'updated-shipped', states: 47, vocabulary: 'shipped' },
-  { release: '1330c7a', course: 'updated-gep', states: 47, vocabulary: 'gep' },
-  { release: '1330c7a', course: 'failed-shipped', states: 32, vocabulary: 'shipped' },
-  { release: '1330c7a', course: 'failed-gep', states: 32, vocabulary: 'gep' },
-  { release: '1330c7a', course: 'retried', states: 51, vocabulary: 'shipped' },
-  { release: '1330c7a', course: 'replaced', states: 56, vocabulary: 'shipped' },
-  { release: '417bbd0', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
-  { release: '417bbd0', course: 'failed-gep', states: 36, vocabulary: 'gep' },
-  { release: '417bbd0', course: 'retried', states: 57, vocabulary: 'shipped' },
-  { release: '417bbd0', course: 'replaced', states: 68, vocabulary: 'shipped' },
-  // 91cee8a and f2acea1 record these four courses byte for byte as 0d44562 does, so they have no
-  // copies of them.
-  { release: '0d44562', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
-  { release: '0d44562', course: 'failed-gep', states: 36, vocabulary: 'gep' },
-  { release: '0d44562', course: 'retried', states: 57, vocabulary: 'shipped' },
-  { release: '0d44562', course: 'replaced', states: 68, vocabulary: 'shipped' },
-  { release: 'c67c324f', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
-  { release: 'c67c324f', course: 'updated-gep', states: 53, vocabulary: 'gep' },
-  { release: 'c67c324f', course: 'failed-shipped', states: 36, vocabulary: 'shipped' },
-  { release: 'c67c324f', course: 'failed-gep', states: 36, vocabulary: 'gep' },
-  { release: 'c67c324f', course: 'retried', states: 57, vocabulary: 'shipped' },
-  { release: 'c67c324f', course: 'replaced', states: 68, vocabulary: 'shipped' },
+  { folder: 'format-1', course: 'updated-shipped', states: 38, vocabulary: 'shipped' },
+  { folder: 'format-1', course: 'updated-gep', states: 38, vocabulary: 'gep' },
+  { folder: 'format-1', course: 'failed-shipped', states: 22, vocabulary: 'shipped' },
+  { folder: 'format-1', course: 'failed-gep', states: 22, vocabulary: 'gep' },
+  { folder: 'format-1', course: 'retried', states: 42, vocabulary: 'shipped' },
+  { folder: 'format-1', course: 'replaced', states: 47, vocabulary: 'shipped' },
+  { folder: 'c67c324f', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
+  { folder: 'c67c324f', course: 'updated-gep', states: 53, vocabulary: 'gep' },
+  { folder: 'c67c324f', course: 'failed-shipped', states: 36, vocabulary: 'shipped' },
+  { folder: 'c67c324f', course: 'failed-gep', states: 36, vocabulary: 'gep' },
+  { folder: 'c67c324f', course: 'retried', states: 57, vocabulary: 'shipped' },
+  { folder: 'c67c324f', course: 'replaced', states: 68, vocabulary: 'shipped' },
 ] as const;
 
 const success = {
@@ -86,11 +70,11 @@ async function finish(
   return memory;
 }
 
-describe('a node whose agent of an earlier release was killed', () => {
+describe('a node whose agent was killed', () => {
   it.each(courses)(
-    '$release, $course: is brought to its wanted state from every moment',
-    async ({ release, course, states, vocabulary }) => {
-      const stored = readStates(release, course);
+    '$folder, $course: is brought to its wanted state from every moment',
+    async ({ folder, course, states, vocabulary }) => {
+      const stored = readStates(folder, course);
       const { secret } = stored.at(-1)!;
       expect(stored).toHaveLength(states);
       for (const [index, state] of stored.entries()) {

@@ -24,9 +24,9 @@ export interface StoredNode {
  * The recorded states of one course of events: every line says what changed since the one before
  * it.
  */
-export function readStates<State = StoredNode>(release: string, course: string): readonly State[] {
+export function readStates<State = StoredNode>(folder: string, course: string): readonly State[] {
   let state: unknown = {};
-  const lines = readFileSync(join(import.meta.dirname, release, `${course}.golden.jsonl`), 'utf8')
+  const lines = readFileSync(join(import.meta.dirname, folder, `${course}.golden.jsonl`), 'utf8')
     .trim()
     .split('\n');
   return lines.map((line) => {

@@ -69,67 +69,70 @@ function order(host: Host, ...events: readonly ('retry-requested' | 'drained')[]
   }
 }
 
-describe.each(['19d03a0', '417bbd0', '0d44562', '91cee8a', 'c67c324f'])(
-  'a host of an InPlacePool whose agent of %s was killed',
-  (release) => {
-    const statesOf = (course: string) => readStates<StoredHost>(release, `pool-${course}`);
+const releases = ['c67c324f'];
 
-    /** What is left to do at each step of the journal's run. */
-    const left: Readonly<Record<string, string>> = { reboot: 'reboot', verify: '', report: '' };
+// In journal-of-one-pool, `unfinished` names no pool, and a run has no `changedOn`.
+describe.each([
+  ...releases.map((folder) => ({ folder, courses: ['automatic', 'manual', 'soaking'] })),
+  { folder: 'journal-of-one-pool', courses: ['automatic'] },
+])('$folder: a host of an InPlacePool whose agent was killed', ({ folder, courses }) => {
+  const statesOf = (course: string) => readStates<StoredHost>(folder, `pool-${course}`);
 
-    it.each(['automatic', 'manual', 'soaking'])(
-      '%s: is updated from every moment, and repeats only what was cut off',
-      async (course) => {
-        const ordered = statesOf(course).filter(
-          (state) => runOf(state) !== undefined || readiness(state.node).ready,
-        );
-        expect(ordered.map((state) => runOf(state)?.step)).toEqual(
-          expect.arrayContaining([undefined, 'apply', 'reboot', 'report']),
-        );
-        for (const [index, state] of ordered.entries()) {
-          const host = await wakeUp(state);
-          const isReleased = state.node.spec?.unschedulable !== true;
-          await host.pass(2);
-          expect({
-            index,
-            result: host.result(),
-            report: host.report()?.state,
-            done: host.done.filter((each) => each !== 'prepare').join(),
-            isDamaged: host.memory.files.has(paths.damagedJournal),
-          }).toEqual({
-            index,
-            result: isReleased ? undefined : 'successful',
-            report: 'up-to-date',
-            done: state.running === 'v2' ? '' : (left[runOf(state)?.step ?? ''] ?? 'apply,reboot'),
-            isDamaged: false,
-          });
-        }
-      },
-    );
+  /** What is left to do at each step of the journal's run. */
+  const left: Readonly<Record<string, string>> = { reboot: 'reboot', verify: '', report: '' };
 
-    it('does not prepare again what was staged', async () => {
-      const host = await wakeUp(statesOf('automatic').find(({ node }) => readiness(node).ready)!);
-      await host.pass(2);
-      expect(host.done).toEqual(['apply', 'reboot']);
-    });
-
-    it('delivers the failure in its journal, and applies again only after a retry', async () => {
-      const failed = statesOf('failed').filter(({ journal }) => journal?.includes('unfinished'));
-      expect(failed.length).toBeGreaterThan(1);
-      for (const state of failed) {
+  it.each(courses)(
+    '%s: is updated from every moment, and repeats only what was cut off',
+    async (course) => {
+      const ordered = statesOf(course).filter(
+        (state) => runOf(state) !== undefined || readiness(state.node).ready,
+      );
+      expect(ordered.map((state) => runOf(state)?.step)).toEqual(
+        expect.arrayContaining([undefined, 'apply', 'reboot', 'report']),
+      );
+      for (const [index, state] of ordered.entries()) {
         const host = await wakeUp(state);
+        const isReleased = state.node.spec?.unschedulable !== true;
         await host.pass(2);
-        expect([host.result(), host.done]).toEqual(['failed', []]);
-        expect(JSON.stringify(host.node())).toContain('APPLY_FAILED: apply: exit status 1');
-        order(host, 'retry-requested', 'drained');
-        await host.pass(2);
-        expect([host.result(), host.done]).toEqual(['successful', ['apply', 'reboot']]);
+        expect({
+          index,
+          result: host.result(),
+          report: host.report()?.state,
+          done: host.done.filter((each) => each !== 'prepare').join(),
+          isDamaged: host.memory.files.has(paths.damagedJournal),
+        }).toEqual({
+          index,
+          result: isReleased ? undefined : 'successful',
+          report: 'up-to-date',
+          done: state.running === 'v2' ? '' : (left[runOf(state)?.step ?? ''] ?? 'apply,reboot'),
+          isDamaged: false,
+        });
       }
-    });
-  },
-);
+    },
+  );
 
-describe.each(['91cee8a', 'c67c324f'])(
+  it('does not prepare again what was staged', async () => {
+    const host = await wakeUp(statesOf('automatic').find(({ node }) => readiness(node).ready)!);
+    await host.pass(2);
+    expect(host.done).toEqual(['apply', 'reboot']);
+  });
+
+  it('delivers the failure in its journal, and applies again only after a retry', async () => {
+    const failed = statesOf('failed').filter(({ journal }) => journal?.includes('unfinished'));
+    expect(failed.length).toBeGreaterThan(1);
+    for (const state of failed) {
+      const host = await wakeUp(state);
+      await host.pass(2);
+      expect([host.result(), host.done]).toEqual(['failed', []]);
+      expect(JSON.stringify(host.node())).toContain('APPLY_FAILED: apply: exit status 1');
+      order(host, 'retry-requested', 'drained');
+      await host.pass(2);
+      expect([host.result(), host.done]).toEqual(['successful', ['apply', 'reboot']]);
+    }
+  });
+});
+
+describe.each(releases)(
   'a host that is up to date, and whose agent of %s was killed during a requested update',
   (release) => {
     const states = readStates<StoredHost>(release, 'pool-requested');
@@ -179,7 +182,7 @@ describe.each(['91cee8a', 'c67c324f'])(
   },
 );
 
-describe.each(['c67c324f'])('a host that %s left in a pool with older names', (release) => {
+describe.each(releases)('a host that %s left in a pool with older names', (release) => {
   it('gets $(NODE), the prefix INPLACE_ and updateTimeoutMilliseconds as before', async () => {
     const states = readStates<StoredHost>(release, 'pool-older-names');
     const host = await wakeUp(states.find(({ node }) => readiness(node).ready)!);

@@ -96,7 +96,7 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
       'keep',
     ],
     [
-      'to true over the label of 0d44562',
+      'to true over the value gardener-inplace',
       (pool: Rollout) => [pool.after(0), pool.change(first, unclaimed('true'))],
       'true',
     ],
@@ -123,7 +123,7 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
     expect([excluded(pool), traces(pool).length]).toEqual([[first], 1]);
   });
 
-  it('keeps the delay and removes the label that 0d44562 wrote', () => {
+  it('keeps the delay and removes the label with the value gardener-inplace', () => {
     const pool = poolOf();
     pool.after(0);
     pool.change(first, unclaimed('gardener-inplace')).after(2);
@@ -249,7 +249,7 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
 
   it.each([
     ['our label', claimed],
-    ['the label of 0d44562', labelled('gardener-inplace')],
+    ['the label with the value gardener-inplace', labelled('gardener-inplace')],
   ])('removes %s from a node that another program returned to service', (_, left) => {
     const pool = poolOf({ loadBalancerDelay: '0s' }, 1);
     finish(pool);

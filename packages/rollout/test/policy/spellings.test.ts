@@ -128,7 +128,7 @@ describe('the Lease', () => {
   const pool = new Conducted(written);
   pool.after(0);
 
-  it('gets the canonical form, which is all that 1330c7a reads', () => {
+  it('gets the canonical form', () => {
     const { policy } = JSON.parse(pool.record()) as { policy: unknown };
     const window = { days: workdays, start: '8:00', end: '24:00' };
     expect(policy).toEqual({

@@ -26,8 +26,11 @@ const wordsOf = ({ properties = {}, items, enum: values = [] }: Schema): readonl
 
 // If this fails, give the new key's row an `agentLevel`. For a new field or value, extend
 // `listAgentNeeds`.
-it('exactly the keys that the agent of 19d03a0 knows need no newer agent, and their later fields are known', () => {
-  const known = readFileSync(new URL('19d03a0/policy-words.golden.txt', import.meta.url), 'utf8');
+it('exactly the keys that an agent of level 1 knows need no newer agent, and their later fields are known', () => {
+  const known = readFileSync(
+    new URL('agent-level-1/policy-words.golden.txt', import.meta.url),
+    'utf8',
+  );
   const later = ['checks headers', 'hooks headers', 'hooks body', 'hooks notification'];
   const first = keyRows.filter(([, { agentLevel = 1 }]) => agentLevel < 2);
   const properties = Object.fromEntries(

@@ -9,7 +9,10 @@ import { gpus, nodeNamed, Pool } from '../drivers/nodes/pool.js';
  * later release must open it.
  */
 function open(name: string): Pool {
-  const text = readFileSync(join(import.meta.dirname, `d3ebca1/${name}.golden.json`), 'utf8');
+  const text = readFileSync(
+    join(import.meta.dirname, `record-without-id/${name}.golden.json`),
+    'utf8',
+  );
   const { record, nodes } = JSON.parse(text) as {
     readonly record: string;
     readonly nodes: readonly Node[];
@@ -17,7 +20,7 @@ function open(name: string): Pool {
   return Object.assign(new Pool(nodes, { canary: 1, soak: '1h' }), { record, minute: 2 });
 }
 
-describe('a rollout that planNodes of d3ebca1 left half way', () => {
+describe('a record of planNodes without id, stall and wasReady', () => {
   it.each<[string, string, (pool: Pool) => unknown]>([
     ['slot-granted', 'AGENT', (pool) => pool.update('a')],
     ['updating', 'AGENT', (pool) => pool.event('a', 'update-succeeded')],
