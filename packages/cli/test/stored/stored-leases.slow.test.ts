@@ -198,11 +198,13 @@ describe.each(releases)(
       expect(runningPolicy(lease())).toEqual(policy);
     });
 
-    it('finishes after the soak, and keeps the whole policy', async () => {
+    it('finishes after the soak, and stores the record in one piece', async () => {
       await open(release, 'policy-file');
       shoot.finish('a');
       await shoot.run('roll gpu --yes', { ...interruptAt('lasts until'), ...at('12:10') });
-      expect(runningPolicy(lease())).toEqual(policy);
+      expect(storedRecord().policy).toEqual(policy);
+      expect(storedRecord()).not.toHaveProperty('morePolicy');
+      expect(storedRecord()).not.toHaveProperty('moreProgress');
       expect(shoot.selections).toEqual([]);
 
       const { code } = await shoot.run('roll gpu --yes', at('13:20'));

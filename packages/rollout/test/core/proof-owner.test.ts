@@ -14,9 +14,5 @@ it('outside core/proof, only the descriptions of the format name the stored fiel
       !file.startsWith('core/proof/') &&
       storedField.test(readFileSync(new URL(file, source), 'utf8')),
   );
-  expect(naming.sort()).toEqual([
-    'core/record/progress-format.ts',
-    'core/record/progress.ts',
-    'drivers/conductor/record-additions.ts',
-  ]);
+  expect(naming.sort()).toEqual(['core/record/progress-format.ts', 'core/record/progress.ts']);
 });

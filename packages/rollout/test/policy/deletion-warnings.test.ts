@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { splitPolicy } from '../../src/drivers/conductor/record-additions.js';
+import { formatConductorRecord } from '../../src/drivers/conductor/record.js';
 import type { PoolPolicy } from '../../src/index.js';
 import { describeNodesLease } from '../../src/nodes.js';
 import { policyWarnings, resolvePolicy } from '../../src/policy.js';
@@ -41,7 +41,16 @@ it('a Lease does not turn a resolved default into a configured timeout', () => {
     options: {},
     refusals: new Map(),
   };
-  const stored = JSON.stringify([describeNodesLease(undefined, pool), splitPolicy(pool.policy)]);
+  const record = formatConductorRecord({
+    version: 1,
+    startedAt: '2026-11-30T12:00:00Z',
+    maxUnavailable: 1,
+    slots: [],
+    finished: [],
+    finishedCount: 0,
+    policy: pool.policy,
+  });
+  const stored = JSON.stringify([describeNodesLease(undefined, pool), record]);
   expect([stored.includes('updateTimeout'), stored.includes('drainTimeout')]).toEqual([
     true,
     false,

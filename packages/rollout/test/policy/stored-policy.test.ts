@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
-import { splitPolicy } from '../../src/drivers/conductor/record-additions.js';
-import { policySchema, resolvePolicy } from '../../src/policy.js';
+import { resolvePolicy } from '../../src/policy.js';
 import type { PoolPolicy } from '../../src/index.js';
 import { readConductorRecord, runningPolicy } from '../../src/conductor.js';
 import { Conducted } from '../core/health/rollouts.js';
@@ -18,45 +16,31 @@ const leaseWith = (record: object) => ({
   metadata: { annotations: { 'inplace.gardener.cloud/conductor-record': JSON.stringify(record) } },
 });
 
-it.each<PoolPolicy>([
-  { mayChange: ['nvidia.com/gpu'], recoveryTimeout: '1h', compareWithBaseline: true },
-  { drainDespiteImpossibleBudgets: ['db/primary'] },
-])('%j is stored beside the policy that the first conductors read', (later) => {
-  const { lease, record } = stored({ ...known, ...later });
-  expect([record['policy'], record['morePolicy']]).toEqual([known, later]);
-  expect(runningPolicy(lease)).toEqual({ ...known, ...later });
+const more = { mayChange: ['nvidia.com/gpu'], drainDespiteImpossibleBudgets: ['db/primary'] };
+
+it('the policy and the progress are each stored in one piece', () => {
+  const { lease, record } = stored({ ...known, ...more });
+  expect(record['policy']).toEqual({ ...known, ...more });
+  expect(record['progress']).toContain('"tracked"');
+  expect(Object.keys(record).filter((key) => key.startsWith('more'))).toEqual([]);
+  expect(runningPolicy(lease)).toEqual({ ...known, ...more });
 });
 
-it('the stored policy has every key that 1330c7a declares, and no other', () => {
-  const declared = readFileSync(
-    new URL(
-      '../../../../tools/public-api/baselines/1330c7a/declarations.golden.txt',
-      import.meta.url,
-    ),
-    'utf8',
-  );
-  const bodies = [
-    ...declared.matchAll(/^export interface (?:RolloutSchedule|PoolPolicy) [^]*?^}/gm),
-  ].join();
-  const accepted = [...bodies.matchAll(/readonly (\w+)\?:/g)].map(([, key]) => key);
-  const firstOf = (key: string) => Object.keys(splitPolicy({ [key]: true }).policy ?? {});
-  expect(new Set(Object.keys(policySchema.properties).flatMap(firstOf))).toEqual(new Set(accepted));
+it('morePolicy is read as a part of the policy', () => {
+  const lease = leaseWith({ ...stored(known).record, morePolicy: more });
+  expect(runningPolicy(lease)).toEqual({ ...known, ...more });
 });
 
-it('what the first conductors would drop from the progress is stored beside it, and outlives their writes', () => {
-  const { lease, record } = stored(known);
-  expect([record['progress'], Object.keys(record['moreProgress'] ?? {})]).toEqual([
-    expect.not.stringContaining('tracked'),
-    ['tracked', 'baselines'],
-  ]);
-  expect(readConductorRecord(lease)).toMatchObject({
-    value: { progress: expect.stringContaining('nvidia.com/gpu') },
-  });
-  expect(readConductorRecord(leaseWith({ ...record, moreProgress: { tracked: 1 } }))).toMatchObject(
-    {
-      error: { code: 'RECORD_UNREADABLE' },
-    },
-  );
+it.each([{ tracked: 1 }, 'tracked'])('a record with the moreProgress %j is damaged', (damage) => {
+  const lease = leaseWith({ ...stored(known).record, moreProgress: damage });
+  expect(readConductorRecord(lease)).toMatchObject({ error: { code: 'RECORD_UNREADABLE' } });
+});
+
+it('a moreProgress without a progress is ignored', () => {
+  const record = { ...stored(known).record, progress: undefined, moreProgress: { tracked: [] } };
+  const read = readConductorRecord(leaseWith(record));
+  expect(read.ok).toBe(true);
+  expect(read).not.toHaveProperty('value.progress');
 });
 
 it('a resolved policy can be read back', () => {

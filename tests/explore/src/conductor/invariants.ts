@@ -31,12 +31,8 @@ interface StoredRecord {
 
 export function recordIn(lease: World['lease']): StoredRecord {
   const text = lease?.['inplace.gardener.cloud/conductor-record'] ?? '{}';
-  const {
-    endedAt,
-    progress = '{}',
-    moreProgress,
-  } = JSON.parse(text) as { endedAt?: string; progress?: string; moreProgress?: object };
-  return { ...(JSON.parse(progress) as object), ...moreProgress, isEnded: endedAt !== undefined };
+  const { endedAt, progress = '{}' } = JSON.parse(text) as { endedAt?: string; progress?: string };
+  return { ...(JSON.parse(progress) as object), isEnded: endedAt !== undefined };
 }
 
 const isInUpdate = ({

@@ -17,7 +17,7 @@
 //   all (`withoutHistory` in `gates/plan-starts.ts`). A conductor stores every field.
 //
 // The keys are stored in clusters, so they never change. A new field must be optional. Add it to
-// progress-format.ts, and to `laterFields` in `drivers/conductor/record-additions.ts`.
+// progress-format.ts.
 import type { CheckResult, HookedNode } from './calls.js';
 import type { FailedWorkload } from './failed-workload.js';
 import type { PastFault } from './past-fault.js';

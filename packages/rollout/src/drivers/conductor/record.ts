@@ -6,7 +6,8 @@
 //     progress         core/record/progress.ts   everything else that one plan tells the next
 //     stall            core/record/stall.ts      how long the pool has waited without progress
 //
-// In the JSON, `record-additions.ts` moves parts of `policy` and `progress` to keys of their own.
+// A stored record may have parts of `policy` and `progress` under keys of their own, which
+// `record-additions.ts` joins.
 import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
 import {
   amount,
@@ -19,8 +20,8 @@ import {
   text,
 } from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
-import type { CanonicalPolicy } from '../../policy/policy.js';
-import { joinPolicy, joinProgress, splitPolicy, splitProgress } from './record-additions.js';
+import { type CanonicalPolicy, configuredEntries } from '../../policy/policy.js';
+import { joinPolicy, joinProgress } from './record-additions.js';
 import { type ConductedUpdate, type ConductorSlot, updateShape } from './record-slot.js';
 
 /**
@@ -231,8 +232,8 @@ export function isRunning(
 
 /** Serializes a record for its annotation. */
 export function formatConductorRecord({ policyError: _, ...record }: ConductorRecord): string {
-  const { policy, progress } = record;
-  return JSON.stringify({ ...record, ...splitPolicy(policy), ...splitProgress(progress) });
+  const policy = record.policy && Object.fromEntries(configuredEntries(record.policy));
+  return JSON.stringify({ ...record, policy });
 }
 
 /**

@@ -53,7 +53,8 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect(pool.calls()).toMatchObject([
       { kind: 'hook', name: 'noout', when: 'before', node: first },
     ]);
-    expect(pool.record()).toContain('"due":["noout"]');
+    // A conductor's record has its progress as a string, in which the quotes are escaped.
+    expect(pool.record().replaceAll('\\', '')).toContain('"due":["noout"]');
   });
 
   it.each<['before' | 'after', number]>([

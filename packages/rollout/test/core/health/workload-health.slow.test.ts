@@ -442,20 +442,6 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
   });
 });
 
-it('a conductor stores workload health where the first conductors leave it alone', () => {
-  const pool = afterFirst('conductor', [app('web', first)]);
-  land(pool, app('web', first, crashing)).minute += 5;
-  pool.after(0);
-  const { progress, moreProgress } = JSON.parse(pool.record()) as {
-    progress: string;
-    moreProgress: object;
-  };
-  expect([/wasReady|"ill"|failedWorkloads/.test(progress), moreProgress]).toEqual([
-    false,
-    expect.objectContaining({ ill: { [first]: '' } }),
-  ]);
-});
-
 it('an InPlacePool that is created again knows the failing pods of an unhealthy node', () => {
   const pool = afterFirst('InPlacePool', [app('web', first)]);
   land(pool, app('web', first, crashing)).after(5);
