@@ -103,17 +103,11 @@ export function isRebootRequestUnanswered(facts: PoolFacts): boolean {
 }
 
 /**
- * Whether the current order requires an agreement before a reboot. A controller that checks the
- * control plane resets the annotation with each order. An older controller leaves the value of an
- * earlier run, and would never answer.
+ * Whether the current order requires an agreement before a reboot. The controller sets or removes
+ * the annotation with each order.
  */
 export function mustAskToReboot(node: Node): boolean {
-  const annotation = rebootAnnotationOf(node);
-  if (annotation === undefined) return false;
-
-  const isFromEarlierRun =
-    annotation === 'asked' || annotation === 'agreed' || annotation.startsWith('seen ');
-  return !isFromEarlierRun;
+  return rebootAnnotationOf(node) !== undefined;
 }
 
 function rebootAnnotationOf(node: Node | undefined): string | undefined {

@@ -142,7 +142,7 @@ describe('an order that says to ask before the reboot', () => {
   });
 });
 
-describe('under a controller that does not know the request', () => {
+describe('while no controller answers the request', () => {
   const codesOf = (host: Host) => host.problems.current().map(({ code }) => code);
   const overdue = (host: Host): void =>
     host.change((node) => ({
@@ -157,7 +157,7 @@ describe('under a controller that does not know the request', () => {
   it.each<[string, Parameters<typeof play>[1], string, readonly string[]]>([
     ['the agent says what it waits for', {}, 'apply', ['REBOOT_UNANSWERED']],
     ['it says nothing once a controller has seen the request', { 10: acknowledge }, 'apply', []],
-    ['it reboots once a newer controller agrees', { 10: agree }, 'apply reboot', []],
+    ['it reboots once a controller agrees', { 10: agree }, 'apply reboot', []],
   ])('%s', async (_, script, done, codes) => {
     const host = orderedHost();
     await play(host, script);
@@ -179,14 +179,4 @@ describe('under a controller that does not know the request', () => {
     await play(host, { 1: acknowledge, 20: overdue, 40: write('agreed') });
     expect([host.done, host.result()]).toEqual([['apply', 'reboot'], 'successful']);
   });
-
-  it.each(['asked', 'seen 2026-01-01T00:01:00Z', 'agreed'])(
-    'its next order does not wait for the leftover %j',
-    async (note) => {
-      const host = orderedHost();
-      write(note)(host);
-      await host.pass(2);
-      expect([host.done, host.result()]).toEqual([['apply', 'reboot'], 'successful']);
-    },
-  );
 });

@@ -48,9 +48,7 @@ describe('mustAskToReboot', () => {
   it.each([
     { annotation: undefined, mustAsk: false },
     { annotation: 'ask', mustAsk: true },
-    { annotation: 'asked', mustAsk: false },
-    { annotation: 'seen 2026-01-01T00:00:00Z', mustAsk: false },
-    { annotation: 'agreed', mustAsk: false },
+    { annotation: 'agreed', mustAsk: true },
     { annotation: 'an unknown value', mustAsk: true },
   ])('is $mustAsk for the annotation $annotation', ({ annotation, mustAsk }) => {
     expect(mustAskToReboot(nodeWithRebootAnnotation(annotation))).toBe(mustAsk);
