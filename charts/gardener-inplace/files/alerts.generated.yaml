@@ -10,7 +10,6 @@ groups:
     # a pool is no label, because each change of it would start the alert's clock again.
     rules:
       - alert: InPlaceNodeFailed
-        # The second half is for earlier releases, whose metrics name no node.
         expr: |-
           max without (pod, instance, state) (
             gardener_inplace_node_reason{state="failed"}
@@ -18,22 +17,15 @@ groups:
               and ignoring (node, reason) last_over_time(gardener_inplace_pool_nodes{state="failed"}[10m]) > 0
               unless on (cluster, namespace, job, pool) gardener_inplace_rollout_state
           ) == 1
-          or (
-            max without (pod, instance) (gardener_inplace_nodes{phase="Failed"})
-            or max without (pod, instance) (last_over_time(gardener_inplace_nodes{phase="Failed"}[10m]))
-          ) > 0
-            unless on (cluster, namespace, job, pool) last_over_time(gardener_inplace_pool_nodes[10m])
-            unless on (cluster, namespace, job, pool) last_over_time(gardener_inplace_pool_problem[10m])
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: >-
-            {{ with $labels.node }}Node {{ . }}{{ else }}A node{{ end }} of pool {{ $labels.pool }} failed to update
-            {{- with $labels.reason }} ({{ . }}){{ end }}.
+            Node {{ $labels.node }} of pool {{ $labels.pool }} failed to update ({{ $labels.reason }}).
           description: |-
             {{- $flags := "" }}{{ if match "/" $labels.pool }}{{ $flags = reReplaceAll "(.+)/.+" " -n $1" $labels.pool }}{{ end -}}
             See the cause, and what to do about it:
-              kubectl inplace explain {{ or $labels.node (reReplaceAll ".+/" "" $labels.pool) }}{{ $flags }}
+              kubectl inplace explain {{ $labels.node }}{{ $flags }}
             {{- if eq $labels.reason "FAILED" "OVERDUE" }}
             Once you have fixed the cause:
               kubectl inplace retry {{ $labels.node }}{{ $flags }}
@@ -45,7 +37,7 @@ groups:
             max without (pod, instance) (gardener_inplace_rollout_state{state="stopped"})
             or max without (pod, instance) (last_over_time(gardener_inplace_rollout_state{state="stopped"}[10m]))
           ) == 1
-          unless on (cluster, namespace, job, pool) ALERTS{alertname="InPlaceNodeFailed", reason!=""}
+          unless on (cluster, namespace, job, pool) ALERTS{alertname="InPlaceNodeFailed"}
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -63,7 +55,7 @@ groups:
             max without (pod, instance) (gardener_inplace_rollout_needs_person)
             or max without (pod, instance) (last_over_time(gardener_inplace_rollout_needs_person[10m]))
           ) == 1
-          unless on (cluster, namespace, job, pool) ALERTS{alertname="InPlaceNodeFailed", reason!=""}
+          unless on (cluster, namespace, job, pool) ALERTS{alertname="InPlaceNodeFailed"}
           unless on (cluster, namespace, job, pool) ALERTS{alertname="InPlaceRolloutStopped"}
         for: 5m
         labels: { severity: warning }
