@@ -78,7 +78,7 @@ annotations: {{ toJson . }}
 
 {{/*
 The resources under a key of a program's values. Takes own, key and the defaults, which Helm has not
-merged if own is of the first chart.
+merged if --reuse-values brings back stored values without resources and extraVolumeMounts.
 */}}
 {{- define "gardener-inplace.resources" -}}
 {{- $given := get .own .key | default dict }}

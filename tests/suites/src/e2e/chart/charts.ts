@@ -7,17 +7,17 @@ export const inRepository = (path: string): string =>
   fileURLToPath(new URL(`../../../../../${path}`, import.meta.url));
 export const chart = inRepository('charts/gardener-inplace');
 
-/** Unpacks the first chart that users could install, and returns its path. */
-export async function firstChart(folder: string): Promise<string> {
-  const archive = join(folder, 'first-chart.tar');
-  const path = join(folder, 'first-chart');
+/** Unpacks the chart of the latest release, and returns its path. */
+export async function releasedChart(folder: string): Promise<string> {
+  const archive = join(folder, 'released-chart.tar');
+  const path = join(folder, 'released-chart');
   await mkdir(path, { recursive: true });
   await run('git', [
     '-C',
     inRepository('.'),
     'archive',
     `--output=${archive}`,
-    '19d03a02:charts/gardener-inplace',
+    'c67c324f:charts/gardener-inplace',
   ]);
   await run('tar', ['--extract', `--file=${archive}`, `--directory=${path}`]);
   return path;

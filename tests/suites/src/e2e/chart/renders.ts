@@ -19,6 +19,9 @@ const digest = `sha256:${'a'.repeat(64)}`;
 const { appVersion } = parse(await readFile(join(chart, 'Chart.yaml'), 'utf8')) as {
   readonly appVersion: string;
 };
+const valuesWithoutResources = inRepository(
+  'tests/suites/fixtures/values-without-resources/values.golden.yaml',
+);
 const workloads = {
   controller: 'Deployment controller',
   webhook: 'Deployment admission',
@@ -294,6 +297,20 @@ export async function* renderChecks(helm: string, folder: string): AsyncIterable
   yield {
     title: 'the Deployments request at most 512 MiB',
     problems: unless(requested <= 512, `${requested} MiB`),
+  };
+
+  // `helm upgrade --reuse-values` puts the values that Helm has stored in the place of values.yaml.
+  const reusing = join(folder, 'reusing');
+  await cp(chart, reusing, { recursive: true });
+  await cp(valuesWithoutResources, join(reusing, 'values.yaml'));
+  const newLimit = { controller: { resources: { limits: { memory: '2Gi' } } } };
+  const reused = objectsIn(await render(newLimit, reusing));
+  const controller = JSON.stringify(reused.get(workloads.controller));
+  yield {
+    title: 'with stored values that have no resources, a new limit leaves the default request',
+    problems: ['"memory":"2Gi"', '"memory":"160Mi"'].flatMap((text) =>
+      unless(controller.includes(text), `the controller lacks ${text}: ${controller}`),
+    ),
   };
 
   const problems: string[] = [];

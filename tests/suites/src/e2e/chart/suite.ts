@@ -9,7 +9,7 @@ import { eventually, unless } from '../../checks/eventually.js';
 import { checksInCluster, type Cluster } from '../in-cluster.js';
 import { findHelm } from '../conda-forge.js';
 import { run } from '../real-node/parts/run.js';
-import { chart, firstChart } from './charts.js';
+import { chart, releasedChart } from './charts.js';
 import { renderChecks } from './renders.js';
 
 const kind = resources.validatingWebhookConfigurations;
@@ -49,10 +49,10 @@ async function* releases(
     '--set=controller.config.logLevel=debug',
   ];
   yield await passes(
-    'the first chart installs',
+    'the released chart installs',
     'install',
     'inplace',
-    await firstChart(folder),
+    await releasedChart(folder),
     '--create-namespace',
     ...values,
   );
@@ -133,7 +133,7 @@ async function* releases(
     title: 'an upgrade keeps the certificates',
     problems: unless(stored.includes(btoa('trusted')), stored),
   };
-  yield await passes('it rolls back to the first chart', 'rollback', 'inplace', '1');
+  yield await passes('it rolls back to the released chart', 'rollback', 'inplace', '1');
   yield await passes(
     'it accepts the removal of the agents',
     'upgrade',

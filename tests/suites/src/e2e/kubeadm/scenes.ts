@@ -99,7 +99,9 @@ const pool = (name: string, spec: object) => ({
  *     touch /run/reboot-required
  */
 const singleNode: Scene = async function* (stage) {
-  await stage.helm('first');
+  // The next scene's upgrade removes this label, so it replaces every pod even if the charts are
+  // equal.
+  await stage.helm('released', 'commonLabels.chart=released');
   await agentsRollOut(stage);
   await stage.insist(60, 'apply', example('reboot'));
   await reaches(stage, 'reboot', 'Complete');

@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '@gardener-inplace-tests/cluster/until';
-import { chart, firstChart } from '../chart/charts.js';
+import { chart, releasedChart } from '../chart/charts.js';
 import { imageName } from '../image/build.js';
 import type { Cluster } from './cluster/cluster.js';
 import { apiServerOf, controlPlaneNodes, endpoint } from './cluster/network.js';
@@ -61,8 +61,8 @@ export function createStage(cluster: Cluster) {
       await kubectl('apply', `--filename=${file}`);
     },
 
-    async helm(which: 'first' | 'current', ...values: readonly string[]): Promise<string> {
-      const path = which === 'first' ? await firstChart(cluster.orders.folder) : chart;
+    async helm(which: 'released' | 'current', ...values: readonly string[]): Promise<string> {
+      const path = which === 'released' ? await releasedChart(cluster.orders.folder) : chart;
       const all = [
         `image=${imageName}`,
         'imagePullPolicy=Never',

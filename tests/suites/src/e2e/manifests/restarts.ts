@@ -14,9 +14,9 @@ import { unless } from '../../checks/eventually.js';
 import { finishUpdate, rollArguments } from './conductor.js';
 import { type Installer, namespace } from './install.js';
 
-/** What release 1330c7a prints for `manifests conductor --pools old -n old-tools`. */
+/** What the release c67c324f prints for `manifests conductor --pools old -n old-tools`. */
 const oldManifests = fileURLToPath(
-  new URL('../../../fixtures/1330c7a/conductor.golden.yaml', import.meta.url),
+  new URL('../../../fixtures/c67c324f/conductor.golden.yaml', import.meta.url),
 );
 const namespaces = { old: 'old-tools', current: namespace };
 const size = 3;
@@ -77,19 +77,13 @@ export async function* restartChecks(
         for (const { metadata } of items) await finishUpdate(client, metadata?.name ?? '');
       }
     }
-    const problemsOf = (
-      { code, output }: (typeof all)[number],
-      expected: readonly string[],
-    ): readonly string[] => {
-      const refusals = output.split('\n').filter((line) => /may not|only selects/.test(line));
-      const isSaidOnce =
-        refusals.length === expected.length &&
-        expected.every((text) => refusals.some((line) => line.includes(text)));
+    const problemsOf = ({ code, output }: (typeof all)[number]): readonly string[] => {
+      const lacksRights = /may not|only selects/.test(output);
       const isFine =
         code === 0 &&
         output.match(/ selected$/gm)?.length === size &&
         output.includes('; retrying') &&
-        isSaidOnce;
+        !lacksRights;
       return isFine ? [] : [`exit code ${code}`, ...output.split('\n')];
     };
     yield {
@@ -98,21 +92,14 @@ export async function* restartChecks(
       figures: `${restarts} restarts`,
       problems: [
         ...early,
-        ...problemsOf(rolls.current, []),
+        ...problemsOf(rolls.current),
         ...unless(restarts === size + 1, `${restarts} restarts`),
         ...unless(mostSelected <= all.length, `${mostSelected} nodes were selected at once`),
       ],
     };
     yield {
-      title:
-        'conductor: so it does under the manifests of 1330c7a, and says once what it may not do',
-      problems: problemsOf(rolls.old, [
-        'may not record Events in default and kube-system',
-        'may not list PersistentVolumes',
-        'may not list ResourceSlices',
-        'may not list Leases in kube-node-lease',
-        'only selects nodes',
-      ]),
+      title: 'conductor: so it does under the manifests of the release',
+      problems: problemsOf(rolls.old),
     };
   } finally {
     for (const { child } of all) child.kill('SIGKILL');
