@@ -118,7 +118,7 @@ describe('the exclusion from load balancers', () => {
       { labels: noLabel, annotations: noAnnotation },
     ],
     [
-      'is ours with the value of an earlier release',
+      'is ours with the value gardener-inplace',
       [excluded('gardener-inplace')],
       true,
       false,

@@ -18,7 +18,7 @@ export const checkAndHookVariables: readonly string[] = [
   'TEXT',
 ];
 
-/** The first release had this prefix in the environment, and `NODE` for `NODE_NAME`. */
+/** Stored pools and policies may name a variable with this prefix, and `NODE` for `NODE_NAME`. */
 export const olderPrefix = 'INPLACE_';
 
 /**

@@ -53,7 +53,7 @@ export async function choosePolicy(
   return policy;
 }
 
-/** Refuses a zone such as BST, which earlier releases stored. The window would never open. */
+/** Refuses a zone such as BST, which a stored policy may have. The window would never open. */
 function requireValidTimeZone(pool: string, { timeZone }: PoolPolicy): void {
   const result = checkPolicy({ timeZone });
   if (result.ok) return;

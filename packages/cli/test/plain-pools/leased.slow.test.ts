@@ -156,12 +156,7 @@ describe('a pool that its program finds up to date', () => {
       1,
       'there is no pool to wait for',
     ],
-    [
-      'an earlier release wrote the Lease',
-      () => changeLease({}, {}),
-      1,
-      'there is no pool to wait for',
-    ],
+    ['the Lease has no description', () => changeLease({}, {}), 1, 'there is no pool to wait for'],
     [
       'its description is damaged',
       () => changeLease({ [marks.nodesPool]: '{' }),

@@ -64,7 +64,7 @@ export function expand(
 ): string {
   return replaceVariables(template, (name, writtenName) => {
     // In a script, `$(…)` is the shell's own syntax. Only `$(NODE)` and `$(POOL)` are replaced
-    // there, because earlier releases replaced them and their values are harmless.
+    // there, because stored policies rely on that and their values are harmless.
     const isReplacedInScript = writtenName === 'NODE' || writtenName === 'POOL';
     if (place === 'script' && !isReplacedInScript) return undefined;
 

@@ -10,7 +10,7 @@ export const exclusionMarks = {
   annotations: { [marks.excludedByUs]: 'true' },
 };
 
-/** The release 0d44562 wrote this value of the label, and no annotation. */
+/** A node may carry our exclusion as this value of the label, without the annotation. */
 const legacyValue = 'gardener-inplace';
 
 /** Returns the value of the label, no matter who set it. */

@@ -14,15 +14,15 @@ import type { Agent } from './agent.js';
 const source = 'containerd';
 
 /**
- * Where Debian keeps its CNI plugins. An earlier agent removed it from config.toml, so nothing
- * shows whether it is needed.
+ * Where Debian keeps its CNI plugins. A config.toml that has been patched or replaced no longer
+ * names this directory, so nothing shows whether it is needed.
  */
 const debianCniFolder = '/usr/lib/cni';
 
 /**
  * Compares containerd's files with the applied config, once per process and config, and again while
- * they are wrong. An import may override a setting, or an earlier agent may have left a file that
- * keeps pods from starting. A fault shows on the Node but blocks nothing.
+ * they are wrong. An import may override a setting, or the file on disk may keep pods from
+ * starting. A fault shows on the Node but blocks nothing.
  *
  * @param mayRepair whether the config may be applied again without a drain
  * @returns whether the journal now asks for that

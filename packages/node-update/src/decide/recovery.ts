@@ -22,8 +22,8 @@ export interface TakeoverFacts {
 }
 
 /**
- * Earlier releases of this agent did not update the shared file, so it may be stale. For their
- * journals, the Node's checksum decides.
+ * Beside a journal without `sharesConfig`, the shared file may be stale. The Node's checksum then
+ * decides.
  */
 export function isSharedConfigNewer(
   { applied, sharesConfig }: Journal,

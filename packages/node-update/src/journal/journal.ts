@@ -12,7 +12,7 @@ export interface Journal {
   readonly format: 1;
   /** Checksum of the config that was applied completely; its text is the last-applied file. */
   readonly applied?: string;
-  /** The agent keeps gardener-node-agent's last-applied file current. Earlier releases did not. */
+  /** The agent keeps gardener-node-agent's last-applied file current. Otherwise it may be stale. */
   readonly sharesConfig?: boolean;
   readonly run?: Run;
   /**
@@ -44,7 +44,7 @@ export interface Run {
   readonly done: readonly StepName[];
   /** Boot since which the whole config is in place, where the run went through one. */
   readonly writtenOn?: string;
-  /** Units that an earlier release restarted or stopped, while others failed. */
+  /** In a run without `jobs`: the units that were restarted or stopped, while others failed. */
   readonly commanded?: readonly string[];
   /** The last restart or stop of each unit. */
   readonly jobs?: readonly UnitJob[] | undefined;

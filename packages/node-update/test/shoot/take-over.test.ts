@@ -52,7 +52,10 @@ const originalReports = (memory: MemoryNode, result: string): void =>
     metadata: { ...node?.metadata, labels: { ...labelsOf(memory), [marks.updateResult]: result } },
   }));
 
-const asEarlierRelease = (memory: MemoryNode, applied: OperatingSystemConfig): Promise<void> =>
+const storeWithoutSharesConfig = (
+  memory: MemoryNode,
+  applied: OperatingSystemConfig,
+): Promise<void> =>
   memory.ports.files.write(
     paths.journal,
     JSON.stringify({ format: 1, applied: checksumOf(applied) }),
@@ -91,11 +94,11 @@ describe('the shared last applied config', () => {
     });
   });
 
-  it.each(['this', 'an earlier'])(
-    'counts if gardener-node-agent wrote it after %s release ran',
-    async (release) => {
+  it.each(['with', 'without'])(
+    'counts if gardener-node-agent wrote it after a journal %s sharesConfig',
+    async (form) => {
       const memory = await settledNode();
-      if (release !== 'this') await asEarlierRelease(memory, config());
+      if (form === 'without') await storeWithoutSharesConfig(memory, config());
       await originalApplies(memory, config(minor));
       expect(await apply(memory, plainChange)).toEqual([]);
       expect([textOf(memory, '/etc/x'), textOf(memory, paths.foreignChanges)]).toEqual([
@@ -105,18 +108,18 @@ describe('the shared last applied config', () => {
     },
   );
 
-  it('does not count if an earlier release has updated the node since', async () => {
+  it('does not count if a journal without sharesConfig has a later update', async () => {
     const memory = await settledNode(config(minor));
     await originalApplies(memory, config());
-    await asEarlierRelease(memory, config(minor));
+    await storeWithoutSharesConfig(memory, config(minor));
     annotate(memory, { [marks.appliedChecksum]: checksumOf(config(minor)) });
     await apply(memory, plainChange);
     expect(textOf(memory, '/etc/x')).toBe('x');
   });
 
-  it('counts once this release has been idle on the node, even if gardener-node-agent stopped before it annotated the Node', async () => {
+  it('counts once the agent has been idle on the node, even if gardener-node-agent stopped before it annotated the Node', async () => {
     const memory = await settledNode();
-    await asEarlierRelease(memory, config());
+    await storeWithoutSharesConfig(memory, config());
     await settle(memory);
     await originalApplies(memory, config(minor));
     annotate(memory, { [marks.appliedChecksum]: checksumOf(config()) });

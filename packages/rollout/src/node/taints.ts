@@ -64,7 +64,7 @@ export function findTaintOfUpdate(
 
   const isNew = (taint: Taint): boolean => {
     if (expectedKeys.has(taint.key)) return false;
-    // Earlier releases did not record the taints. Then only startup taints count as new.
+    // If the claim has no annotation `taints-before`, only startup taints count as new.
     return keysBefore !== undefined || isStartupTaint(taint);
   };
   return node.spec?.taints?.find((taint) => isHardTaint(taint) && isNew(taint))?.key;

@@ -47,8 +47,8 @@ export function checkPolicy(value: unknown):
 /**
  * Checks a policy that is already in use, and allows two things that `checkPolicy` refuses:
  *
- * - An ambiguous time zone such as BST, which earlier releases accepted and may have stored. Such a
- *   policy is kept whole, but its window stays closed with `WINDOW_UNKNOWN`.
+ * - An ambiguous time zone such as BST, which a stored policy may have. Such a policy is kept
+ *   whole, but its window stays closed with `WINDOW_UNKNOWN`.
  * - Checks and hooks without a definition, because a stored policy has only their names.
  */
 export function checkPolicyInUse(value: unknown): CheckResult {

@@ -95,8 +95,7 @@ function createNameMatcher(entries: readonly string[]): (name: string | undefine
 /**
  * Sets `podHoldTimeout` to its default if it is absent, which makes a pool respect the
  * do-not-disturb annotations of the autoscalers: they count only if that key is set. Conductors and
- * InPlacePools call this. The other kinds of pool ignored those annotations in their first release,
- * so their users have to set the key themselves.
+ * InPlacePools call this. For the other kinds of pool, users have to set the key themselves.
  */
 export function withPodHold(policy: PoolPolicy): PoolPolicy {
   return { ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') };

@@ -137,7 +137,7 @@ describe.each([
     ],
     ['follows a patch of the condition, which cannot carry it', failedEarlier, ours, clean],
     [
-      'is not added to a candidate of an earlier release',
+      'is not added to a node that is a candidate already',
       { metadata: { labels: candidate } },
       clean,
       clean,

@@ -61,7 +61,7 @@ function findLoss(
   before: { readonly all: number; readonly untainted: number | undefined },
   now: DeviceCount,
 ): Regression | undefined {
-  // The baseline of an earlier release does not show whether a taint is new. Tainted devices then
+  // A baseline without `untainted` does not show whether a taint is new. Tainted devices then
   // count as usable.
   const usableBefore = before.untainted ?? before.all;
   const usableNow = before.untainted === undefined ? now.all : now.untainted;

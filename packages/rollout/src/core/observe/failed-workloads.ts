@@ -269,8 +269,8 @@ export function carryWorkloadsToNewRollout(
 }
 
 /**
- * Reads the failed workloads from the record. Earlier releases stored only the template key of one
- * that had failed and moved away, in `unproven`. It becomes a stop if it still has a pod.
+ * Reads the failed workloads from the record. A record with `unproven` has only the template key of
+ * one that had failed and moved away. It becomes a stop if it still has a pod.
  */
 export function readFailedWorkloads(
   { pods = [], now }: StartContext,

@@ -38,7 +38,7 @@ export function followFailedVersions(
   failingNodes: readonly RolloutNode[],
   wasAffected: (node: string) => boolean,
 ): FailedVersions {
-  // Earlier releases stored no versions with a stop. The affected nodes then show them.
+  // A stored stop without `accused` names no versions. The affected nodes then show them.
   const hasNoOtherSource = stop.accused === undefined && failingNodes.length === 0;
   const nodesWithVersion = hasNoOtherSource
     ? context.nodes.filter(({ name }) => wasAffected(name))

@@ -26,7 +26,7 @@ export function carryOver(context: StartContext): CarriedOver {
     ...carryDurations(context, stored),
     failedWorkloads: isNew ? carryWorkloadsToNewRollout(context, failedWorkloads) : failedWorkloads,
     harms: isNew ? faultsInNewRollout(context, stored) : stored.harms,
-    // Earlier releases wrote this field. `readFailedWorkloads` has read it as a failed workload.
+    // `readFailedWorkloads` has read this field as a failed workload.
     unproven: undefined,
   };
   return { progress, tracks: isNew ? tracksInNewRollout(context, stored) : unpackTracks(stored) };

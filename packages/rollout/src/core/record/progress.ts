@@ -348,14 +348,13 @@ export interface RolloutProgress {
    */
   readonly changingSince?: string | undefined;
 
-  // Earlier releases.
+  // Read, but never written.
 
   /**
    * A workload that had failed on an updated node, and had moved away from it.
    *
-   * Written by earlier releases only. Removed by the next plan.
-   *
-   * @deprecated It is read as one of `failedWorkloads`, if the workload still has a pod.
+   * A stored progress may have it in place of `failedWorkloads`. `observe/failed-workloads.ts`
+   * reads it as one of those, if the workload still has a pod. Removed by the next plan.
    */
   readonly unproven?:
     | {

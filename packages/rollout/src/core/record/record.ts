@@ -84,10 +84,7 @@ export function formatRecord({ templateHash, selected, progress, stall }: PoolRe
   });
 }
 
-/**
- * The key under which a manual InPlacePool stores its progress. Earlier releases must not read that
- * progress, because they would take the nodes that it tracks for lost.
- */
+/** The key under which a manual InPlacePool stores its progress, in place of `progress`. */
 export const progressByHand = 'progressByHand';
 
 /** Returns undefined if the value is not a record. Damaged parts of a record are left out. */

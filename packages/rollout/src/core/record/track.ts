@@ -87,7 +87,7 @@ export interface Baseline {
     readonly conditions: Readonly<Record<string, boolean>>;
     /** The number of DRA devices, by driver. */
     readonly drivers?: Readonly<Record<string, number>> | undefined;
-    /** How many of those had no taint that prevents allocation. Earlier releases lack this. */
+    /** How many of those had no taint that prevents allocation. A baseline may lack this. */
     readonly untainted?: Readonly<Record<string, number>> | undefined;
   };
   /** The static pods and DaemonSets whose pod was not ready, as `namespace/name`. */

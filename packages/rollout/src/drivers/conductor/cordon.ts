@@ -63,8 +63,8 @@ export const isGardenerUpdating = ({ step, node }: ObservedNode): boolean =>
 
 /**
  * Whether machine-controller-manager has updated the node since we cordoned it. It uncordons the
- * nodes that it has updated, so a cordon after that is a user's. Earlier releases of our own
- * controller leave the cordon in place. An update by them changes the annotation `last-update`.
+ * nodes that it has updated, so a cordon after that is a user's. But if `last-update` differs
+ * from the one in the drain note, our own controller has updated the node and left our cordon.
  */
 function wasUncordonedByGardener(observed: ObservedNode): boolean {
   const { since = '', handedOver } = drainNoteOf(observed.node);

@@ -40,7 +40,7 @@ function hasMark({ metadata, spec }: Input<Node>): boolean {
   return spec?.taints?.some((taint) => taint?.key === marks.closed) ?? false;
 }
 
-/** A mark that the conductor may not set, as under the admission policy of an earlier release. */
+/** A mark that the conductor may not set, because the installed admission policy lacks it. */
 export interface MarkDenial {
   /**
    * The conductor goes on without an `optional` mark. A drain waits for a `required` one, because

@@ -40,7 +40,7 @@ export function followTargets(view: PoolView, rules: Rules, now: string): Target
 function hasNewTarget(view: PoolView): boolean {
   const { deployments, record } = view;
   if (record?.progress?.targets === undefined) {
-    // A record of an earlier release names one template only.
+    // A record without `targets` names one template only.
     return deployments.every(({ hash }) => hash !== record?.templateHash);
   }
 

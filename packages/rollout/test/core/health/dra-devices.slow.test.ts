@@ -69,7 +69,7 @@ describe.each(
 it.each([
   [[failed, healthy], []],
   [[failed], [`the devices of DRA driver ${driver} fell from 2 to 1`]],
-])('only counts the devices %j against the baseline of an earlier release', (devices, lost) => {
+])('only counts the devices %j against a baseline without untainted', (devices, lost) => {
   const before = { devices: {}, taints: [], conditions: {}, drivers: { [driver]: 2 } };
   expect(
     compareDraDevices(before, slicesOf(devices), first, () => false).map(({ text }) => text),

@@ -203,7 +203,7 @@ describe.each([{}, withCanary])(
       expect(pool.record()).not.toContain('apps/web');
     });
 
-    it('a stop recorded by an earlier release gets its week, and its kernel, from the upgrade', () => {
+    it('a stored stop without accused gets its week, and its kernel, from the next plan', () => {
       const pool = aWeekLater('6.1');
       const withoutNewFields = (key: string, value: unknown) =>
         ['accused', 'goneSince'].includes(key) ? undefined : value;

@@ -151,7 +151,7 @@ it('a node that has left the pool and refuses to be given back needs manual acti
   expect(plan().poolStatus.needsPerson?.cause).toMatch(/^on a, denied/);
 });
 
-it('a manual pool keeps the nodes that it follows where earlier releases do not take them for lost', () => {
+it('a manual pool keeps the nodes that it follows under progressByHand', () => {
   const cluster = outdated('ab', { orchestrationType: 'Manual' })
     .patch('a', label(marks.selected, 'true'))
     .settle();

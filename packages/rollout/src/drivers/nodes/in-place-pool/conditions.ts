@@ -98,8 +98,8 @@ const inWholeSeconds = (time: string): string =>
 export const generationOf = ({ metadata }: InPlacePool): number => metadata?.generation ?? 0;
 
 /**
- * Whether the stored status calls this generation complete. An earlier release kept no other note
- * of that.
+ * Whether the stored status calls this generation complete. A record without `completed` has no
+ * other note of that.
  */
 export function wasComplete(pool: InPlacePool): boolean {
   const complete = findCondition(pool, 'Complete');

@@ -100,7 +100,7 @@ function silentAgentBlocker(
  */
 export function unacknowledgedSince(node: Node): number | undefined {
   const acknowledged = hostReportOf(node)?.heard;
-  // An old agent acknowledges no claims.
+  // A report without `heard` acknowledges no claims.
   if (acknowledged === undefined) return undefined;
 
   const { phase, marks } = decodeNode(node);

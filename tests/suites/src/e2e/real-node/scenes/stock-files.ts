@@ -38,7 +38,7 @@ export const stockFiles: Scene = async (stage) => {
   }
   await stage.machine.run('sed', '-i', '/^runtime_type/d', path);
   await stage.machine.run('systemctl', 'restart', 'containerd', agentUnit);
-  await runsPods(stage, 'the file that an earlier agent left');
+  await runsPods(stage, 'a file without runtime_type');
   for (const [place, text, subject] of [
     [path, 'version = 3\n', 'needs containerd 2.0'],
     [path, `version = 2\n[${cri}.containerd]\ndefault_runtime_name = "absent"\n`, 'absent'],
