@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Secret } from '@gardener-inplace/api';
-import type { MemoryNode } from '../../src/index.js';
+import { type Journal, type MemoryNode, paths } from '../../src/index.js';
 import { readStates, type StoredNode, wakeUp } from './stored-node.js';
 import { ordered, osRelease, superviseUntilIdle } from './updates.js';
 
@@ -107,4 +107,25 @@ describe('a node whose agent was killed', () => {
       }
     },
   );
+});
+
+describe('a journal of format 1 whose run has no jobs', () => {
+  const journalOf = ({ files }: StoredNode) => JSON.parse(files[paths.journal]!.content) as Journal;
+  const beforeRestarts = readStates('format-1', 'updated-shipped').find(
+    (state) => journalOf(state).run?.done.at(-1) === 'restart-agent',
+  )!;
+
+  it.each([
+    { commanded: [], restarts: 1 },
+    { commanded: ['extra.service'], restarts: 0 },
+  ])('with commanded $commanded, restarts a unit $restarts times', async (row) => {
+    const journal = journalOf(beforeRestarts);
+    const run = { ...journal.run, commanded: row.commanded };
+    const file = { content: JSON.stringify({ ...journal, run }), mode: 0o600 };
+    const files = { ...beforeRestarts.files, [paths.journal]: file };
+    const memory = await wakeUp({ ...beforeRestarts, files }, () => ({ exitCode: 1, output: '' }));
+    await superviseUntilIdle(memory);
+    expect(memory.jobs).toContain('restart kubelet.service');
+    expect(memory.jobs.filter((job) => job === 'restart extra.service')).toHaveLength(row.restarts);
+  });
 });

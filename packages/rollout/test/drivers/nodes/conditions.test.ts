@@ -39,6 +39,15 @@ describe('the conditions of kstatus', () => {
     ]);
   });
 
+  it('stay Ready if only the condition Complete, and not the record, has the generation', () => {
+    const cluster = new Cluster('ab', { policy: closed }).report('ab', 'up-to-date').settle();
+    const pool = cluster.pools.get('metal')!;
+    const stored = JSON.parse(pool.status!.record!) as object;
+    const record = JSON.stringify({ ...stored, completed: undefined });
+    cluster.pools.set('metal', { ...pool, status: { ...pool.status!, record } });
+    expect(standard(cluster.report('a', 'outdated').settle())).toBe('Ready');
+  });
+
   it('are Stalled at once by a failure, and Ready again during its retry', () => {
     const cluster = new Cluster('a')
       .report('a', 'up-to-date')
