@@ -70,6 +70,7 @@ export {
 } from './process/config.js';
 export { ConfigError, type ConfigErrorFacts, type ConfigProblem } from './program/config-error.js';
 export { isYamlTooDeep, readConfigFile } from './program/config-file.js';
+export { readTextFile } from './text/read-text-file.js';
 export { type ConfigSchema, configTypes } from './program/config-schema.js';
 export { type ConfigFormat, defineConfig } from './program/define-config.js';
 export { type Program, type ProgramContext, runProgram } from './program/program.js';

@@ -3,3 +3,4 @@ export { lineFinder, parseYaml, parseYamlDocuments, type YamlDocument } from './
 export { YamlError } from './yaml/syntax.js';
 export { type Anchors, createAnchors, kubeconfigYaml, type YamlOptions } from './yaml/values.js';
 export { stringifyYaml } from './yaml/stringify.js';
+export { decodeText, streamAsUtf8, TextError } from './text/decode-text.js';

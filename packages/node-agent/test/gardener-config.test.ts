@@ -41,6 +41,7 @@ controllers:
 it.each([
   ['the content must be an object', ''],
   ['is not valid YAML', 'a: ['],
+  ['the encoding is neither UTF-8 nor UTF-16', 'a\0:\0'],
   ['is larger than 1 MiB', '#'.repeat(2 ** 20 + 1)],
   [
     'controllers.token.syncConfigs[0].path is required',

@@ -9,7 +9,7 @@ import { Problem } from '../problem/problem.js';
 import { parseDocuments } from './documents.js';
 import type { FileObject } from './file-object.js';
 import { parseSettings } from './parse-settings.js';
-import { readTexts, type TextFile } from './read-text.js';
+import { maxSettingsBytes, readTexts, type TextFile } from './read-text.js';
 
 type PolicySource = Pick<Call, 'flags' | 'stdin' | 'stderr'>;
 type PolicyFlag = (typeof policyFlags)[number];
@@ -52,7 +52,7 @@ const parseFlagValue = (flag: PolicyFlag, text: string | boolean | undefined): u
  * controller.
  */
 async function readPolicyFile(call: PolicySource, path: string): Promise<PoolPolicy> {
-  const files = await readTexts(call, path);
+  const files = await readTexts(call, path, maxSettingsBytes);
   const fileName = files[0]?.name ?? path;
   refuseEmptyPolicy(files, fileName);
   const { where, value } = parsePolicyObject(files, path);

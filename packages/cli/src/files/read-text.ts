@@ -1,7 +1,7 @@
 // Reads a file or stdin piece by piece, and converts UTF-16 to UTF-8 on the way.
 import { createReadStream } from 'node:fs';
+import { decodeText, streamAsUtf8, TextError } from '@gardener-inplace/kube-runtime/yaml';
 import { Problem } from '../problem/problem.js';
-import { decodeText, detectEncoding } from './decode-text.js';
 import {
   type FileSource,
   type ListedFile,
@@ -25,8 +25,11 @@ export type TextPart = Required<TextFile>;
 /** The most bytes that are parsed at once. Kubernetes stores no object of more than 1.5 MiB. */
 const maxPartBytes = 32 * mebibyte;
 
-/** A byte order mark has up to this many bytes. */
-const maxMarkLength = 3;
+/** The length of a byte order mark in UTF-8. */
+const markBytes = 3;
+
+/** The limit of a policy or a configuration, which must fit into a ConfigMap. */
+export const maxSettingsBytes = mebibyte;
 
 /** Finds where a part ends in the bytes read so far. Returns -1 if more bytes are needed. */
 type FindEnd = (bytes: string) => number;
@@ -35,13 +38,18 @@ type FindEnd = (bytes: string) => number;
  * Reads the whole text of a file, of each YAML and JSON file of a folder, or of stdin if the path
  * is `-`. Use it for files that hold a single object.
  *
+ * @param maxBytes The limit of each file, counted in UTF-8. Default: the limit of one object.
  * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT` or `TOO_LARGE`.
  */
-export async function readTexts(source: FileSource, path: string): Promise<readonly TextFile[]> {
+export async function readTexts(
+  source: FileSource,
+  path: string,
+  maxBytes = maxPartBytes,
+): Promise<readonly TextFile[]> {
   const files: TextFile[] = [];
   // The files are read in turn, because a folder may hold more files than a process may open.
   for (const file of await listFiles(source, [path])) {
-    files.push(await FileReader.use(source, file, (reader) => reader.takeAll()));
+    files.push(await FileReader.use(source, file, (reader) => reader.takeAll(maxBytes)));
   }
   return files;
 }
@@ -79,7 +87,7 @@ export class FileReader {
 
   private constructor(source: FileSource, file: ListedFile) {
     this.name = file.name;
-    this.chunks = convertToUtf8(readChunks(source, file));
+    this.chunks = readChunks(source, file);
   }
 
   /** Reads until the buffer has `length` bytes. Returns false if the file ends first. */
@@ -91,6 +99,12 @@ export class FileReader {
       this.size += value.length;
     }
     return true;
+  }
+
+  /** Whether nothing is left but a byte order mark, which Windows writes into an empty file too. */
+  async isEmpty(): Promise<boolean> {
+    const hasMoreThanMark = await this.fill(markBytes + 1);
+    return !hasMoreThanMark && this.peek().text === '';
   }
 
   /**
@@ -115,7 +129,11 @@ export class FileReader {
   peek(length = this.bytes.length): TextPart {
     const { name, line } = this;
     const bytes = Buffer.from(this.bytes.slice(0, length), 'latin1');
-    return { name, line, text: decodeText(name, bytes, line) };
+    try {
+      return { name, line, text: decodeText(bytes) };
+    } catch (error) {
+      throw error instanceof TextError ? textProblem(error, name, line) : error;
+    }
   }
 
   /** Removes the next bytes from the buffer, and counts their lines. */
@@ -140,9 +158,20 @@ export class FileReader {
     return part;
   }
 
-  /** Removes and returns the rest of the file. */
-  takeAll(): Promise<TextPart> {
-    return this.take(() => -1);
+  /**
+   * Removes and returns the rest of the file.
+   *
+   * @throws Problem `TOO_LARGE` if that is more than `maxBytes`, or `NOT_TEXT`.
+   */
+  async takeAll(maxBytes: number): Promise<TextPart> {
+    const isTooLarge = await this.fill(maxBytes + 1);
+    if (!isTooLarge) return this.take(() => -1);
+
+    throw new Problem('TOO_LARGE', {
+      where: this.name,
+      detail: `the file is larger than ${maxBytes / mebibyte} MiB`,
+      help: 'check that this is the right file',
+    });
   }
 
   /** Throws if the buffer is binary, or too large to parse. */
@@ -161,45 +190,36 @@ export class FileReader {
   }
 }
 
-async function* readChunks(
-  { stdin, signal }: FileSource,
-  { path, name }: ListedFile,
-): AsyncGenerator<Buffer> {
+/** Yields a file as UTF-8, with one character for each byte. */
+async function* readChunks(source: FileSource, file: ListedFile): AsyncGenerator<string> {
   try {
-    const input = path === '-' ? stdin : (createReadStream(path) as AsyncIterable<Buffer>);
-    for await (const chunk of input ?? []) {
-      signal?.throwIfAborted();
-      yield typeof chunk === 'string'
-        ? Buffer.from(chunk)
-        : Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
+    for await (const chunk of streamAsUtf8(readBytes(source, file))) {
+      yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength).toString('latin1');
     }
   } catch (error) {
-    if (signal?.aborted) throw error;
-    throw unreadableFileProblem(name, error as NodeJS.ErrnoException);
+    if (source.signal?.aborted) throw error;
+    if (error instanceof TextError) throw textProblem(error, file.name);
+    throw unreadableFileProblem(file.name, error as NodeJS.ErrnoException);
   }
 }
 
-/** Converts chunks to UTF-8 without a byte order mark, with one character for each byte. */
-async function* convertToUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
-  // The first bytes are held back until there are enough of them to show the encoding.
-  let firstBytes: Buffer | undefined = Buffer.alloc(0);
-  let utf16Decoder: InstanceType<typeof TextDecoder> | undefined;
-
-  for await (let chunk of chunks) {
-    if (firstBytes !== undefined) {
-      firstBytes = Buffer.concat([firstBytes, chunk]);
-      if (firstBytes.length < maxMarkLength) continue;
-
-      const { encoding, markLength } = detectEncoding(firstBytes);
-      if (encoding !== 'utf-8') utf16Decoder = new TextDecoder(encoding);
-      chunk = firstBytes.subarray(markLength);
-      firstBytes = undefined;
-    }
-    const utf8 = utf16Decoder ? Buffer.from(utf16Decoder.decode(chunk, { stream: true })) : chunk;
-    yield utf8.toString('latin1');
+async function* readBytes(
+  { stdin, signal }: FileSource,
+  { path }: ListedFile,
+): AsyncGenerator<Uint8Array> {
+  const input = path === '-' ? stdin : (createReadStream(path) as AsyncIterable<Buffer>);
+  for await (const chunk of input ?? []) {
+    signal?.throwIfAborted();
+    yield typeof chunk === 'string' ? Buffer.from(chunk) : chunk;
   }
+}
 
-  if (firstBytes !== undefined) yield firstBytes.toString('latin1');
-  // If UTF-16 ends within a character, a byte that is invalid in UTF-8 makes the decoding fail.
-  if (utf16Decoder?.decode()) yield '\xFF';
+/** @param firstLine The line of the file in which the decoded bytes begin. */
+function textProblem(
+  { code, reason, help, line }: TextError,
+  name: string,
+  firstLine = 1,
+): Problem {
+  const where = line === undefined ? name : `${name}:${firstLine - 1 + line}`;
+  return new Problem(code, { where, detail: reason, help });
 }

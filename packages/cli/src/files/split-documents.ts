@@ -17,7 +17,8 @@ const maxShortDocumentBytes = 128 * 1024;
 
 /**
  * Matches what may come between documents: empty lines, comments, the markers `---` and `...`, and
- * the byte order mark of a file that was appended. It takes up to 1,000 of these at a time.
+ * the byte order mark of the file, or of one that was appended. It takes up to 1,000 of these at
+ * a time.
  */
 const filler = /^(?:\xEF\xBB\xBF|(?:(?:---|\.\.\.)(?=\s))?[ \t]*(?:#[\t -~]*)?\r?\n){1,1000}/;
 

@@ -70,8 +70,8 @@ export async function visitObjects(
     // order.
     for (const file of files) {
       await FileReader.use(source, file, async (reader) => {
+        if (await reader.isEmpty()) emptyFiles.push(file.name);
         await visitFile(state, file, reader);
-        if (reader.size === 0) emptyFiles.push(file.name);
       });
     }
     return state.objectCount;

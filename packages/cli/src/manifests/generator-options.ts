@@ -5,7 +5,7 @@ import { ConfigError, type Manifest } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { parseSettings } from '../files/parse-settings.js';
-import { readTexts } from '../files/read-text.js';
+import { maxSettingsBytes, readTexts } from '../files/read-text.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 
@@ -25,7 +25,7 @@ export async function readProgramConfig(
   const { config: path } = call.flags;
   if (path === undefined) return undefined;
 
-  const texts = await readTexts(call, path);
+  const texts = await readTexts(call, path, maxSettingsBytes);
   return parseSettings(texts, path, (config) => findRefusedFields(generate, config));
 }
 

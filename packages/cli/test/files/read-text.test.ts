@@ -27,18 +27,35 @@ describe('text', () => {
     [
       'Latin-1',
       Buffer.from(`a: 1\n${text}`, 'latin1'),
-      /^error: the text is not UTF-8 \(NOT_TEXT\)\n {2}where: stdin:2\n/,
+      /^error: the encoding is neither UTF-8 nor UTF-16 .*\(NOT_TEXT\)\n {2}where: stdin:2\n/,
     ],
     [
       'UTF-16 without a mark',
       Buffer.from(text, 'utf16le'),
-      /^error: .*UTF-16 without a byte order mark.*\(NOT_TEXT\)\n/,
+      /\(NOT_TEXT\)\n {2}where: stdin:1\n {2}help: save the file as UTF-8/,
+    ],
+    [
+      'UTF-16 with half a surrogate pair',
+      Buffer.from('\uFEFFkind: \uD83Da', 'utf16le'),
+      /\(NOT_TEXT\)\n {2}where: stdin\n/,
     ],
   ])('is refused with the cause: %s', async (_, bytes, expected) => {
     expect((await runCommand(['lint', '-f', '-'], { stdin: input(bytes) })).stderr).toMatch(
       expected,
     );
   });
+});
+
+it.each([
+  'simulate metal -f /dev/null --policy -',
+  'manifests controller --image a:1 -n a --config -',
+])('"%s" stops reading after 1 MiB', async (line) => {
+  async function* endless() {
+    for (;;) yield '# a comment\n'.repeat(1000);
+  }
+  expect((await runCommand(line.split(' '), { stdin: endless() })).stderr).toMatch(
+    /^error: the file is larger than 1 MiB \(TOO_LARGE\)\n {2}where: stdin\n/,
+  );
 });
 
 describe('a folder', () => {
@@ -67,6 +84,17 @@ describe('a folder', () => {
     ]);
   });
 
+  it.each(['utf8', 'utf16le'] as const)(
+    'may have a file with only the mark of %s',
+    async (encoding) => {
+      const withEmptyFile = mkdtempSync(join(folder, 'export-'));
+      writeFileSync(join(withEmptyFile, 'a.yaml'), 'kind: Node\nmetadata: {name: a}');
+      writeFileSync(join(withEmptyFile, 'b.yaml'), '\uFEFF', encoding);
+      const { stderr } = await runCommand(['lint', '-f', withEmptyFile]);
+      expect(stderr).toContain('b.yaml: the file is empty');
+    },
+  );
+
   it('without such files is named', async () => {
     expect((await runCommand(['lint', '-f', join(folder, 'empty')])).stderr).toMatch(
       /^error: the folder contains no file that ends in/,
@@ -85,7 +113,7 @@ describe('a file as users save or paste it', () => {
 
   it.each([
     [`\`\`\`yaml\n${node}\`\`\`\n`, 'Markdown code fence'],
-    [`Our nodes\n\n${node}`, 'if it is a title'],
+    [`Our nodes\n\n${node}`, 'where: stdin:4:'],
     [node.replace('kind: ', 'kind:\u00A0'), 'non-breaking space'],
     [node + node, 'the key kind is given twice'],
     [node.replace('Node', 'NODE'), 'did you mean Node?'],

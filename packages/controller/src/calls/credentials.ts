@@ -4,6 +4,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
+import { decodeText, TextError } from '@gardener-inplace/kube-runtime/yaml';
 import type { Call } from '@gardener-inplace/rollout';
 import { CallFailure, formatErrorCode } from './failure.js';
 
@@ -65,7 +66,7 @@ async function readSecret(
   const values: Values = {};
   for (const key of keys) {
     const encoded = data[key];
-    if (encoded !== undefined) values[key] = Buffer.from(encoded, 'base64').toString();
+    if (encoded !== undefined) values[key] = decodeValue(key, Buffer.from(encoded, 'base64'));
   }
   return values;
 }
@@ -82,7 +83,7 @@ async function readDirectory(directory: string, signal: AbortSignal): Promise<Va
     if (!file.isFile() || file.size > maxFileBytes) {
       throw new CallFailure(`needs a file of at most 1 MiB for ${key}`);
     }
-    values[key] = await readFile(path, { encoding: 'utf8', signal });
+    values[key] = decodeValue(key, await readFile(path, { signal }));
   }
 
   try {
@@ -93,6 +94,15 @@ async function readDirectory(directory: string, signal: AbortSignal): Promise<Va
   } catch (error) {
     if (error instanceof CallFailure) throw error;
     throw new CallFailure(`could not read its secretDirectory${formatErrorCode(error)}`);
+  }
+}
+
+function decodeValue(key: Key, bytes: Uint8Array): string {
+  try {
+    return decodeText(bytes);
+  } catch (error) {
+    if (!(error instanceof TextError)) throw error;
+    throw new CallFailure(`could not read its ${key}: ${error.reason}`);
   }
 }
 

@@ -316,6 +316,21 @@ describe('credentials', () => {
     ]);
   });
 
+  it.each([
+    ['UTF-16', Buffer.from('\uFEFFabc\r\n', 'utf16le'), 'passes: answered 200'],
+    [
+      'Windows-1252',
+      Buffer.from('Müller', 'latin1'),
+      'fails: could not read its token: the encoding is neither UTF-8 nor UTF-16 with a byte order mark',
+    ],
+  ])('in %s are decoded strictly', async (_, token, expected) => {
+    const secretDirectory = await mkdtemp(join(tmpdir(), 'credentials-'));
+    await writeFile(join(secretDirectory, 'token'), token);
+    const answer = await ask(checkOf({ url: endpoint.url, secretDirectory }));
+    await rm(secretDirectory, { recursive: true });
+    expect(answer).toBe(expected);
+  });
+
   const { authority, server, serverKey, client, clientKey } = certificates;
   it.each([
     [

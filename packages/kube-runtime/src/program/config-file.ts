@@ -1,11 +1,11 @@
-import { createReadStream } from 'node:fs';
-import { buffer } from 'node:stream/consumers';
+import { TextError } from '../text/decode-text.js';
+import { describeReadFailure, readTextFile } from '../text/read-text-file.js';
 import { parseYaml } from '../yaml/parse.js';
 import { parseSyntax, YamlError } from '../yaml/syntax.js';
 import { ConfigError } from './config-error.js';
 
 /** The size limit of a ConfigMap. */
-const maximumBytes = 1024 * 1024;
+const maxMebibytes = 1;
 
 /**
  * Reads a configuration file of at most 1 MiB, in UTF-8 or in UTF-16 with a byte order mark, as
@@ -14,28 +14,19 @@ const maximumBytes = 1024 * 1024;
  * @throws ConfigError if the file cannot be read.
  */
 export async function readConfigFile(path: string): Promise<string> {
-  const unreadable = (detail: string): ConfigError =>
-    new ConfigError('CONFIG_UNREADABLE', {
-      object: path,
-      detail,
-      help: 'name a readable YAML file with --config',
-    });
-  const bytes = await firstBytes(path).catch((error: NodeJS.ErrnoException) => {
-    throw unreadable(`the file can't be read (${error.code ?? 'unknown'})`);
-  });
-  if (bytes.length > maximumBytes) throw unreadable('the file is larger than 1 MiB');
-  return new TextDecoder(detectEncoding(bytes)).decode(bytes);
+  try {
+    return await readTextFile(path, maxMebibytes);
+  } catch (error) {
+    const problem =
+      error instanceof TextError
+        ? { detail: error.message, help: error.help }
+        : {
+            detail: `the file can't be read (${describeReadFailure(error)})`,
+            help: 'name a readable YAML file with --config',
+          };
+    throw new ConfigError('CONFIG_UNREADABLE', { object: path, ...problem });
+  }
 }
-
-function detectEncoding(bytes: Buffer): string {
-  const byteOrderMark = bytes.toString('hex', 0, 2);
-  if (byteOrderMark === 'fffe') return 'utf-16le';
-  if (byteOrderMark === 'feff') return 'utf-16be';
-  return 'utf-8';
-}
-
-const firstBytes = async (path: string): Promise<Buffer> =>
-  buffer(createReadStream(path, { end: maximumBytes }));
 
 const helps: Partial<Record<YamlError['code'], string>> = {
   TOO_DEEP: 'look for brackets that are never closed',

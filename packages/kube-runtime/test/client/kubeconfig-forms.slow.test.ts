@@ -160,6 +160,42 @@ describe('a kubeconfig that kubectl takes', () => {
   });
 });
 
+describe('a file that is not text', () => {
+  const latin1 = (text: string) => Buffer.from(text, 'latin1');
+  const notText = 'the encoding is neither UTF-8 nor UTF-16 with a byte order mark';
+
+  it.each([
+    ['in Windows-1252', () => write('a', latin1(form({ user: 'as: Müller' }))), notText],
+    ['without an end', async () => '/dev/zero', 'the file is larger than 16 MiB'],
+  ])('is refused as a kubeconfig: %s', async (_, create, cause) => {
+    const path = await create();
+    expect(await failureOf(open({ kubeconfig: path }))).toMatchObject({
+      reason: 'ClientConfiguration',
+      message: expect.stringContaining(`the kubeconfig ${path} cannot be read: ${cause}`),
+    });
+  });
+
+  it.each([
+    ['a token file', 'tokenFile: PATH'],
+    ["a plugin's answer", 'exec: {command: cat, args: [PATH]}'],
+  ])('is refused as %s', async (_, user) => {
+    const { tlsUrl } = await startServer();
+    const path = await write('latin1', latin1('{"status":{"token":"ü"}}'));
+    const text = form({ user: user.replace('PATH', path) }).replace('SERVER', tlsUrl);
+    expect(await failureOf(open({ kubeconfig: text }).then(readNode))).toMatchObject({
+      reason: 'ClientCredentials',
+      message: expect.stringContaining(notText),
+    });
+  });
+});
+
+it('a token file may be UTF-16', async () => {
+  const { tlsUrl, callers } = await startServer();
+  const tokenFile = await write('token', utf16('t\r\n'));
+  await readNode(await open({ kubeconfig: kubeconfig(tlsUrl, { tokenFile }) }));
+  expect(callers).toEqual(['Bearer t']);
+});
+
 describe('the environment that a client is given', () => {
   it('names the kubeconfig, whose context names a namespace', async () => {
     const { tlsUrl, callers } = await startServer();

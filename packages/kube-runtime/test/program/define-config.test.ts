@@ -68,12 +68,21 @@ describe('a configuration with a schema', () => {
     expect(() => format.parse(text, 'a.yaml')).toThrow(message);
   });
 
-  it('is read from UTF-16, but not from a file over 1 MiB', async () => {
+  it('is read from UTF-16, but not from Windows-1252 or a file over 1 MiB', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'config-'));
     const file = join(folder, 'a.yaml');
     try {
       await writeFile(file, '\ufeffname: a', 'utf16le');
       expect(await readConfigFile(file)).toBe('name: a');
+      await writeFile(file, 'name: Müller', 'latin1');
+      await expect(readConfigFile(file)).rejects.toMatchObject({
+        code: 'CONFIG_UNREADABLE',
+        facts: {
+          object: file,
+          detail: 'the encoding is neither UTF-8 nor UTF-16 with a byte order mark (line 1)',
+          help: 'save the file as UTF-8, or unpack it if it is compressed',
+        },
+      });
       await writeFile(file, '#'.repeat(2 ** 20 + 1));
       await expect(readConfigFile(file)).rejects.toThrow('larger than 1 MiB');
     } finally {

@@ -38,7 +38,7 @@ export const open = async (
   return client;
 };
 /** Writes a file into the folder. */
-export const write = async (name: string, content: string): Promise<string> => {
+export const write = async (name: string, content: string | Buffer): Promise<string> => {
   const path = join(folder, name);
   await writeFile(path, content);
   return path;

@@ -3,6 +3,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { durationMilliseconds } from '@gardener-inplace/api';
 import { type ConfigSchema, configTypes, defineConfig } from '@gardener-inplace/kube-runtime';
+import { decodeText, TextError } from '@gardener-inplace/kube-runtime/yaml';
 import type { TokenFile } from '@gardener-inplace/node-update';
 import {
   type GardenerTokens,
@@ -143,7 +144,7 @@ function ignoreMissingPath(error: NodeJS.ErrnoException): undefined {
 async function parseConfigFile(file: ConfigFile): Promise<NodeAgentConfiguration> {
   if (file.sizeBytes > maximumBytes) throw invalidConfig(file, 'is larger than 1 MiB');
 
-  const text = await readFile(file.localPath, 'utf8');
+  const text = await readConfigText(file);
   const content = await parseText(text).catch(() => {
     throw invalidConfig(file, 'is not valid YAML');
   });
@@ -153,6 +154,14 @@ async function parseConfigFile(file: ConfigFile): Promise<NodeAgentConfiguration
     throw invalidConfig(file, `${problem.path ?? 'the content'} ${problem.detail}`);
   }
   return content as NodeAgentConfiguration;
+}
+
+async function readConfigText(file: ConfigFile): Promise<string> {
+  try {
+    return decodeText(await readFile(file.localPath));
+  } catch (error) {
+    throw error instanceof TextError ? invalidConfig(file, error.message) : error;
+  }
 }
 
 /** Converts a duration such as `12h` to milliseconds. */

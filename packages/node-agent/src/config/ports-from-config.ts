@@ -1,11 +1,11 @@
 // Creates the adapters and the API client that the agent's config describes.
-import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import {
   type ClosableKubeClient,
   createKubeClient,
   type KubeClientOptions,
   type Logger,
+  readTextFile,
 } from '@gardener-inplace/kube-runtime';
 import type { ImageExtractor } from '@gardener-inplace/node-update';
 import {
@@ -143,7 +143,7 @@ export async function openClient(
   const path = await belowRoot(root, kubeconfig, 'followed');
   // The client gets the path instead of the content whenever possible, so that its errors name the
   // file. Below another root, the paths inside the kubeconfig have to be rewritten first.
-  const text = root === '/' ? undefined : await readFile(path, 'utf8').catch(() => undefined);
+  const text = root === '/' ? undefined : await readTextFile(path).catch(() => undefined);
   if (text === undefined) return openKubeconfig({ path }, options);
 
   const directory = dirname(resolve('/', kubeconfig));

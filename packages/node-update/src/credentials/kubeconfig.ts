@@ -1,4 +1,8 @@
-import { kubeconfigYaml, parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
+import {
+  decodeText,
+  kubeconfigYaml,
+  parseYamlDocuments,
+} from '@gardener-inplace/kube-runtime/yaml';
 
 export type KubeconfigFields = Readonly<Record<string, unknown>>;
 
@@ -94,7 +98,7 @@ export async function parseKubeconfigTarget(
   let value: unknown;
   try {
     value = parseYamlDocuments(
-      typeof kubeconfig === 'string' ? kubeconfig : new TextDecoder().decode(kubeconfig),
+      typeof kubeconfig === 'string' ? kubeconfig : decodeText(kubeconfig),
       kubeconfigYaml,
     )[0]?.value;
   } catch {

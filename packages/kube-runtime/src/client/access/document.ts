@@ -1,16 +1,6 @@
 import { parseYamlDocuments } from '../../yaml/parse.js';
 import { kubeconfigYaml } from '../../yaml/values.js';
 
-/** Windows PowerShell writes redirected output as UTF-16 with a byte order mark. */
-export const decodeText = (bytes: Uint8Array): string =>
-  new TextDecoder(detectEncodingByFirstByte(bytes)).decode(bytes);
-
-const detectEncodingByFirstByte = (bytes: Uint8Array): string => {
-  if (bytes[0] === 0xff) return 'utf-16le';
-  if (bytes[0] === 0xfe) return 'utf-16be';
-  return 'utf-8';
-};
-
 /**
  * A kubeconfig or a login plugin's answer, YAML or JSON. kubectl stops reading after the first
  * document, so what follows may be anything.

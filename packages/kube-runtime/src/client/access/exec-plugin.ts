@@ -2,10 +2,11 @@ import { spawn } from 'node:child_process';
 import { type Clock, systemClock } from '../../clock/clock.js';
 import { onAbort } from '../../clock/on-abort.js';
 import { sleep } from '../../clock/sleep.js';
+import { decodeText, TextError } from '../../text/decode-text.js';
 import { KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Credentials } from './access.js';
-import { decodeText, firstDocument } from './document.js';
+import { firstDocument } from './document.js';
 
 /** A kubeconfig's `exec` block. */
 export interface ExecPlugin {
@@ -79,7 +80,7 @@ export const createExecCredentialSource = (
   let current: { readonly credential: ExecCredential; readonly expires: number } | undefined;
   let running: Promise<ExecCredential> | undefined;
   let stopping = new AbortController();
-  const start = async (signal: AbortSignal): Promise<string> =>
+  const start = async (signal: AbortSignal): Promise<Buffer> =>
     run(
       plugin,
       plugin.provideClusterInfo === true ? await cluster() : undefined,
@@ -124,7 +125,7 @@ export const createExecCredentialSource = (
 };
 
 const read = (
-  output: string,
+  output: Buffer,
   command: string,
 ): { readonly credential: ExecCredential; readonly expires: number } => {
   let status:
@@ -136,8 +137,12 @@ const read = (
       }
     | undefined;
   try {
-    status = (firstDocument(output) as { status?: typeof status } | null | undefined)?.status;
-  } catch {
+    const answer = firstDocument(decodeText(output));
+    status = (answer as { status?: typeof status } | null | undefined)?.status;
+  } catch (error) {
+    if (error instanceof TextError) {
+      throw failed(`the credential plugin ${command} returned no text: ${error.reason}`);
+    }
     throw failed(`the credential plugin ${command} returned neither JSON nor YAML`);
   }
   const text = (value: unknown) => (typeof value === 'string' && value !== '' ? value : undefined);
@@ -164,7 +169,7 @@ const run = (
   environment: Environment,
   clock: Clock,
   signal: AbortSignal,
-): Promise<string> =>
+): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     const {
       command,
@@ -231,7 +236,7 @@ const run = (
     });
     child.on('close', (code, signal) => {
       release();
-      if (code === 0) resolve(decodeText(Buffer.concat(chunks)));
+      if (code === 0) resolve(Buffer.concat(chunks));
       else reject(failed(`the credential plugin ${command} ended with ${signal ?? code}`));
     });
   });

@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { describeReadFailure, readTextFile } from '../../text/read-text-file.js';
 import { KubeError } from '../error.js';
 import { type Clock, systemClock } from '../../clock/clock.js';
 
@@ -23,11 +23,11 @@ export const createFileCache = (clock: Clock = systemClock): FileCache => {
       if (known !== undefined && clock.monotonic() - known.at < freshMilliseconds) {
         return known.content;
       }
-      const content = readFile(path, 'utf8').catch((failure: { readonly code?: string }) => {
+      const content = readTextFile(path).catch((failure: unknown) => {
         throw new KubeError({
           code: 0,
           reason: 'ClientCredentials',
-          message: `${path} cannot be read: ${failure.code ?? 'unknown failure'}`,
+          message: `${path} cannot be read: ${describeReadFailure(failure)}`,
         });
       });
       cached.set(path, { at: clock.monotonic(), content });

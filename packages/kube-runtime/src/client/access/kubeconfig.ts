@@ -1,10 +1,10 @@
-import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isRecord } from '../../record.js';
+import { describeReadFailure, readTextFile } from '../../text/read-text-file.js';
 import { YamlError } from '../../yaml/syntax.js';
 import { isKubeError, KubeError } from '../error.js';
 import { checkTarget } from './check-target.js';
-import { decodeText, firstDocument } from './document.js';
+import { firstDocument } from './document.js';
 import type { ExecPlugin } from './exec-plugin.js';
 
 export interface KubeconfigCluster {
@@ -198,12 +198,11 @@ export const loadKubeconfigs = async (
 
 const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => {
   try {
-    return parseKubeconfig(decodeText(await readFile(path)), dirname(resolve(path)));
+    return parseKubeconfig(await readTextFile(path), dirname(resolve(path)));
   } catch (failure) {
     if ((failure as { code?: unknown }).code === 'ENOENT') return undefined;
-    throw unusable(
-      `the kubeconfig ${path} cannot be read: ${isKubeError(failure) ? failure.message : String((failure as { code?: unknown }).code)}`,
-    );
+    const cause = isKubeError(failure) ? failure.message : describeReadFailure(failure);
+    throw unusable(`the kubeconfig ${path} cannot be read: ${cause}`);
   }
 };
 
