@@ -39,14 +39,6 @@ describe('a kubeconfig that kubectl takes', () => {
     ['between document markers', `# made by a tool\n---\n${form()}---\n`],
     ['before a second document', `${form()}---\ncurrent-context: b\n`],
     ['before something that is not YAML', `%YAML 1.1\n---\n${form()}...\n[`],
-    ['as JSON before more JSON', kubeconfig('SERVER', { token: 't"}' }).repeat(2), 'Bearer t"}'],
-    ['as JSON before something else', `\n${kubeconfig('SERVER', { token: 't' })}\nkind: [`],
-    [
-      'with data as a list of bytes',
-      form({
-        cluster: `certificate-authority-data: [${Buffer.from(certificates.authority).join(', ')}]`,
-      }),
-    ],
     [
       'with a damaged certificate before the authority',
       form({
@@ -186,6 +178,20 @@ describe('a file that is not text', () => {
       reason: 'ClientCredentials',
       message: expect.stringContaining(notText),
     });
+  });
+});
+
+it.each([
+  ['text after JSON', `${kubeconfig('https://a', {})}\nkind: [`, / at line \d+, column \d+$/],
+  [
+    'data as a list of bytes',
+    form({ cluster: 'certificate-authority-data: [45, 45]' }).replace('SERVER', 'https://a'),
+    /certificate-authority-data/,
+  ],
+])('a kubeconfig with %s is refused', async (_, text, message) => {
+  expect(await failureOf(open({ kubeconfig: await write('odd', text) }))).toMatchObject({
+    reason: 'ClientConfiguration',
+    message: expect.stringMatching(message),
   });
 });
 

@@ -60,17 +60,8 @@ const unusable = (message: string): KubeError =>
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const isByte = (value: unknown): value is number =>
-  typeof value === 'number' && value === (value & 255);
-
-/**
- * Go reads null as an empty value: a field is then absent, and an argument is the empty string.
- * Data may be a list of bytes.
- */
+/** Go reads null as an empty value: a field is then absent, and an argument is the empty string. */
 const asInGo = (value: unknown, field: string): unknown => {
-  if (field.endsWith('-data') && Array.isArray(value) && value.length > 0 && value.every(isByte)) {
-    return Buffer.from(value).toString('base64');
-  }
   if (field === 'extensions' && Array.isArray(value)) return value.filter((item) => item !== null);
   if (field === 'args' && Array.isArray(value)) return value.map((item: unknown) => item ?? '');
   return ['exec', 'as-user-extra'].includes(field) && isRecord(value) ? withoutEmpty(value) : value;
