@@ -149,9 +149,9 @@ describe('a long file', () => {
     expect(await errorOf('a: 1\r---\rb: 2\r---\rc: d: e\r')).toContain('where: stdin:5:');
   });
 
-  it("names kubectl's warning before JSON", async () => {
+  it("refuses kubectl's warning before JSON", async () => {
     expect(await errorOf(`Warning: deprecated\n${json(list)}`)).toMatch(
-      /message of kubectl.*\n.*stdin:1:/,
+      /\(NOT_YAML\)\n.*stdin:\d+:/,
     );
   });
 

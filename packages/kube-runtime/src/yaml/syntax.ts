@@ -92,44 +92,17 @@ function indented(text: string, offset: number): string | undefined {
   return text.slice(0, start) + ' '.repeat(above.search(/[^ -]|$/) + 1) + text.slice(start);
 }
 
-/** Traces of pasting from a page or a mail, which the parser's own messages don't name. */
+/** Traces of copying from a web page, which the parser's own messages do not name. */
 const slips = [
   [/^```/, 'the line is a Markdown code fence: remove it'],
-  [/^\s*\/\//, 'a comment starts with #, not with //'],
-  [/^[^#]*[\u00A0\u2007\u202F]/, 'the line has a non-breaking space: replace it with a plain one'],
-  [
-    /^[\p{L}\d$=][^:]*$/u,
-    'the line is not "key: value": if it is a title, remove it or start it with #',
-  ],
+  [/^[^#]*\u00A0/, 'the line has a non-breaking space: replace it with a plain one'],
 ] as const;
-
-const multilineKey =
-  'can not read a block mapping entry; a multiline key may not be an implicit key';
-
-const plainer = new Map([
-  [underIndented, 'a quote or a bracket before this place is not closed'],
-  [
-    'unexpected end of the stream within a flow collection',
-    'the text ends before a bracket is closed',
-  ],
-  [
-    'end of the stream or a document separator is expected',
-    'the indentation is wrong, or --- is missing before this line',
-  ],
-  [multilineKey, 'a line before this place is not "key: value"'],
-  ['bad indentation of a mapping entry', 'the indentation is wrong, or the value needs quotes'],
-]);
 
 function explained(text: string, offset: number, reason: string): YamlError {
   if (reason.includes('maxDepth')) {
     return errorAt(text, offset, 'TOO_DEEP', 'the YAML is nested too deeply');
   }
-  // With 2>&1, JSON follows a warning. The parser takes all of it for a key.
-  if (reason === multilineKey && text.startsWith('Warning: ')) {
-    return errorAt(text, 0, 'SYNTAX', 'the line is a message of kubectl: remove it');
-  }
-  // The parser often stumbles only over what follows a slip: a title is read as the start of a
-  // string.
+  // The parser may stumble only over the line that follows a slip.
   const start = lineStart(text, offset);
   let above = start;
   do above = lineStart(text, Math.max(above - 1, 0));
@@ -139,5 +112,5 @@ function explained(text: string, offset: number, reason: string): YamlError {
     if (slip !== undefined) return errorAt(text, at, 'SYNTAX', slip[1]);
   }
   // Some messages end with a piece of the text.
-  return errorAt(text, offset, 'SYNTAX', plainer.get(reason) ?? reason.replace(/(?:: | ").*/s, ''));
+  return errorAt(text, offset, 'SYNTAX', reason.replace(/(?:: | ").*/s, ''));
 }
