@@ -1,25 +1,19 @@
 import type { Result } from '@gardener-inplace/api';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { fail, ok } from './result.js';
 
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+// Browsers and Node.js both have these, but this package is compiled without the types of either.
+declare const atob: (encoded: string) => string;
+declare const btoa: (bytes: string) => string;
+declare const TextEncoder: new () => { encode(text: string): Uint8Array };
+declare const TextDecoder: new (
+  encoding: string,
+  options: { fatal: boolean; ignoreBOM: boolean },
+) => { decode(bytes: Uint8Array): string };
 
-/**
- * Base64 of a string's UTF-8 bytes; written out because neither Node's Buffer nor the browser's
- * btoa exists everywhere. @internal
- */
+/** Base64 of a string's UTF-8 bytes. @internal */
 export function base64(text: string): string {
-  const bytes = utf8ToBytes(text);
-  let encoded = '';
-  for (let at = 0; at < bytes.length; at += 3) {
-    const triple = ((bytes[at] ?? 0) << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-    const digits = [18, 12, 6, 0].map((shift) => alphabet[(triple >> shift) & 63] ?? '');
-    encoded += digits
-      .slice(0, Math.min(bytes.length - at, 3) + 1)
-      .join('')
-      .padEnd(4, '=');
-  }
-  return encoded;
+  const bytes = new TextEncoder().encode(text);
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 }
 
 /** The text whose UTF-8 bytes are given in base64. Errors: `BASE64_MALFORMED`. @internal */
@@ -28,15 +22,9 @@ export function fromBase64(encoded: string): Result<string> {
   if (!/^[A-Za-z0-9+/]*$/.test(digits) || digits.length % 4 === 1) {
     return fail('BASE64_MALFORMED', encoded, 'is not base64');
   }
-  const bytes = new Uint8Array(Math.floor((digits.length * 3) / 4));
-  for (let at = 0; at < bytes.length; at += 1) {
-    const first = Math.floor(at / 3) * 4 + (at % 3);
-    const pair =
-      (alphabet.indexOf(digits[first] ?? 'A') << 6) | alphabet.indexOf(digits[first + 1] ?? 'A');
-    bytes[at] = (pair >> (4 - 2 * (at % 3))) & 255;
-  }
+  const bytes = Uint8Array.from(atob(digits), (byte) => byte.charCodeAt(0));
   try {
-    return ok(decodeURIComponent(bytesToHex(bytes).replace(/../g, '%$&')));
+    return ok(new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes));
   } catch {
     return fail('BASE64_MALFORMED', encoded, 'is base64, but not of UTF-8 text');
   }

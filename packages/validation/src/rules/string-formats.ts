@@ -1,8 +1,9 @@
 // Recognizes the formats of strings in the Kubernetes API, such as DNS labels and image names. The
 // length limits come before the patterns, so that no pattern has to validate a huge string.
-//
-// UTF-8 and base64 are handled by hand. `TextEncoder` and `atob` belong to browsers and Node.js,
-// and this package is compiled against the ECMAScript library alone.
+
+// Browsers and Node.js both have these, but this package is compiled without the types of either.
+declare const atob: (encoded: string) => string;
+declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 /** Linux allows a path 4096 bytes, of which `/proc/sys/` takes ten. */
 const maximumSysctlKeyLength = 4086;
@@ -41,16 +42,9 @@ export function isLabelKey(text: string): boolean {
 
 /** Counts the bytes of a string in UTF-8, which is what the API server's limits count. */
 export function byteLength(text: string): number {
-  let bytes = text.length;
-  for (let index = 0; index < text.length; index += 1) {
-    const codeUnit = text.charCodeAt(index);
-    if (codeUnit <= 0x7f) continue;
-    // A surrogate is one half of a character that takes four bytes.
-    const isSurrogate = codeUnit >= 0xd800 && codeUnit <= 0xdfff;
-    const takesTwoBytes = codeUnit <= 0x7ff || isSurrogate;
-    bytes += takesTwoBytes ? 1 : 2;
-  }
-  return bytes;
+  // A lone surrogate counts as half of a character of four bytes.
+  const wellFormed = text.replace(/\p{Surrogate}/gu, '..');
+  return new TextEncoder().encode(wellFormed).length;
 }
 
 /**
@@ -90,8 +84,8 @@ export function isPemCertificate(text: string): boolean {
   // The first bytes of a certificate, 30 81 or 30 82, start with `MI` in base64.
   if (body.length % 4 !== 0 || !/^MI[A-Za-z\d+/]+={0,2}$/.test(body)) return false;
 
-  const actualLength = Math.floor((body.replaceAll('=', '').length * 3) / 4);
-  return readDeclaredLength(body) === actualLength;
+  const bytes = atob(body);
+  return readDeclaredLength(bytes) === bytes.length;
 }
 
 /** Returns the base64 of the first PEM block, or an empty string if that is not a certificate. */
@@ -105,20 +99,11 @@ function readCertificateBody(text: string): string {
   return match?.[1]?.replace(/\s/g, '') ?? '';
 }
 
-const base64Digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-
 /**
  * Returns how many bytes a certificate has according to its DER header, the header included. The
  * header is 30 82 followed by a length of two bytes, or 30 81 followed by a length of one.
  */
-function readDeclaredLength(base64: string): number {
-  // Six digits hold 36 bits. Dividing by 16 leaves the first four bytes.
-  let bits = 0;
-  for (let index = 0; index < 6; index += 1) {
-    bits = bits * 64 + base64Digits.indexOf(base64.charAt(index));
-  }
-  const header = Math.floor(bits / 16);
-
-  if (header >> 16 === 0x3082) return 4 + (header & 0xffff);
-  return 3 + ((header >> 8) & 0xff);
+function readDeclaredLength(bytes: string): number {
+  if (bytes.startsWith('\x30\x82')) return 4 + bytes.charCodeAt(2) * 256 + bytes.charCodeAt(3);
+  return 3 + bytes.charCodeAt(2);
 }
