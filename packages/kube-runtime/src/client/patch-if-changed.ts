@@ -1,18 +1,14 @@
+import { isDeepStrictEqual } from 'node:util';
 import { isRecord } from '../record.js';
 import type { KubeClient, KubeObject, Resource, Subresource, WriteOptions } from './port.js';
 
 type Json = Readonly<Record<string, unknown>>;
 
-const isEqual = (a: unknown, b: unknown): boolean => {
-  if (Object.is(a, b)) return true;
-  if (Array.isArray(a) && Array.isArray(b)) {
-    return a.length === b.length && a.every((item, index) => isEqual(item, b[index]));
-  }
-  if (!isRecord(a) || !isRecord(b)) return false;
-  return [...new Set([...Object.keys(a), ...Object.keys(b)])].every((key) =>
-    isEqual(own(a, key), own(b, key)),
-  );
-};
+/**
+ * Copies an object as it would be sent. Undefined members and prototypes do not reach the server,
+ * but `isDeepStrictEqual` would count them as differences.
+ */
+const asSent = (object: object): Json => JSON.parse(JSON.stringify(object)) as Json;
 
 /** A label may be called `constructor`: what an object inherits is none of its fields. */
 const own = (object: Json, key: string): unknown =>
@@ -27,7 +23,7 @@ const own = (object: Json, key: string): unknown =>
  * mergePatchOf({ labels: { a: '1', b: '2' } }, { labels: { a: '1' } }); // { labels: { b: null } }
  */
 export const mergePatchOf = (before: object, after: object): Json | undefined => {
-  const patch = difference(before as Json, after as Json);
+  const patch = difference(asSent(before), asSent(after));
   return Object.keys(patch).length === 0 ? undefined : patch;
 };
 
@@ -36,7 +32,7 @@ const difference = (before: Json, after: Json): Json =>
     [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) => {
       const old = own(before, key);
       const wanted = own(after, key);
-      if (isEqual(old, wanted)) return [];
+      if (isDeepStrictEqual(old, wanted)) return [];
       if (wanted === undefined) return [[key, null]];
       if (!isRecord(wanted)) return [[key, wanted]];
       return [[key, difference(isRecord(old) ? old : {}, wanted)]];

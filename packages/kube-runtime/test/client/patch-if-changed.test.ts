@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from '@jest/globals';
 import { mergePatchOf } from '../../src/index.js';
 
@@ -24,4 +25,12 @@ describe('a merge patch takes nothing that an object inherits for a field', () =
   ])('%s', (_, before, after, patch) => {
     expect(JSON.stringify(mergePatchOf(before, after))).toBe(patch);
   });
+});
+
+it.each<[string, object]>([
+  ['an undefined member', { key: 'a', value: undefined }],
+  ['no prototype', Object.assign(Object.create(null) as object, { key: 'a' })],
+  ['the prototype of another realm', runInNewContext('({ key: "a" })') as object],
+])('an item with %s is no change', (_, taint) => {
+  expect(mergePatchOf({ taints: [{ key: 'a' }] }, { taints: [taint] })).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-import { deepEqual } from '../json/deep-equal.js';
+import { isDeepStrictEqual } from 'node:util';
 import { objectAt } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import { compileLabelSelector } from '../selectors/label-selector.js';
@@ -73,7 +73,7 @@ export function runDisruptionController(
       .map(({ object }) => object)
       .filter((pod) => matches(pod.metadata.labels ?? {}));
     const status = budgetStatus(budget, selected, countExpectedPods, now());
-    if (!deepEqual(status, budget['status'])) store.write(budgets, { ...budget, status });
+    if (!isDeepStrictEqual(status, budget['status'])) store.write(budgets, { ...budget, status });
   };
 
   const flush = () => {

@@ -1,5 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
 import { forbiddenValue, invalidValue, type FieldProblem } from '../errors/api-error.js';
-import { deepEqual } from '../json/deep-equal.js';
 import { isJsonObject, without } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 
@@ -35,7 +35,7 @@ export function frozenProblems(
   return [
     ...(after['immutable'] === true ? [] : [forbiddenValue('immutable', why)]),
     ...maps
-      .filter((field) => !deepEqual(before[field], after[field]))
+      .filter((field) => !isDeepStrictEqual(before[field], after[field]))
       .map((field) => forbiddenValue(field, why)),
   ];
 }

@@ -1,5 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
 import { invalidValue, requiredValue, type FieldProblem } from '../errors/api-error.js';
-import { deepEqual } from '../json/deep-equal.js';
 import { objectAt, stringAt } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import { qualifiedNameProblems } from '../objects/names.js';
@@ -56,9 +56,9 @@ export const eventRules: KindRules = {
       : [invalidValue('type', '', 'has invalid value')]),
   ],
   validateUpdate: (before, after) => [
-    ...(deepEqual(before['series'], after['series']) ? [] : seriesProblems(after)),
+    ...(isDeepStrictEqual(before['series'], after['series']) ? [] : seriesProblems(after)),
     ...Object.entries(immutable)
-      .filter(([field]) => !deepEqual(before[field], after[field]))
+      .filter(([field]) => !isDeepStrictEqual(before[field], after[field]))
       .map(([field, name]) => invalidValue(name, after[field] ?? null, 'field is immutable')),
   ],
 };

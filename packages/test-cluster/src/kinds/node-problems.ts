@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { parseQuantity } from '@gardener-inplace/api';
 import {
   duplicateValue,
@@ -7,7 +8,6 @@ import {
   requiredValue,
   type FieldProblem,
 } from '../errors/api-error.js';
-import { deepEqual } from '../json/deep-equal.js';
 import {
   arrayAt,
   isJsonObject,
@@ -38,11 +38,11 @@ export function updatedNodeProblems(
   const providerIDChange = is['providerID'] ? 'modified' : 'cleared';
   return [
     ...addresses.flatMap((address, index) =>
-      addresses.slice(0, index).some((other) => deepEqual(other, address))
+      addresses.slice(0, index).some((other) => isDeepStrictEqual(other, address))
         ? [duplicateValue(`status.addresses[${index}]`, address)]
         : [],
     ),
-    ...(was['podCIDRs'] && !deepEqual(was['podCIDRs'], is['podCIDRs'])
+    ...(was['podCIDRs'] && !isDeepStrictEqual(was['podCIDRs'], is['podCIDRs'])
       ? [
           forbiddenValue(
             'spec.podCIDRs',

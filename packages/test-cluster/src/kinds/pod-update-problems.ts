@@ -1,5 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
 import { forbiddenValue, invalidValue, type FieldProblem } from '../errors/api-error.js';
-import { deepEqual } from '../json/deep-equal.js';
 import { arrayAt, isJsonObject, objectAt, without, type JsonObject } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 
@@ -39,7 +39,7 @@ function tolerationProblems(was: JsonObject, is: JsonObject): readonly FieldProb
   const plain = (toleration: unknown) => without(toleration as JsonObject, 'tolerationSeconds');
   const next = arrayAt(is, 'tolerations').map(plain);
   return arrayAt(was, 'tolerations').every((old) =>
-    next.some((each) => deepEqual(each, plain(old))),
+    next.some((each) => isDeepStrictEqual(each, plain(old))),
   )
     ? []
     : [
@@ -53,7 +53,7 @@ function tolerationProblems(was: JsonObject, is: JsonObject): readonly FieldProb
 /** Gates may only open. */
 const gateProblems = (was: JsonObject, is: JsonObject): readonly FieldProblem[] =>
   arrayAt(is, 'schedulingGates').flatMap((gate, index) =>
-    arrayAt(was, 'schedulingGates').some((old) => deepEqual(old, gate))
+    arrayAt(was, 'schedulingGates').some((old) => isDeepStrictEqual(old, gate))
       ? []
       : [
           forbiddenValue(
@@ -65,7 +65,7 @@ const gateProblems = (was: JsonObject, is: JsonObject): readonly FieldProblem[] 
 
 function otherProblems(was: JsonObject, is: JsonObject): readonly FieldProblem[] {
   const isGated = arrayAt(was, 'schedulingGates').length > 0;
-  return deepEqual(fixedPart(was, isGated), fixedPart(allowedGrace(was, is), isGated))
+  return isDeepStrictEqual(fixedPart(was, isGated), fixedPart(allowedGrace(was, is), isGated))
     ? []
     : [
         forbiddenValue(

@@ -1,5 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
 import { objectAt, stringAt, withField } from '../json/json-object.js';
-import { deepEqual } from '../json/deep-equal.js';
 import type { KubeObject, Metadata } from '../kube-object.js';
 import { defaultGracePeriodSeconds, isFinished } from '../kinds/pod.js';
 import { storageKeyOf, type ResourceDefinition } from '../served/resource-definition.js';
@@ -59,7 +59,7 @@ export function planDeletion(
   if (deletionTimestamp) {
     // A repeated request can only shorten the time.
     const isShorter = isPod && graceBefore !== undefined && grace < graceBefore;
-    const isSame = !isShorter && deepEqual(finalizers, object.metadata.finalizers ?? []);
+    const isSame = !isShorter && isDeepStrictEqual(finalizers, object.metadata.finalizers ?? []);
     if (isSame) return { type: 'unchanged' };
     return {
       type: 'marked',

@@ -1,5 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
 import { invalidValue, requiredValue, type FieldProblem } from '../errors/api-error.js';
-import { deepEqual } from '../json/deep-equal.js';
 import type { Metadata } from '../kube-object.js';
 
 type Owner = NonNullable<Metadata['ownerReferences']>[number];
@@ -42,4 +42,6 @@ export function ownerProblems(owners: readonly Owner[]): readonly FieldProblem[]
 
 /** The same owner twice is kept once. */
 export const withoutRepeated = (owners: readonly Owner[]): readonly Owner[] =>
-  owners.filter((owner, index) => owners.findIndex((each) => deepEqual(each, owner)) === index);
+  owners.filter(
+    (owner, index) => owners.findIndex((each) => isDeepStrictEqual(each, owner)) === index,
+  );

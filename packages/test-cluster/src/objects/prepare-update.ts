@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   ApiError,
   badRequest,
@@ -9,7 +10,6 @@ import {
   type FieldProblem,
 } from '../errors/api-error.js';
 import { failure } from '../errors/status.js';
-import { deepEqual } from '../json/deep-equal.js';
 import { toText, withField, without, type JsonObject } from '../json/json-object.js';
 import { rulesOf } from '../kinds/rules-of-kinds.js';
 import type { KubeObject, Metadata, Reference } from '../kube-object.js';
@@ -149,10 +149,10 @@ function keepServerOwned(current: Metadata, sent: JsonObject): Metadata {
  * did.
  */
 function settled(resource: ResourceDefinition, current: KubeObject, next: KubeObject): KubeObject {
-  if (deepEqual(current, next)) return current;
+  if (isDeepStrictEqual(current, next)) return current;
   const desired = (object: KubeObject) =>
     without(object, 'metadata', ...(resource.hasStatus ? ['status'] : []));
-  if (!resource.countsGeneration || deepEqual(desired(current), desired(next))) return next;
+  if (!resource.countsGeneration || isDeepStrictEqual(desired(current), desired(next))) return next;
   return {
     ...next,
     metadata: { ...next.metadata, generation: (current.metadata.generation ?? 0) + 1 },

@@ -15,7 +15,9 @@ export function jsonPatch(target: JsonObject, operations: readonly unknown[]): J
     throw badRequest('error decoding patch: each operation must be an object');
   }
   if (!operations.every(isOperation)) throw unprocessable('an operation needs "op" and "path"');
-  const copy = structuredClone(target) as JsonObject;
+  // Under jest, `structuredClone` makes objects of another realm. Their prototypes differ, so
+  // `isDeepStrictEqual` would take a patch that changes nothing for a change.
+  const copy = JSON.parse(JSON.stringify(target)) as JsonObject;
   let copied = 0;
   let failed: Error | null | undefined;
   try {

@@ -1,5 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
 import { badRequest } from '../errors/api-error.js';
-import { deepEqual } from '../json/deep-equal.js';
 import { isJsonObject, toText, without, type JsonObject } from '../json/json-object.js';
 
 export interface ListMerge {
@@ -26,7 +26,8 @@ export function mergeList({ live, changes, order, key, merge }: ListMerge): read
   if (unknown) throw badRequest(`unknown patch type: ${toText(unknown['$patch'])}`);
 
   const identity = (item: unknown): unknown => (key === undefined ? item : identityIn(item, key));
-  const isSame = (item: unknown) => (other: unknown) => deepEqual(identity(item), identity(other));
+  const isSame = (item: unknown) => (other: unknown) =>
+    isDeepStrictEqual(identity(item), identity(other));
   const deleted = changes.filter((change) => directives.includes(change as JsonObject));
   const merged = changes
     .filter((change) => !deleted.includes(change))

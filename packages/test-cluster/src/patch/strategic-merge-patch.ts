@@ -1,5 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
 import { badRequest } from '../errors/api-error.js';
-import { deepEqual } from '../json/deep-equal.js';
 import {
   arrayAt,
   isJsonObject,
@@ -89,7 +89,9 @@ function mergeListField(
   if (changes === undefined && target[field] === undefined) return undefined;
   const removed = arrayAt(patch, `$deleteFromPrimitiveList/${field}`);
   return mergeList({
-    live: arrayAt(target, field).filter((item) => !removed.some((gone) => deepEqual(gone, item))),
+    live: arrayAt(target, field).filter(
+      (item) => !removed.some((gone) => isDeepStrictEqual(gone, item)),
+    ),
     changes: changes ?? [],
     order: patch[`$setElementOrder/${field}`],
     key: strategy.type === 'by-key' ? strategy.key : undefined,
