@@ -165,7 +165,7 @@ describe('--policy', () => {
     ['{}', ['--window', 'at night'], /is not a window/],
     ['{}', ['--window', 'Mon-Fry 22:00-04:00'], /"Fry", which is not a day.*\n {2}where: --window/],
     ['{}', ['--time-zone', 'BST'], /Europe\/London.*\n {2}where: --time-zone/],
-    ['logLevel: warn\npolicy: {timeZone: CEST}', [], /did you mean Europe\/Berlin/],
+    ['logLevel: warn\npolicy: {timeZone: CEST}', [], /name a region and a city/],
   ])('%j with %j is refused', async (file, flags, error) => {
     expect((await withPolicy(file, ...flags)).stderr).toMatch(error);
   });

@@ -1,6 +1,5 @@
 // Checks the names of time zones, and converts between local times and UTC with the help of `Intl`.
 import { nearestName, requireTime } from '@gardener-inplace/api';
-import { own } from '@gardener-inplace/api/helpers';
 import { day, formatTime, minute, timestamp } from '../objects/time.js';
 
 /**
@@ -34,54 +33,6 @@ export function isAmbiguousZone(name: string): boolean {
   );
 }
 
-/** Common abbreviations, with the zones that users mean by them. */
-const zonesByAbbreviation: Readonly<Record<string, string>> = Object.fromEntries(
-  Object.entries({
-    'ACT ACST ACDT': 'Australia/Adelaide or Australia/Darwin',
-    'AET AEST AEDT': 'Australia/Sydney or Australia/Brisbane',
-    'AKST AKDT': 'America/Anchorage',
-    'AGT ART': 'America/Argentina/Buenos_Aires',
-    'AST ADT': 'America/Halifax, America/Puerto_Rico or Asia/Riyadh',
-    AWST: 'Australia/Perth',
-    'BET BRT': 'America/Sao_Paulo',
-    BST: 'Europe/London or Asia/Dhaka',
-    'CEST MEZ MESZ': 'Europe/Berlin',
-    'CST CDT CT': 'America/Chicago, Asia/Shanghai or America/Havana',
-    ECT: 'Europe/Paris or America/Guayaquil',
-    'EDT ET': 'America/New_York',
-    EEST: 'Europe/Athens',
-    GST: 'Asia/Dubai',
-    HKT: 'Asia/Hong_Kong',
-    ICT: 'Asia/Bangkok',
-    'IST IDT': 'Asia/Kolkata, Europe/Dublin or Asia/Jerusalem',
-    KST: 'Asia/Seoul',
-    'MDT MT': 'America/Denver',
-    MSK: 'Europe/Moscow',
-    'NST NDT': 'America/St_Johns',
-    'NZST NZDT': 'Pacific/Auckland',
-    'PDT PT': 'America/Los_Angeles',
-    PKT: 'Asia/Karachi',
-    PST: 'America/Los_Angeles or Asia/Manila',
-    SAST: 'Africa/Johannesburg',
-    'SST SGT': 'Asia/Singapore or Pacific/Pago_Pago',
-    WAT: 'Africa/Lagos',
-    WEST: 'Europe/Lisbon',
-    WIB: 'Asia/Jakarta',
-    Z: 'UTC',
-  }).flatMap(([names, zones]) => names.split(' ').map((name) => [name, zones])),
-);
-
-const regions = [
-  'Europe',
-  'America',
-  'Asia',
-  'Africa',
-  'Australia',
-  'Pacific',
-  'Atlantic',
-  'Indian',
-];
-
 /** Returns what to write instead of a name that is refused. */
 export function zoneAdvice(name: string): string {
   const fixedZone = findFixedOffsetZone(name);
@@ -89,12 +40,9 @@ export function zoneAdvice(name: string): string {
     return `name a city, or write ${fixedZone} (the sign is inverted) for an offset that ignores daylight saving time`;
   }
 
-  const suggestion =
-    own(zonesByAbbreviation, name.toUpperCase()) ??
-    findZoneOfCity(name) ??
-    nearestName(name, Intl.supportedValuesOf('timeZone'));
-  if (suggestion === undefined) return 'name a region and a city of the tz database';
-  return `did you mean ${suggestion}?`;
+  const suggestion = nearestName(name, Intl.supportedValuesOf('timeZone'));
+  if (suggestion !== undefined) return `did you mean ${suggestion}?`;
+  return 'name a region and a city of the tz database, such as Europe/London';
 }
 
 /** Returns `Etc/GMT-2` for an offset such as `UTC+2`. Only whole hours have such a zone. */
@@ -105,12 +53,6 @@ function findFixedOffsetZone(name: string): string | undefined {
   const invertedSign = sign === '+' ? '-' : '+';
   const zone = `Etc/GMT${invertedSign}${Number(hours)}`;
   return isKnownZone(zone) ? zone : undefined;
-}
-
-/** Returns `America/New_York` for a city without its region, or with a wrong one. */
-function findZoneOfCity(name: string): string | undefined {
-  const city = name.replace(/.*\//, '').trim().replaceAll(' ', '_');
-  return regions.map((region) => `${region}/${city}`).find(isKnownZone);
 }
 
 /**

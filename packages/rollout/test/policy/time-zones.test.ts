@@ -27,28 +27,20 @@ it.each(
   'ACT AET AGT ART AST BET BST CNT CST CTT ECT IET IST MIT NET NST PLT PNT PRT PST SST VST'.split(
     ' ',
   ),
-)("%s, one of ICU's own names, is refused, and any zone that is suggested is accepted", (name) => {
-  const suggested =
-    refusalOf(name)!
-      .split('; ')[1]!
-      .match(/\w+\/[\w/]+/g) ?? [];
-  expect(suggested.filter(refusalOf)).toEqual([]);
+)("%s, one of ICU's own names, is refused", (name) => {
+  expect(refusalOf(name)).toContain('name a region and a city');
 });
 
 it.each([
-  ['bst', 'Europe/London or Asia/Dhaka'],
-  ['IST', 'Asia/Kolkata, Europe/Dublin or Asia/Jerusalem'],
-  ['CEST', 'Europe/Berlin'],
-  ['EDT', 'America/New_York'],
+  ['bst', 'name a region and a city of the tz database, such as Europe/London'],
+  ['CEST', 'name a region and a city'],
   ['UTC+2', 'write Etc/GMT-2 (the sign is inverted)'],
   ['GMT-05:00', 'write Etc/GMT+5 '],
   ['+02:00', 'write Etc/GMT-2 '],
   ['+0530', 'name a region and a city'],
   ['UTC+99', 'name a region and a city'],
-  ['London', 'Europe/London'],
-  ['New York', 'America/New_York'],
+  ['New York', 'name a region and a city'],
   ['America/Los Angeles', 'America/Los_Angeles'],
-  ['Europe/Tokyo', 'Asia/Tokyo'],
   ['Europe/Lndon', 'Europe/London'],
   ['constructor', 'name a region and a city'],
   ['', 'name a region and a city'],
