@@ -11,7 +11,7 @@ export {
 } from './helpers/selectors.js';
 export { fnv32a } from './helpers/hash.js';
 export { isMoment } from './input/time.js';
-export { editDistance } from './input/near-misses.js';
+export { editDistance, nearestNames } from './input/near-misses.js';
 export { durationText, readDuration } from './values/typed-duration.js';
 export { replaceVariables, versionsText, withOlderNames } from './helpers/variables.js';
 export { isSafeInCode, mayBeCode, scriptIndex } from './helpers/scripts.js';

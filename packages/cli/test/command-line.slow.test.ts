@@ -73,7 +73,7 @@ describe('a typo', () => {
     ['set-aside workers-1 --because repiar', 'repair'],
     ['manifests conducter', 'conductor'],
     ['status wrokers', 'workers'],
-    ['explain worker-2', 'workers-2'],
+    ['explain worker-2', 'workers or workers-2'],
     ['retry worker-1', 'workers-1'],
     ['hold worker-1', 'workers-1'],
     ['set-aside worker-1 --because gone', 'workers-1'],

@@ -31,11 +31,21 @@ export function nearMisses(
  * and up to two letters. This is plumbing for the messages of our own packages.
  */
 export function nearestName(name: string, known: readonly string[]): string | undefined {
+  return nearestNames(name, known)[0];
+}
+
+/** Works like {@link nearestName}, but returns all names that are equally near. */
+export function nearestNames(name: string, known: readonly string[]): readonly string[] {
   const written = simplify(name);
-  const distances = known.map((each) => editDistance(written, simplify(each)));
-  const smallestDistance = Math.min(...distances);
   const maxDistance = written.length < 4 ? 1 : 2;
-  return smallestDistance <= maxDistance ? known[distances.indexOf(smallestDistance)] : undefined;
+  const distances = known.map(simplify).map((candidate) => {
+    // The distance is at least the difference in length, which is much cheaper to compute.
+    const isTooDifferent = Math.abs(candidate.length - written.length) > maxDistance;
+    return isTooDifferent ? Infinity : editDistance(written, candidate);
+  });
+
+  const smallestDistance = distances.reduce((a, b) => Math.min(a, b), maxDistance);
+  return known.filter((_, index) => distances[index] === smallestDistance);
 }
 
 /**
@@ -51,7 +61,7 @@ function isTypo(written: string, meant: string): boolean {
 }
 
 /** Only the start of a name is compared, because `editDistance` is slow for long strings. */
-const maxComparedLength = 100;
+const maxComparedLength = 300;
 
 /** Removes the differences that do not count: letter case and separators. */
 const simplify = (name: string): string =>

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { nearestNames } from '../../src/helpers.js';
 import { nearestName, nearMisses } from '../../src/index.js';
 
 const known = ['now', 'strict', 'rules', 'featureGates'];
@@ -49,4 +50,12 @@ describe('nearestName', () => {
   ])('suggests for %s: %s', (given, meant) => {
     expect(nearestName(given, known)).toBe(meant);
   });
+});
+
+it.each([
+  ['metal-3', ['metal-1', 'metal-2']],
+  ['Metal_1', ['metal-1']],
+  ['gpu', []],
+])('nearestNames finds for %s: %j', (given, meant) => {
+  expect(nearestNames(given, ['metal-1', 'metal-2', 'metal-10'])).toEqual(meant);
 });
