@@ -80,8 +80,8 @@
       meaning: The file cannot be read.
       fix: Pass a readable file, or `-` for standard input.
     NOT_TEXT:
-      meaning: The file is not text, for example because it is compressed.
-      fix: Unpack or convert the file.
+      meaning: The file is neither UTF-8 nor UTF-16 with a byte order mark.
+      fix: Save the file as UTF-8, or unpack it if it is compressed.
     NOT_YAML:
       meaning: The file is not valid YAML or JSON.
       fix: Correct the syntax.
@@ -107,8 +107,8 @@
       meaning: The files for `drain-check` contain no Pod on the nodes to check.
       fix: Export the pods too.
     TOO_LARGE:
-      meaning: An object is too large, or the objects do not fit into memory.
-      fix: Export fewer objects, or set `NODE_OPTIONS=--max-old-space-size` to the value in the message.
+      meaning: An object, a policy or a configuration is too large, or the objects do not fit into memory.
+      fix: Check the path, export fewer objects, or set `NODE_OPTIONS=--max-old-space-size` to the value in the message.
 
 - heading: '### Requests to the API server'
   intro: |
@@ -146,8 +146,8 @@
       meaning: The command line is wrong.
       fix: Run the program with `--help`.
     CONFIG_UNREADABLE:
-      meaning: The configuration file cannot be read.
-      fix: Check the path after `--config`.
+      meaning: The configuration file cannot be read, is larger than 1 MiB, or has an unsupported encoding.
+      fix: Check the path after `--config`, and save the file as UTF-8.
     CONFIG_NOT_YAML:
       meaning: The configuration file is not valid YAML.
       fix: Correct the syntax.

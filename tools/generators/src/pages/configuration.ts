@@ -48,8 +48,8 @@ const sections = (): string[] =>
       these files, and the RBAC permissions of each program. If you install with Helm, the chart writes the files from its
       [values](chart-values.md).
 
-      Pass the file with \`--config FILE\`. It may be YAML or JSON, and at most 1 MiB. An unknown key is an error, and the program reports
-      all errors at once. Add \`--check\` to check the file and exit. Write durations like \`90s\`, \`10m\` or \`1h30m\`.
+      Pass the file with \`--config FILE\`. It may be YAML or JSON, and at most 1 MiB. The encoding must be UTF-8, or UTF-16 with
+      a byte order mark. An unknown key is an error, and the program reports all errors at once. Add \`--check\` to check the file and exit. Write durations like \`90s\`, \`10m\` or \`1h30m\`.
 
       The packages export the JSON Schemas as \`controllerConfigSchema\`, \`admissionConfigSchema\` and \`agentConfigSchema\`.`),
     ['## Controller'],
