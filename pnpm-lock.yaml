@@ -919,9 +919,6 @@ importers:
 
   tools/public-api:
     dependencies:
-      typescript:
-        specifier: 7.0.2
-        version: 7.0.2
       yaml:
         specifier: ^2.9.1
         version: 2.9.1

@@ -1,6 +1,6 @@
-/** Something that a program written against the baseline can rely on no longer. */
+/** Something that the latest release offers, and today's programs don't. */
 export interface Difference {
-  /** `state-machine: PoolPolicy.order`, or `kubectl-inplace: status`. */
+  /** For example `kubectl inplace status`, or `configuration of controller`. */
   readonly place: string;
   readonly what: string;
 }

@@ -1,65 +1,43 @@
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { readBaselines, recordBaseline } from './baseline.js';
-import { readExceptions, sortByExceptions } from './exceptions.js';
-import { compareSurfaces } from './programs/compare-surfaces.js';
-import { checkConfigurations, loadReaders } from './programs/configurations.js';
-import { readSurface } from './programs/surface.js';
-import { describe } from './report.js';
-import { comparePackages } from './types/compare-packages.js';
-import { readDeclarations } from './types/declarations.js';
-import { misleadingNames } from './types/misleading-names.js';
+import { compareSurfaces, type Surface } from './compare-surfaces.js';
+import { checkConfigurations, loadReaders } from './configurations.js';
+import { readSurface } from './surface.js';
 
 const usage = `usage: npm run check -- api [--record CHECKOUT]
 
-Tells what programs written against each baseline miss today.
-  --record  adds a built checkout of another commit as a baseline`;
+Fails if a command, flag, configuration key or HTTP path of the latest release is lost.
+  --record  replaces the recorded commands, flags and paths with those of a built checkout`;
 
-const home = join(import.meta.dirname, '..');
-const root = join(home, '../..');
-const baselines = join(home, 'baselines');
+const root = join(import.meta.dirname, '../../..');
+const baseline = join(import.meta.dirname, '../baseline');
+const surfaceFile = join(baseline, 'programs.golden.json');
 
-/** Types that users write and no function asks for. */
-const written = ['controller: ControllerConfig', 'admission: AdmissionConfig'];
-
-async function check(): Promise<number> {
-  const programs = await readSurface(root);
-  const readers = await loadReaders(root);
-  const today = readDeclarations(root);
-  const misleading = misleadingNames(readDeclarations(root, String));
-  for (const line of misleading) console.log(line);
-  let open = misleading.length;
-  for (const { commit, declarations, surface } of readBaselines(baselines)) {
-    const differences = [
-      ...comparePackages(declarations, today, written),
-      ...compareSurfaces(surface, programs),
-      ...(await checkConfigurations(join(baselines, commit, 'configurations'), readers)),
-    ];
-    const sorted = sortByExceptions(
-      differences,
-      readExceptions(join(baselines, commit, 'exceptions.json')),
-    );
-    console.log(describe(sorted, commit));
-    open += sorted.open.length;
+async function check(): Promise<void> {
+  const released = JSON.parse(readFileSync(surfaceFile, 'utf8')) as Surface;
+  const differences = [
+    ...compareSurfaces(released, await readSurface(root)),
+    ...(await checkConfigurations(join(baseline, 'configurations'), await loadReaders(root))),
+  ];
+  if (differences.length === 0) {
+    console.log('Every command, flag, key and path of the latest release is there.');
+    return;
   }
-  return open === 0 ? 0 : 1;
+  for (const { place, what } of differences) console.log(`${place}: ${what}`);
+  console.log('Users of the latest release rely on these. Keep each beside its replacement.');
+  process.exitCode = 1;
 }
 
-async function record(checkout: string): Promise<number> {
-  const commit = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], {
-    cwd: checkout,
-    encoding: 'utf8',
-  }).trim();
-  await recordBaseline(join(baselines, commit), checkout, commit);
-  console.log(
-    `${commit} is a baseline now; add its new configuration keys to baselines/${commit}/configurations`,
-  );
-  return 0;
+async function record(checkout: string): Promise<void> {
+  const surface = await readSurface(resolve(checkout));
+  writeFileSync(surfaceFile, `${JSON.stringify(surface, undefined, 1)}\n`);
+  console.log('Recorded. Add the new keys to tools/public-api/baseline/configurations.');
 }
 
 const { values } = parseArgs({
   options: { record: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
 });
 if (values.help === true) console.log(usage);
-else process.exitCode = await (values.record === undefined ? check() : record(values.record));
+else if (values.record === undefined) await check();
+else await record(values.record);

@@ -232,7 +232,7 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
   if (toPort.length === 0) writePorted(minor, sources);
   const forNewMinor = [
     'Run `npm run check -- oracle features`, after teaching its src/features/pods.ts the new fields.',
-    `Add '${minor}' to the tests. The type Release gains '${newest}': allow that in the exceptions of tools/public-api.`,
+    `Add '${minor}' to the tests.`,
     `Decide when the control plane of tests/cluster and the kubelets of tests/suites move to ${minor}.`,
     ...staleMentions(newest),
   ];

@@ -1,4 +1,4 @@
-import type { Difference } from '../difference.js';
+import type { Difference } from './difference.js';
 
 /**
  * What programs offer, by place: commands, flags (`--output=` takes a value) and paths of HTTP

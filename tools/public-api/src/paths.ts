@@ -1,8 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { Surface } from './compare-surfaces.js';
+import { loadPackage } from './load-package.js';
 
 interface KubeRuntime {
   createKubeClient(options: object): Promise<{ close(): Promise<void> }>;
@@ -22,10 +21,8 @@ interface Admission {
  * follow has nothing to say.
  */
 export async function readPaths(checkout: string): Promise<Surface> {
-  const load = (name: string): Promise<unknown> =>
-    import(pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href);
-  const runtime = (await load('kube-runtime')) as KubeRuntime;
-  const { startWebhook } = (await load('admission')) as Admission;
+  const runtime = await loadPackage<KubeRuntime>(checkout, 'kube-runtime');
+  const { startWebhook } = await loadPackage<Admission>(checkout, 'admission');
   const apiServer = createServer((_, response) => {
     response.writeHead(503).end();
   });

@@ -1,8 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { parse } from 'yaml';
-import type { Difference } from '../difference.js';
+import type { Difference } from './difference.js';
+import { loadPackage } from './load-package.js';
 
 /** What a program has against a configuration; undefined where it takes it. */
 export type Reader = (text: string, file: string) => Promise<string | undefined>;
@@ -17,8 +17,6 @@ export async function checkConfigurations(
   directory: string,
   readers: Readonly<Record<string, Reader>>,
 ): Promise<readonly Difference[]> {
-  // Git keeps no empty folder, so a baseline without new configuration keys has none.
-  if (!existsSync(directory)) return [];
   const differences: Difference[] = [];
   for (const file of readdirSync(directory)) {
     const name = basename(file, '.yaml');
@@ -43,6 +41,11 @@ export async function checkConfigurations(
 
 type Parser = (content: string, object: string) => Promise<unknown>;
 interface Programs {
+  readonly rollout: {
+    readonly checkPolicy: (value: unknown) => {
+      readonly errors?: readonly { readonly field: string; readonly detail: string }[];
+    };
+  };
   readonly controller: { readonly parseControllerConfig: Parser };
   readonly admission: { readonly parseAdmissionConfig: Parser };
   readonly 'node-agent': {
@@ -54,21 +57,22 @@ interface Programs {
 
 /** The readers of a built checkout. */
 export async function loadReaders(checkout: string): Promise<Readonly<Record<string, Reader>>> {
-  const load = async <Name extends keyof Programs>(name: Name): Promise<Programs[Name]> =>
-    (await import(
-      pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href
-    )) as Programs[Name];
-  const [controller, admission, agent] = await Promise.all([
-    load('controller'),
-    load('admission'),
-    load('node-agent'),
-  ]);
+  const load = <Name extends keyof Programs>(name: Name): Promise<Programs[Name]> =>
+    loadPackage(checkout, name);
+  const controller = await load('controller');
+  const admission = await load('admission');
+  const agent = await load('node-agent');
+  const rollout = await load('rollout');
   return {
     controller: createReader(controller.parseControllerConfig),
     admission: createReader(admission.parseAdmissionConfig),
     'node-agent': async (text) => {
       const { problem } = agent.readAgentConfig(parse(text));
       return problem && `${problem.path}: ${problem.detail}`;
+    },
+    policy: async (text) => {
+      const { errors } = rollout.checkPolicy(parse(text));
+      return errors?.map(({ field, detail }) => `${field}: ${detail}`).join('\n');
     },
   };
 }

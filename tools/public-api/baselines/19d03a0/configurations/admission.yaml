@@ -1,2 +1,0 @@
-kubernetesVersion: 1.37.2
-inPlacePools: true

@@ -1,3 +1,0 @@
-kubernetesVersion: 1.37.2
-inPlacePools: true
-selfSigned: true
