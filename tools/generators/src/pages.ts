@@ -16,6 +16,7 @@ import { labels } from './pages/labels.js';
 import { mainApis } from './pages/main-api.js';
 import { metrics } from './pages/metrics.js';
 import { policyPage } from './pages/policy.js';
+import { publicNames } from './pages/public-names.js';
 import { rules } from './pages/rules.js';
 import { stateMachine } from './pages/state-machine.js';
 
@@ -47,6 +48,7 @@ const suites = (): Promise<{ readonly outputs: readonly Output[] }> =>
 
 export const generators = {
   'main APIs': mainApis,
+  'public names': publicNames,
   commands,
   configuration,
   rules,
