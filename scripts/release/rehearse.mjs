@@ -11,10 +11,11 @@ import {
   npxFromGit,
   quickstartFromRegistry,
 } from './installing.mjs';
+import { findLatestRelease, noHistory } from './latest-release.mjs';
 import { mixes } from './mixed-pools.mjs';
 import { installIntoPnpmProject, installIntoPnpmWorkspace } from './pnpm-projects.mjs';
 import { publish, publishFix, setVersions } from './publishing.mjs';
-import { mixWith, previousReleases, rollBackTo } from './rollback.mjs';
+import { mixWith, rollBackTo } from './rollback.mjs';
 import { createSandbox, support } from './sandbox.mjs';
 import { tryWithJest, oldestTypeScript, tryWithVite, tryWithVitest } from './toolchains.mjs';
 
@@ -24,8 +25,6 @@ Releases a copy of the working tree to temporary registries on loopback, and tri
   --all   also try pnpm, yarn, Vite, jest, vitest and the oldest TypeScript; run this before a release
   --only  run the steps with this text in their title, and those that they build on
   --keep  keep the temporary folder`;
-
-const noHistory = 'this clone lacks the previous release; run `git fetch --unshallow --tags`';
 
 const extraSteps = [
   { title: 'install by name with pnpm', run: installByName('pnpm') },
@@ -76,11 +75,9 @@ const stepsFor = (all, previous) => [
   { title: 'the image, the SBOM and the chart', run: publishImageAndChart },
   { title: 'install by name with npm: ESM, CommonJS, types, programs', run: installByName('npm') },
   { title: 'the quickstart on the published packages', run: quickstartFromRegistry },
-  ...previous.map((revision) =>
-    stepWith(revision, 'it finishes a rollout of Machines', rollBackTo(revision)),
-  ),
+  stepWith(previous, 'it finishes a rollout of Machines', rollBackTo(previous)),
   ...mixes.map((mix) =>
-    stepWith(previous.at(-1), `an InPlacePool with ${mix.title}`, mixWith(previous.at(-1), mix)),
+    stepWith(previous, `an InPlacePool with ${mix.title}`, mixWith(previous, mix)),
   ),
   ...(all ? extraSteps : []),
   { title: 'a second release publishes only what changed', run: publishFix },
@@ -116,8 +113,8 @@ export const rehearse = async (args) => {
     return options === undefined ? 1 : 0;
   }
   const { all, keep, only } = options;
-  const previous = await previousReleases();
-  if (all && previous.includes(undefined)) {
+  const previous = await findLatestRelease();
+  if (all && previous === undefined) {
     return reportFailure(new Error(`Cannot rehearse everything: ${noHistory}.`));
   }
   const known = stepsFor(all, previous);

@@ -3,50 +3,15 @@
 // previous release, and finds what this release has stored.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { execute } from '../packages/execute.mjs';
 import { copyQuickstart } from '../packages/root-package.mjs';
-import { root } from '../stages/root.mjs';
 import { assertRolledOut } from './installing.mjs';
+import { extractRelease } from './latest-release.mjs';
 import { rollOutMixed } from './mixed-pools.mjs';
 import { changelogEntry } from './publishing.mjs';
 import { runIn, scope, writeFiles } from './sandbox.mjs';
-
-/**
- * These stand in for the previous release until there is one, oldest first. They are also baselines
- * of `npm run check -- api`. Each comment says what that build and the older ones lack. These are
- * the reasons for the rollback steps in docs/upgrading.md.
- */
-const beforeFirstRelease = [
-  // The controller does not delete pools, so it never removes the finalizer of a MachineDeployment.
-  '1330c7a4ea57332a7456c0b007bd05e8bbde76d6',
-  // `roll` does not drain. It takes the cordon of a newer `roll` for a user's cordon.
-  // The agent obeys only one InPlacePool. If several pools select its node, all skip the node with
-  // POOL_OVERLAP. The controller never answers a control plane node's request to reboot.
-  '19d03a028f167bf30e3257c5b6edaf03b7258dbd',
-  // The programs forget that a failing workload has stopped the rollout.
-  // A drain does not store how long it has been trying to evict pods. A drain that runs during the
-  // upgrade gets its whole timeout again.
-  '417bbd0b1aed7f0166ed6ae172a4797c89d206a6',
-  // The programs take an exclusion label with the value `true` for another tool's, and do not
-  // return the node to its load balancers. The controller cannot continue an update that
-  // `kubectl inplace request` asked for.
-  '0d44562e53ca4047a321b7b4a33f2edfe1c2ec92',
-  // The controller reads a hold with `cancelDrain` as a plain hold, which lets a drain go on.
-  '91cee8ae31e79e4209d63b6d7157942e197182bb',
-  // The programs lack nothing that a rollback has to mind.
-  'f2acea1cc7407f5ce61664e101a51f69448228e8',
-];
 
 const rolledBackPrograms = ['controller', 'node-agent', 'cli'];
 
@@ -55,31 +20,13 @@ const rolledBackPrograms = ['controller', 'node-agent', 'cli'];
  */
 const warning = 'Before you roll back';
 
-/**
- * @returns {Promise<(string | undefined)[]>} tags or commits, oldest first; undefined for one that
- *   this clone lacks
- */
-export const previousReleases = async () => {
-  const git = (...args) => execute('git', args, { cwd: root });
-  const tag = await git('describe', '--tags', '--abbrev=0', '--match', `${scope}/*`, 'HEAD^');
-  if (tag.ok) return [tag.stdout.trim()];
-  const lookups = await Promise.all(
-    beforeFirstRelease.map((commit) =>
-      git('rev-parse', '--verify', '--short', `${commit}^{commit}`),
-    ),
-  );
-  return lookups.map(({ stdout }) => stdout.trim() || undefined);
-};
-
 const revisionFolder = (revision) => `previous-${revision.replaceAll(/\W/g, '-')}`;
 
 /** Builds a release once for each sandbox, and returns its checkout. */
 const buildRelease = async (revision, sandbox) => {
   const folder = join(sandbox.folder, revisionFolder(revision));
   if (existsSync(join(folder, 'built'))) return folder;
-  mkdirSync(folder, { recursive: true });
-  await runIn(root, ['git', 'archive', '--output', `${folder}.tar`, revision]);
-  await runIn(folder, ['tar', '-xf', `${folder}.tar`]);
+  await extractRelease(revision, folder);
   await runIn(folder, ['pnpm', 'install', '--frozen-lockfile']);
   await runIn(folder, ['pnpm', '--recursive', '--filter', './packages/*', 'run', 'build']);
   return writeFiles(folder, { built: '' });
