@@ -12,11 +12,11 @@ export interface Starts {
    * Why no node of the pool may start, or why it is not finished. A lack of free slots is reported
    * only if unreleased slots cause it.
    */
-  readonly blocker: BlockerOfPolicy | undefined;
+  readonly blocker: Blocker | undefined;
   /** The waiting nodes whose agents are to be asked to stage the update. */
   readonly toStage?: readonly string[];
   /** The waiting nodes that the policy skips, by name, each with the reason. */
-  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly skipped: ReadonlyMap<string, Blocker>;
   /** The nodes that keep their slot after their update, by name. */
   readonly unreleasedSlots: ReadonlyMap<string, UnreleasedSlot>;
   /**
@@ -33,7 +33,7 @@ export interface Starts {
   /** When this decision changes even if no object does, RFC 3339. */
   readonly requeueAt: string | undefined;
   /** Problems that are reported, but block no node. */
-  readonly warnings?: readonly WindowWarning[];
+  readonly warnings?: readonly GateWarning[];
   /** What becomes of the drains that are under way. */
   readonly drains: DrainOrders;
   /** A stop of the version that has been active for long enough to raise an alert. */
@@ -90,52 +90,9 @@ export interface UnreleasedSlot {
   readonly until?: string;
 }
 
-/**
- * Why the policy makes a pool or a node wait. The gates also return a few codes that are missing
- * here, because a wider type would break the code of callers.
- */
-export type BlockerOfPolicy = Blocker<
-  | 'TOO_MANY_FAILURES'
-  | 'CANARY_FAILED'
-  | 'CANARY_UPDATING'
-  | 'CANARY_UNHEALTHY'
-  | 'SOAKING'
-  | 'MIN_READY'
-  | 'POOL_CHANGING'
-  | 'WAVE_UPDATING'
-  | 'PODS_NOT_READY'
-  | 'PAUSE_BETWEEN_WAVES'
-  | 'CHECK_FAILED'
-  | 'CHECK_PENDING'
-  | 'CHECK_MISSING'
-  | 'HOOK_DUE'
-  | 'STAGING'
-  | 'STAGING_FAILED'
-  | 'WINDOW_CLOSED'
-  | 'WINDOW_TOO_SHORT'
-  | 'WINDOW_UNKNOWN'
-  | 'NODE_WORSE'
-  | 'NODE_LOST'
-  | 'SET_ASIDE'
-  | 'HELD'
-  | 'HELD_BY_POD'
-  | 'OTHER_ZONE_FIRST'
->;
-
-/**
- * Passes a blocker on as a `BlockerOfPolicy`, although that type may lack its code. A wider type
- * would break the exhaustive switches of callers.
- */
-export function asPolicyBlocker(blocker: Blocker): BlockerOfPolicy {
-  return blocker as BlockerOfPolicy;
-}
-
-/**
- * The `PoolWarning` about nodes that fit no window. The warnings about an idle canary and a lapsed
- * stop use this type too, with codes of their own.
- */
-export interface WindowWarning {
-  readonly code: 'FITS_NO_WINDOW';
+/** A `PoolWarning` that the gates give. */
+export interface GateWarning {
+  readonly code: 'FITS_NO_WINDOW' | 'CANARY_IDLE' | 'WORKLOAD_GONE';
   /** What is wrong. */
   readonly detail: string;
   /** What a user can do about it. */

@@ -12,7 +12,7 @@ import type { Rules } from '../policy/rules.js';
 import type { CallAnswer } from './record/calls.js';
 import type { Gate } from './gate.js';
 import type { CanceledDrain, RolloutNode } from './node.js';
-import type { BlockerOfPolicy, Starts } from './outcome.js';
+import type { Starts } from './outcome.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
 import type { PoolRecord, Slot } from './record/record.js';
 import type { SetAsideNodes } from './record/set-aside.js';
@@ -173,7 +173,7 @@ export interface Targets
    * still has its old template, or the canaries of an InPlacePool have yet to finish their soak. No
    * node starts meanwhile, because it could get the version that the pool is leaving.
    */
-  readonly changing?: { readonly since: string; readonly blocker?: BlockerOfPolicy };
+  readonly changing?: { readonly since: string; readonly blocker?: Blocker };
 }
 
 /** The updates that may be using a disruption budget. */

@@ -39,10 +39,7 @@ export interface KeyRow {
   readonly agentLevel?: number;
   /** What to use instead. */
   readonly deprecated?: string;
-  /**
-   * Whether `resolvePolicy` fills in the default. Do not set this for a new key, because one more
-   * required field in `ResolvedPolicy` would break callers.
-   */
+  /** Whether `resolvePolicy` fills in the default. */
   readonly isResolved?: true;
   /**
    * Set if this key is another key in milliseconds. For example, the row `drainTimeoutMilliseconds`

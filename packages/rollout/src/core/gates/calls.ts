@@ -5,7 +5,7 @@
 //
 // A probe is one check for one node, with its latest result. A node is announced once the record
 // lists it for the hooks that run before its start.
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countWhere, listed } from '../../objects/helpers.js';
 import { actionTimeout, isCallable } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
@@ -27,7 +27,6 @@ import {
 } from '../calls/hooks.js';
 import type { Observation } from '../observation.js';
 import { probesAfter } from '../observe/unreleased-slots.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import { canaryProbes } from '../proof/soak.js';
 import type { Call, HookedNode } from '../record/calls.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -38,9 +37,9 @@ export interface CallGate {
   readonly start: readonly string[];
   readonly calls: readonly Call[];
   /** A check or hook that is missing or still due. It is shown before any other blocker. */
-  readonly unfinished?: BlockerOfPolicy | undefined;
+  readonly unfinished?: Blocker | undefined;
   /** Why the next nodes wait. */
-  readonly blocker?: BlockerOfPolicy | undefined;
+  readonly blocker?: Blocker | undefined;
   readonly stored: Pick<RolloutProgress, 'checks' | 'hooks'>;
 }
 
@@ -52,7 +51,7 @@ interface Clearance {
   readonly cleared: readonly string[];
   /** The nodes for which a check has failed. */
   readonly refused: readonly string[];
-  readonly blocker: BlockerOfPolicy | undefined;
+  readonly blocker: Blocker | undefined;
 }
 
 const notChecked: Clearance = { probes: [], cleared: [], refused: [], blocker: undefined };
@@ -145,7 +144,7 @@ function checkNextNodes(
 }
 
 /** Blocks a rollout whose record names a check or hook that the policy does not define. */
-function missingActionBlocker({ policy, answers }: StartContext): BlockerOfPolicy | undefined {
+function missingActionBlocker({ policy, answers }: StartContext): Blocker | undefined {
   // A caller without answers makes no calls. Its report shows the stored results instead.
   if (answers === undefined) return undefined;
 
@@ -216,7 +215,7 @@ function checkCall(
   };
 }
 
-function dueHookBlocker(hooks: readonly HookedNode[]): BlockerOfPolicy | undefined {
+function dueHookBlocker(hooks: readonly HookedNode[]): Blocker | undefined {
   const entry = nextHooked(hooks);
   return entry === undefined ? undefined : hookBlocker(entry);
 }
@@ -228,7 +227,7 @@ function dueHookBlocker(hooks: readonly HookedNode[]): BlockerOfPolicy | undefin
 function recheckBlocker(
   { driverView, unreleasedSlots }: HookFacts,
   ofReturnedNodes: readonly Probe[],
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   const makesCalls = Boolean(driverView.answers);
   if (!makesCalls) return undefined;
 

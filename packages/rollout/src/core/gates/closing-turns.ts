@@ -4,11 +4,10 @@
 // A turn's `since` is when the node is closed. While that time is in the future, the node is open.
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
-import { hasTrait, needsManualAction } from '../../objects/blocker.js';
+import { hasTrait, needsManualAction, type Blocker } from '../../objects/blocker.js';
 import { countWhere, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { ClosedNode, RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { hasOnlyJobs, podHoldEnd } from './pod-marks.js';
@@ -27,7 +26,7 @@ export function followTurns(
   context: StartContext,
   progress: RolloutProgress,
   wanted: readonly RolloutNode[],
-  poolBlocker: BlockerOfPolicy | undefined,
+  poolBlocker: Blocker | undefined,
 ): Turns {
   const { closed = [] } = progress;
   const turns = new Map<string, ClosedNode>();
@@ -46,7 +45,7 @@ export function followTurns(
 /** No node stays closed while the rollout cannot go on without a user. */
 function waitsForUser(
   { isStopped, freeSlots, nodes }: StartContext,
-  poolBlocker: BlockerOfPolicy | undefined,
+  poolBlocker: Blocker | undefined,
 ): boolean {
   // `isStopped` is about the state of the pool, and `poolBlocker` about its policy and its health.
   if (isStopped === true) return true;
@@ -66,7 +65,7 @@ function rescheduleTurn(
   context: StartContext,
   progress: RolloutProgress,
   { turn, member }: { readonly turn: ClosedNode; readonly member: RolloutNode },
-  poolBlocker: BlockerOfPolicy | undefined,
+  poolBlocker: Blocker | undefined,
 ): ClosedNode {
   const { rules, time, now } = context;
   const { name } = turn;
@@ -101,8 +100,8 @@ export function isDueToClose({ since }: ClosedNode, time: number): boolean {
 
 /** Whether the blocker says when the next node can start. */
 export function isScheduled(
-  blocker: BlockerOfPolicy | undefined,
-): blocker is BlockerOfPolicy & { readonly until: string } {
+  blocker: Blocker | undefined,
+): blocker is Blocker & { readonly until: string } {
   return blocker?.until !== undefined && hasTrait(blocker, 'scheduled');
 }
 
@@ -127,7 +126,7 @@ interface Demand {
   /** The nodes that the windows let start now. */
   readonly fitting: readonly RolloutNode[];
   /** The nodes that wait for a later window, by name. */
-  readonly late: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly late: ReadonlyMap<string, Blocker>;
   readonly room: number;
 }
 

@@ -7,11 +7,10 @@
 // unless the node is to be removed, and lasts until the node starts or loses it.
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
 import { formatTime, minute, timestamp } from '../../objects/time.js';
 import { hasRunningUpdate, type RolloutNode } from '../node.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { ClosedNode, RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
@@ -40,9 +39,9 @@ interface Choice {
   /** How many nodes may start now. */
   readonly room: number;
   /** The candidates that wait for a later window. */
-  readonly late: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly late: ReadonlyMap<string, Blocker>;
   /** Why no node of the pool may start. */
-  readonly blocker: BlockerOfPolicy | undefined;
+  readonly blocker: Blocker | undefined;
 }
 
 interface Closing {
@@ -51,9 +50,9 @@ interface Closing {
   /** The turns to store. */
   readonly closed: RolloutProgress['closed'];
   /** The nodes that wait for their jobs or for their turn, by name. */
-  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly skipped: ReadonlyMap<string, Blocker>;
   /** Set if closed nodes are why nothing starts. */
-  readonly blocker: BlockerOfPolicy | undefined;
+  readonly blocker: Blocker | undefined;
 }
 
 /** Who has a turn or a slot after this plan. */
@@ -189,7 +188,7 @@ function explainWaits(
   context: StartContext,
   withJobs: readonly Node[],
   { earlierTurns, waits, withSlot }: WaitFacts,
-): ReadonlyMap<string, BlockerOfPolicy> {
+): ReadonlyMap<string, Blocker> {
   const awaitsTurn = (name: string): boolean => {
     // A stuck turn may have been dropped before its jobs have had their time.
     const earlierTurn = earlierTurns.get(name);
@@ -198,7 +197,7 @@ function explainWaits(
     return !withSlot.includes(name);
   };
 
-  const blockers = new Map<string, BlockerOfPolicy>();
+  const blockers = new Map<string, Blocker>();
   for (const node of withJobs) {
     const name = nameOf(node);
     const turn = waits.get(name);
@@ -208,7 +207,7 @@ function explainWaits(
   return blockers;
 }
 
-function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): BlockerOfPolicy {
+function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): Blocker {
   const cause = describePodMark(context, node);
   const until = timestamp(jobDeadline(context, turn));
 
@@ -224,12 +223,12 @@ function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): Blocke
   return blocked('HELD_BY_POD', cause, { help, until });
 }
 
-function notYetClosedBlocker(context: StartContext, node: Node): BlockerOfPolicy {
+function notYetClosedBlocker(context: StartContext, node: Node): Blocker {
   const help = 'when its turn comes, the node is tainted NoSchedule so that its jobs can finish';
   return blocked('HELD_BY_POD', describePodMark(context, node), { help });
 }
 
-function turnBlocker(names: readonly string[]): BlockerOfPolicy {
+function turnBlocker(names: readonly string[]): Blocker {
   const cause = `it is the turn of ${listed(names, 3)}, where do-not-disturb pods may finish first`;
   return blocked('HELD_BY_POD', cause, { help: 'no action needed' });
 }

@@ -9,10 +9,12 @@ import { blocked, type Blocker, derivedBlocker } from '../../objects/blocker.js'
 import { isReady, nameOf, own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import { asPolicyBlocker, type BlockerOfPolicy, type Starts } from '../outcome.js';
+import type { Starts } from '../outcome.js';
 import type { ControlPlane, RolloutContext, StartContext } from '../types.js';
 import type { ControlPlaneProblem } from './control-plane-members.js';
 import { findTrackProblems, peerProblems, type Tracks } from './control-plane-state.js';
+
+type ControlPlaneBlocker = Blocker<'CONTROL_PLANE' | 'TWO_ETCD_MEMBERS'>;
 
 /**
  * Returns a function that says why a node must not start because of another control plane node. The
@@ -25,7 +27,7 @@ export function controlPlaneGate(
   context: Pick<StartContext, 'controlPlane'> & Partial<Pick<StartContext, 'nodeNamed'>>,
   tracks: Tracks,
   closedNodes: readonly string[] = [],
-): (node: Node) => BlockerOfPolicy | undefined {
+): (node: Node) => ControlPlaneBlocker | undefined {
   const { controlPlane, nodeNamed } = context;
   if (controlPlane === undefined) return () => undefined;
 
@@ -41,7 +43,7 @@ export function controlPlaneGate(
 export function controlPlaneBlocker(
   rollout: RolloutContext,
   { node }: RolloutNode,
-): Blocker | undefined {
+): ControlPlaneBlocker | undefined {
   if (!isControlPlaneNode(node)) return undefined;
 
   const controlPlane = rollout.controlPlane();
@@ -58,7 +60,7 @@ interface Peers {
   readonly closedNodes: readonly string[];
 }
 
-function startBlocker(peers: Peers, name: string): BlockerOfPolicy | undefined {
+function startBlocker(peers: Peers, name: string): ControlPlaneBlocker | undefined {
   const allNames = new Set([...peers.controlPlane.keys(), ...peers.trackProblems.keys()]);
   const peerNames = [...allNames].filter((other) => other !== name);
 
@@ -94,12 +96,12 @@ function isNext({ controlPlane, closedNodes }: Peers, name: string): boolean {
 }
 
 /** Returns the blocker of a node that waits because it is the turn of the named one. */
-export function peerGoesFirstBlocker(name: string): BlockerOfPolicy {
+export function peerGoesFirstBlocker(name: string): ControlPlaneBlocker {
   return peerBlocker(name, { cause: 'goes first' });
 }
 
-function peerBlocker(name: string, { cause, help }: ControlPlaneProblem): BlockerOfPolicy {
-  return asPolicyBlocker(blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, { help }));
+function peerBlocker(name: string, { cause, help }: ControlPlaneProblem): ControlPlaneBlocker {
+  return blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, { help });
 }
 
 /**
@@ -109,14 +111,14 @@ function peerBlocker(name: string, { cause, help }: ControlPlaneProblem): Blocke
 function twoMembersBlocker(
   controlPlane: ControlPlane | undefined,
   name: string,
-): BlockerOfPolicy | undefined {
+): ControlPlaneBlocker | undefined {
   const peer = controlPlane?.get(name)?.onlyEtcdPeer;
   if (peer === undefined) return undefined;
 
   const pair = [name, peer].sort().join(' and ');
   const cause = `${pair} are the only etcd members, so etcd stops while either is down`;
   const help = `add a third member, or accept the outage: annotate both nodes with ${marks.acceptEtcdOutage}=true`;
-  return asPolicyBlocker(blocked('TWO_ETCD_MEMBERS', cause, { help }));
+  return blocked('TWO_ETCD_MEMBERS', cause, { help });
 }
 
 /**
@@ -157,7 +159,7 @@ export function quorumBlocker(
   { controlPlane }: Pick<RolloutContext, 'controlPlane'>,
   { name, node }: RolloutNode,
   mayBeVoting = isReady(node),
-): BlockerOfPolicy | undefined {
+): ControlPlaneBlocker | undefined {
   if (!isControlPlaneNode(node) || !mayBeVoting) return undefined;
 
   for (const [peer, { problem, isDraining }] of controlPlane() ?? []) {
@@ -190,7 +192,7 @@ export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | und
 export function rebootBlocker(
   rollout: RolloutContext,
   member: RolloutNode,
-): BlockerOfPolicy | undefined {
+): ControlPlaneBlocker | undefined {
   // The agent has asked, so the node's etcd member may be voting even if its kubelet is down.
   const mayBeVoting = true;
   const blocker = quorumBlocker(rollout, member, mayBeVoting) ?? staleLeaseBlocker(rollout, member);
@@ -203,7 +205,7 @@ export function rebootBlocker(
 function staleLeaseBlocker(
   rollout: RolloutContext,
   member: RolloutNode,
-): BlockerOfPolicy | undefined {
+): ControlPlaneBlocker | undefined {
   const names = [...(rollout.controlPlane()?.keys() ?? [])];
   const { heartbeats } = rollout.cluster;
 
@@ -227,7 +229,7 @@ function staleLeaseBlocker(
 export function findEtcdOutageBlocker(
   { controlPlane, nodes }: RolloutContext,
   starts: Starts | undefined,
-): BlockerOfPolicy | undefined {
+): ControlPlaneBlocker | undefined {
   if (controlPlane() === undefined) return undefined;
 
   return nodes
@@ -242,7 +244,7 @@ export function findEtcdOutageBlocker(
 export function etcdOutageBlocker(
   controlPlane: ControlPlane | undefined,
   member: RolloutNode,
-): BlockerOfPolicy | undefined {
+): ControlPlaneBlocker | undefined {
   if (controlPlane?.get(member.name)?.onlyEtcdPeer === undefined) return undefined;
 
   const wantsReboot = member.phase === 'Updating' && rebootRequest(member) !== undefined;

@@ -18,7 +18,6 @@ import type { ResolvedPolicy } from '../../policy/policy.js';
 import { hasManualSelection, type RolloutNode, type SelectedBy } from '../node.js';
 import { isTracked, wasUnhealthy } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import { findFirstBlocker, type Gate, type GateFacts } from '../gate.js';
 import { noFreeSlotBlocker } from './limit.js';
@@ -134,7 +133,7 @@ function driverBlocker({ driver }: RolloutContext, member: RolloutNode): Blocker
 export function userRequestGate(
   node: Node,
   { setAside, now }: Pick<StartContext, 'setAside' | 'now'>,
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   return setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
 }
 
@@ -269,7 +268,7 @@ function mayBeRepair(rollout: RolloutContext, member: RolloutNode): boolean {
  *
  * @param zone undefined if no zone has the turn, and empty for the nodes without a zone
  */
-export function zoneGate(node: Node, zone: string | undefined): BlockerOfPolicy | undefined {
+export function zoneGate(node: Node, zone: string | undefined): Blocker | undefined {
   if (zone === undefined || zoneOf(node) === zone) return undefined;
 
   const place = zone === '' ? 'without a zone' : `in zone ${zone}`;
@@ -287,7 +286,7 @@ export function podMarkGate(
   context: StartContext,
   node: Node,
   podHoldSince: string | undefined,
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   if (findMarkedPod(context, node) === undefined) return undefined;
 
   const cause = describePodMark(context, node);

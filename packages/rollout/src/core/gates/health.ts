@@ -3,7 +3,7 @@
 //
 // A finding is a problem of an updated node or of a pod on it. Its `stage` is `starting` while it
 // may be an ordinary start, then `slow`, and `failed` once it is confirmed.
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { formatTime, minute, timestamp } from '../../objects/time.js';
 import { showsFailure } from '../observe/pod-problems.js';
@@ -13,7 +13,6 @@ import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import { runningTrial } from '../proof/state.js';
 import { findTrialProblems } from '../proof/trial.js';
 import type { Finding } from '../observe/workload-health.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 
 /** How long the scheduler has to place a pod that may have been waiting for the last node. */
 const schedulingWait = minute;
@@ -24,10 +23,7 @@ const isRealProblem = ({ stage }: Finding): boolean => stage !== 'starting';
 const isConfirmed = ({ stage }: Finding): boolean => stage === 'failed';
 
 /** Blocks while an updated node is unhealthy, or will be if its problem lasts. */
-export function unhealthyNodes({
-  findings,
-  unreleasedSlots,
-}: Observation): BlockerOfPolicy | undefined {
+export function unhealthyNodes({ findings, unreleasedSlots }: Observation): Blocker | undefined {
   const finding = findings.find(isRealProblem);
   if (finding === undefined) return undefined;
 
@@ -46,7 +42,7 @@ export function unhealthyNodes({
 export function unhealthyCanaries({
   findings,
   progress: { canaries },
-}: Observation): BlockerOfPolicy | undefined {
+}: Observation): Blocker | undefined {
   const isOnCanary = ({ node }: Finding): boolean =>
     node.state === 'done' && canaries.includes(node.name);
 
@@ -58,13 +54,13 @@ export function unhealthyCanaries({
  * Blocks once the problem of an updated node has lasted. Pods come and go, so a shorter problem
  * does not make a complete pool incomplete.
  */
-export function confirmedUnhealthyNode({ findings }: Observation): BlockerOfPolicy | undefined {
+export function confirmedUnhealthyNode({ findings }: Observation): Blocker | undefined {
   const finding = findings.find(isConfirmed);
   return finding === undefined ? undefined : unhealthyNodeBlocker(finding);
 }
 
 /** Blocks as soon as a workload that was healthy before begins to fail, however briefly. */
-export function failingPods({ findings }: Observation): BlockerOfPolicy | undefined {
+export function failingPods({ findings }: Observation): Blocker | undefined {
   const finding = findings.find((each) => each.wasHealthy === true && showsFailure(each));
   return finding === undefined ? undefined : unhealthyNodeBlocker(finding);
 }
@@ -73,7 +69,7 @@ export function failingPods({ findings }: Observation): BlockerOfPolicy | undefi
  * Blocks once pods have moved to an updated node and failed there, or the node has failed during a
  * trial. A drain would send it more pods.
  */
-export function failedUnderLoad(observation: Observation): BlockerOfPolicy | undefined {
+export function failedUnderLoad(observation: Observation): Blocker | undefined {
   const finding = findTrialProblems(observation.progress, observation).find(isConfirmed);
   if (finding !== undefined) {
     return blocked('NODE_WORSE', `on updated node ${finding.node.name}, ${finding.cause}`);
@@ -97,7 +93,7 @@ export function unsettledNodes({
   findings,
   unreleasedSlots,
   workloadHealth,
-}: Observation): BlockerOfPolicy | undefined {
+}: Observation): Blocker | undefined {
   const isAwaited = (finding: Finding): boolean => {
     // The rollout already waits for a node that keeps its slot.
     if (unreleasedSlots.has(finding.node.name)) return false;
@@ -114,7 +110,7 @@ export function podUnplaced({
   context,
   progress: { unplacedSince },
   unplaced,
-}: Observation): BlockerOfPolicy | undefined {
+}: Observation): Blocker | undefined {
   if (unplaced === undefined || unplacedSince === undefined) return undefined;
 
   const end = Date.parse(unplacedSince) + schedulingWait;

@@ -1,11 +1,10 @@
 // Finds the updated nodes that take pods again, but still count against the pool's limit. They wait
 // for `minReadySeconds`, or the record does not show them as healthy yet.
 import { lastUpdateTimes } from '../../node/history.js';
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition } from '../../objects/helpers.js';
 import { farFuture, formatTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext } from '../types.js';
 
 type PoolAtTime = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
@@ -28,7 +27,7 @@ export function findNodesNotBack(pool: PoolAtTime): ReadonlySet<string> {
 }
 
 /** Lists the waits for `minReadySeconds` of the whole pool, in the order in which they end. */
-export function minReadyWaits(pool: PoolAtTime): readonly BlockerOfPolicy[] {
+export function minReadyWaits(pool: PoolAtTime): readonly Blocker[] {
   if (!pool.policy.waitMinReadySeconds) return [];
 
   const waits = pool.nodes
@@ -45,7 +44,7 @@ export function minReadyWaits(pool: PoolAtTime): readonly BlockerOfPolicy[] {
 export function minReadyWait(
   { policy, now }: PoolAtTime,
   member: RolloutNode,
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   if (!policy.waitMinReadySeconds || !member.isUpdated || !member.isAvailable) return undefined;
 
   const seconds = member.settings.minReadySeconds ?? 0;

@@ -1,9 +1,9 @@
 // Decides whose turn it is. The waiting nodes go through the stages in two queues: first the nodes
 // that we select, then those that users have selected.
+import type { Blocker } from '../../objects/blocker.js';
 import { countWhere } from '../../objects/helpers.js';
 import { automaticNodes, hasManualSelection } from '../node.js';
 import type { Observation } from '../observation.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { emptyMap, type Queue } from './queue.js';
 import { stages, stagesForUserSelection } from './stages.js';
@@ -17,7 +17,7 @@ import { stages, stagesForUserSelection } from './stages.js';
 export function nextNodes(
   pool: StartContext,
   observation: Observation,
-  selectionBlocker: BlockerOfPolicy | undefined,
+  selectionBlocker: Blocker | undefined,
   freeSlots: number,
 ): Queue {
   const waiting = observation.context.nodes.filter(({ state }) => state === 'waiting');

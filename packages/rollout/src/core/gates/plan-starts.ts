@@ -3,14 +3,14 @@
 // shares a part of that input.
 import type { Node } from '@gardener-inplace/api';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { needsManualAction } from '../../objects/blocker.js';
+import { needsManualAction, type Blocker } from '../../objects/blocker.js';
 import { lazy } from '../../objects/helpers.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { needsHistory } from '../../policy/rules.js';
 import { automaticNodes, hasManualSelection, type RolloutNode } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
 import { extractMemory } from '../observe/rollout-change.js';
-import type { BlockerOfPolicy, Starts } from '../outcome.js';
+import type { Starts } from '../outcome.js';
 import { proofWithoutCanaries } from '../proof/state.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { RolloutContext, StartInput } from '../types.js';
@@ -27,7 +27,7 @@ interface Capacity {
   /** The free slots for the nodes that we select, or `noNodeMayStart`. */
   readonly freeSlots: number;
   /** One wait for each node that uses one of those slots because of `minReadySeconds`. */
-  readonly minReadyWaits: readonly BlockerOfPolicy[];
+  readonly minReadyWaits: readonly Blocker[];
   /** The candidates that we select. */
   readonly automatic: readonly RolloutNode[];
   /** The automatic candidates that the `maxUnavailable` of their group would let start. */
@@ -182,7 +182,7 @@ function countFreeSlotsForUsers(rollout: RolloutContext, capacity: Capacity): nu
 }
 
 /** Returns the wait for `minReadySeconds` that ends first, if such waits may hold up the pool. */
-function findMinReadyBlocker(capacity: Capacity): BlockerOfPolicy | undefined {
+function findMinReadyBlocker(capacity: Capacity): Blocker | undefined {
   const { freeSlots, minReadyWaits: waits } = capacity;
   const areAllSlotsTaken = freeSlots > 0 && freeSlots <= waits.length;
   const areAllGroupsFull = capacity.automatic.length > 0 && capacity.withRoom.length === 0;

@@ -16,14 +16,13 @@ import { automaticNodes } from '../node.js';
 import type { Observation } from '../observation.js';
 import { maximumWave } from '../observe/running-nodes.js';
 import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import { countMissingCanaries, needsNextCanary } from '../proof/canaries.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import { isExemptFromLimits, resolveLimit } from './limit.js';
 
 /** Blocks once the number of failed nodes has reached the policy's limit. */
-export function tooManyFailures(observation: Observation): BlockerOfPolicy | undefined {
+export function tooManyFailures(observation: Observation): Blocker | undefined {
   const { context } = observation;
   const nodes = automaticNodes(context.nodes);
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
@@ -69,7 +68,7 @@ function resolveFailureLimit(
 }
 
 /** Blocks once the update of a canary has failed, or it has been degraded or lost for too long. */
-export function canaryFailed(observation: Observation): BlockerOfPolicy | undefined {
+export function canaryFailed(observation: Observation): Blocker | undefined {
   const { context, progress } = observation;
   if (context.rules.canary === 0) return undefined;
 
@@ -83,7 +82,7 @@ export function canaryFailed(observation: Observation): BlockerOfPolicy | undefi
 }
 
 /** Blocks while a canary keeps its slot because it is degraded or lost. */
-export function canaryUnavailable(observation: Observation): BlockerOfPolicy | undefined {
+export function canaryUnavailable(observation: Observation): Blocker | undefined {
   if (observation.context.rules.canary === 0) return undefined;
 
   const blocker = findUnreleasedSlotAmong(observation, observation.progress.canaries);
@@ -92,7 +91,7 @@ export function canaryUnavailable(observation: Observation): BlockerOfPolicy | u
 }
 
 /** Blocks the next wave until no node of the current one is being updated. */
-export function waveUpdating(observation: Observation): BlockerOfPolicy | undefined {
+export function waveUpdating(observation: Observation): Blocker | undefined {
   const { context, progress } = observation;
   if (!context.rules.hasWaves) return undefined;
 
@@ -115,7 +114,7 @@ export function podsNotReady({
   context,
   progress: { unseenSince },
   waveProblem,
-}: Observation): BlockerOfPolicy | undefined {
+}: Observation): Blocker | undefined {
   if (waveProblem === undefined) return undefined;
 
   const isWorkloadUnreadable = waveProblem.missing === 'unseen' && unseenSince !== undefined;
@@ -143,7 +142,7 @@ export function podsNotReady({
 export function pauseBetweenWaves({
   context: { rules, time },
   progress: { lastEndedAt },
-}: Observation): BlockerOfPolicy | undefined {
+}: Observation): Blocker | undefined {
   if (!rules.hasWaves || lastEndedAt === undefined) return undefined;
 
   const end = Date.parse(lastEndedAt) + rules.pauseBetweenWaves;
@@ -155,7 +154,7 @@ export function pauseBetweenWaves({
 }
 
 /** Blocks unless a window is open, and stays open for as long as a node is expected to take. */
-export function windowClosed({ context, progress }: Observation): BlockerOfPolicy | undefined {
+export function windowClosed({ context, progress }: Observation): Blocker | undefined {
   return outsideWindow(context, progress);
 }
 
@@ -165,7 +164,7 @@ type CalendarContext = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
 export function outsideWindow(
   context: CalendarContext,
   progress: RolloutProgress,
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   return windowBlocker(context, estimateNodeDuration(context, progress));
 }
 
@@ -206,9 +205,7 @@ export function countAllowedStarts(observation: Observation): number {
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
 
 /** Says why a node keeps its slot. Of several such nodes, one that has failed comes first. */
-export function firstUnreleasedSlotBlocker({
-  unreleasedSlots,
-}: Observation): BlockerOfPolicy | undefined {
+export function firstUnreleasedSlotBlocker({ unreleasedSlots }: Observation): Blocker | undefined {
   const entries = [...unreleasedSlots];
   const first = entries.find(([, slot]) => slot.isFailed) ?? entries[0];
   if (first === undefined) return undefined;
@@ -221,7 +218,7 @@ export function firstUnreleasedSlotBlocker({
 function findUnreleasedSlotAmong(
   { unreleasedSlots }: Observation,
   names: readonly string[],
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   for (const name of names) {
     const slot = unreleasedSlots.get(name);
     if (slot !== undefined) return unreleasedSlotBlocker(name, slot);

@@ -1,10 +1,10 @@
 // The queue of waiting nodes that the stages of stages.ts hand on to each other, and the operations
 // on it that several stages share.
 import type { Node } from '@gardener-inplace/api';
+import type { Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
@@ -22,7 +22,7 @@ export interface Queue {
   /** The nodes that no stage has taken out. `eligibleNodes` says which of them may be picked. */
   readonly nodes: readonly RolloutNode[];
   /** Why nodes have to wait, by name. Only a report: such a node may still be in `nodes`. */
-  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly skipped: ReadonlyMap<string, Blocker>;
   /**
    * What the limit alone allows. No stage changes it. If negative, not even an unavailable node may
    * start.
@@ -34,7 +34,7 @@ export interface Queue {
    */
   readonly room: number;
   /** Why the pool may not start its next node, or may not end. No stage changes it. */
-  readonly selectionBlocker: BlockerOfPolicy | undefined;
+  readonly selectionBlocker: Blocker | undefined;
   /** Set if the `room` is only for these nodes. Never empty. */
   readonly restrictedTo?: readonly RolloutNode[];
   /** The next node is only drained, so it has nothing to stage. */
@@ -44,7 +44,7 @@ export interface Queue {
   /** The nodes whose turn has come, and whose do-not-disturb pods may finish first. */
   readonly turns: Turns;
   /** The nodes that wait for a later window, by name. */
-  readonly late: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly late: ReadonlyMap<string, Blocker>;
   /** The nodes that go first when a window opens. */
   readonly firstInWindow: ReadonlySet<Node>;
   /** The nodes whose drain would try the canary. This only affects the order. */
@@ -54,17 +54,17 @@ export interface Queue {
   /** The nodes that start once their checks and hooks have passed, each as its record entry. */
   readonly picked: readonly Track[];
   /** The nodes that were picked, but have to stage the update first, by name. */
-  readonly staging: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly staging: ReadonlyMap<string, Blocker>;
   /** The nodes whose agents are to be asked to stage the update. */
   readonly toStage: readonly string[];
   /** The shortest wait for a window, if every node that could start is `late`. */
-  readonly windowBlocker?: BlockerOfPolicy | undefined;
+  readonly windowBlocker?: Blocker | undefined;
   /** The first wait for staging, if no picked node is ready to start. */
-  readonly stagingBlocker?: BlockerOfPolicy | undefined;
+  readonly stagingBlocker?: Blocker | undefined;
   /** Set if nothing starts because the room goes to nodes that wait for their jobs. */
-  readonly jobsBlocker?: BlockerOfPolicy | undefined;
+  readonly jobsBlocker?: Blocker | undefined;
   /** The one of those three that the pool shows if it has no other blocker. */
-  readonly nodeWaitBlocker?: BlockerOfPolicy | undefined;
+  readonly nodeWaitBlocker?: Blocker | undefined;
   /** What the stages want to store in the progress. They add to it with `store`. */
   readonly stored: Pick<RolloutProgress, 'zone' | 'podHoldSince' | 'closed'>;
   /** Returns the `lateSince` to store, given how many of the picked nodes do start. */
@@ -74,7 +74,7 @@ export interface Queue {
 /** All queues share this map, so nothing may be added to it. */
 export const emptyMap = new Map<never, never>();
 
-export type NodeGate = (node: Node) => BlockerOfPolicy | undefined;
+export type NodeGate = (node: Node) => Blocker | undefined;
 
 /** Takes the nodes that a gate refuses out of the queue, and adds their blockers to `skipped`. */
 export function applyGate(
@@ -82,7 +82,7 @@ export function applyGate(
   gate: NodeGate,
 ): Pick<Queue, 'nodes' | 'skipped'> {
   const passed: RolloutNode[] = [];
-  const refused = new Map<string, BlockerOfPolicy>();
+  const refused = new Map<string, Blocker>();
   for (const member of nodes) {
     const blocker = gate(member.node);
     if (blocker === undefined) passed.push(member);

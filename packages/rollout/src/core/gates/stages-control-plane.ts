@@ -2,13 +2,12 @@
 // their quorum, and stages.ts has the order of the stages.
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { isAnnounced } from '../calls/hooks.js';
 import type { Observation } from '../observation.js';
 import { wasUnhealthy } from '../observe/nodes.js';
-import { asPolicyBlocker, type BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { isEtcdOutageBlocker, peerGoesFirstBlocker } from './control-plane.js';
 import { askedTogetherMilliseconds, endOfWaitAfterAsking, goesAfterWorkers } from './order.js';
@@ -69,7 +68,7 @@ function awaitWorkers(
   { context, progress, updated }: Observation,
   node: Node,
   waitingWorkers: readonly Node[],
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   const name = nameOf(node);
   const workers = context.nodes.filter((member) => member.name !== name);
 
@@ -95,10 +94,7 @@ function canStartAny({ admit }: StartContext, nodes: readonly Node[]): boolean {
 }
 
 /** If hosts ask for their updates themselves, a worker's request may still be on its way. */
-function awaitWorkerAgents(
-  { time, members = [] }: StartContext,
-  node: Node,
-): BlockerOfPolicy | undefined {
+function awaitWorkerAgents({ time, members = [] }: StartContext, node: Node): Blocker | undefined {
   const until = endOfWaitAfterAsking(node, askedTogetherMilliseconds, time);
   if (until === undefined) return undefined;
 
@@ -110,9 +106,9 @@ function awaitWorkerAgents(
   return workersFirstBlocker(name, help, timestamp(until));
 }
 
-function workersFirstBlocker(name: string, help: string, until?: string): BlockerOfPolicy {
+function workersFirstBlocker(name: string, help: string, until?: string): Blocker {
   const cause = `${name} is the only control plane node, so workers go first`;
-  return asPolicyBlocker(blocked('CONTROL_PLANE', cause, { help, until }));
+  return blocked('CONTROL_PLANE', cause, { help, until });
 }
 
 /**

@@ -12,7 +12,6 @@ import type { Node } from '@gardener-inplace/api';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
-import { asPolicyBlocker } from '../outcome.js';
 import { isCanaryNext, needsNextCanary } from '../proof/canaries.js';
 import { createCanaryTrialTest, movesPodsThatFailed } from '../proof/trial.js';
 import { createWorkloadTrialTest } from '../proof/workload-trial.js';
@@ -140,8 +139,7 @@ export function awaitBetterCanary(queue: Queue, observation: Observation): Parti
     const name = nameOf(node);
     if (observation.tracks.has(name)) return undefined;
 
-    const blocker = notYetCanary(nodeNamed(name)!);
-    return blocker === undefined ? undefined : asPolicyBlocker(blocker);
+    return notYetCanary(nodeNamed(name)!);
   });
 }
 

@@ -6,7 +6,6 @@
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
-import { asPolicyBlocker } from '../outcome.js';
 import { countMissingCanaries } from '../proof/canaries.js';
 import type { StartContext } from '../types.js';
 import { closeForJobs } from './closing.js';
@@ -162,8 +161,7 @@ function applyNeighbourRules(
 
   const rules = { policy, gates, podsOn, now };
   return applyGate(queue, (node) => {
-    const blocker = neighbourBlocker(rules, node, unavailable);
-    return blocker === undefined ? undefined : asPolicyBlocker(blocker);
+    return neighbourBlocker(rules, node, unavailable);
   });
 }
 

@@ -20,12 +20,11 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
 import { agentResponseMilliseconds, stagingRequestedAt } from '../../node/staging-requests.js';
-import { blocked, hasTrait } from '../../objects/blocker.js';
+import { blocked, hasTrait, type Blocker } from '../../objects/blocker.js';
 import { countWhere, nameOf } from '../../objects/helpers.js';
 import { isoTime } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 
@@ -57,14 +56,14 @@ interface Selection {
    */
   readonly freeSlots: number;
   /** Why no node of the pool may start. */
-  readonly blocker: BlockerOfPolicy | undefined;
+  readonly blocker: Blocker | undefined;
 }
 
 interface StagingPlan {
   /** The picked nodes that can start now. */
   readonly picked: readonly Track[];
   /** The picked nodes that stage first, by name. */
-  readonly waits: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly waits: ReadonlyMap<string, Blocker>;
   /** The nodes whose agents are to be asked to stage. */
   readonly toAsk: readonly Node[];
 }
@@ -82,7 +81,7 @@ export function stageFirst(context: StartContext, selection: Selection): Staging
 
   const facts = { checksum: staging.checksum, policy, now };
   const ready: Track[] = [];
-  const waits = new Map<string, BlockerOfPolicy>();
+  const waits = new Map<string, Blocker>();
   const toAsk: Node[] = [];
   let placesLeft = selection.places;
 
@@ -123,10 +122,7 @@ export function isAskedToStage(node: Node): boolean {
 }
 
 /** Says why a node whose turn has come is not drained yet. The node keeps its turn. */
-function stagingWait(
-  node: Node,
-  { policy, now, checksum }: StagingFacts,
-): BlockerOfPolicy | undefined {
+function stagingWait(node: Node, { policy, now, checksum }: StagingFacts): Blocker | undefined {
   const staging = stagingOf(node);
   const { report } = staging;
   if (report === undefined) return undefined;
@@ -206,7 +202,7 @@ export function countUsableSlots({ nodes }: StartContext, freeSlots: number): nu
 export function stagingFailure(
   node: Node,
   { policy, now }: Pick<StagingFacts, 'policy' | 'now'>,
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   const staging = stagingOf(node);
   const { report } = staging;
   if (report?.state === 'failed') {

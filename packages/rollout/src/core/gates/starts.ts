@@ -5,11 +5,12 @@
 // about health. A recurring pool, whose hosts ask for updates again and again, keeps that memory
 // between its rounds.
 import { indexPods } from '../../drain/pods.js';
+import type { Blocker } from '../../objects/blocker.js';
 import { lazy } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import { type Observation, observe } from '../observation.js';
-import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
+import type { Starts, GateWarning } from '../outcome.js';
 import { idleCanaryWarnings } from '../proof/blockers.js';
 import { hasSoaked, runningTrial } from '../proof/state.js';
 import { createCanaryTrialTest } from '../proof/trial.js';
@@ -143,10 +144,7 @@ function countOverlookedSlots(
 }
 
 /** Says why the next node in line may not start, or why the rollout may not end. */
-function findSelectionBlocker(
-  observation: Observation,
-  freeSlots: number,
-): BlockerOfPolicy | undefined {
+function findSelectionBlocker(observation: Observation, freeSlots: number): Blocker | undefined {
   const hasWaitingNodes = observation.context.nodes.some(isWaiting);
 
   const nextNodeBlocker = hasWaitingNodes ? blockerFor('next', observation) : undefined;
@@ -162,7 +160,7 @@ function findSelectionBlocker(
  * The last wave has to pass what a further wave would wait for. While updates are running, there is
  * nothing to prove yet.
  */
-function lastWaveBlocker(observation: Observation): BlockerOfPolicy | undefined {
+function lastWaveBlocker(observation: Observation): Blocker | undefined {
   const { context, unreleasedSlots } = observation;
   const expectsNoUpdate = (member: RolloutNode): boolean =>
     isDone(member) ||
@@ -259,7 +257,7 @@ function chooseShownBlocker(
   pool: StartContext,
   queue: Queue,
   callGate: CallGate,
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   if (callGate.unfinished !== undefined) return callGate.unfinished;
 
   // The selection blocker need not apply to a node that a user has selected, but a check does.
@@ -269,7 +267,7 @@ function chooseShownBlocker(
   return queue.selectionBlocker ?? callGate.blocker ?? queue.nodeWaitBlocker;
 }
 
-const collectWarnings = (observation: Observation): readonly WindowWarning[] => [
+const collectWarnings = (observation: Observation): readonly GateWarning[] => [
   ...windowWarnings(observation.context, observation.progress),
   ...idleCanaryWarnings(observation.progress),
   ...lapseWarnings(observation),

@@ -5,14 +5,13 @@ import { own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import { actionsAt, actionTimeout } from '../../policy/actions.js';
 import type { Observation } from '../observation.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { Call } from '../record/calls.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { alertDueAt, describeStop, findStopWithFindings } from './version-stop.js';
 
 /** What follows from the stops that need manual action. */
 interface AlertPlan {
-  readonly alert: BlockerOfPolicy | undefined;
+  readonly alert: Blocker | undefined;
   /** The notifications that have yet to be sent. */
   readonly calls: readonly Call[];
   /** The failed workloads to store, with the notifications that have been sent for them. */

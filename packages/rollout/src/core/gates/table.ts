@@ -1,8 +1,8 @@
 // The table of the gates about the policy and about the health of updated nodes. A row is a gate,
 // and a column is a purpose for which the planner asks, such as starting the next node. A cell says
 // whether that gate applies to that purpose.
+import type { Blocker } from '../../objects/blocker.js';
 import type { Observation } from '../observation.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import {
   canariesUnproven,
   nextCanaryAlone,
@@ -57,7 +57,7 @@ type Cells<Columns extends readonly Purpose[]> = { readonly [Index in keyof Colu
 
 /** A row that lacks a cell does not compile. */
 type Row = readonly [
-  gate: (observation: Observation) => BlockerOfPolicy | undefined,
+  gate: (observation: Observation) => Blocker | undefined,
   ...applies: Cells<typeof purposes>,
 ];
 
@@ -98,10 +98,7 @@ const rows: readonly Row[] = [
 ];
 
 /** Asks the gates that apply to a purpose from top to bottom, and returns the first blocker. */
-export function blockerFor(
-  purpose: Purpose,
-  observation: Observation,
-): BlockerOfPolicy | undefined {
+export function blockerFor(purpose: Purpose, observation: Observation): Blocker | undefined {
   // A row begins with its gate, and the cells follow.
   const column = 1 + purposes.indexOf(purpose);
 

@@ -1,7 +1,7 @@
 // Reports the stop of a version, which lasts while a workload that has failed on updated nodes
 // blocks it. Only a fix may start then (see `fixes.ts`). If no fix is under way for ten minutes,
 // the stop needs manual action, and `stop-alerts.ts` raises an alert.
-import { advice, blocked } from '../../objects/blocker.js';
+import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { formatTime, minute, parseTime, timestamp } from '../../objects/time.js';
 import type { Observation } from '../observation.js';
 import { lapsesAt } from '../observe/lapse.js';
@@ -9,13 +9,13 @@ import { hasLaterVersion } from '../observe/later-versions.js';
 import { showsFailure } from '../observe/pod-problems.js';
 import { shortestRun } from '../observe/stop-ends.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
-import { asPolicyBlocker, type BlockerOfPolicy, type WindowWarning } from '../outcome.js';
+import type { GateWarning } from '../outcome.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import { otherHostAllowedAt } from './fixes.js';
 import { hasFindings, listRemedies } from './stop-remedies.js';
 
 /** Returns the blocker of a stop, for as long as a workload blocks the version. */
-export function versionStop(observation: Observation): BlockerOfPolicy | undefined {
+export function versionStop(observation: Observation): Blocker | undefined {
   const { stops } = observation;
   const workload = findStopWithFindings(observation, stops) ?? stops[0];
   return workload === undefined ? undefined : describeStop(observation, workload);
@@ -30,7 +30,7 @@ export function findStopWithFindings(
 }
 
 /** Says what was seen. It does not say whether the version or the application is at fault. */
-export function describeStop(observation: Observation, workload: FailedWorkload): BlockerOfPolicy {
+export function describeStop(observation: Observation, workload: FailedWorkload): Blocker {
   const failures = observation.findings.filter(
     (finding) => isPodOf(workload, finding.pod) && showsFailure(finding),
   );
@@ -49,7 +49,7 @@ export function describeStop(observation: Observation, workload: FailedWorkload)
     intro: listRemedies(observation, workload, failures).join('; '),
   });
   const code = isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING';
-  return asPolicyBlocker(blocked(code, `on ${place}, ${cause}`, acceptAdvice));
+  return blocked(code, `on ${place}, ${cause}`, acceptAdvice);
 }
 
 function describePastFailure(workload: FailedWorkload): string {
@@ -66,7 +66,7 @@ function describePastFailure(workload: FailedWorkload): string {
  * a stop. It has to keep running for a while, because a container without a readiness probe is
  * ready between two crashes.
  */
-export function stabilizingWorkload(observation: Observation): BlockerOfPolicy | undefined {
+export function stabilizingWorkload(observation: Observation): Blocker | undefined {
   for (const workload of observation.failedWorkloads) {
     const healthySince = parseTime(workload.wellSince);
     const isStop = workload.stands === true;
@@ -78,22 +78,22 @@ export function stabilizingWorkload(observation: Observation): BlockerOfPolicy |
     const until = timestamp(stableAt);
     const cause = `on updated node ${workload.nodes[0]}, ${workloadTitle(workload)} has only just stopped failing`;
     const help = `the rollout goes on at ${formatTime(until)} if that lasts`;
-    return asPolicyBlocker(blocked('PODS_NOT_STARTING', cause, { help, until }));
+    return blocked('PODS_NOT_STARTING', cause, { help, until });
   }
   return undefined;
 }
 
 /** Returns a warning for each stop that has lapsed. */
-export function lapseWarnings({ failedWorkloads, stops }: Observation): readonly WindowWarning[] {
+export function lapseWarnings({ failedWorkloads, stops }: Observation): readonly GateWarning[] {
   // The warning says that later versions go on, which is not true while another stop is active.
   if (stops.length > 0) return [];
 
   return failedWorkloads.filter(hasLapsed).map(describeLapse);
 }
 
-function describeLapse(workload: FailedWorkload): WindowWarning {
+function describeLapse(workload: FailedWorkload): GateWarning {
   const { seen: description, seenAt, goneSince, nodes } = workload;
-  const warning = {
+  return {
     code: 'WORKLOAD_GONE',
     // Only a stop that has a `goneSince` can lapse.
     detail:
@@ -102,8 +102,6 @@ function describeLapse(workload: FailedWorkload): WindowWarning {
     help: 'later versions go on, and begin with a canary; if you deploy or repair it, check that it runs',
     nodes,
   };
-  // The exported type lacks this code, for the reason given at `asPolicyBlocker`.
-  return warning as WindowWarning;
 }
 
 const alertDelayMilliseconds = 10 * minute;

@@ -1,9 +1,9 @@
 // Applies the rules of window.ts to all waiting nodes: which of them have to wait for a later
 // window, which go first, and what the record remembers about a node that was passed over.
 import type { Node } from '@gardener-inplace/api';
+import type { Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { fitsNoWindow, readWindows, windowWait } from './window.js';
@@ -12,11 +12,11 @@ interface WindowTurns {
   /** The nodes that the windows let start now. */
   readonly fitting: readonly RolloutNode[];
   /** The nodes that wait for a later window, by name. */
-  readonly late: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly late: ReadonlyMap<string, Blocker>;
   /** The nodes that go first. A late node with marked jobs may get its turn only after them. */
   readonly firstInWindow: ReadonlySet<Node>;
   /** The shortest wait, if every node that could start is late. */
-  readonly blocker: BlockerOfPolicy | undefined;
+  readonly blocker: Blocker | undefined;
   /**
    * Returns the `lateSince` to store, given how many nodes could start and how many do. That is
    * when a node that fits no window was first passed over although a slot was free. It lets such a
@@ -32,7 +32,7 @@ export function windowTurns(
   nodes: readonly RolloutNode[],
 ): WindowTurns {
   const schedule = readWindows(context, progress);
-  const late = new Map<string, BlockerOfPolicy>();
+  const late = new Map<string, Blocker>();
   const fitting: RolloutNode[] = [];
   for (const member of nodes) {
     const wait = windowWait(schedule, member);
@@ -64,8 +64,8 @@ export function windowTurns(
 function findShortestWait(
   nodes: readonly RolloutNode[],
   late: WindowTurns['late'],
-): BlockerOfPolicy | undefined {
-  const waits: BlockerOfPolicy[] = [];
+): Blocker | undefined {
+  const waits: Blocker[] = [];
   for (const { node } of nodes) {
     const wait = late.get(nameOf(node));
     if (wait === undefined) return undefined;
@@ -75,7 +75,7 @@ function findShortestWait(
 }
 
 /** A wait without a known end counts as neither shorter nor longer than another. */
-function compareEnds(a: BlockerOfPolicy, b: BlockerOfPolicy): number {
+function compareEnds(a: Blocker, b: Blocker): number {
   if (a.until === undefined || b.until === undefined) return 0;
   return Date.parse(a.until) - Date.parse(b.until);
 }

@@ -7,7 +7,7 @@ import { isCritical } from '../../drain/critical-pods.js';
 import { longestGraceMilliseconds } from '../../drain/force.js';
 import { defaultGraceMilliseconds, graceMillisecondsOf } from '../../drain/grace.js';
 import { staysBecause } from '../../drain/pods.js';
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { compareStrings, lazy, listed, memoized, nameOf, podName } from '../../objects/helpers.js';
 import { minute, parseTime } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
@@ -21,7 +21,7 @@ import {
   windowTime,
 } from '../../policy/windows.js';
 import type { RolloutNode } from '../node.js';
-import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
+import type { GateWarning } from '../outcome.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { estimateNodeDuration } from './policy.js';
@@ -61,10 +61,7 @@ interface WindowSchedule {
 }
 
 /** Says why the grace periods of its pods keep a waiting node from starting now. */
-export function windowWait(
-  schedule: WindowSchedule,
-  member: WindowSubject,
-): BlockerOfPolicy | undefined {
+export function windowWait(schedule: WindowSchedule, member: WindowSubject): Blocker | undefined {
   // The pool may be busy at every opening. So once a node that fits no window has been passed over
   // for a free slot, it takes the first free slot of a later window.
   const wasPassedOverBefore = (openedAt: number): boolean => {
@@ -123,7 +120,7 @@ function judgeNode(
   schedule: WindowSchedule,
   member: WindowSubject,
   mayStartLate: (openedAt: number) => boolean,
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   const { context } = schedule;
   const grace = computeGraceTime(context, member);
   if (grace === undefined) return undefined;
@@ -159,7 +156,7 @@ function waitForWindow(
   cause: string,
   outlook: string,
   until: string | undefined,
-): BlockerOfPolicy {
+): Blocker {
   if (until === undefined) return blocked('WINDOW_CLOSED', cause);
 
   const help = `${outlook} at ${windowTime(context, Date.parse(until))}`;
@@ -216,7 +213,7 @@ export function fitsNoWindow(schedule: WindowSchedule, member: WindowSubject): b
 export function windowWarnings(
   context: StartContext,
   progress: RolloutProgress,
-): readonly WindowWarning[] {
+): readonly GateWarning[] {
   const schedule = readWindows(context, progress);
   const tooSlow = context.nodes
     .filter((member) => isBeforeEndOfDrain(member) && fitsNoWindow(schedule, member))

@@ -4,7 +4,6 @@ import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker, type Cause } from '../../objects/blocker.js';
 import { formatTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import { asPolicyBlocker, type BlockerOfPolicy } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
@@ -195,16 +194,13 @@ function unhealthyNodesToStore(names: readonly string[]): RolloutProgress['ill']
 }
 
 /** Reports the finding. A workload that blocks the version has a blocker of its own. */
-export function unhealthyNodeBlocker(finding: Finding, isCanary = false): BlockerOfPolicy {
+export function unhealthyNodeBlocker(finding: Finding, isCanary = false): Blocker {
   const codeOnUpdatedNode = finding.pod === undefined ? 'NODE_WORSE' : 'PODS_NOT_STARTING';
   const code = isCanary ? 'CANARY_UNHEALTHY' : codeOnUpdatedNode;
 
-  const blocker: Blocker =
-    finding.stage === 'failed'
-      ? blocked(code, describeFailure(finding, isCanary), adviseRepair(finding))
-      : blocked(code, describeProblemOnNode(finding, isCanary), adviseWaiting(finding));
-
-  return asPolicyBlocker(blocker);
+  return finding.stage === 'failed'
+    ? blocked(code, describeFailure(finding, isCanary), adviseRepair(finding))
+    : blocked(code, describeProblemOnNode(finding, isCanary), adviseWaiting(finding));
 }
 
 function describeFailure(finding: Finding, isCanary: boolean): string {

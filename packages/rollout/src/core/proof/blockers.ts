@@ -9,7 +9,7 @@ import { showsFailure, startupAllowance } from '../observe/pod-problems.js';
 import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { failureTime } from '../observe/workload-failure.js';
 import type { Finding } from '../observe/workload-health.js';
-import { asPolicyBlocker, type BlockerOfPolicy, type WindowWarning } from '../outcome.js';
+import type { GateWarning } from '../outcome.js';
 import { faultsAwaitingCanary } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
@@ -31,7 +31,7 @@ import { findTrialProblems } from './trial.js';
 const maximumNames = 3;
 
 /** Blocks while a canary is being updated, is soaking, or is unhealthy, even after its soak. */
-export function canariesUnproven(facts: ProofFacts): BlockerOfPolicy | undefined {
+export function canariesUnproven(facts: ProofFacts): Blocker | undefined {
   const { context, progress } = facts;
   const { canaries, soakingSince } = progress;
   if (context.rules.canary === 0) return undefined;
@@ -63,7 +63,7 @@ function findOverdueSoakEnd({ context, progress }: ProofFacts): number | undefin
   return time >= endTime ? endTime : undefined;
 }
 
-function soakBlocker(facts: ProofFacts, soakingSince: string): BlockerOfPolicy {
+function soakBlocker(facts: ProofFacts, soakingSince: string): Blocker {
   const { context, progress } = facts;
   const { rules, time } = context;
   const until = timestamp(Date.parse(soakingSince) + rules.soak);
@@ -100,7 +100,7 @@ function explainRepeatedSoak({ progress, harms: faults = [] }: ProofFacts): stri
 }
 
 /** Blocks once too many trials in a row have failed. */
-export function tooManyFailedTrials({ progress }: ProofFacts): BlockerOfPolicy | undefined {
+export function tooManyFailedTrials({ progress }: ProofFacts): Blocker | undefined {
   const { failedTrials = 0, canaries } = progress;
   const [canary] = canaries;
   if (failedTrials < maximumTrials || canary === undefined) return undefined;
@@ -117,18 +117,16 @@ export function tooManyFailedTrials({ progress }: ProofFacts): BlockerOfPolicy |
 }
 
 /** Blocks while a drain tries the canaries or a workload. */
-export function trialRunning(facts: ProofFacts): BlockerOfPolicy | undefined {
+export function trialRunning(facts: ProofFacts): Blocker | undefined {
   const trial = runningTrial(facts.progress);
   if (trial === undefined) return undefined;
 
   const problems = findTrialProblems(facts.progress, facts);
   const endTime = trialEndTime(trial);
-  const blocker: Blocker = blocked('CANARY_TRIAL', describeTrial(trial, problems), {
+  return blocked('CANARY_TRIAL', describeTrial(trial, problems), {
     until: endTime === undefined ? undefined : timestamp(endTime),
     help: describeOutlook(facts, problems),
   });
-
-  return asPolicyBlocker(blocker);
 }
 
 function describeTrial(trial: Trial, [firstProblem]: readonly Finding[]): string {
@@ -175,7 +173,7 @@ function predictStopTime(
 }
 
 /** Blocks while a node is being updated after a fault, because that node has to go alone. */
-export function nextCanaryAlone(facts: ProofFacts): BlockerOfPolicy | undefined {
+export function nextCanaryAlone(facts: ProofFacts): Blocker | undefined {
   if (!needsNextCanary(facts)) return undefined;
 
   const updating = facts.context.nodes.filter(({ state }) => state === 'updating');
@@ -191,16 +189,14 @@ export function nextCanaryAlone(facts: ProofFacts): BlockerOfPolicy | undefined 
 }
 
 /** Warns if the trial of the canaries has ended although no evicted pod ran on an updated node. */
-export function idleCanaryWarnings({ trial, canaries }: RolloutProgress): readonly WindowWarning[] {
+export function idleCanaryWarnings({ trial, canaries }: RolloutProgress): readonly GateWarning[] {
   if (trial?.outcome !== 'idle' || isWorkloadTrial(trial)) return [];
 
-  const warning = {
+  const warning: GateWarning = {
     code: 'CANARY_IDLE',
     detail: `the canary ran no workload: no pod that left ${trial.node} has run on an updated node`,
     help: 'the rollout goes on; to try a version on your applications, add a check',
     nodes: canaries,
   };
-
-  // `WindowWarning` lacks this code, because a wider type would break the code of callers.
-  return [warning as WindowWarning];
+  return [warning];
 }

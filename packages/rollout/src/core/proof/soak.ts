@@ -1,7 +1,7 @@
 // Follows the soak: the time for which the updated canaries have to stay healthy before other nodes
 // start. It begins when all canaries are updated, and begins again after any problem.
 import type { Pod } from '@gardener-inplace/api';
-import { blocked } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { minute, parseTime } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { automaticNodes, awaitsVersion, type RolloutNode } from '../node.js';
@@ -10,7 +10,6 @@ import type { Tracking } from '../observe/tracks.js';
 import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { probesAfter } from '../observe/unreleased-slots.js';
 import type { Finding } from '../observe/workload-health.js';
-import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
@@ -83,7 +82,7 @@ export function unhealthyCanaryBlocker(
   progress: RolloutProgress,
   canaries: readonly string[],
   { tracks, unreleasedSlots, findings }: Tracking & Health,
-): BlockerOfPolicy | undefined {
+): Blocker | undefined {
   const help = hasSoaked(progress, context.rules)
     ? 'the rollout goes on once that is fixed'
     : 'the soak starts again once that is fixed';

@@ -37,14 +37,14 @@ interface SelectionBlocker {
 /** Says why the pool selects no node right now. The result is undefined if it may select one. */
 export function whyNoNodeIsSelected(rollout: RolloutContext): SelectionBlocker | undefined {
   const poolBlocker = rollout.selectionBlocker();
-  if (poolBlocker === undefined) return findBlockerOfPolicy(rollout.starts());
+  if (poolBlocker === undefined) return findBlocker(rollout.starts());
 
   const policyBlocker = findBetterExplanation(rollout, poolBlocker);
   if (policyBlocker !== undefined) return { code: 'POLICY', blocker: policyBlocker };
   return { code: poolBlocker.code, blocker: poolBlocker };
 }
 
-function findBlockerOfPolicy(starts: Starts): SelectionBlocker | undefined {
+function findBlocker(starts: Starts): SelectionBlocker | undefined {
   const blocker: Blocker | undefined = starts.blocker;
   if (blocker?.code === 'PODS_NOT_STARTING') return { code: blocker.code, blocker };
   if (blocker !== undefined) return { code: 'POLICY', blocker };

@@ -7,7 +7,6 @@ import type { ObservedNode } from './observe.js';
 import type { ConductedUpdate, ConductorSlot } from './record-slot.js';
 import { findUpdateFailure } from './slot-failure.js';
 import { hasSucceeded } from './slots.js';
-import type { BlockerOfConductor } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
 export type ConductedNode = ObservedNode & UpdateState;
@@ -89,11 +88,8 @@ const renamedCodes: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns a gate's blocker under the code that a conductor gives it. */
-export function asConducted(blocker: Blocker, { outOfService }: ObservedNode): BlockerOfConductor {
+export function asConducted(blocker: Blocker, { outOfService }: ObservedNode): Blocker {
   const conductorCode = outOfService === undefined ? 'MANAGED_ELSEWHERE' : 'OUT_OF_SERVICE';
   const code = renamedCodes.has(blocker.code) ? conductorCode : blocker.code;
-
-  // Any other gate keeps its own code. The type may lack that code, because a wider type would
-  // break the exhaustive switches of callers.
-  return { ...blocker, code } as BlockerOfConductor;
+  return { ...blocker, code };
 }

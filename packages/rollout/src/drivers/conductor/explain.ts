@@ -16,6 +16,7 @@ import {
   setAsideWarnings,
 } from '../../core/status/warnings.js';
 import { closedBy } from '../../node/closed.js';
+import type { Blocker } from '../../objects/blocker.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { policyWarnings } from '../../policy/warnings.js';
 import type { ConductorRollout } from './driver.js';
@@ -27,7 +28,7 @@ import { decideConductor } from './plan.js';
 import { judgeConductedPool } from './pool-status.js';
 import { createReasonContext } from './reason-context.js';
 import { type ConductorRecord, findRunningRecord, readConductorRecord } from './record.js';
-import type { BlockerOfConductor, ConductorSnapshot, DrainingPlan } from './types.js';
+import type { ConductorSnapshot, DrainingPlan } from './types.js';
 
 /** Options of `explainNodePool`. */
 export interface ExplainNodePoolOptions extends Partial<
@@ -86,7 +87,7 @@ interface PoolFacts {
   readonly isRolling: boolean;
   readonly limit: number | undefined;
   /** Why no node starts now. */
-  readonly blocker: BlockerOfConductor | undefined;
+  readonly blocker: Blocker | undefined;
 }
 
 /**
@@ -175,7 +176,7 @@ function buildSnapshot(
 function findCurrentBlocker(
   { blocker, writes }: DrainingPlan,
   limit: number | undefined,
-): BlockerOfConductor | undefined {
+): Blocker | undefined {
   // A plan describes the pool as it will be after its writes. If it starts a node, its blocker is
   // about the node after that one.
   const startsNode = writes.some(({ purpose }) => purpose === 'select' || purpose === 'cordon');

@@ -15,11 +15,11 @@ import { advice, blocked, type Blocker, isDegradedOrLost } from '../../objects/b
 import { reasons, writeFailureBlocker } from '../../objects/reasons.js';
 import { gardenerDrainReason, riskReason } from './drain-reasons.js';
 import type { ReasonContext } from './reason-context.js';
-import type { BlockerOfConductor, ConductorNode } from './types.js';
+import type { ConductorNode } from './types.js';
 
 /** A node that keeps its slot, because it is degraded or lost. */
 export interface UnreleasedNode extends ConductorNode {
-  readonly blocker: BlockerOfConductor;
+  readonly blocker: Blocker;
 }
 
 /** Returns what the node waits for. What the conductor knows takes precedence over the marks. */

@@ -7,13 +7,13 @@ import type { UnreleasedSlot } from '../../core/outcome.js';
 import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
 import { planDrainStep } from '../../core/steps/drain.js';
 import { readAgentProblems } from '../../node/agent-problems.js';
-import { withFacts } from '../../objects/blocker.js';
+import { withFacts, type Blocker } from '../../objects/blocker.js';
 import { byName, quoted } from '../../objects/helpers.js';
 import { asConducted, type ConductedNode } from './conducted-nodes.js';
 import { type ConductorRollout, drainsFirst } from './driver.js';
 import { isWaiting, type ObservedNode } from './observe.js';
 import { findUpdateFailure } from './slot-failure.js';
-import type { BlockerOfConductor, ConductorNode } from './types.js';
+import type { ConductorNode } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
 /**
@@ -55,10 +55,7 @@ function describeMember(
 }
 
 /** Returns why the node does not start. Of two reasons, it picks the more useful one. */
-function findWhySkipped(
-  rollout: ConductorRollout,
-  member: ConductedNode,
-): BlockerOfConductor | undefined {
+function findWhySkipped(rollout: ConductorRollout, member: ConductedNode): Blocker | undefined {
   // `obstacle` is what is wrong with the node itself. `skipped` is why the policy passes it over.
   const gateBlocker = isWaiting(member) ? nodeBlocker(rollout, member) : undefined;
   const obstacle = gateBlocker && asConducted(gateBlocker, member);
@@ -74,7 +71,7 @@ function findWhySkipped(
 function describeProgress(
   view: ConductorView,
   observed: ObservedNode,
-  blocker: BlockerOfConductor | undefined,
+  blocker: Blocker | undefined,
 ): ConductorNode {
   const { name, zone, step, isCandidate, outOfService } = observed;
   const base = { name, zone, isAway: takesSlot(view, observed) };

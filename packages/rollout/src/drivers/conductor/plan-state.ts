@@ -4,11 +4,17 @@
 import { nodeBlocker } from '../../core/gates/candidates.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
-import { blocked, hasTrait, needsManualAction, retryAdvice } from '../../objects/blocker.js';
+import {
+  blocked,
+  hasTrait,
+  needsManualAction,
+  retryAdvice,
+  type Blocker,
+} from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import type { ConductedNode } from './conducted-nodes.js';
 import type { ConductorRollout } from './driver.js';
-import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
+import type { ConductorNode, ConductorPlan } from './types.js';
 import type { ConductorView } from './view.js';
 
 type Outcome = Pick<ConductorPlan, 'state' | 'blocker'>;
@@ -45,22 +51,20 @@ export function judgeConductorState(
     ? starts.blocker
     : (selectionBlocker ?? starts.blocker);
   if (isStoppedByWorkload(rollout, nodes)) {
-    const blocker = poolBlocker ?? (starts.alert as BlockerOfConductor | undefined);
+    const blocker = poolBlocker ?? starts.alert;
     return { state: 'stopped', blocker, isSelectionStopped: false };
   }
 
   return { ...judgeByNodes(nodes, maxUnavailable, poolBlocker), isSelectionStopped: false };
 }
 
-function findSelectionBlocker(rollout: ConductorRollout): BlockerOfConductor | undefined {
+function findSelectionBlocker(rollout: ConductorRollout): Blocker | undefined {
   const blocker = rollout.selectionBlocker();
   if (blocker === undefined || replacedCodes.has(blocker.code)) return undefined;
-
-  // A gate that is added later keeps its code, even if the type lacks it. See `asConducted`.
-  return blocker as BlockerOfConductor;
+  return blocker;
 }
 
-function needsUser(blocker: BlockerOfConductor | undefined): boolean {
+function needsUser(blocker: Blocker | undefined): boolean {
   return blocker !== undefined && needsManualAction(blocker);
 }
 
@@ -104,7 +108,7 @@ function startsByItself(rollout: ConductorRollout, member: ConductedNode): boole
 export function judgeByNodes(
   nodes: readonly ConductorNode[],
   limit: number,
-  poolBlocker: BlockerOfConductor | undefined,
+  poolBlocker: Blocker | undefined,
 ): Outcome {
   if (nodes.every(({ state }) => state === 'done')) {
     return { state: poolBlocker === undefined ? 'done' : 'waiting', blocker: poolBlocker };
@@ -142,16 +146,13 @@ function explainWaitingNodes(
   waiting: readonly ConductorNode[],
   allNodes: readonly ConductorNode[],
   limit: number,
-): BlockerOfConductor | undefined {
+): Blocker | undefined {
   if (waiting.length === 0) return undefined;
   return usedUpLimitBlocker(allNodes, limit) ?? skippedNodesBlocker(waiting);
 }
 
 /** Names the nodes that use up the limit. The result is undefined if a slot is free. */
-function usedUpLimitBlocker(
-  nodes: readonly ConductorNode[],
-  limit: number,
-): BlockerOfConductor | undefined {
+function usedUpLimitBlocker(nodes: readonly ConductorNode[], limit: number): Blocker | undefined {
   // Under a limit of 0, no node is to blame.
   const unavailable = limit > 0 ? nodes.filter(({ isAway }) => isAway) : [];
   if (unavailable.length < limit) return undefined;
@@ -175,7 +176,7 @@ function isDownWithoutUpdate({ state, detail }: ConductorNode): boolean {
 }
 
 /** Says why each waiting node is skipped. The result is undefined if one of them is not. */
-function skippedNodesBlocker(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {
+function skippedNodesBlocker(waiting: readonly ConductorNode[]): Blocker | undefined {
   if (waiting.some(({ blocker }) => blocker === undefined)) return undefined;
 
   const withOwnCause = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
@@ -183,7 +184,7 @@ function skippedNodesBlocker(waiting: readonly ConductorNode[]): BlockerOfConduc
   return blocked('NODES_SKIPPED', `no node can start: ${listWithCauses(withOwnCause)}`);
 }
 
-function failedNodesBlocker(failed: readonly ConductorNode[]): BlockerOfConductor {
+function failedNodesBlocker(failed: readonly ConductorNode[]): Blocker {
   // If all of them are degraded or lost, a retry would not help. Their blockers say what does.
   const areAllDegradedOrLost = failed.every(({ blocker }) => blocker !== undefined);
   const firstBlocker = failed[0]?.blocker;

@@ -2,12 +2,13 @@
 import { createStatusLine, lostLines, type StatusLine } from '../../core/status/lines.js';
 import { judgePool, type PoolJudgment } from '../../core/status/status.js';
 import { readPoolNode } from '../../node/pool-node.js';
+import type { Blocker } from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
 import type { ConductedNode } from './conducted-nodes.js';
 import type { ConductorRollout } from './driver.js';
 import { explainNodeWait } from './node-reasons.js';
 import { createReasonContext, type ReasonContext } from './reason-context.js';
-import type { BlockerOfConductor, ConductorNode } from './types.js';
+import type { ConductorNode } from './types.js';
 
 /**
  * Describes each node to the core, which decides where the pool stands.
@@ -18,7 +19,7 @@ import type { BlockerOfConductor, ConductorNode } from './types.js';
 export function judgeConductedPool(
   rollout: ConductorRollout,
   nodes: readonly ConductorNode[],
-  blocker: BlockerOfConductor | undefined,
+  blocker: Blocker | undefined,
   starting?: readonly string[],
 ): PoolJudgment {
   const context = createReasonContext(rollout, nodes, blocker);

@@ -9,7 +9,7 @@ import type { DrainFacts } from '../../drain/risks.js';
 import type { Blocker } from '../../objects/blocker.js';
 import { lazy } from '../../objects/helpers.js';
 import type { ConductorRollout } from './driver.js';
-import type { BlockerOfConductor, ConductorNode, ConductorSnapshot } from './types.js';
+import type { ConductorNode, ConductorSnapshot } from './types.js';
 
 export interface ReasonContext {
   readonly drainFacts: () => DrainFacts;
@@ -18,7 +18,7 @@ export interface ReasonContext {
   /** Says what the conductor's own drain of a node waits for. */
   readonly explainDrain: (node: string) => Blocker;
   /** Why the policy or the limit lets no node start. */
-  readonly poolBlocker: BlockerOfConductor | undefined;
+  readonly poolBlocker: Blocker | undefined;
   /** The nodes as the conductor's plan describes them, by name. */
   readonly plannedNodes: ReadonlyMap<string, ConductorNode>;
   /** The updated nodes whose health the pool waits for. They show `poolBlocker` as their reason. */
@@ -33,7 +33,7 @@ export interface ReasonContext {
 export function createReasonContext(
   rollout: ConductorRollout,
   nodes: readonly ConductorNode[],
-  poolBlocker: BlockerOfConductor | undefined,
+  poolBlocker: Blocker | undefined,
 ): ReasonContext {
   return {
     drainFacts: lazy(() => gatherFacts(rollout)),
@@ -75,7 +75,7 @@ function explainDrain(rollout: ConductorRollout, name: string): Blocker {
 function listUnprovenNodes(
   rollout: ConductorRollout,
   nodes: readonly ConductorNode[],
-  poolBlocker: BlockerOfConductor | undefined,
+  poolBlocker: Blocker | undefined,
 ): readonly string[] {
   if (!isAboutHealth(poolBlocker)) return [];
 

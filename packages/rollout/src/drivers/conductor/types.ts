@@ -7,7 +7,6 @@ import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
 import type { Call, CallAnswer } from '../../core/record/calls.js';
 import type { PoolStatus } from '../../core/status/status.js';
-import type { BlockerOfPolicy } from '../../core/outcome.js';
 import type { ConductorLease, ConductorRecord } from './record.js';
 
 /** What a conductor reads from the cluster. */
@@ -80,23 +79,6 @@ export interface ConductorSnapshot {
   readonly isStagingDenied?: boolean | undefined;
 }
 
-/**
- * Why a pool or a node waits under a conductor. Later releases may return other codes of
- * `blockerCodes`.
- */
-export type BlockerOfConductor = Blocker<
-  | BlockerOfPolicy['code']
-  | 'NO_FREE_SLOT'
-  | 'NODES_FAILED'
-  | 'NODES_SKIPPED'
-  | 'POOL_SEEMS_AUTOMATIC'
-  | 'RECORD_UNREADABLE'
-  | 'OUT_OF_SERVICE'
-  | 'MANAGED_ELSEWHERE'
-  | 'DRAIN_IMPOSSIBLE'
-  | 'BUDGET_IN_USE'
->;
-
 /** A node of the pool, as it will be once the plan is applied. */
 export interface ConductorNode {
   readonly name: string;
@@ -118,7 +100,7 @@ export interface ConductorNode {
   /** Why the node failed or takes no pods, or what holds its drain up. */
   readonly detail?: string | undefined;
   /** Why a waiting node is skipped. */
-  readonly blocker?: BlockerOfConductor | undefined;
+  readonly blocker?: Blocker | undefined;
 }
 
 /**
@@ -180,7 +162,7 @@ export interface ConductorPlan {
   /** Apply in order. If one fails, drop the rest, read again and plan again. */
   readonly writes: readonly ConductorWrite[];
   /** Why no further node starts. */
-  readonly blocker: BlockerOfConductor | undefined;
+  readonly blocker: Blocker | undefined;
   /** Sorted by name. Includes nodes that have disappeared and still hold a slot. */
   readonly nodes: readonly ConductorNode[];
   /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { judgeByNodes } from '../../../src/drivers/conductor/plan-state.js';
-import type { BlockerOfConductor, ConductorNode } from '../../../src/drivers/conductor/types.js';
-import { blocked } from '../../../src/objects/blocker.js';
+import type { ConductorNode } from '../../../src/drivers/conductor/types.js';
+import { blocked, type Blocker, type BlockerCode } from '../../../src/objects/blocker.js';
 
 type NodeState = Omit<ConductorNode, 'name' | 'zone'>;
 
@@ -9,11 +9,11 @@ interface Row {
   readonly title: string;
   readonly nodes: readonly NodeState[];
   readonly limit?: number;
-  readonly poolBlocker?: BlockerOfConductor;
+  readonly poolBlocker?: Blocker;
   readonly expected: { readonly state: string; readonly code?: string };
 }
 
-const because = (code: BlockerOfConductor['code']): BlockerOfConductor => blocked(code, 'a cause');
+const because = (code: BlockerCode): Blocker => blocked(code, 'a cause');
 
 const done: NodeState = { state: 'done', isAway: false };
 const waiting: NodeState = { state: 'waiting', isAway: false };
