@@ -90,6 +90,3 @@ export { nearMisses, nearestName } from './input/near-misses.js';
 export { requireOptions, type InputOptions } from './input/options.js';
 export { requireTime, requireTimestamp } from './input/time.js';
 export { isRecord } from './values/record.js';
-
-// Deprecated
-export { compareVersions, isUpdateForced, isVersionLowerThan, skipsMinor } from './deprecated.js';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import {
-  compareVersions,
+  comparisonResult,
   effectiveKubelet,
   effectiveKubernetesVersion,
   inPlaceConfigOf,
   inPlaceSpecOf,
-  isUpdateForced,
+  forceReading,
   kubeletConfigOf,
   orchestrationTypeOf,
   osUpdateOf,
@@ -71,7 +71,7 @@ const asked: readonly (readonly [string, object, readonly Question[]])[] = [
     },
     [
       (shoot) => pendingWorkersOf(shoot),
-      (shoot) => isUpdateForced(shoot),
+      (shoot) => forceReading(shoot),
       (shoot) => writePendingWorkers(shoot, { auto: ['a'], manual: [] }, 'gep'),
       (shoot) => writePendingWorkers(shoot, undefined, 'shipped'),
       (shoot) => writeForce(shoot, true, 'gep'),
@@ -197,7 +197,7 @@ describe('readers and writers answer objects of any shape', () => {
   });
 
   it('knows no operator that is no text', () => {
-    expect(compareVersions('1', wordless as never, '1')).toMatchObject({
+    expect(comparisonResult('1', wordless as never, '1')).toMatchObject({
       ok: false,
       error: { code: 'VERSION_OPERATOR_UNKNOWN' },
     });

@@ -10,7 +10,7 @@ describe('typical use', () => {
     const { value: config, conflicts } = api.inPlaceConfigOf(image);
     expect(config?.minVersionForUpdate).toBe('1312.3.0');
     expect(conflicts).toHaveLength(0);
-    expect(api.compareVersions(config?.minVersionForUpdate ?? '', '<=', '1350.0.0')).toEqual({
+    expect(api.comparisonResult(config?.minVersionForUpdate ?? '', '<=', '1350.0.0')).toEqual({
       ok: true,
       value: true,
     });

@@ -11,5 +11,5 @@
 export { run } from './run.js';
 export { readManifests } from './read-manifests.js';
 export type { FileObject } from './files/file-object.js';
-export type { Input, Output, RunOptions, Surroundings } from './run-options.js';
+export type { Input, Output, RunOptions } from './run-options.js';
 export { renderTimeline } from './timeline/page.js';

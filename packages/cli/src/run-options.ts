@@ -41,9 +41,6 @@ export interface RunOptions {
   readonly version?: string | undefined;
 }
 
-/** @deprecated Use {@link RunOptions}. */
-export type Surroundings = RunOptions;
-
 /** Returns the current time in UTC, in the format of RFC 3339. */
 export const nowOf = ({ now }: Pick<RunOptions, 'now'>): string =>
   (now?.() ?? new Date()).toISOString();

@@ -56,7 +56,7 @@ function clientForKubeConfig(kubeconfig: KubeConfigShape): Promise<KubeClient> {
 }
 
 /** Recognizes a client from `createKubeClient`. A JavaScript caller may pass any value. */
-export function isKubeClient(value: unknown): value is KubeClient {
+function isKubeClient(value: unknown): value is KubeClient {
   return typeof (value as Partial<KubeClient> | undefined)?.evict === 'function';
 }
 

@@ -53,11 +53,6 @@ export { callSecretAccess } from './calls/policy.js';
 // Apply plans in a controller of your own
 export type { ClusterConnection } from './cluster-connection.js';
 export { sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';
-export {
-  applyDecision,
-  type ApplyDecisionOptions,
-  type ApplyDecisionResult,
-} from './apply-decision.js';
 export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
 
 // Queue the pools of MachineDeployments, and detect machine-controller-manager

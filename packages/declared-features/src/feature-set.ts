@@ -51,15 +51,6 @@ export function difference(a: FeatureSet, b: FeatureSet): Result<readonly number
 }
 
 /**
- * @deprecated This returns an object, not a boolean. Use {@link difference}: its `value` is empty
- *   if `a` is a subset of `b`.
- */
-export function isSubset(a: FeatureSet, b: FeatureSet): Result<boolean> {
-  const missing = difference(a, b);
-  return missing.ok ? { ok: true, value: missing.value.length === 0 } : missing;
-}
-
-/**
  * One digit per registered feature in the order of names, `1` for those in the set.
  *
  * ```ts

@@ -106,6 +106,3 @@ export {
   formatFeatureSet,
   type FeatureSet,
 } from './feature-set.js';
-
-// Deprecated
-export { isSubset } from './feature-set.js';

@@ -230,7 +230,6 @@ it('a new public function is asked about them too', () => {
     'featureSet',
     'featureSetOf',
     'formatFeatureSet',
-    'isSubset',
   ];
   const others = [...asked, ...ofNames, 'preFilterStateKey', 'registeredEvents'];
   expect(

@@ -5,7 +5,6 @@ import {
   featureSet,
   featureSetOf,
   formatFeatureSet,
-  isSubset,
   knownNames,
   match,
   matchNode,
@@ -92,18 +91,14 @@ describe('sets of features', () => {
       ok: true,
       value: [1, 3],
     });
-    expect(isSubset(featureSet(64, [1]), featureSet(64, [1, 2]))).toEqual({
+    expect(difference(featureSet(64, [1]), featureSet(64, [1, 2]))).toEqual({
       ok: true,
-      value: true,
-    });
-    expect(isSubset(featureSet(64, [1, 3]), featureSet(64, [1, 2]))).toEqual({
-      ok: true,
-      value: false,
+      value: [],
     });
   });
 
   it('over registries of different sizes can not be compared', () => {
-    const answer = isSubset(featureSet(64, []), featureSet(128, []));
+    const answer = difference(featureSet(64, []), featureSet(128, []));
     expect(answer.ok ? undefined : answer.error.code).toBe('SIZE_MISMATCH');
   });
 

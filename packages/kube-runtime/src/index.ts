@@ -61,13 +61,6 @@ export type { InformerHealth } from './informer/health.js';
 export { informerCheck, waitForSync } from './informer/informer-check.js';
 export { createInformer, type Informer, type InformerOptions } from './informer/informer.js';
 export { type Indexers, keyOf, referenceOf } from './informer/store.js';
-export {
-  checkConfig,
-  type ConfigCheck,
-  configChecks,
-  type ConfigFields,
-  parseConfig,
-} from './process/config.js';
 export { ConfigError, type ConfigErrorFacts, type ConfigProblem } from './program/config-error.js';
 export { isYamlTooDeep, readConfigFile } from './program/config-file.js';
 export { readTextFile } from './text/read-text-file.js';

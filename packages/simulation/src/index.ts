@@ -11,7 +11,7 @@
  * @packageDocumentation
  */
 
-export type { SimulationOptions, Surroundings } from './actor/actor.js';
+export type { SimulationOptions } from './actor/actor.js';
 export { type AgentsOptions, startAgents } from './agents/agents.js';
 export type { SimulatedStaging } from './agents/staging.js';
 export {

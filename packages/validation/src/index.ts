@@ -109,6 +109,3 @@ export {
   type ShootState,
   type ShootUpdate,
 } from './model/shoot-update.js';
-
-// Deprecated
-export { shootVerdict } from './verdict.js';

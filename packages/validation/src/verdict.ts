@@ -1,25 +1,11 @@
 // The verdict on a Shoot, reached in the four steps of Gardener's API server.
-import {
-  requireOptions,
-  toPlain,
-  type CloudProfile,
-  type Input,
-  type Shoot,
-} from '@gardener-inplace/api';
+import { toPlain, type Shoot } from '@gardener-inplace/api';
 import type { ShootRule } from './custom-rule.js';
-import { resolveSettings, type ValidationOptions } from './model/input.js';
 import type { FieldError } from './rule.js';
-import { readProfile, readRequest } from './rules/kinds.js';
+import { readProfile } from './rules/kinds.js';
 import { requireValidArguments } from './verdict/mistakes.js';
 import type { JudgeShootOptions, ShootObjects, ShootRequest } from './verdict/request.js';
-import {
-  checkAgainstProfile,
-  checkRules,
-  fillInDefaults,
-  readForRules,
-  runGardenerRules,
-  runProfileRules,
-} from './verdict/steps.js';
+import { checkAgainstProfile, checkRules, fillInDefaults, readForRules } from './verdict/steps.js';
 import { checkRequestStructure } from './verdict/structure.js';
 import { argumentWarnings, profileWarnings, storedShootWarnings } from './verdict/warnings.js';
 
@@ -126,32 +112,4 @@ function runSteps(
     if (causes === 'first' || name === 'structure') break;
   }
   return { errors, refusedBy };
-}
-
-/**
- * Returns the errors of Gardener's rules or, if there are none, those of the CloudProfile, but
- * leaves out the structure, the defaults and the provider's rules.
- *
- * @deprecated Use {@link judgeShoot}.
- */
-export function shootVerdict(
-  request: {
-    readonly old?: Input<Shoot>;
-    readonly shoot: Input<Shoot>;
-    readonly cloudProfile: Input<CloudProfile>;
-  },
-  options: ValidationOptions = {},
-): readonly FieldError[] {
-  requireOptions('shootVerdict', request, [], ['shoot', 'cloudProfile']);
-  const { cloudProfile = {}, errors: wrongKinds } = readRequest(request);
-  if (wrongKinds.length > 0) return wrongKinds;
-
-  const objects = {
-    old: request.old ?? undefined,
-    shoot: request.shoot,
-    cloudProfile,
-  } as ShootObjects;
-  const subject = readForRules(objects, resolveSettings(options));
-  const errors = runGardenerRules(subject);
-  return errors.length > 0 ? errors : runProfileRules(subject);
 }

@@ -5,7 +5,6 @@ import {
   checkStructure,
   defaultMachineImages,
   planUpdatePath,
-  shootVerdict,
   validateCloudProfile,
   validateMachineDeployment,
   validateShootCreate,
@@ -65,7 +64,7 @@ describe('texts of one and of ten megabytes', () => {
         shoot({ pools: [locked(`1${text}`)] }),
         shoot({ pools: [locked(text)], status: pending }),
       ),
-      ...shootVerdict({ shoot: given, cloudProfile: profile }),
+      ...validateShootCreate(given, { cloudProfile: profile }),
       ...validateCloudProfile(profile),
       ...validateMachineDeployment({
         spec: { strategy: { type: text, inPlaceUpdate: { maxSurge: text } } },

@@ -4,11 +4,11 @@ import {
   admitShoot,
   checkStructure,
   defaultMachineImages,
+  judgeShoot,
   defaultPool,
   defaultShoot,
   mergeCloudProfile,
   planUpdatePath,
-  shootVerdict,
   toStatus,
   validateCloudProfile,
   validateMachineDeployment,
@@ -200,7 +200,6 @@ describe('input of any shape', () => {
     }
     for (const ask of [
       admitShoot,
-      shootVerdict,
       defaultMachineImages,
       validateNamespacedCloudProfile,
       validateWorkerResource,
@@ -276,10 +275,10 @@ describe('a request that is not told as expected is asked all the same', () => {
       shoot: shoot({ pools: [inPlacePool()] }),
       cloudProfile: unsupported,
     };
-    expect(rulesOf(shootVerdict(given))).toEqual(['V-SHOOT-02']);
-    expect(rulesOf(shootVerdict(given, { featureGates: { InPlaceNodeUpdates: true } }))).toEqual([
-      'V-ADM-02',
-    ]);
+    const options = { now: '2026-01-01T00:00:00Z', causes: 'first' } as const;
+    const withGate = { ...options, featureGates: { InPlaceNodeUpdates: true } };
+    expect(rulesOf(judgeShoot(given, options).errors)).toEqual(['V-SHOOT-02']);
+    expect(rulesOf(judgeShoot(given, withGate).errors)).toEqual(['V-ADM-02']);
   });
 
   it('an operation nobody knows is no reason to allow everything', () => {

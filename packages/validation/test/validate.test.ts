@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { shootVerdict, validateShootCreate, validateShootUpdate } from '../src/index.js';
+import { judgeShoot, validateShootCreate, validateShootUpdate } from '../src/index.js';
 import {
   cloudProfile,
   imageVersion,
@@ -107,10 +107,14 @@ describe('the verdict on a request', () => {
     { version: '1.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate: '1.0.0' } },
     { version: '1.1.0', inPlaceUpdates: { supported: true } },
   ]);
-  const options = { featureGates: { InPlaceNodeUpdates: true } };
+  const options = {
+    now: '2026-01-01T00:00:00Z',
+    featureGates: { InPlaceNodeUpdates: true },
+    causes: 'first',
+  } as const;
   const of = (part: Readonly<Record<string, unknown>>) => shoot({ pools: [inPlacePool(part)] });
   const verdict = (old: ReturnType<typeof shoot> | undefined, current: ReturnType<typeof shoot>) =>
-    shootVerdict({ ...(old && { old }), shoot: current, cloudProfile: profile }, options).map(
+    judgeShoot({ old, shoot: current, cloudProfile: profile }, options).errors.map(
       ({ rule }) => rule,
     );
 
@@ -119,8 +123,8 @@ describe('the verdict on a request', () => {
     ['a new Shoot with an unknown image', [undefined, of(imageVersion('9.9.9'))], ['V-ADM-01']],
     [
       'a new Shoot against the rules',
-      [undefined, of({ ...imageVersion('9.9.9'), updateStrategy: 'x' })],
-      ['V-SHOOT-01'],
+      [undefined, of({ ...imageVersion('9.9.9'), maxSurge: 0, maxUnavailable: 0 })],
+      ['V-SHOOT-22'],
     ],
     [
       'an update out of reach',

@@ -55,12 +55,7 @@ export { workerPoolHash, type WorkerPoolHashInput } from './hash/worker-pool-has
 export type { ImpactNote } from './impact/note.js';
 export type { PoolEffect, PoolFate, ProviderData } from './impact/pool-effect.js';
 export { reviewShoot, type ReviewShootOptions, type ShootReview } from './impact/review-shoot.js';
-export {
-  shootImpact,
-  type PoolImpact,
-  type ShootImpact,
-  type ShootImpactOptions,
-} from './impact/shoot-impact.js';
+export type { PoolImpact, ShootImpact } from './impact/shoot-impact.js';
 export type { Trigger } from './impact/trigger.js';
 export { checkNodeConfig, type NodeConfigFindings } from './node-config/check-config.js';
 export { kubeletConfigPath, renderKubeletConfig } from './node-config/kubelet-files.js';
@@ -70,4 +65,3 @@ export { normalizeOperations, operationsIn } from './operations.js';
 export { shareOf, shareOfBudget } from './zones.js';
 
 export * from './gardenlet.js';
-export { isMinorUpdate, isSameOsVersion } from './deprecated.js';

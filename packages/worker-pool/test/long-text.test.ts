@@ -3,7 +3,7 @@ import {
   detectOsVersion,
   inPlaceHash,
   inPlaceHashItems,
-  isSameOsVersion,
+  osMatchResult,
   shareOfBudget,
   buildMachineDeployments,
 } from '@gardener-inplace/worker-pool';
@@ -30,12 +30,12 @@ describe('texts of ten megabytes are refused, not computed', () => {
   it.each([
     [
       'digits for the version that runs',
-      () => isSameOsVersion(digits, '1.2', { exact: true }),
+      () => osMatchResult(digits, '1.2', { exact: true }),
       'OS_VERSION_INCOMPARABLE',
     ],
     [
       'digits for the version wanted',
-      () => isSameOsVersion('1.2', digits, { exact: true }),
+      () => osMatchResult('1.2', digits, { exact: true }),
       'OS_VERSION_INCOMPARABLE',
     ],
     [

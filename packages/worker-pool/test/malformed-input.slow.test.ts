@@ -7,6 +7,7 @@ import type {
   Worker,
 } from '@gardener-inplace/api';
 import * as workerPool from '@gardener-inplace/worker-pool';
+import { impactOf } from './impact/impact-of.js';
 import { deployment, osc, profile, shoot, worker } from './whole-manifests.js';
 
 // Much of this input is the wrong kind of thing, which gets a warning.
@@ -115,8 +116,8 @@ const questions: readonly (readonly [string, keyof Manifests, (input: Manifests)
     (input) => workerPool.generationChange(input.shoot, copyOf(input.shoot)),
   ],
   ['normalizeOperations', 'shoot', (input) => workerPool.normalizeOperations(input.shoot)],
-  ['shootImpact, new', 'shoot', (input) => workerPool.shootImpact(shoot, input.shoot, profile)],
-  ['shootImpact, old', 'shoot', (input) => workerPool.shootImpact(input.shoot, shoot, profile)],
+  ['impact, new', 'shoot', (input) => impactOf(shoot, input.shoot ?? {}, profile)],
+  ['impact, old', 'shoot', (input) => impactOf(input.shoot, shoot, profile)],
   ['addPendingPools', 'shoot', (input) => workerPool.addPendingPools(input.shoot, worker)],
   [
     'clearPendingAfterWorkerReady',
@@ -178,11 +179,7 @@ const questions: readonly (readonly [string, keyof Manifests, (input: Manifests)
     'profile',
     (input) => workerPool.buildWorker({ shoot, cloudProfile: input.profile }),
   ],
-  [
-    'shootImpact, profile',
-    'profile',
-    (input) => workerPool.shootImpact(shoot, shoot, input.profile),
-  ],
+  ['impact, profile', 'profile', (input) => impactOf(shoot, shoot, input.profile)],
   [
     'maintenanceVersions, profile',
     'profile',

@@ -4,10 +4,10 @@ import {
   buildWorker,
   desiredHashOf,
   recordedHashes,
-  shootImpact,
 } from '@gardener-inplace/worker-pool';
 import type { WorkerPool } from '@gardener-inplace/api';
 import { poolWith, shootWith, valueOf } from './shoots.js';
+import { impactOf } from './impact/impact-of.js';
 
 const names = Array.from({ length: 5_000 }, (_, index) => `pool-${index}`);
 
@@ -17,7 +17,7 @@ describe('five thousand pools', () => {
     const pools = names.map((name) => poolWith({ name }));
     const changed = pools.map((pool) => ({ ...pool, machine: { ...pool.machine, type: 'other' } }));
     const operation = `rotate-rollout-workers=${names.join(',')}`;
-    const impact = shootImpact(shootWith({ pools }), shootWith({ pools: changed, operation }));
+    const impact = impactOf(shootWith({ pools }), shootWith({ pools: changed, operation }));
     expect(impact.pools).toHaveLength(5_000);
     expect(
       impact.pools.filter(
@@ -68,9 +68,9 @@ describe('five thousand pools', () => {
     );
     const known = { ...worker, status: { inPlaceUpdates: { workerPoolToHashMap: recorded } } };
     expect(valueOf(addPendingPools(shoot, known))).toBe(shoot);
-    expect(
-      shootImpact(shoot, released).pools.filter(({ triggers }) => triggers.length !== 2),
-    ).toEqual([]);
+    expect(impactOf(shoot, released).pools.filter(({ triggers }) => triggers.length !== 2)).toEqual(
+      [],
+    );
     expect(reads / names.length).toBeLessThan(100);
   });
 

@@ -2,6 +2,7 @@ import { describe, expect, it, jest } from '@jest/globals';
 import type { Shoot } from '@gardener-inplace/api';
 import * as workerPool from '@gardener-inplace/worker-pool';
 import { manualPool, pendingStatus, poolWith, shootWith, valueOf } from './shoots.js';
+import { impactOf } from './impact/impact-of.js';
 import { deployment, shoot, worker } from './whole-manifests.js';
 
 // Much of this input is the wrong kind of thing, which gets a warning.
@@ -122,7 +123,7 @@ describe('odd content means what it says', () => {
 
   it('an operation named like a member of every object asks for nothing', () => {
     for (const operation of ['constructor', 'toString', '__proto__', 'hasOwnProperty']) {
-      expect(workerPool.shootImpact(shootWith(), shootWith({ operation })).pools[0]).toMatchObject({
+      expect(impactOf(shootWith(), shootWith({ operation })).pools[0]).toMatchObject({
         fate: 'untouched',
         triggers: [],
       });
@@ -136,7 +137,7 @@ describe('odd content means what it says', () => {
       () =>
         workerPool.inPlaceHash({ ...input, kubelet: { evictionHard: { memoryAvailable: deep } } }),
       () => workerPool.operatingSystemConfigKey({ ...input, poolName: deep }),
-      () => workerPool.isSameOsVersion('1.2', deep),
+      () => workerPool.osMatchResult('1.2', deep),
       () =>
         workerPool.buildMachineDeployments({
           worker,
@@ -153,7 +154,7 @@ describe('odd content means what it says', () => {
       workerPool.machineDeploymentHealth({ ...deployment, metadata: { generation: deep } }),
     ).not.toThrow();
     expect(() =>
-      workerPool.shootImpact(shoot, {
+      impactOf(shoot, {
         ...shoot,
         spec: { ...shoot.spec, kubernetes: { version: '1.32.3', kubelet: { maxPods: deep } } },
       }),
@@ -162,7 +163,7 @@ describe('odd content means what it says', () => {
 
   it('a pool whose size is no number may have machines to drain', () => {
     const drained = (maximum: unknown) =>
-      workerPool.shootImpact(
+      impactOf(
         shootWith({ pools: [poolWith({ maximum: maximum as number })] }),
         shootWith({ version: '1.33.0', pools: [poolWith({ maximum: maximum as number })] }),
       ).pools[0]?.drains;
@@ -307,7 +308,7 @@ describe('odd content means what it says', () => {
 
     const pool = poolWith({ kubernetes: { version: null, kubelet: null } as never });
     const old = shootWith({ pools: [pool], version: '1.32.0' });
-    const { pools } = workerPool.shootImpact(old, {
+    const { pools } = impactOf(old, {
       ...old,
       spec: { ...old.spec, kubernetes: { version: '1.33.0' } },
     });

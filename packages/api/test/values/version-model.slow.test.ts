@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { compareVersions, orderVersions, parseVersion, skipsMinor } from '../../src/index.js';
+import { comparisonResult, orderVersions, parseVersion, minorSkipResult } from '../../src/index.js';
 
 /**
  * A version with the numbers that it was made of. Small numbers make ties common, large ones
@@ -33,13 +33,13 @@ it(`${numRuns} pairs of versions compare by their numbers, with a range on the r
     const lowest = rank(b.numbers);
     const highest = rank(b.numbers, 9_999);
     const answers = [
-      [compareVersions(a.text, '<', b.text), left < lowest],
-      [compareVersions(a.text, '<=', b.text), left <= highest],
-      [compareVersions(a.text, '=', b.text), left >= lowest && left <= highest],
-      [compareVersions(a.text, '>=', b.text), left >= lowest],
-      [compareVersions(a.text, '>', b.text), left > highest],
+      [comparisonResult(a.text, '<', b.text), left < lowest],
+      [comparisonResult(a.text, '<=', b.text), left <= highest],
+      [comparisonResult(a.text, '=', b.text), left >= lowest && left <= highest],
+      [comparisonResult(a.text, '>=', b.text), left >= lowest],
+      [comparisonResult(a.text, '>', b.text), left > highest],
       [orderVersions(a.text, b.text), Math.sign(left - lowest)],
-      [skipsMinor(a.text, b.text), lowest >= rank(a.numbers.slice(0, 2)) + rank([0, 2])],
+      [minorSkipResult(a.text, b.text), lowest >= rank(a.numbers.slice(0, 2)) + rank([0, 2])],
     ] as const;
     return answers.some(([result, expected]) => !result.ok || result.value !== expected);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { isUpdateForced, writeForce, type Shoot } from '../../src/index.js';
+import { forceReading, writeForce, type Shoot } from '../../src/index.js';
 import { deepFreeze } from './deep-freeze.js';
 
 const operation = 'gardener.cloud/operation';
@@ -13,7 +13,7 @@ const shoot = (annotations?: Record<string, string>): Shoot => ({
 const annotationsAfter = (before: Shoot, forced: boolean, vocabulary: 'gep' | 'shipped') =>
   writeForce(deepFreeze(before), forced, vocabulary).metadata?.annotations;
 
-describe('isUpdateForced reads either spelling', () => {
+describe('forceReading reads either spelling', () => {
   it.each([
     [{ [operation]: force }, true],
     [{ [gep]: 'true' }, true],
@@ -27,11 +27,11 @@ describe('isUpdateForced reads either spelling', () => {
     [{}, false],
     [undefined, false],
   ])('%j: %s', (annotations, forced) => {
-    expect(isUpdateForced(shoot(annotations))).toEqual({ value: forced, conflicts: [] });
+    expect(forceReading(shoot(annotations))).toEqual({ value: forced, conflicts: [] });
   });
 
   it('reports a GEP-0031 annotation that denies what the operation asks for', () => {
-    expect(isUpdateForced(shoot({ [operation]: force, [gep]: 'false' }))).toEqual({
+    expect(forceReading(shoot({ [operation]: force, [gep]: 'false' }))).toEqual({
       value: true,
       conflicts: [
         {
@@ -84,7 +84,7 @@ describe('writeForce leaves one spelling', () => {
   );
 
   it.each(['gep', 'shipped'] as const)('%s: works on a Shoot without annotations', (vocabulary) => {
-    expect(isUpdateForced(writeForce(shoot(), true, vocabulary))).toEqual({
+    expect(forceReading(writeForce(shoot(), true, vocabulary))).toEqual({
       value: true,
       conflicts: [],
     });

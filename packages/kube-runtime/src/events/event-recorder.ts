@@ -14,8 +14,7 @@ import {
   type Occurrence,
   seriesKey,
 } from './event.js';
-import { configChecks } from '../process/config.js';
-import { demandOptions, has } from '../process/demand-options.js';
+import { demandOptions, has, isText } from '../process/demand-options.js';
 import { createSpamFilter } from './spam-filter.js';
 
 /** The client that sends Events, and the names that they are reported under. */
@@ -89,7 +88,7 @@ const quietMilliseconds = 6 * 60 * 1000;
 export const createEventRecorder = (options: EventRecorderOptions): EventRecorder => {
   demandOptions('createEventRecorder', options, {
     client: has('create', 'patch'),
-    reportingController: configChecks.text,
+    reportingController: isText,
   });
   const { client, clock = systemClock, random = Math.random, onDropped } = options;
   const reporter = {

@@ -1,7 +1,6 @@
 import type { KubeClient, KubeObject, Resource } from '../client/port.js';
 import { type Clock, systemClock } from '../clock/clock.js';
-import { configChecks } from '../process/config.js';
-import { demandOptions, has } from '../process/demand-options.js';
+import { demandOptions, has, isText } from '../process/demand-options.js';
 import { createApplier, isSameObject, isSameVersion } from './apply.js';
 import { type ChangeHandlers, createHandlerSet } from './handlers.js';
 import { createHealthTracker, type InformerHealth } from './health.js';
@@ -107,7 +106,7 @@ const catchIndexerErrors = <T>(
   );
 
 const isResource = (value: unknown): boolean =>
-  configChecks.text((value as Partial<Resource> | null | undefined)?.plural);
+  isText((value as Partial<Resource> | null | undefined)?.plural);
 
 const twoBookmarksAndAHalf = 150_000;
 const tenHours = 10 * 60 * 60 * 1000;

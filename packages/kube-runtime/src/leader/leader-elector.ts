@@ -4,8 +4,7 @@ import type { KubeClient } from '../client/port.js';
 import { type Clock, systemClock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
-import { configChecks } from '../process/config.js';
-import { demandOptions, has } from '../process/demand-options.js';
+import { demandOptions, has, isText } from '../process/demand-options.js';
 import { createLeaseLock } from './lease-lock.js';
 
 /** The Lease that candidates compete for, and the timing of renewals. */
@@ -83,11 +82,10 @@ const healthGraceMilliseconds = 20_000;
  * process.exitCode = end === 'lost' ? 1 : 0;
  */
 export const createLeaderElector = (options: LeaderElectorOptions): LeaderElector => {
-  const { text } = configChecks;
   demandOptions('createLeaderElector', options, {
     client: has('get', 'create', 'replace'),
-    namespace: text,
-    name: text,
+    namespace: isText,
+    name: isText,
   });
   const {
     leaseMilliseconds = 15_000,

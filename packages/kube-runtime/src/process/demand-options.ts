@@ -1,9 +1,13 @@
 import { ConfigError } from '../program/config-error.js';
-import type { ConfigCheck } from './config.js';
+
+type OptionCheck = (value: unknown) => boolean;
+
+/** Whether the option is a string that is not empty. */
+export const isText: OptionCheck = (value) => typeof value === 'string' && value !== '';
 
 /** Recognises by its methods what a factory is handed: a client, a log, a queue. */
 export const has =
-  (...methods: readonly string[]): ConfigCheck =>
+  (...methods: readonly string[]): OptionCheck =>
   (value) =>
     typeof value === 'object' &&
     value !== null &&
@@ -19,7 +23,7 @@ export const has =
 export function demandOptions(
   factory: string,
   options: unknown,
-  needed: Readonly<Record<string, ConfigCheck>>,
+  needed: Readonly<Record<string, OptionCheck>>,
 ): void {
   const given = (typeof options === 'object' && options !== null ? options : {}) as Readonly<
     Record<string, unknown>

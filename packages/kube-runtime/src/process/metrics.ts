@@ -3,8 +3,7 @@ import type { RequestFacts } from '../client/call.js';
 import type { InformerHealth } from '../informer/health.js';
 import type { ReconcileReport } from '../queue/controller.js';
 import type { QueueObserver } from '../queue/queue-observer.js';
-import { configChecks } from './config.js';
-import { demandOptions } from './demand-options.js';
+import { demandOptions, isText } from './demand-options.js';
 import { type WebhookObserver, webhookMetrics } from './webhook-metrics.js';
 
 /** The labels of `build_info`, and whether the process itself is measured. */
@@ -83,8 +82,8 @@ const durations = [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60, 300];
  */
 export const createMetrics = (options: MetricsOptions): Metrics => {
   demandOptions('createMetrics', options, {
-    program: configChecks.text,
-    version: configChecks.text,
+    program: isText,
+    version: isText,
   });
   const { program, version, withProcess = true } = options;
   const registry = new Registry();

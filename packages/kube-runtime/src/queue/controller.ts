@@ -4,8 +4,7 @@ import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
 import { startTimeLimit } from '../clock/time-limit.js';
 import { waitForSync } from '../informer/informer-check.js';
-import { configChecks } from '../process/config.js';
-import { demandOptions, has } from '../process/demand-options.js';
+import { demandOptions, has, isText } from '../process/demand-options.js';
 import { type ReconcileResult, retryFor } from './outcome.js';
 import type { WorkQueue } from './work-queue.js';
 
@@ -89,7 +88,7 @@ export interface ControllerOptions {
  */
 export const runController = async (options: ControllerOptions): Promise<void> => {
   demandOptions('runController', options, {
-    name: configChecks.text,
+    name: isText,
     queue: has('take', 'done', 'shutDown'),
     reconcile: (value) => typeof value === 'function',
     signal: has('addEventListener', 'removeEventListener'),

@@ -34,11 +34,6 @@ export interface DrainInput {
 interface HeldPod {
   /** The pod is protected: neither the timeout nor the limit on eviction attempts deletes it. */
   readonly isGuarded: boolean;
-  /**
-   * @deprecated Pass false. With true, other pods stay until this one can leave, but its budget may
-   *   be waiting for them.
-   */
-  readonly isAskedFirst: boolean;
 }
 
 /** The response to the last eviction of a pod. Keep it in memory; losing it is harmless. */

@@ -51,20 +51,9 @@ function observeDrain(
     ...input,
     remaining,
     timeout: time && timeoutSince ? { ...time, since: timeoutSince } : time,
-    firstPods: remaining.filter((pod) => mustLeaveFirst(pod, input)),
     mustCriticalPodsWait: mustCriticalPodsWait(input, exceptions),
     isStalled: exceptions.isStalled,
   };
-}
-
-/** Whether the other pods stay until this pod leaves, as the deprecated `isAskedFirst` demands. */
-function mustLeaveFirst(pod: Pod, { held }: DrainInput): boolean {
-  const flags = held?.get(podName(pod));
-  if (flags?.isAskedFirst !== true || whyLeaving(pod) !== undefined) return false;
-
-  // A critical pod is evicted out of turn only if it is protected (`isGuarded`), because a refusal
-  // can then cancel the drain. The early eviction does no harm: the pod's budget refuses it anyway.
-  return flags.isGuarded || !isCritical(pod);
 }
 
 /** Whether other pods, or the volumes that they have left, may still need the critical pods. */

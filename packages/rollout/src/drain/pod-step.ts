@@ -23,8 +23,6 @@ export interface ObservedDrain extends Omit<DrainInput, 'pods' | 'time'> {
   readonly remaining: readonly Pod[];
   /** The start and the length of the timeout. Undefined if the caller has not given them. */
   readonly timeout: DrainTime | undefined;
-  /** The pods that must leave before the others. Only the deprecated `isAskedFirst` adds any. */
-  readonly firstPods: readonly Pod[];
   /** Other pods, or their volumes, are still on the node and may need the critical pods. */
   readonly mustCriticalPodsWait: boolean;
   /** The drain has made no progress for a long time. See `DrainExceptions`. */
@@ -49,11 +47,6 @@ export function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
   const timeout = timeoutFor(pod, drain);
   if (timeout !== undefined && isDeletionDue(pod, drain, timeout)) {
     return decideDeletion(pod, drain, timeout);
-  }
-
-  const [firstPod] = drain.firstPods;
-  if (firstPod !== undefined && !drain.firstPods.includes(pod)) {
-    return wait(pod, `stays until pod ${podName(firstPod)} may leave`);
   }
   return decideEviction(pod, drain);
 }
@@ -94,8 +87,7 @@ function decideForMovingPod(pod: Pod, drain: ObservedDrain): PodStep {
 
 /** Whether the pod is critical, and its turn has not come yet. */
 function waitsAsCriticalPod(pod: Pod, drain: ObservedDrain): boolean {
-  if (!isCritical(pod) || drain.firstPods.includes(pod)) return false;
-  return drain.mustCriticalPodsWait;
+  return isCritical(pod) && drain.mustCriticalPodsWait;
 }
 
 /** Whether the drain has timed out, or has just enough time left for the pod's grace period. */
@@ -178,13 +170,9 @@ function countEvictionIntervals({ now, timeout }: ObservedDrain): number {
 const isProtectedOrHasBudget = (pod: Pod, { held }: ObservedDrain): boolean =>
   held?.has(podName(pod)) === true;
 
-/**
- * Whether the pod is protected. That is so in two cases: the caller has marked the pod itself (with
- * the input's `isGuarded`), or has marked one of the `firstPods`, for which all other pods wait.
- */
-function isProtected(pod: Pod, { held, firstPods }: ObservedDrain): boolean {
-  const isMarkedProtected = (each: Pod): boolean => held?.get(podName(each))?.isGuarded === true;
-  return isMarkedProtected(pod) || firstPods.some(isMarkedProtected);
+/** Whether the caller has protected the pod, with the input's `isGuarded`. */
+function isProtected(pod: Pod, { held }: ObservedDrain): boolean {
+  return held?.get(podName(pod))?.isGuarded === true;
 }
 
 /** The timeout at which the pod is deleted. A protected pod has none. */

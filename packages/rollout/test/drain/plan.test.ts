@@ -27,8 +27,8 @@ const refusal = (answer: Partial<EvictionAnswer> = {}): EvictionAnswer => ({
   ...answer,
 });
 const refused = (answer?: Partial<EvictionAnswer>) => ({ evictions: { web: refusal(answer) } });
-const held = (name: string, traits: { isGuarded?: boolean; isAskedFirst?: boolean } = {}) => ({
-  held: new Map([[`shop/${name}`, { isGuarded: false, isAskedFirst: false, ...traits }]]),
+const held = (name: string, traits: { isGuarded?: boolean } = {}) => ({
+  held: new Map([[`shop/${name}`, { isGuarded: false, ...traits }]]),
 });
 const withBudget = held('web');
 const protection = held('web', { isGuarded: true });
@@ -398,51 +398,6 @@ describe('a critical pod', () => {
       vm: isLeftForLast(result, pod('vm')),
     }).toEqual({ web: true, vm: false });
   });
-});
-
-describe('with the deprecated isAskedFirst, a pod', () => {
-  const first = { isAskedFirst: true };
-  const protectedFirst = { isAskedFirst: true, isGuarded: true };
-  const others = [pod('db')];
-
-  checkRules([
-    { rule: 'is evicted if it goes first', others, ...held('web', first), step: 'evict' },
-    { rule: 'waits for the first pod', others, ...held('db', first), step: 'waiting' },
-    {
-      rule: 'does not wait for a first pod that is leaving',
-      others: [pod('db', moving)],
-      ...held('db', first),
-      step: 'evict',
-    },
-    {
-      rule: 'is deleted in time although it waits',
-      others,
-      ...held('db', first),
-      second: 540,
-      step: 'end',
-    },
-    {
-      rule: 'shares the protection of the first pod',
-      others,
-      ...held('db', protectedFirst),
-      second: 540,
-      step: 'waiting',
-    },
-    {
-      rule: 'still goes last if it is critical',
-      web: critical,
-      others,
-      ...held('web', first),
-      step: 'waiting',
-    },
-    {
-      rule: 'goes first if it is critical and protected',
-      web: critical,
-      others,
-      ...held('web', protectedFirst),
-      step: 'evict',
-    },
-  ]);
 });
 
 describe('the evictions of one plan', () => {

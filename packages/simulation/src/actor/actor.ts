@@ -23,9 +23,6 @@ export interface SimulationOptions {
   readonly clock?: Clock | undefined;
 }
 
-/** @deprecated Use `SimulationOptions`. */
-export type Surroundings = SimulationOptions;
-
 /**
  * One level-driven loop of the simulation: keys in, one look at the world each, until the signal
  * aborts.

@@ -111,14 +111,14 @@ export function creationErrors(
 }
 
 /** Runs the rules of Gardener's API server that need no CloudProfile. */
-export function runGardenerRules({ state, settings }: Subject): readonly FieldError[] {
+function runGardenerRules({ state, settings }: Subject): readonly FieldError[] {
   return state.old === undefined
     ? runBlocks(shootCreateRules, state, settings.strict)
     : runBlocks(shootUpdateRules, state, settings.strict);
 }
 
 /** Runs the rules of Gardener's admission plugin, which compare the Shoot with its CloudProfile. */
-export function runProfileRules({ objects, state, settings }: Subject): readonly FieldError[] {
+function runProfileRules({ objects, state, settings }: Subject): readonly FieldError[] {
   const { shoot, old, cloudProfile } = objects;
   if (cloudProfile === undefined) return [];
   const errors = runBlocks(

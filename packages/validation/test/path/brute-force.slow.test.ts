@@ -1,4 +1,4 @@
-import { compareVersions, skipsMinor, type CloudProfile } from '@gardener-inplace/api';
+import { comparisonResult, minorSkipResult, type CloudProfile } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { planUpdatePath } from '../../src/index.js';
 
@@ -39,11 +39,11 @@ const remember = <Key extends readonly string[]>(
   };
 };
 const is = remember((a: string, operator: '<' | '<=' | '>=', b: string) => {
-  const result = compareVersions(a, operator, b);
+  const result = comparisonResult(a, operator, b);
   return result.ok && result.value;
 });
 const skips = remember((a: string, b: string) => {
-  const result = skipsMinor(a, b);
+  const result = minorSkipResult(a, b);
   return result.ok && result.value;
 });
 

@@ -1,17 +1,6 @@
-import {
-  type CloudProfile,
-  type Input,
-  type Shoot,
-  type ShootWorker,
-  toPlain,
-} from '@gardener-inplace/api';
-import { groupBy, kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
-import {
-  validateShootUpdate,
-  type FieldError,
-  type ShootRequest,
-  type ValidationOptions,
-} from '@gardener-inplace/validation';
+import { type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
+import { groupBy, offeredProfile } from '@gardener-inplace/api/helpers';
+import type { FieldError, ShootRequest } from '@gardener-inplace/validation';
 import { isAbsent } from '../values.js';
 import { hasWorker } from '../gardenlet/pending-pools.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
@@ -43,50 +32,6 @@ export interface ShootImpact {
   readonly allowed: boolean;
   /** All errors, including those that are not about a pool. */
   readonly errors: readonly FieldError[];
-}
-
-/** Validation options, and what is known about the provider's part of a pool's hash. */
-export interface ShootImpactOptions extends ValidationOptions {
-  /** What the provider extension adds to a pool's hash. Default: unknown. */
-  readonly providerData?: ProviderData | undefined;
-}
-
-/**
- * Reports the effect of a Shoot change on each pool, and whether it is allowed. Newly requested
- * operations are included. If the new Shoot has no status, the old status is used.
- *
- * ```ts
- * const { pools } = shootImpact(
- *   old,
- *   { ...old, spec: { ...old.spec, kubernetes: { version: '1.33.0' } } },
- *   cloudProfile,
- * );
- * pools[0]?.fate; // 'inPlaceAuto'
- * ```
- * @param cloudProfile without it, versions and images are not looked up
- * @deprecated Use `reviewShoot`, which also checks the structure and the provider's rules, and
- *   doesn't count the server's defaults as changes.
- */
-export function shootImpact(
-  stored: Input<Shoot>,
-  wanted: Input<Shoot>,
-  cloudProfile?: Input<CloudProfile>,
-  options: ShootImpactOptions = {},
-): ShootImpact {
-  const old = toPlain<Shoot>(stored);
-  const changed = toPlain<Shoot>(wanted);
-  const { providerData, ...rules } = options ?? {};
-  const takesStatus =
-    isAbsent(changed?.status) &&
-    !isAbsent(old?.status) &&
-    kindProblem(changed, 'Shoot') === undefined;
-  const shoot: Shoot = takesStatus ? { ...changed, status: old.status } : changed;
-  const errors = validateShootUpdate(
-    old,
-    shoot,
-    isAbsent(cloudProfile) ? rules : { ...rules, cloudProfile },
-  );
-  return assessImpact(old, shoot, errors, { shoot, cloudProfile }, providerData);
 }
 
 /** What becomes of each pool, given the verdict. Without `old`, every pool is added. @internal */

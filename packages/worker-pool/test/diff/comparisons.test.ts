@@ -4,7 +4,7 @@ import {
   compareKubeletConfig,
   diffFiles,
   diffUnits,
-  isMinorUpdate,
+  minorUpdateResult,
   mergeUnits,
   rotationChanges,
 } from '@gardener-inplace/worker-pool';
@@ -17,11 +17,11 @@ describe('kubelet versions', () => {
     ['1.32.0', '1.31.9', true],
     ['what', 'what', false],
   ])('%s to %s empties the node: %p', (from, to, isMinor) => {
-    expect(isMinorUpdate(from, to)).toEqual({ ok: true, value: isMinor });
+    expect(minorUpdateResult(from, to)).toEqual({ ok: true, value: isMinor });
   });
 
   it('that cannot be read have no answer', () => {
-    expect(isMinorUpdate('what', '1.32.0')).toMatchObject({
+    expect(minorUpdateResult('what', '1.32.0')).toMatchObject({
       ok: false,
       error: { code: 'VERSION_UNPARSABLE' },
     });

@@ -1,9 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  detectOsVersion,
-  isSameOsVersion,
-  runningOsVersionFor,
-} from '@gardener-inplace/worker-pool';
+import { detectOsVersion, osMatchResult, runningOsVersionFor } from '@gardener-inplace/worker-pool';
 
 describe('the version of the running operating system', () => {
   it.each([
@@ -46,23 +42,23 @@ describe('is the running operating system the desired one?', () => {
     ['5.15.0-101', '5.15.0-102', true, false],
     ['5.15.0', '5.15.0-102', true, true],
   ])('%s for %s: %p, exactly: %p', (current, desired, within, exactly) => {
-    expect(isSameOsVersion(current, desired)).toEqual({ ok: true, value: within });
-    expect(isSameOsVersion(current, desired, { exact: true })).toEqual({
+    expect(osMatchResult(current, desired)).toEqual({ ok: true, value: within });
+    expect(osMatchResult(current, desired, { exact: true })).toEqual({
       ok: true,
       value: exactly,
     });
   });
 
   it('four numbers can only be compared exactly', () => {
-    expect(isSameOsVersion('1.2.3.4', '1.2.3')).toMatchObject({
+    expect(osMatchResult('1.2.3.4', '1.2.3')).toMatchObject({
       ok: false,
       error: { code: 'OS_VERSION_INCOMPARABLE' },
     });
-    expect(isSameOsVersion('1.2.3.4', '1.2.3.4', { exact: true })).toEqual({
+    expect(osMatchResult('1.2.3.4', '1.2.3.4', { exact: true })).toEqual({
       ok: true,
       value: true,
     });
-    expect(isSameOsVersion('1.2.3.4', '1.2.3', { exact: true })).toEqual({
+    expect(osMatchResult('1.2.3.4', '1.2.3', { exact: true })).toEqual({
       ok: true,
       value: false,
     });
@@ -73,8 +69,8 @@ describe('is the running operating system the desired one?', () => {
     ['1.2.0', '', 'OS_VERSION_INCOMPARABLE'],
     ['rolling', '1.2.0', 'OS_VERSION_INCOMPARABLE'],
   ])('%p for %p has no answer: %s', (current, desired, code) => {
-    expect(isSameOsVersion(current, desired)).toMatchObject({ ok: false, error: { code } });
-    expect(isSameOsVersion(current, desired, { exact: true })).toMatchObject({
+    expect(osMatchResult(current, desired)).toMatchObject({ ok: false, error: { code } });
+    expect(osMatchResult(current, desired, { exact: true })).toMatchObject({
       ok: false,
       error: { code },
     });

@@ -4,10 +4,10 @@ import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
 import {
   buildMachineDeployments,
   buildWorker,
-  shootImpact,
   type ShootImpact,
 } from '@gardener-inplace/worker-pool';
 import { manualPool, pendingStatus, poolWith, rollingPool, shootWith, valueOf } from '../shoots.js';
+import { impactOf } from './impact-of.js';
 
 const fatesOf = ({ pools }: ShootImpact) =>
   Object.fromEntries(pools.map(({ pool, fate }) => [pool, fate]));
@@ -26,13 +26,13 @@ describe('what changing a Shoot causes', () => {
   const pools = [poolWith(), manualPool(), rollingPool()];
 
   it('is nothing if nothing changes', () => {
-    const impact = shootImpact(shootWith({ pools }), shootWith({ pools }));
+    const impact = impactOf(shootWith({ pools }), shootWith({ pools }));
     expect(fatesOf(impact)).toEqual({ a: 'untouched', m: 'untouched', r: 'untouched' });
     expect(impact.allowed).toBe(true);
   });
 
   it('depends on the strategy of each pool', () => {
-    const impact = shootImpact(shootWith({ pools }), shootWith({ pools, version: '1.33.0' }));
+    const impact = impactOf(shootWith({ pools }), shootWith({ pools, version: '1.33.0' }));
     expect(fatesOf(impact)).toEqual({ a: 'inPlaceAuto', m: 'inPlaceManual', r: 'rolled' });
     expect(impact.pools.map(({ drains }) => drains)).toEqual([true, true, true]);
     expect(triggersOf(impact)).toEqual([
@@ -42,7 +42,7 @@ describe('what changing a Shoot causes', () => {
 
   it('leaves a pool alone that has its own version', () => {
     const own = poolWith({ kubernetes: { version: '1.32.3' } });
-    const impact = shootImpact(
+    const impact = impactOf(
       shootWith({ pools: [own] }),
       shootWith({ pools: [own], version: '1.33.0' }),
     );
@@ -53,7 +53,7 @@ describe('what changing a Shoot causes', () => {
     const changed = shootWith({
       spec: { kubernetes: { version: '1.32.9', kubelet: { maxPods: 99 } } },
     });
-    const [pool] = shootImpact(shootWith(), changed).pools;
+    const [pool] = impactOf(shootWith(), changed).pools;
     expect([pool?.fate, pool?.drains]).toEqual(['untouched', false]);
     expect(pool?.atOnce).toEqual([
       {
@@ -80,7 +80,7 @@ describe('what changing a Shoot causes', () => {
           },
         },
       });
-    const [pool] = shootImpact(kubelet('1h', '1Gi'), kubelet('60m', '1024Mi')).pools;
+    const [pool] = impactOf(kubelet('1h', '1Gi'), kubelet('60m', '1024Mi')).pools;
     expect([pool?.fate, pool?.atOnce]).toEqual(['untouched', []]);
   });
 
@@ -90,7 +90,7 @@ describe('what changing a Shoot causes', () => {
       machine: { type: 'm5.xlarge', image: { name: 'other', version: '1592.1.0' } },
       volume: { type: 'gp3', size: '60Gi' },
     };
-    const [pool] = shootImpact(shootWith(), shootWith({ pools: [after] })).pools;
+    const [pool] = impactOf(shootWith(), shootWith({ pools: [after] })).pools;
     expect([pool?.fate, pool?.drains]).toEqual(['untouched', false]);
     expect(pool?.unreached).toEqual([
       {
@@ -119,7 +119,7 @@ describe('what changing a Shoot causes', () => {
       ...rollingPool(),
       machine: { type: 'm5.xlarge', image: { name: 'other', version: '1592.1.0' } },
     };
-    const [pool] = shootImpact(
+    const [pool] = impactOf(
       shootWith({ pools: [rollingPool()] }),
       shootWith({ pools: [after] }),
     ).pools;
@@ -132,11 +132,11 @@ describe('what changing a Shoot causes', () => {
 
   it('names the field of the pool, or the one it inherits', () => {
     const kubelet = { kubeReserved: { cpu: '100m' }, cpuManagerPolicy: 'static' };
-    const inherited = shootImpact(
+    const inherited = impactOf(
       shootWith(),
       shootWith({ spec: { kubernetes: { version: '1.32.3', kubelet } } }),
     );
-    const own = shootImpact(
+    const own = impactOf(
       shootWith(),
       shootWith({ pools: [poolWith({ kubernetes: { kubelet } })] }),
     );
@@ -150,7 +150,7 @@ describe('what changing a Shoot causes', () => {
   });
 
   it('knows pools that come and go', () => {
-    const impact = shootImpact(
+    const impact = impactOf(
       shootWith({ pools: [poolWith(), rollingPool('old')] }),
       shootWith({ pools: [rollingPool('new'), poolWith()] }),
     );
@@ -162,7 +162,7 @@ describe('what changing a Shoot causes', () => {
   });
 
   it('has nothing to explain about pools that come and go, or whose hash is not known', () => {
-    const { pools } = shootImpact(
+    const { pools } = impactOf(
       shootWith({ pools: [poolWith(), rollingPool('old')] }),
       shootWith({ pools: [poolWith(), rollingPool('new')], version: '?' }),
     );
@@ -177,7 +177,7 @@ describe('what changing a Shoot causes', () => {
 
   it('drains nothing in a pool without machines', () => {
     const empty = poolWith({ minimum: 0, maximum: 0 });
-    const impact = shootImpact(
+    const impact = impactOf(
       shootWith({ pools: [empty] }),
       shootWith({ pools: [empty], version: '1.33.0' }),
     );
@@ -193,14 +193,14 @@ describe('what changing a Shoot causes', () => {
     const providerData = ({ dataVolumes = [] }: ShootWorker) =>
       dataVolumes.map(({ size }) => size ?? '');
     if (before === undefined || after === undefined) throw new Error('two Shoots were made');
-    expect(fatesOf(shootImpact(before, after))).toEqual({ r: 'untouched' });
-    expect(triggersOf(shootImpact(before, after, undefined, { providerData }), 'r')).toEqual([
+    expect(fatesOf(impactOf(before, after))).toEqual({ r: 'untouched' });
+    expect(triggersOf(impactOf(before, after, undefined, { providerData }), 'r')).toEqual([
       ['providerData', 'spec.provider.workers[0]', '20Gi', '30Gi'],
     ]);
   });
 
   it('says that it cannot tell where a version cannot be read', () => {
-    const impact = shootImpact(shootWith(), shootWith({ version: 'newest' }));
+    const impact = impactOf(shootWith(), shootWith({ version: 'newest' }));
     expect(impact.pools[0]).toMatchObject({
       fate: 'undecided',
       error: { code: 'VERSION_UNPARSABLE', value: 'newest' },
@@ -220,9 +220,7 @@ describe('what an operation on a Shoot causes', () => {
     ['force-in-place-update', { a: 'untouched', m: 'untouched', r: 'untouched' }],
   ])('%s', (operation, fates) => {
     const pools = [poolWith(), manualPool(), rollingPool()];
-    expect(fatesOf(shootImpact(shootWith({ pools }), shootWith({ pools, operation })))).toEqual(
-      fates,
-    );
+    expect(fatesOf(impactOf(shootWith({ pools }), shootWith({ pools, operation })))).toEqual(fates);
   });
 
   it('a parked pool is updated once it is released', () => {
@@ -234,7 +232,7 @@ describe('what an operation on a Shoot causes', () => {
       pools: [poolWith(), manualPool()],
       status: { credentials: { rotation: { certificateAuthorities } } },
     });
-    const impact = shootImpact(old, {
+    const impact = impactOf(old, {
       ...old,
       metadata: {
         ...old.metadata,
@@ -263,7 +261,7 @@ describe('what an operation on a Shoot causes', () => {
     ],
   ] as const)('releasing a pool causes nothing if %s', (_, certificateAuthorities) => {
     const status = { credentials: { rotation: { certificateAuthorities } } };
-    const impact = shootImpact(
+    const impact = impactOf(
       shootWith({ status }),
       shootWith({ status, operation: 'rotate-rollout-workers=a' }),
     );
@@ -272,13 +270,13 @@ describe('what an operation on a Shoot causes', () => {
 
   it('an operation that stood there before causes nothing new', () => {
     const shoot = shootWith({ operation: 'rotate-ca-start' });
-    expect(fatesOf(shootImpact(shoot, shoot))).toEqual({ a: 'untouched' });
+    expect(fatesOf(impactOf(shoot, shoot))).toEqual({ a: 'untouched' });
   });
 });
 
 describe('what forbids a change', () => {
   it('is told with the pool it concerns', () => {
-    const impact = shootImpact(
+    const impact = impactOf(
       shootWith({ pools: [rollingPool(), poolWith()] }),
       shootWith({ pools: [rollingPool(), poolWith()], version: '1.34.0' }),
     );
@@ -297,7 +295,7 @@ describe('what forbids a change', () => {
 
   it('counts the status of the old Shoot where the new one has none', () => {
     const old = shootWith({ status: pendingStatus({ auto: ['a'] }) });
-    expect(rulesOf(shootImpact(old, shootWith({ pools: [withImage('1592.2.0')] })))).toEqual([
+    expect(rulesOf(impactOf(old, shootWith({ pools: [withImage('1592.2.0')] })))).toEqual([
       'V-SHOOT-18 spec.provider.workers[0]',
     ]);
   });
@@ -327,11 +325,7 @@ describe('what forbids a change', () => {
     });
     const ask = (minimum: string) =>
       rulesOf(
-        shootImpact(
-          shootWith(),
-          shootWith({ pools: [withImage('1592.2.0')] }),
-          versionsWith(minimum),
-        ),
+        impactOf(shootWith(), shootWith({ pools: [withImage('1592.2.0')] }), versionsWith(minimum)),
       );
     expect([ask('1592.0.0'), ask('1592.2.0')]).toEqual([
       [],
@@ -372,7 +366,7 @@ describe('the fate of a pool and its machine class agree', () => {
         fc.pre(before.updateStrategy === after.updateStrategy);
         const old = shootWith({ pools: [before] });
         const current = shootWith({ pools: [after] });
-        const isTouched = shootImpact(old, current).pools[0]?.fate !== 'untouched';
+        const isTouched = impactOf(old, current).pools[0]?.fate !== 'untouched';
         expect(classesOf(old).join() !== classesOf(current).join()).toBe(isTouched);
       }),
     );

@@ -1,7 +1,7 @@
 import {
   inPlaceConfigOf,
   inPlaceSpecOf,
-  isUpdateForced,
+  forceReading,
   kubeletConfigOf,
   operations,
   osUpdateOf,
@@ -45,7 +45,7 @@ export const shootFields: readonly SpelledField<Shoot>[] = [
     isIn: (shoot) => operationOf(shoot)?.includes(operations.force) === true,
     rewrite: (shoot) =>
       operationOf(shoot) === operations.force
-        ? writeForce(shoot, isUpdateForced(shoot).value, 'gep')
+        ? writeForce(shoot, forceReading(shoot).value, 'gep')
         : undefined,
   },
 ];

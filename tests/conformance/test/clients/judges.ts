@@ -90,7 +90,6 @@ const withStatus = (given: object): unknown =>
 const shootJudges: readonly Judge[] = [
   ...ofRequest('judgeShoot', (given) => validation.judgeShoot(given, options).allowed),
   ...ofRequest('reviewShoot', (given) => pools.reviewShoot(given, options).impact().allowed),
-  ...ofRequest('shootVerdict', (given) => isEmpty(validation.shootVerdict(given, options))),
   ...ofRequest('admitShoot', (given) =>
     isEmpty(validation.admitShoot({ operation: 'update', ...given }, options)),
   ),
@@ -100,10 +99,6 @@ const shootJudges: readonly Judge[] = [
   ...ofRequest(
     'versionChoices',
     (given) => validation.versionChoices({ ...given, pool: 'a' }, options).problem === undefined,
-  ),
-  ...ofRequest(
-    'shootImpact',
-    (given) => pools.shootImpact(given.old, given.shoot, given.cloudProfile, options).allowed,
   ),
   ...ofRequest('validateShootUpdate', ({ old, shoot: given, cloudProfile: profile }) =>
     isEmpty(validation.validateShootUpdate(old, given, { ...options, cloudProfile: profile })),

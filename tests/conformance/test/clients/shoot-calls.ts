@@ -14,7 +14,7 @@ export const apiCalls: Calls<typeof api> = {
     api.writeInPlaceSpec(config, config?.spec?.inPlaceUpdates, 'gep'),
   writeOsUpdate: ({ config }) => api.writeOsUpdate(config, { command: 'update' }, 'gep'),
   pendingWorkersOf: ({ shoot }) => api.pendingWorkersOf(shoot),
-  isUpdateForced: ({ shoot }) => api.isUpdateForced(shoot),
+  forceReading: ({ shoot }) => api.forceReading(shoot),
   writePendingWorkers: ({ shoot }) => api.writePendingWorkers(shoot, undefined, 'gep'),
   writeForce: ({ shoot }) => api.writeForce(shoot, true, 'gep'),
   kubeletConfigOf: ({ workerPool }) => api.kubeletConfigOf(workerPool),
@@ -86,8 +86,6 @@ export const workerPoolCalls: Calls<typeof pools> = {
       credentials: shoot?.status?.credentials,
     }),
   generationChange: ({ shoot }) => pools.generationChange(plain.shoot, shoot),
-  shootImpact: ({ shoot, cloudProfile, now }) =>
-    pools.shootImpact(plain.shoot, shoot, cloudProfile, { now }),
   reviewShoot: ({ shoot, now }) =>
     pools.reviewShoot({ old: shoot, shoot: plain.shoot }, { now }).impact(),
   maintenanceVersions: ({ pool, image }) => pools.maintenanceVersions(pool, [image]),
@@ -111,8 +109,6 @@ export const validationCalls: Calls<typeof validation> = {
   ],
   admitShoot: ({ shoot, cloudProfile, now }) =>
     validation.admitShoot({ operation: 'create', shoot, cloudProfile }, { now }),
-  shootVerdict: ({ shoot, cloudProfile, now }) =>
-    validation.shootVerdict({ old: plain.shoot, shoot, cloudProfile }, { now }),
   defaultMachineImages: ({ shoot, cloudProfile, now }) =>
     validation.defaultMachineImages({ old: plain.shoot, shoot, cloudProfile }, { now }),
   judgeShoot: ({ shoot, cloudProfile, now }) => [

@@ -65,14 +65,14 @@ describe.each(judges.map((judge) => [judge[0], judge] as const))('%s', (_, judge
 const otherFunctions = `
   defaultPool defaultShoot duplicate fieldPath forbidden invalid notSupported required runRules semanticallyEqual toStatus
   validateMachineDeployment validateOperatingSystemConfig validateWorkerResource
-  createRegistry defaultGates difference discover featureSet featureSetOf formatFeatureSet forVersion isFeatureName isMechanismOn isSubset
+  createRegistry defaultGates difference discover featureSet featureSetOf formatFeatureSet forVersion isFeatureName isMechanismOn
   knownNames leftovers match recommendedMaxVersion registeredEvents registeredNames registryFor releaseOf reportedFeatures requirementsOf
   retiredFeatures staleFeatures storedFeatures validateDeclaredFeatures
   answerReview extenderRoute featureGateWarnings inPlacePoolHandler machineDeploymentHandler reviewProblem reviewRoute
   holdsSlot possibleTransitions transitionFor
   checkPolicy explainNodePool forecastPool holdPatch rolloutHistory setAsideWrite
   buildMachineDeployments buildOperatingSystemConfig checkNodeConfig collectFiles compareKubeletConfig detectOsVersion diffFiles
-  diffOperatingSystemConfig diffUnits inPlaceHash inPlaceHashItems isMinorUpdate isSameOsVersion lastInitiationTime machineDeploymentHealth
+  diffOperatingSystemConfig diffUnits inPlaceHash inPlaceHashItems lastInitiationTime machineDeploymentHealth
   maintenanceVersions mergeUnits minorUpdateResult needsEmptyNode nodeAgentSecretOf operatingSystemConfigKey operationsIn osMatchResult
   recordedHashes reducedOperatingSystemConfig renderKubeletConfig reviewNodeConfig rollingHashItems rolloutAnswer rotationChanges
   runningOsVersionFor secretChecksum shareOf shareOfBudget wakesShootStatus workerPoolHash`;

@@ -40,8 +40,6 @@ export interface Member {
   readonly machine: Machine;
   readonly set: MachineSet;
   readonly deployment: DeploymentView;
-  /** @deprecated Use `deployment`. */
-  readonly group: DeploymentView;
   readonly node: Node | undefined;
   readonly state: NodeState | undefined;
   /** The node's phase, or `Failed` if the machine's deadline has passed. */
@@ -69,8 +67,6 @@ export interface Member {
 /** One deployment of the pool with its sets. */
 export interface DeploymentView {
   readonly object: MachineDeployment;
-  /** @deprecated Use `object`. */
-  readonly deployment: MachineDeployment;
   readonly hash: string;
   readonly isAuto: boolean;
   readonly replicas: number;
@@ -90,8 +86,6 @@ export interface DeploymentView {
 export interface PoolView {
   readonly snapshot: PoolSnapshot;
   readonly deployments: readonly DeploymentView[];
-  /** @deprecated Use `deployments`. */
-  readonly groups: readonly DeploymentView[];
   readonly members: readonly Member[];
   readonly replicas: number;
   readonly isAuto: boolean;
@@ -109,8 +103,6 @@ export interface PoolView {
   readonly slots: ReadonlyMap<string, Slot>;
   /** Nodes that belong to no machine of the pool. */
   readonly orphanedNodes: readonly Node[];
-  /** @deprecated Use `orphanedNodes`. */
-  readonly strays: readonly Node[];
   readonly podsOf: (node: string) => readonly Pod[];
 }
 
@@ -141,7 +133,6 @@ export function viewPool(pool: SnapshotInput): PoolView {
   return {
     snapshot,
     deployments,
-    groups: deployments,
     members,
     replicas: deployments.reduce((sum, { replicas }) => sum + replicas, 0),
     isAuto: deployments.some(({ isAuto }) => isAuto),
@@ -152,7 +143,6 @@ export function viewPool(pool: SnapshotInput): PoolView {
     record,
     damagedHolder: damaged,
     orphanedNodes,
-    strays: orphanedNodes,
     slots: findSlots(record, members, index),
     podsOf: indexPods(snapshot.pods ?? []),
   };
@@ -181,7 +171,6 @@ function viewDeployment(object: MachineDeployment, index: PoolIndex): Deployment
   const owned = new Map<MachineSet, number>();
   const deployment: DeploymentView = {
     object,
-    deployment: object,
     hash: newSet === undefined ? templateHashOf(object) : hashOfSet(newSet),
     isAuto: orchestrationTypeOf(object).value !== 'Manual',
     replicas: isDeletedWithMachines(object) ? 0 : Math.max(0, object.spec.replicas ?? 0),
@@ -224,7 +213,6 @@ function viewMember(
     machine,
     set,
     deployment,
-    group: deployment,
     node,
     state,
     phase,

@@ -1,4 +1,4 @@
-// What `planNodes` and `planInPlacePool` take and return. These types are part of the public API.
+// What `planNodes` and `planInPlacePool` take and return.
 import type {
   InPlacePool,
   InPlacePoolStatus,
@@ -192,8 +192,6 @@ export interface InPlacePoolPlan extends Omit<NodesPlan, 'record'> {
    * resourceVersion as a precondition. If that fails, drop the plan.
    */
   readonly status: InPlacePoolStatus;
-  /** @deprecated Use `poolStatus.nodes`. */
-  readonly phases: readonly Phase[];
   /** How many nodes may be unavailable, and how many are. */
   readonly budget: Budget;
   /** From which versions to which the pool is updated. Undefined if none is known. */

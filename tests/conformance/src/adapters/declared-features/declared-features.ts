@@ -10,7 +10,6 @@ import {
   featureSetOf,
   filter,
   formatFeatureSet,
-  isSubset,
   knownNames,
   matchNode,
   nodeQueueingHint,
@@ -107,10 +106,9 @@ const matching: Readonly<Record<string, Answer>> = {
     const sizeOfB = typeof size === 'number' ? size : size[1];
     const first = featureSet(sizeOfA, a);
     const second = featureSet(sizeOfB, b);
-    return {
-      ...named('difference', difference(first, second)),
-      ...named('isSubset', isSubset(first, second)),
-    };
+    const missing = difference(first, second);
+    const isSubset = missing.ok ? { ...missing, value: missing.value.length === 0 } : missing;
+    return { ...named('difference', missing), ...named('isSubset', isSubset) };
   },
   string: ({ registered, names, size, a }, release) => {
     const set =

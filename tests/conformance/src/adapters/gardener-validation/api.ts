@@ -1,4 +1,4 @@
-import { compareVersions, type VersionOperator } from '@gardener-inplace/api';
+import { comparisonResult, type VersionOperator } from '@gardener-inplace/api';
 import type { Area } from '../../area.js';
 
 interface Comparison {
@@ -11,7 +11,7 @@ export const areas: Readonly<Record<string, Area>> = {
   'version-compare': {
     run: ({ input }) => {
       const { a, op, b } = input as Comparison;
-      const result = compareVersions(a, op, b);
+      const result = comparisonResult(a, op, b);
       return { allowed: true, errors: [], result: result.ok ? result.value : { error: true } };
     },
   },

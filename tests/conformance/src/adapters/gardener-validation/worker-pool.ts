@@ -1,7 +1,7 @@
 import {
   isInPlace,
   isManualInPlace,
-  isUpdateForced,
+  forceReading,
   operations,
   pendingWorkersOf,
   type CredentialRotation,
@@ -57,7 +57,7 @@ const pendingOf = (shoot: Shoot | undefined, test: CaseInput) => {
 };
 const operationOf = (shoot: Shoot | undefined, test: CaseInput) => {
   const forced =
-    shoot && test.vocabulary === 'gep' && isUpdateForced(shoot).value ? operations.force : null;
+    shoot && test.vocabulary === 'gep' && forceReading(shoot).value ? operations.force : null;
   return shoot?.metadata?.annotations?.[operations.annotation] ?? forced;
 };
 

@@ -9,7 +9,7 @@ import {
   type Plan,
   type PlanProblem,
 } from '@gardener-inplace/node-agent';
-import { isSameOsVersion } from '@gardener-inplace/worker-pool';
+import { osMatchResult } from '@gardener-inplace/worker-pool';
 import type { Area } from '../../area.js';
 import { compareAnswer, errorOf, marksOf } from './agent/answers.js';
 import {
@@ -96,7 +96,7 @@ function gate({ flags, osVersion, desiredVersion, ...node }: GateFields) {
 }
 
 const isReachedBy = (osVersion: string, desiredVersion: string): boolean => {
-  const same = isSameOsVersion(osVersion, desiredVersion);
+  const same = osMatchResult(osVersion, desiredVersion);
   return same.ok && same.value;
 };
 

@@ -1,5 +1,5 @@
 import {
-  isUpdateForced,
+  forceReading,
   pendingWorkersOf,
   writeForce,
   writePendingWorkers,
@@ -92,7 +92,7 @@ const shootOf = ({
 
 const spelled = (shoot: Shoot, vocabulary: Vocabulary): Shoot =>
   writePendingWorkers(
-    writeForce(shoot, isUpdateForced(shoot).value, vocabulary),
+    writeForce(shoot, forceReading(shoot).value, vocabulary),
     pendingWorkersOf(shoot).value,
     vocabulary,
   );

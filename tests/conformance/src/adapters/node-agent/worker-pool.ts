@@ -15,8 +15,8 @@ import {
   compareKubeletConfig,
   inPlaceHash,
   inPlaceSectionOf,
-  isMinorUpdate,
-  isSameOsVersion,
+  minorUpdateResult,
+  osMatchResult,
   machineDeploymentHealth,
   operatingSystemConfigKey,
   recordedHashes,
@@ -200,7 +200,7 @@ export const areas: Readonly<Record<string, Area>> = {
     readonly currentVersion: string | null;
     readonly desiredVersion: string;
   }>(({ currentVersion, desiredVersion }) => {
-    const answer = isSameOsVersion(currentVersion, desiredVersion);
+    const answer = osMatchResult(currentVersion, desiredVersion);
     return { upToDate: valueOf(answer) ?? false, ...failureOf(answer) };
   }, byPhrase),
   'os-version-detect': area<{
@@ -217,7 +217,7 @@ export const areas: Readonly<Record<string, Area>> = {
   }, byPhrase),
   'kubelet-minor-version': area<{ readonly oldVersion: string; readonly newVersion: string }>(
     ({ oldVersion, newVersion }) => {
-      const answer = isMinorUpdate(oldVersion, newVersion);
+      const answer = minorUpdateResult(oldVersion, newVersion);
       return { minorUpdate: valueOf(answer) ?? false, ...failureOf(answer) };
     },
     byPhrase,

@@ -61,7 +61,6 @@ function buildPoolPlan(poolRollout: PoolRollout): InPlacePoolPlan {
     isComplete: poolStatus.state === 'done',
     blocker: poolStatus.blocker,
     poolStatus,
-    phases: poolStatus.nodes.map(({ phase }) => phase),
     decisions: dropConflictingDecisions(rollout, decisions),
     requeueAfter: nodesPlan.requeueAfter ?? idleRequeueDelay(poolRollout),
     status: buildStatus(context, {

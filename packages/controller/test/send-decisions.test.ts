@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type Pod, resources } from '@gardener-inplace/api';
-import { type Decision, planPool, type Write } from '@gardener-inplace/rollout';
-import { applyDecision, createEvictionMemory } from '../src/index.js';
+import { planPool, type Write } from '@gardener-inplace/rollout';
+import { createEvictionMemory, sendWrites } from '../src/index.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
 let world: PoolWorld;
@@ -10,12 +10,6 @@ beforeEach(async () => {
 });
 afterEach(() => world.stop());
 
-const decisionOf = (...writes: readonly Write[]): Decision => ({
-  kind: 'drain',
-  subject: 'Node/node-01',
-  why: 'test',
-  writes,
-});
 const pods = () => world.cluster.store.list(resources.pods) as unknown as readonly Pod[];
 
 async function evictionOf(name: string): Promise<Write> {
@@ -43,7 +37,7 @@ it('rolls a pool together with planPool', async () => {
         nodes: world.nodes(),
       };
       for (const decision of planPool(snapshot, {}, new Date())) {
-        await applyDecision(decision, { control: world.client });
+        await sendWrites(decision.writes, world.client);
       }
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
@@ -54,20 +48,21 @@ it('rolls a pool together with planPool', async () => {
 it('drops the remaining writes after a conflict', async () => {
   const eviction = await evictionOf('web');
   const stale: Write = { ...eviction, verb: 'check-unchanged', resourceVersion: '0' };
-  expect(await applyDecision(decisionOf(stale, eviction), { control: world.client })).toMatchObject(
-    { applied: false, isConflict: true },
-  );
+  expect(await sendWrites([stale, eviction], world.client)).toMatchObject({
+    applied: false,
+    isConflict: true,
+  });
   expect(pods()).toHaveLength(1);
 });
 
 it('reports and remembers a refused eviction, and evicts the other pods', async () => {
-  const decision = decisionOf(await evictionOf('db'), await evictionOf('web'));
+  const writes = [await evictionOf('db'), await evictionOf('web')];
   world.cluster.faults.add({
     match: { name: 'db' },
     effect: { type: 'error', code: 403, reason: 'Forbidden' },
   });
   const evictions = createEvictionMemory();
-  expect(await applyDecision(decision, { control: world.client, evictions })).toMatchObject({
+  expect(await sendWrites(writes, world.client, { evictions })).toMatchObject({
     applied: false,
     isConflict: false,
     reason: expect.stringContaining('pods/eviction'),
@@ -77,10 +72,4 @@ it('reports and remembers a refused eviction, and evicts the other pods', async 
     'accepted',
   ]);
   expect(pods().map(({ metadata }) => metadata?.name)).toEqual(['db']);
-});
-
-it('says which client it needs', async () => {
-  await expect(applyDecision(decisionOf(), { control: {} as never })).rejects.toThrow(
-    'createKubeClient',
-  );
 });
