@@ -1,7 +1,6 @@
 // Which file may import which. docs/architecture.md gives the reasons, and
 // `npm run check -- floors` enforces this.
 
-/** Without `state-machine`, which only passes on the names of two others. */
 const belowFloorTwo = [
   'api',
   'validation',
@@ -40,7 +39,6 @@ export const floors = [
       'declared-features': ['api'],
       'node-state': ['api'],
       rollout: ['node-state', 'api'],
-      'state-machine': ['rollout', 'node-state'],
       validation: ['api'],
       'worker-pool': ['validation', 'declared-features', 'api'],
     },

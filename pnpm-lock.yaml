@@ -207,7 +207,7 @@ importers:
   packages/admission:
     dependencies:
       '@gardener-inplace/admission-handlers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../admission-handlers
       '@gardener-inplace/api':
         specifier: workspace:^
@@ -216,7 +216,7 @@ importers:
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../kube-runtime
       '@gardener-inplace/validation':
         specifier: workspace:^
@@ -235,7 +235,7 @@ importers:
   packages/admission-handlers:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
@@ -311,13 +311,13 @@ importers:
         specifier: workspace:^
         version: link:../admission-handlers
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
         specifier: workspace:*
@@ -336,7 +336,7 @@ importers:
   packages/declared-features:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
 
   packages/kube-runtime:
@@ -373,10 +373,10 @@ importers:
   packages/node-agent:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
         specifier: workspace:^
@@ -385,7 +385,7 @@ importers:
         specifier: workspace:*
         version: link:../node-update
       '@gardener-inplace/worker-pool':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../worker-pool
       '@peculiar/x509':
         specifier: ^2.2.0
@@ -404,16 +404,16 @@ importers:
   packages/node-state:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
 
   packages/node-update:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
         specifier: workspace:^
@@ -422,7 +422,7 @@ importers:
         specifier: workspace:^
         version: link:../rollout
       '@gardener-inplace/worker-pool':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../worker-pool
       smol-toml:
         specifier: ^1.9.1
@@ -441,7 +441,7 @@ importers:
   packages/rollout:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       '@gardener-inplace/node-state':
         specifier: workspace:*
@@ -457,19 +457,19 @@ importers:
   packages/simulation:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
         specifier: workspace:^
         version: link:../node-state
       '@gardener-inplace/worker-pool':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../worker-pool
       '@peculiar/x509':
         specifier: ^2.2.0
@@ -482,19 +482,10 @@ importers:
         specifier: workspace:^
         version: link:../test-cluster
 
-  packages/state-machine:
-    dependencies:
-      '@gardener-inplace/node-state':
-        specifier: workspace:*
-        version: link:../node-state
-      '@gardener-inplace/rollout':
-        specifier: workspace:*
-        version: link:../rollout
-
   packages/test-cluster:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       js-yaml:
         specifier: ^5.6.1
@@ -516,13 +507,13 @@ importers:
   packages/validation:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
 
   packages/worker-pool:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
@@ -654,6 +645,9 @@ importers:
       '@gardener-inplace/node-state':
         specifier: workspace:^
         version: link:../../packages/node-state
+      '@gardener-inplace/node-update':
+        specifier: workspace:^
+        version: link:../../packages/node-update
       '@gardener-inplace/rollout':
         specifier: workspace:^
         version: link:../../packages/rollout
@@ -676,9 +670,6 @@ importers:
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../packages/state-machine
       '@kubernetes/client-node':
         specifier: ^1.4.0
         version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
@@ -694,9 +685,12 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../packages/api
-      '@gardener-inplace/state-machine':
+      '@gardener-inplace/node-state':
         specifier: workspace:^
-        version: link:../../packages/state-machine
+        version: link:../../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../../packages/rollout
       '@swc/core':
         specifier: 1.16.22
         version: 1.16.22
@@ -784,15 +778,15 @@ importers:
       '@gardener-inplace/node-state':
         specifier: workspace:^
         version: link:../../packages/node-state
+      '@gardener-inplace/node-update':
+        specifier: workspace:^
+        version: link:../../packages/node-update
       '@gardener-inplace/rollout':
         specifier: workspace:^
         version: link:../../packages/rollout
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../packages/test-cluster

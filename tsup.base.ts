@@ -47,15 +47,32 @@ const minifyGenerated = (bundle: string): string =>
     )
     .join('');
 
+/** A dynamic import of one of the package's own chunks. */
+const lateChunk = /\bimport\(("\.\/[^"]+")\)/g;
+
 /**
  * Entries share chunks in CommonJS too: esbuild can only split ESM, so each chunk is converted
  * afterwards. The `splitting` option of tsup would also rewrite every `?.` into a slow helper call.
  */
-const compactChunks: Plugin = {
-  name: 'compact-chunks',
+const splitChunks: Plugin = {
+  name: 'split-chunks',
   esbuildOptions: (options) => {
     Object.assign(options, { format: 'esm', splitting: true });
   },
+  renderChunk(code) {
+    if (this.format === 'esm') return undefined;
+    // Jest has no `import()` in CommonJS without a flag.
+    const withLateRequire = code.replaceAll(lateChunk, 'Promise.resolve(require($1))');
+    return { code: transformSync(withLateRequire, { format: 'cjs' }).code };
+  },
+};
+
+/** For packages whose entries must share their code in CommonJS too. */
+export const sharing: Options = { ...base, plugins: [splitChunks, spreads] };
+
+const compactChunks: Plugin = {
+  ...splitChunks,
+  name: 'compact-chunks',
   renderChunk(code) {
     const compact = minifyGenerated(code);
     if (this.format === 'esm') return { code: pureConstants(compact) };

@@ -9,6 +9,7 @@ export default defineConfig({
     index: 'src/index.ts',
     check: 'src/check.ts',
     helpers: 'src/helpers.ts',
+    internal: 'src/internal.ts',
     versions: 'src/values/version-comparison.ts',
   },
 });

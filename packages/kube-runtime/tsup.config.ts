@@ -1,4 +1,8 @@
 import { defineConfig } from 'tsup';
-import { base } from '../../tsup.base.ts';
+import { sharing } from '../../tsup.base.ts';
 
-export default defineConfig({ ...base, entry: ['src/index.ts', 'src/yaml.ts'] });
+// The entries recognise each other's errors by their class.
+export default defineConfig({
+  ...sharing,
+  entry: ['src/index.ts', 'src/yaml.ts', 'src/internal.ts'],
+});

@@ -1,4 +1,4 @@
 import { defineConfig } from 'tsup';
 import { pure } from '../../tsup.base.ts';
 
-export default defineConfig({ ...pure, entry: ['src/index.ts', 'src/rules.ts'] });
+export default defineConfig({ ...pure, entry: ['src/index.ts', 'src/internal.ts'] });

@@ -10,7 +10,7 @@ const license = readFileSync(
   'utf8',
 );
 
-const entry = ['src/index.ts', 'src/gardenlet.ts', 'src/features.ts'];
+const entry = ['src/index.ts', 'src/gardenlet.ts', 'src/features.ts', 'src/internal.ts'];
 const esm = { ...pure, entry, format: 'esm', clean: ['dist/*.js', 'dist/*.js.map'] } as const;
 /** The hash library is ESM alone, which not everything that is CommonJS can require: jest can't. */
 const cjs = {

@@ -4,18 +4,14 @@ import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { pure } from './type-check-consumers.mjs';
 
-const oneNode = [
-  { names: 'phases', ceiling: 1000 },
-  { names: 'decodeNode', ceiling: 7000 },
-  { names: 'decodeNode, transitionNode', ceiling: 22_000 },
-];
-
 /**
  * The largest size in bytes, minified and gzipped. A small import shows that the rest of its
  * package stays behind.
  */
 const imports = [
-  ...['node-state', 'state-machine'].flatMap((from) => oneNode.map((row) => ({ from, ...row }))),
+  { from: 'node-state', names: 'phases', ceiling: 1000 },
+  { from: 'node-state', names: 'decodeNode', ceiling: 7000 },
+  { from: 'node-state', names: 'decodeNode, transitionNode', ceiling: 22_000 },
   { from: 'admission-handlers', names: 'answerReview', ceiling: 1000 },
   { from: 'api', names: 'isInPlace', ceiling: 1000 },
   { from: 'declared-features', names: 'matchNode', ceiling: 1500 },

@@ -6,8 +6,7 @@ import { formatMessage } from 'publint/utils';
 
 /**
  * TypeScript's old resolution, `node10`, knows no `exports`, and finds further entries only through
- * `typesVersions`. The root of state-machine is made of the entries of these packages, and its
- * types would silently become `any` there.
+ * `typesVersions`. These packages support it.
  */
 const needsNode10 = ['node-state', 'rollout'];
 

@@ -10,7 +10,6 @@ export const pure = [
   'worker-pool',
   'node-state',
   'rollout',
-  'state-machine',
   'declared-features',
   'admission-handlers',
 ];
@@ -27,7 +26,7 @@ export const typeCheckConsumers = async (packed, folder) => {
 /** The plugin has its own copy of the types that it takes from our other packages. */
 const acrossPackages = `
 import { renderTimeline } from '@gardener-inplace/cli';
-import type { Timeline } from '@gardener-inplace/state-machine';
+import type { Timeline } from '@gardener-inplace/rollout';
 export const draw = (timeline: Timeline): string => renderTimeline('Rollout', [timeline]);
 // @ts-expect-error: this line would compile if the copy had turned into any
 renderTimeline('Rollout', [{ pool: 'gpu', nodes: [], bands: 1 }]);
@@ -50,9 +49,7 @@ const compileConsumer = async (packed, folder, types) => {
     join(folder, 'cjs.cts'),
     use((entry, index) => `import entry${index} = require('${entry}');`),
   );
-  const hasBoth = ['cli', 'state-machine'].every((name) =>
-    packed.some((each) => each.folder === name),
-  );
+  const hasBoth = ['cli', 'rollout'].every((name) => packed.some((each) => each.folder === name));
   writeFileSync(join(folder, 'across.mts'), hasBoth ? acrossPackages : '');
   writeFileSync(
     join(folder, 'tsconfig.json'),

@@ -151,7 +151,7 @@ const checkSbom = (repository, version) => {
   );
   const listed = components.map(({ purl }) => decodeURIComponent(purl));
   const inImage = published().filter(
-    ({ folder }) => !['simulation', 'state-machine', 'test-cluster'].includes(folder),
+    ({ folder }) => !['simulation', 'test-cluster'].includes(folder),
   );
   const manifests = inImage.map(({ folder }) =>
     readJson(join(repository, 'packages', folder, 'package.json')),

@@ -173,13 +173,13 @@ export const installFromClone = (major) => async (sandbox) => {
 
 /** @param {Sandbox} sandbox */
 export const installFromPackCommand = async ({ repository, project, registry }) => {
-  const line = await runIn(repository, ['npm', 'run', '--silent', 'pack', '--', 'state-machine']);
+  const line = await runIn(repository, ['npm', 'run', '--silent', 'pack', '--', 'rollout']);
   assert.ok(
     !existsSync(join(repository, 'dist')),
     "the prepare script must do nothing in a developer's checkout",
   );
   const user = project('tarballs');
   await runIn(user, ['sh', '-c', line]);
-  await assertOnly(user, ['api', 'node-state', 'rollout', 'state-machine']);
+  await assertOnly(user, ['api', 'node-state', 'rollout']);
   await assertNeverAsked(registry);
 };

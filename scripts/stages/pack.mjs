@@ -38,7 +38,7 @@ const withTarballs = async (names, use) => {
 };
 
 /**
- * `npm run pack -- state-machine`: packs the named packages and those they depend on. Standard
+ * `npm run pack -- rollout`: packs the named packages and those they depend on. Standard
  * output is the install line alone.
  * @param {string[]} args
  */

@@ -1,4 +1,5 @@
-import { type Input, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
+import { nearMisses, requireOptions } from '@gardener-inplace/api/internal';
 import {
   admit,
   type ClusterNodes,

@@ -5,7 +5,7 @@ import type {
   NamespacedCloudProfile,
   Shoot,
 } from '@gardener-inplace/api';
-import { kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
+import { kindProblem, offeredProfile } from '@gardener-inplace/api/internal';
 import {
   checkStructure,
   type FieldError,

@@ -14,7 +14,6 @@
 export {
   allowed,
   answerReview,
-  reviewProblem,
   type AdmissionRequest,
   type AdmissionReview,
   type Handler,
@@ -34,6 +33,5 @@ export { judgeInPlacePool, type InPlacePoolVerdict } from './pool-verdict.js';
 export { extenderRoute, reviewRoute, type Answer, type Route } from './routes.js';
 export {
   declaredFeaturesHandler,
-  featureGateWarnings,
   type DeclaredFeaturesHandlerOptions,
 } from './declared-features.js';

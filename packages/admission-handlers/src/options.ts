@@ -1,4 +1,4 @@
-import { nearMisses } from '@gardener-inplace/api';
+import { nearMisses } from '@gardener-inplace/api/internal';
 import type { JudgeShootOptions, ShootRule, ValidationOptions } from '@gardener-inplace/validation';
 
 /** Returns the options for one request. */

@@ -1,7 +1,7 @@
 // The one verdict on an InPlacePool. It is here because it needs `validation` and `rollout`, and
 // neither may carry the other's weight.
-import { type InPlacePool, type Input, isRecord, nearMisses } from '@gardener-inplace/api';
-import { sameContent, warnOfKind } from '@gardener-inplace/api/helpers';
+import type { InPlacePool, Input } from '@gardener-inplace/api';
+import { isRecord, nearMisses, sameContent, warnOfKind } from '@gardener-inplace/api/internal';
 import { checkPolicy, type PolicyError } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import {

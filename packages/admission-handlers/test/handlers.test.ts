@@ -6,9 +6,9 @@ import {
   declaredFeaturesHandler,
   machineDeploymentHandler,
   namespacedCloudProfileHandler,
-  reviewProblem,
   shootHandler,
 } from '../src/index.js';
+import { reviewProblem } from '../src/review.js';
 import { cloudProfile, request, review, shoot } from './objects.js';
 
 const handler = shootHandler({

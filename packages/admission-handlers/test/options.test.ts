@@ -4,11 +4,11 @@ import {
   answerReview,
   cloudProfileHandler,
   declaredFeaturesHandler,
-  featureGateWarnings,
   machineDeploymentHandler,
   namespacedCloudProfileHandler,
   shootHandler,
 } from '../src/index.js';
+import { featureGateWarnings } from '../src/declared-features.js';
 import { cloudProfile, request, review, shoot } from './objects.js';
 
 const cloudProfileOf = () => cloudProfile;

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
-import { featureGateWarnings } from '@gardener-inplace/admission-handlers';
+import { featureGateWarnings } from '@gardener-inplace/admission-handlers/internal';
 import {
   createKubeClient,
   type ProgramContext,

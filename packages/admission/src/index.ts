@@ -15,15 +15,10 @@ export {
   type AdmissionServer,
   type AdmissionServerOptions,
 } from './server.js';
-export { readCertificate, type CertificateFiles, type CertificatePair } from './certificate.js';
-export { admissionAccess, type QuestionState, type WebhookQuestion } from './questions.js';
+export type { CertificateFiles } from './certificate.js';
+export type { QuestionState, WebhookQuestion } from './questions.js';
 export { startWebhook, type Webhook, type WebhookOptions } from './webhook.js';
-export {
-  admissionConfigSchema,
-  parseAdmissionConfig,
-  readAdmissionConfig,
-  type AdmissionConfig,
-} from './config.js';
+export { admissionConfigSchema, readAdmissionConfig, type AdmissionConfig } from './config.js';
 export { webhookConfiguration } from './webhook-configuration.js';
 export type { WebhookConfigurationOptions, WebhookPlace } from './webhook-options.js';
 export { webhookManifests, type WebhookManifestOptions } from './webhook-manifests.js';

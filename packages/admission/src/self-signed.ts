@@ -7,9 +7,9 @@ import {
   type KubeObject,
   type Logger,
   type Manifest,
-  sleep,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { CertificatePair } from './certificate.js';
 
 /**

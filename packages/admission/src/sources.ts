@@ -9,8 +9,8 @@ import {
   type Logger,
   type Metrics,
   type Resource,
-  sleep,
 } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { idleMilliseconds, isCurrent, reportStaleness } from './staleness.js';
 
 export type SourceName =

@@ -1,10 +1,5 @@
-import {
-  type Clock,
-  type InformerHealth,
-  type Logger,
-  type Metrics,
-  sleep,
-} from '@gardener-inplace/kube-runtime';
+import type { Clock, InformerHealth, Logger, Metrics } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 
 /**
  * API servers send a bookmark about once a minute. A cache that has received nothing for longer is

@@ -1,12 +1,11 @@
 import { mergePatch } from '@gardener-inplace/api/helpers';
+import type { ConfigSchema, Manifest } from '@gardener-inplace/kube-runtime';
 import {
   accessManifests,
-  type ConfigSchema,
   configTypes,
   defineConfig,
-  type Manifest,
   programManifests,
-} from '@gardener-inplace/kube-runtime';
+} from '@gardener-inplace/kube-runtime/internal';
 import {
   type AdmissionConfig,
   admissionFields,

@@ -1,10 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import {
-  type ConfigProblem,
-  type ConfigSchema,
-  configTypes,
-  defineConfig,
-} from '@gardener-inplace/kube-runtime';
+import type { ConfigProblem, ConfigSchema } from '@gardener-inplace/kube-runtime';
+import { configTypes, defineConfig } from '@gardener-inplace/kube-runtime/internal';
 import { admissionFields, versionProblems } from './config.js';
 import { allQuestions, type WebhookQuestion } from './questions.js';
 

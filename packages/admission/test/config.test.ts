@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { parseAdmissionConfig, readAdmissionConfig } from '../src/index.js';
+import { readAdmissionConfig } from '../src/index.js';
+import { parseAdmissionConfig } from '../src/config.js';
 
 describe('the configuration', () => {
   it('is read from YAML', async () => {

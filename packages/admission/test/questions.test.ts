@@ -6,7 +6,8 @@ import {
   silentLogger,
 } from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import { admissionAccess, startWebhook, type Webhook, type WebhookQuestion } from '../src/index.js';
+import { startWebhook, type Webhook, type WebhookQuestion } from '../src/index.js';
+import { admissionAccess } from '../src/questions.js';
 import { cloudProfile, review, shoot } from './objects.js';
 
 let cluster: TestCluster;

@@ -6,8 +6,8 @@ import {
   KubeError,
   type ManualClock,
   silentLogger,
-  sleep,
 } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { createSources } from '../src/sources.js';
 
 let clock: ManualClock;

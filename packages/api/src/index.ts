@@ -15,8 +15,7 @@
 
 // Name things in a cluster
 export { resources, type ResourceType } from './resources.js';
-export { marks, operations, inPlaceReasons, type InPlaceReason } from './marks.js';
-export { customResources, type CustomResourceTraits } from './custom-resources.js';
+export { marks, operations } from './marks.js';
 
 // Read a Shoot or a CloudProfile
 export { isInPlace, isManualInPlace } from './shoot/update-strategy.js';
@@ -30,42 +29,30 @@ export type { Reading, Vocabulary, VocabularyConflict } from './vocabulary/vocab
 export {
   comparisonResult,
   orderVersions,
-  minorSkipResult,
   type VersionOperator,
 } from './values/version-comparison.js';
-export { parseVersion, normalizeVersion, majorMinor, type Version } from './values/version.js';
+export { parseVersion, type Version } from './values/version.js';
 export {
   parseQuantity,
   compareQuantities,
-  canonicalQuantity,
-  formatQuantity,
   type Quantity,
   type QuantityFormat,
 } from './values/quantity.js';
-export { durationMilliseconds, parseDuration, formatDuration } from './values/duration.js';
-export { isIntOrPercent, resolveIntOrPercent } from './values/int-or-percent.js';
-export { timeOf } from './input/time.js';
+export { durationMilliseconds, parseDuration } from './values/duration.js';
+export { resolveIntOrPercent } from './values/int-or-percent.js';
 export type { Order, Result, ValueError } from './values/result.js';
 
 // Work with whole objects
 export { schemas } from './schemas/schemas.generated.js';
 export { openSchema } from './schemas/open-schema.js';
 export type { JsonSchema } from './schemas/json-schema.js';
-export { inPlacePoolDefinition } from './schemas/in-place-pool-definition.generated.js';
 export { toPlain, type Input } from './input/input.js';
+export type { InputOptions } from './input/options.js';
 
 // Read a Worker, an OperatingSystemConfig or a MachineDeployment
 export { kubeletConfigOf } from './vocabulary/kubelet-config.js';
 export { inPlaceSpecOf, osUpdateOf } from './vocabulary/operating-system-config.js';
 export { orchestrationTypeOf } from './vocabulary/orchestration-type.js';
-
-// Write a field in one of the two vocabularies
-export { writeInPlaceConfig } from './vocabulary/image-in-place-updates.js';
-export { writePendingWorkers } from './vocabulary/pending-workers.js';
-export { writeForce } from './vocabulary/force.js';
-export { writeKubeletConfig } from './vocabulary/kubelet-config.js';
-export { writeInPlaceSpec, writeOsUpdate } from './vocabulary/operating-system-config.js';
-export { writeOrchestrationType } from './vocabulary/orchestration-type.js';
 
 // The types of the objects
 export type * from './kinds/meta.js';
@@ -84,9 +71,3 @@ export type * from './kinds/node.js';
 export type * from './kinds/pod.js';
 export type * from './kinds/pod-disruption-budget.js';
 export type * from './kinds/secret.js';
-
-// Plumbing of this project's packages
-export { nearMisses, nearestName } from './input/near-misses.js';
-export { requireOptions, type InputOptions } from './input/options.js';
-export { requireTime, requireTimestamp } from './input/time.js';
-export { isRecord } from './values/record.js';

@@ -353,21 +353,17 @@ export const marks = {
   paused: 'inplace.gardener.cloud/paused',
 } as const;
 
-/** Reasons of the shipped `InPlaceUpdate` node condition. */
-export const inPlaceReasons = [
-  'CandidateForUpdate',
-  'SelectedForUpdate',
-  'DrainSuccessful',
-  'ReadyForUpdate',
-  'UpdateSuccessful',
-  'UpdateFailed',
-] as const;
-
 /**
  * Reasons of the shipped `InPlaceUpdate` node condition, in order of progress. The last two are
  * alternatives.
  */
-export type InPlaceReason = (typeof inPlaceReasons)[number];
+export type InPlaceReason =
+  | 'CandidateForUpdate'
+  | 'SelectedForUpdate'
+  | 'DrainSuccessful'
+  | 'ReadyForUpdate'
+  | 'UpdateSuccessful'
+  | 'UpdateFailed';
 
 /** Annotations on a Shoot. */
 export const operations = {

@@ -10,14 +10,13 @@ import {
   orchestrationTypeOf,
   osUpdateOf,
   pendingWorkersOf,
-  writeForce,
-  writeInPlaceConfig,
-  writeInPlaceSpec,
-  writeKubeletConfig,
-  writeOrchestrationType,
-  writeOsUpdate,
-  writePendingWorkers,
 } from '../src/index.js';
+import { writeForce } from '../src/vocabulary/force.js';
+import { writeInPlaceConfig } from '../src/vocabulary/image-in-place-updates.js';
+import { writeKubeletConfig } from '../src/vocabulary/kubelet-config.js';
+import { writeInPlaceSpec, writeOsUpdate } from '../src/vocabulary/operating-system-config.js';
+import { writeOrchestrationType } from '../src/vocabulary/orchestration-type.js';
+import { writePendingWorkers } from '../src/vocabulary/pending-workers.js';
 
 const cyclic: Record<string, unknown> = {};
 cyclic['self'] = [cyclic];

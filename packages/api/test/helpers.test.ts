@@ -1,17 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  controllerOf,
-  editDistance,
-  findCondition,
-  groupBy,
-  isReady,
-  listed,
-  mergePatch,
-  nameOf,
-  own,
-  parseJson,
-  sameContent,
-} from '../src/helpers.js';
+import { findCondition, isReady, mergePatch, nameOf } from '../src/helpers.js';
+import { own, parseJson, sameContent } from '../src/helpers/json.js';
+import { groupBy, listed } from '../src/helpers/lists.js';
+import { controllerOf } from '../src/helpers/objects.js';
+import { editDistance } from '../src/input/near-misses.js';
 
 const ready = (...statuses: readonly string[]) => ({
   status: {

@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
-import { annotationsOf, fnv32a, isMoment } from '../src/helpers.js';
+import { annotationsOf, fnv32a } from '../src/helpers.js';
+import { isMoment } from '../src/input/time.js';
 
 it.each([
   [{ metadata: { annotations: { a: 'b' } } }, { a: 'b' }],

@@ -10,8 +10,8 @@ import type {
   ShootWorker,
   Version,
   WorkerPool,
-  writeForce,
 } from '../src/index.js';
+import type { writeForce } from '../src/vocabulary/force.js';
 import { inPlaceConfigOf, isInPlace, parseVersion } from '../src/index.js';
 
 /** Compiles only where the two types are the same. */

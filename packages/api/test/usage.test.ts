@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import * as api from '../src/index.js';
+import { writeInPlaceConfig } from '../src/vocabulary/image-in-place-updates.js';
 
 describe('typical use', () => {
   it('reads one vocabulary and writes the other', () => {
@@ -14,7 +15,7 @@ describe('typical use', () => {
       ok: true,
       value: true,
     });
-    expect(api.writeInPlaceConfig(image, config, 'shipped')).toEqual({
+    expect(writeInPlaceConfig(image, config, 'shipped')).toEqual({
       version: '1443.8.0',
       inPlaceUpdates: { supported: true, minVersionForUpdate: '1312.3.0' },
     });

@@ -2,7 +2,7 @@
 // The program `gardener-inplace-controller`. It connects to the clusters, checks its permissions,
 // and runs the controller for MachineDeployments or for InPlacePools while it is the leader.
 import { createRequire } from 'node:module';
-import { unreplacedVariables } from '@gardener-inplace/api/helpers';
+import { unreplacedVariables } from '@gardener-inplace/api/internal';
 import {
   type Clock,
   createKubeClient,

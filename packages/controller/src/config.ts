@@ -1,12 +1,8 @@
 // The configuration file of `gardener-inplace-controller`: its fields, parsing and validation.
-import { isRecord, parseVersion } from '@gardener-inplace/api';
-import {
-  type ConfigProblem,
-  type ConfigSchema,
-  configTypes,
-  defineConfig,
-  readConfigFile,
-} from '@gardener-inplace/kube-runtime';
+import { parseVersion } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
+import type { ConfigProblem, ConfigSchema } from '@gardener-inplace/kube-runtime';
+import { configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime/internal';
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import { policySchema } from '@gardener-inplace/rollout/policy';
 import { commandProblems } from './calls/policy.js';

@@ -26,12 +26,7 @@ export { type ConductorOptions, runConductor } from './node-pools/conductor.js';
 export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
 
 // Configure and deploy the controller
-export {
-  type ControllerConfig,
-  controllerConfigSchema,
-  parseControllerConfig,
-  readControllerConfig,
-} from './config.js';
+export { type ControllerConfig, controllerConfigSchema, readControllerConfig } from './config.js';
 export {
   controllerManifests,
   type ControllerManifestOptions,
@@ -39,25 +34,10 @@ export {
 } from './manifests/controller-manifests.js';
 export type { Manifest } from '@gardener-inplace/kube-runtime';
 
-// Write the controller's RBAC roles yourself
-export {
-  agentSecretAccess,
-  controlAccess,
-  disruptionAccess,
-  eventAccess,
-  shootInfoAccess,
-  targetAccess,
-} from './access.js';
-export { callSecretAccess } from './calls/policy.js';
-
 // Apply plans in a controller of your own
 export type { ClusterConnection } from './cluster-connection.js';
 export { sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';
 export { createEvictionMemory, type EvictionMemory } from './loop/eviction-memory.js';
-
-// Queue the pools of MachineDeployments, and detect machine-controller-manager
-export { poolKey } from './machines/caches.js';
-export { rivalLeases } from './machines/competing-controller.js';
 
 // Use the resources of Gardener with client-node
 export type {

@@ -1,5 +1,5 @@
 // Sends the writes of a plan for a caller who runs the planner in a controller of their own.
-import { nearMisses } from '@gardener-inplace/api';
+import { nearMisses } from '@gardener-inplace/api/internal';
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import { type ClusterConnection, resolveClient } from './cluster-connection.js';

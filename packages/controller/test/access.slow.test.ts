@@ -5,14 +5,14 @@ import {
   createKubeClient,
   createLeaderElector,
 } from '@gardener-inplace/kube-runtime';
-import { nodeLeaseAccess } from '../src/access.js';
 import {
   controlAccess,
-  createPoolRecorder,
   disruptionAccess,
   eventAccess,
+  nodeLeaseAccess,
   targetAccess,
-} from '../src/index.js';
+} from '../src/access.js';
+import { createPoolRecorder } from '../src/index.js';
 import { namespace, pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
 /** Each right as `where verb resource`, and the object where the rule names some. */

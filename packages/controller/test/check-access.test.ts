@@ -1,10 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  createManualClock,
-  describeStartFailure,
-  KubeError,
-  type KubeObject,
-} from '@gardener-inplace/kube-runtime';
+import { createManualClock, KubeError, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { describeStartFailure } from '@gardener-inplace/kube-runtime/internal';
 import { checkAccess } from '../src/check-access.js';
 
 interface Review {

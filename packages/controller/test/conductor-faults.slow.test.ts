@@ -1,5 +1,6 @@
 import { marks, resources } from '@gardener-inplace/api';
-import { type KubeClient, KubeError, sleep, systemClock } from '@gardener-inplace/kube-runtime';
+import { type KubeClient, KubeError, systemClock } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { runConductor } from '../src/index.js';

@@ -1,10 +1,7 @@
-import { defineConfig } from '@gardener-inplace/kube-runtime';
+import { defineConfig } from '@gardener-inplace/kube-runtime/internal';
 import { describe, expect, it } from '@jest/globals';
-import {
-  controllerConfigSchema,
-  parseControllerConfig,
-  readControllerConfig,
-} from '../src/index.js';
+import { controllerConfigSchema, readControllerConfig } from '../src/index.js';
+import { parseControllerConfig } from '../src/config.js';
 
 describe('the configuration', () => {
   it('is read from YAML', async () => {

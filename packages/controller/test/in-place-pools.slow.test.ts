@@ -17,7 +17,8 @@ import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { parseControllerConfig, runInPlacePools, sendWrites } from '../src/index.js';
+import { runInPlacePools, sendWrites } from '../src/index.js';
+import { parseControllerConfig } from '../src/config.js';
 import { readyPod } from './manual-pool.js';
 
 const limitMilliseconds = 500_000;

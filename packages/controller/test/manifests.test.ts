@@ -1,10 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import {
-  type ControllerManifestOptions,
-  controllerManifests,
-  parseControllerConfig,
-} from '../src/index.js';
+import { type ControllerManifestOptions, controllerManifests } from '../src/index.js';
+import { parseControllerConfig } from '../src/config.js';
 
 type Loose = KubeObject & Readonly<Record<string, never>>;
 const find = (objects: readonly KubeObject[], kind: string, namespace?: string): Loose =>

@@ -9,8 +9,8 @@ import {
   createMetrics,
   type KubeClient,
   type Occurrence,
-  sleep,
 } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import type { NodesPlan } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';

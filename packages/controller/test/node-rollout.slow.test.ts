@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import { type NodesPlan, planNodes } from '@gardener-inplace/rollout';
-import { readNodesLease } from '@gardener-inplace/rollout/nodes';
+import { readNodesLease } from '@gardener-inplace/rollout/internal';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type NodeRolloutOptions, runNodeRollout, sendWrites } from '../src/index.js';

@@ -3,7 +3,8 @@
 import { once } from 'node:events';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { mergePatch, nameOf } from '@gardener-inplace/api/helpers';
-import { createKubeClient, sleep } from '@gardener-inplace/kube-runtime';
+import { createKubeClient } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import type { NodesPlan } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';

@@ -1,7 +1,8 @@
 // What the loop reads for the planners beside nodes, pods and budgets.
 import { setTimeout } from 'node:timers/promises';
 import { type InPlacePool, marks, type Node, type Pod, resources } from '@gardener-inplace/api';
-import { controlPlaneLabels, nameOf } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { controlPlaneLabels } from '@gardener-inplace/api/internal';
 import * as planners from '@gardener-inplace/rollout';
 import * as plainPools from '@gardener-inplace/rollout/nodes';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';

@@ -72,7 +72,7 @@ export { createRegistry, type Registry } from './registry/registry.js';
 export type { Feature, FeatureRequirements } from './feature.js';
 export { requirementsOf } from './registry/requirements.js';
 export { isMechanismOn } from './registry/gates.js';
-export { leftovers, recommendedMaxVersion, retiredFeatures } from './registry/retirement.js';
+export { recommendedMaxVersion, retiredFeatures } from './registry/retirement.js';
 
 // Act as the scheduler's plugin
 export { preFilter, preFilterStateKey, type PreFilterResult } from './scheduler/pre-filter.js';

@@ -1,7 +1,7 @@
 // Reads pods and nodes that have not been validated. Callers may pass anything, so these functions
 // return a fallback or warn where a plain read would throw.
 import { toPlain, type Input, type Node, type Pod } from '@gardener-inplace/api';
-import { kindProblem, warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/helpers';
+import { kindProblem, warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/internal';
 
 /**
  * Returns the result of `read`, or undefined if it throws. An unvalidated object may have null

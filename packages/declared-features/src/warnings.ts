@@ -1,7 +1,6 @@
 // Warns of mistakes in a caller's settings that would otherwise change an answer unnoticed. They
 // are warnings because the exported functions have never thrown for such mistakes.
-import { nearMisses } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { nearMisses, warnOfKind } from '@gardener-inplace/api/internal';
 
 /** Node.js and browsers both have it, but this package is compiled without the types of either. */
 declare const console: { warn(warning: Error): void };

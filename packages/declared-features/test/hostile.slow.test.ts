@@ -110,7 +110,6 @@ const questions: Readonly<Record<string, (odd: never, component: features.Compon
     matchNode: (odd) => features.matchNode(['A'], odd),
     knownNames: (odd) => features.knownNames(features.forVersion('1.37'), odd),
     registeredNames: (odd) => features.registeredNames(features.forVersion('1.37'), [odd]),
-    leftovers: (odd) => [features.leftovers(odd, '1.36.2'), features.leftovers([odd], '1.36.2')],
     preFilter: (odd, component) => features.preFilter(odd, component),
     filter: (odd, component) => features.filter(['A'], odd, component),
     nodeView: (odd, component) => features.nodeView(odd, component),

@@ -19,14 +19,11 @@ export {
   type KubeClientOptions,
 } from './client/client.js';
 export type { RequestFacts } from './client/call.js';
-export { inClusterNamespace } from './client/access/in-cluster.js';
-export { readKubeconfigContexts } from './client/access/kubeconfig-files.js';
 export type { KubeConfigShape } from './client/access/kube-config.js';
 export type { Impersonation, ServerOptions } from './client/access/server.js';
 export { isKubeError, KubeError, type KubeErrorFacts } from './client/error.js';
 export type { KubeFetch } from './client/fetch-transport.js';
-export { createHttpAgent } from './client/proxy/agent.js';
-export { isExpired, listAll, type ListAllOptions } from './client/list-all.js';
+export { listAll, type ListAllOptions } from './client/list-all.js';
 export type {
   CallOptions,
   DeleteOptions,
@@ -43,37 +40,21 @@ export type {
   WatchOptions,
   WriteOptions,
 } from './client/port.js';
-export { type Backoff, type BackoffOptions, createBackoff } from './clock/backoff.js';
 export { type Clock, systemClock, type Timer } from './clock/clock.js';
 export { createManualClock, type ManualClock } from './clock/manual-clock.js';
 export { createServerClock } from './clock/server-clock.js';
 export { readReplicas } from './client/read-replicas.js';
-export { readServerVersion } from './client/server-version.js';
-export { sleep } from './clock/sleep.js';
-export {
-  evictionOutcomeOf,
-  evictPod,
-  type EvictionOutcome,
-  type PodToEvict,
-} from './eviction/evict-pod.js';
+export { evictPod, type EvictionOutcome, type PodToEvict } from './eviction/evict-pod.js';
 export type { AddedFacts, ChangeHandlers, DeletedFacts } from './informer/handlers.js';
 export type { InformerHealth } from './informer/health.js';
 export { informerCheck, waitForSync } from './informer/informer-check.js';
 export { createInformer, type Informer, type InformerOptions } from './informer/informer.js';
-export { type Indexers, keyOf, referenceOf } from './informer/store.js';
+export { type Indexers, keyOf } from './informer/store.js';
 export { ConfigError, type ConfigErrorFacts, type ConfigProblem } from './program/config-error.js';
-export { isYamlTooDeep, readConfigFile } from './program/config-file.js';
-export { readTextFile } from './text/read-text-file.js';
-export { type ConfigSchema, configTypes } from './program/config-schema.js';
-export { type ConfigFormat, defineConfig } from './program/define-config.js';
+export type { ConfigSchema } from './program/config-schema.js';
 export { type Program, type ProgramContext, runProgram } from './program/program.js';
-export {
-  accessManifests,
-  type AccessManifestOptions,
-  type Manifest,
-} from './manifests/access-manifests.js';
-export { programManifests, type ProgramManifestOptions } from './manifests/program-manifests.js';
-export { describeStartFailure, StartError } from './process/start-failure.js';
+export type { Manifest } from './manifests/access-manifests.js';
+export { StartError } from './process/start-failure.js';
 export {
   createLogger,
   type LogFields,
@@ -96,8 +77,7 @@ export {
   type WorkQueue,
   type WorkQueueOptions,
 } from './queue/work-queue.js';
-export { mergePatchOf, patchIfChanged } from './client/patch-if-changed.js';
-export { microTime } from './clock/micro-time.js';
+export { patchIfChanged } from './client/patch-if-changed.js';
 export type { EventReference, Occurrence } from './events/event.js';
 export {
   createEventRecorder,
@@ -125,13 +105,10 @@ export {
   type ShutdownOptions,
   type ShutdownStep,
 } from './process/shutdown.js';
-export { createOwnWrites, type OwnWrites, type OwnWritesOptions } from './informer/own-writes.js';
 export {
   type AccessQuestion,
   type AccessRule,
   type MissingAccess,
-  missingAccess,
   MissingAccessError,
   requireAccess,
 } from './access-review/missing-access.js';
-export { finalize, type Finalized, type Finalizer } from './finalizers/finalizer.js';

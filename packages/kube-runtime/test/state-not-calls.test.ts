@@ -42,12 +42,12 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'packages/kube-runtime/test/client/watch.slow.test.ts':
     'the keep-alive of a socket, which can not be read',
   'packages/node-update/test/pools/reports.test.ts': 'the random part of a pause',
-  'packages/state-machine/test/damaged-objects.test.ts': muted,
   'packages/test-cluster/test/cluster.slow.test.ts': 'a warning of the process',
   'packages/validation/test/malformed.slow.test.ts': muted,
   'packages/worker-pool/test/malformed-input.slow.test.ts': muted,
   'packages/worker-pool/test/odd-content.test.ts': muted,
   'tests/bench/test/measure.test.ts': 'the clock and the processor time of the process',
+  'tests/conformance/test/clients/damaged-objects.test.ts': muted,
   'tests/conformance/test/clients/dropped-fields.test.ts': 'a warning on the console',
   'tests/conformance/test/clients/every-function.slow.test.ts': muted,
   'tests/conformance/test/clients/lookups-and-ports.test.ts': muted,

@@ -1,11 +1,10 @@
 // Builds the Kubernetes objects that a cluster needs for its node agents.
+import type { ConfigProblem, Manifest } from '@gardener-inplace/kube-runtime';
 import {
   accessManifests,
-  type ConfigProblem,
   configTypes,
   defineConfig,
-  type Manifest,
-} from '@gardener-inplace/kube-runtime';
+} from '@gardener-inplace/kube-runtime/internal';
 import { agentAccess, agentLeaseAccess, agentSecretAccessTo } from './access.js';
 import { leasePrefix } from './adapters/health-reports.js';
 import {

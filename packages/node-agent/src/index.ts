@@ -12,20 +12,15 @@
 export {
   type CertificateRequester,
   type CertificateSubject,
-  classifyCommand,
   type ClientCertificate,
   type Clock,
   type CommandRequest,
   type CommandResult,
   type CommandRunner,
   type CommandTrace,
-  type CommandVerdict,
   type ContainerdProgram,
   createMemoryNode,
-  createTokenSync,
   decideNext,
-  decideOsUpdate,
-  defaultTimeouts,
   type Facts,
   type Failure,
   type FailureCode,
@@ -43,16 +38,12 @@ export {
   type NodeAgentEnd,
   type NodeAgentOptions,
   type NodeApi,
-  type OsUpdateDecision,
-  type OsUpdateFacts,
   type OsUpdateRecord,
-  paths,
   type Plan,
   planChange,
   type PlanFacts,
   type PlanProblem,
   type PodReference,
-  podsToRestart,
   type Ports,
   type ProblemReporter,
   type RegistryProbe,
@@ -69,7 +60,6 @@ export {
   type UnitState,
   type WaitReason,
 } from '@gardener-inplace/node-update';
-export { agentAccess, agentLeaseAccess, agentSecretAccess, agentSecretAccessTo } from './access.js';
 export type { Order } from '@gardener-inplace/node-state/agent';
 export { createRootedFiles } from './adapters/rooted-files.js';
 export { createSystemctl, type SystemctlOptions } from './adapters/systemctl.js';

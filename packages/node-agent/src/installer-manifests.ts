@@ -1,13 +1,9 @@
 // Builds the DaemonSet that installs the agent for InPlacePools on every node, and the agent's
 // role.
-import { isRecord, marks, resources } from '@gardener-inplace/api';
-import {
-  accessManifests,
-  type ConfigProblem,
-  type ConfigSchema,
-  configTypes,
-  type Manifest,
-} from '@gardener-inplace/kube-runtime';
+import { marks, resources } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
+import type { ConfigProblem, ConfigSchema, Manifest } from '@gardener-inplace/kube-runtime';
+import { accessManifests, configTypes } from '@gardener-inplace/kube-runtime/internal';
 import { kubeadmKubeconfig } from './config/kubelet-kubeconfig.js';
 import { readAgentConfig } from './config/read-agent-config.js';
 

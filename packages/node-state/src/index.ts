@@ -19,7 +19,7 @@ export { decodeNode } from './public/nodes.js';
 export { transitionNode } from './public/transition-node.js';
 
 // See what can happen
-export { phases, phaseMeanings, holdsSlot, type Phase } from './node/phase.js';
+export { phases, phaseMeanings, type Phase } from './node/phase.js';
 export {
   possibleTransitions,
   transitionFor,

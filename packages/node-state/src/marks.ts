@@ -1,12 +1,7 @@
 // The labels, annotations and condition behind the phases. `decodeNode` and `transitionNode` are
 // built from these.
 
-export {
-  conditionOf,
-  conditionReasonOf,
-  inPlaceConditionFor,
-  mergeCondition,
-} from './node/condition.js';
+export { conditionOf } from './node/condition.js';
 export type { EncodeContext } from './node/encode.js';
 export { claimId } from './node/marks.js';
 export type { NodePatch } from './node/patch.js';

@@ -1,11 +1,7 @@
 import type { Condition, Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import {
-  conditionOf,
-  conditionReasonOf,
-  inPlaceConditionFor,
-  mergeCondition,
-} from '../src/marks.js';
+import { conditionOf } from '../src/marks.js';
+import { conditionReasonOf, inPlaceConditionFor, mergeCondition } from '../src/node/condition.js';
 
 const candidate = 'node.machine.sapcloud.io/candidate-for-update';
 const selected = 'node.machine.sapcloud.io/selected-for-update';

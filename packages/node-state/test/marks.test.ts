@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Node } from '@gardener-inplace/api';
-import { formatAttempt, parseAttempt } from '../src/agent.js';
+import { formatAttempt, parseAttempt } from '../src/node/attempt.js';
 import { readMarks } from '../src/marks.js';
 import { has, nodeWith, type Part, today } from './nodes.js';
 

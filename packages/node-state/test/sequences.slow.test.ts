@@ -5,7 +5,6 @@ import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import {
   decodeNode,
-  holdsSlot,
   lint,
   type NodeEvent,
   phases,
@@ -13,6 +12,7 @@ import {
   transitionNode,
   transitions,
 } from '../src/index.js';
+import { holdsSlot } from '../src/node/phase.js';
 import { encodeEffects } from '../src/marks.js';
 import { patched } from './api-server.js';
 

@@ -4,13 +4,13 @@ import { describe, expect, it } from '@jest/globals';
 import { dotDiagram, mermaidDiagram, svgDiagram } from '../src/diagrams.js';
 import {
   decodeNode,
-  holdsSlot,
   type NodeEvent,
   phases,
   transitionNode,
   type TransitionNodeOptions,
   transitions,
 } from '../src/index.js';
+import { holdsSlot } from '../src/node/phase.js';
 import { nodePatch } from '../src/internal.js';
 import { has, nodeWith, type Part, softTaint, today } from './nodes.js';
 

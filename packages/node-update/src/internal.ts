@@ -37,4 +37,7 @@ export {
   UnitBusy,
   unitProblem,
 } from './problems/problem.js';
-export { defaultSettings, longestTimer } from './settings.js';
+export { defaultSettings, defaultTimeouts, longestTimer } from './settings.js';
+
+export { createTokenSync } from './credentials/secret-tokens.js';
+export { paths } from './paths.js';

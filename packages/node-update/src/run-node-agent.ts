@@ -16,7 +16,7 @@ export interface NodeAgentOptions extends Partial<Omit<Settings, 'nodeName' | 't
   readonly ports: Ports;
   /** Name of the Node object. */
   readonly nodeName: string;
-  /** In milliseconds. Default: `defaultTimeouts`. */
+  /** In milliseconds. Each has its default in {@link Timeouts}. */
   readonly timeouts?: Partial<Timeouts>;
   /** Stops the agent. */
   readonly signal: AbortSignal;

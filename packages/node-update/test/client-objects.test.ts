@@ -1,6 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
-import { createMemoryNode, type NodeApi, podsToRestart } from '../src/index.js';
+import { createMemoryNode, type NodeApi } from '../src/index.js';
+import { podsToRestart } from '../src/steps/restart-pods.js';
 import { withPlainObjects } from '../src/plain-api.js';
 import { config, labelsOf, makeReady, runUntilIdle, secretOf, settledNode } from './fixture.js';
 

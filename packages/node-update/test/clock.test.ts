@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import { decideOsUpdate, type MemoryNode } from '../src/index.js';
+import type { MemoryNode } from '../src/index.js';
+import { decideOsUpdate } from '../src/decide/os-update.js';
 import {
   annotationsOf,
   config,

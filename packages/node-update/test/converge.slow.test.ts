@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import type { OperatingSystemConfig, Unit } from '@gardener-inplace/api';
-import { createMemoryNode, type MemoryNode, paths } from '../src/index.js';
+import { createMemoryNode, type MemoryNode } from '../src/index.js';
+import { paths } from '../src/paths.js';
 import {
   config,
   makeReady,

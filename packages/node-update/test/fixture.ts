@@ -10,13 +10,13 @@ import {
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import {
   createMemoryNode,
-  defaultTimeouts,
   type MemoryNode,
   type MemoryNodeOptions,
   type NodeAgentEnd,
   type NodeAgentOptions,
   runNodeAgent,
 } from '../src/index.js';
+import { defaultTimeouts } from '../src/settings.js';
 
 export const secretName = 'gardener-node-agent-worker-1';
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { type File, marks, type Secret } from '@gardener-inplace/api';
-import { type MemoryNode, paths } from '../src/index.js';
+import type { MemoryNode } from '../src/index.js';
+import { paths } from '../src/paths.js';
 import {
   annotationsOf,
   checksumOf,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import { type Journal, type MemoryNode, type MemoryNodeOptions, paths } from '../src/index.js';
+import type { Journal, MemoryNode, MemoryNodeOptions } from '../src/index.js';
+import { paths } from '../src/paths.js';
 import {
   annotationsOf,
   config,

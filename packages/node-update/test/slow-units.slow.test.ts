@@ -4,12 +4,12 @@ import { unitStatesFrom } from '../../node-agent/src/adapters/unit-properties.js
 import { isBusy } from '../src/decide/unit-job.js';
 import {
   createMemoryNode,
-  defaultTimeouts,
   type MemoryNodeOptions,
-  paths,
   type Ports,
   runNodeAgent,
 } from '../src/index.js';
+import { defaultTimeouts } from '../src/settings.js';
+import { paths } from '../src/paths.js';
 import { readJournal } from '../src/journal/journal-file.js';
 import { createProblemList } from '../src/problems/problem-list.js';
 import { UnitBusy } from '../src/problems/problem.js';

@@ -4,9 +4,9 @@ import {
   createMemoryNode,
   type MemoryNode,
   type MemoryNodeOptions,
-  paths,
   type Ports,
 } from '../src/index.js';
+import { paths } from '../src/paths.js';
 import {
   annotationsOf,
   checksumOf,

@@ -2,22 +2,13 @@
 // them, and when force is used.
 
 export type { DrainBlocker } from './drain/budgets.js';
-export {
-  drainLimits,
-  type DrainLimits,
-  evictionIntervalMilliseconds,
-  type ForceReason,
-} from './drain/force.js';
+export { drainLimits, type DrainLimits, type ForceReason } from './drain/force.js';
 export type { DrainInput, DrainPlan, WaitingPod } from './drain/plan-types.js';
 export {
-  covers,
   drainBlockers,
-  exclusiveClaims,
   type ForceInput,
   forceReason,
-  isImpossible,
   leftAttached,
   planDrain,
   podsToDrain,
-  staysBecause,
 } from './public/drains.js';

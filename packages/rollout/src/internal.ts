@@ -55,3 +55,36 @@ export {
   noteUnusedAttempt,
   type UpdateStart,
 } from './replicas/update-start.js';
+
+export { evictionIntervalMilliseconds } from './drain/force.js';
+export { forecastConductor } from './drivers/conductor/forecast.js';
+export { readConductorRecord } from './drivers/conductor/record.js';
+export { runningPolicy, runningPolicyWrites } from './drivers/conductor/running-policy.js';
+export { needsChecksum } from './drivers/machines/agent-secret.js';
+export { budgetOf, maxUnavailableOf } from './drivers/machines/budget.js';
+export { statusOfPool } from './drivers/machines/explain.js';
+export { resolveFenceposts, type StatedLimits } from './drivers/machines/fenceposts.js';
+export { planRollout } from './drivers/machines/forecast.js';
+export { planNodeDrain } from './drivers/machines/plan.js';
+export { type Rehearsal, rehearse } from './drivers/machines/rehearse.js';
+export { type PoolView, viewPool } from './drivers/machines/view.js';
+export { leaderLeases } from './objects/leader.js';
+export { timeText } from './policy/time-zones.js';
+export { exclusiveClaims, isImpossible } from './public/drains.js';
+export {
+  deletionOrder,
+  poolNameOf,
+  poolRecordOf,
+  readRecord,
+  recordedNodes,
+  recordHolder,
+  templateHashOf,
+} from './public/machines.js';
+export { describeNodesLease, readNodesLease } from './public/nodes-lease.js';
+export { evictedWorkloads, nodesInRecord } from './public/snapshot-needs.js';
+export {
+  type PodQuery,
+  type PodQuestion,
+  type PodSource,
+  readNeededPods,
+} from './reading/needed-pods.js';

@@ -3,6 +3,5 @@
 export type { Interval } from './objects/time.js';
 export { type ResolvedPolicy, resolvePolicy, type RolloutSchedule } from './policy/policy.js';
 export { policySchema } from './policy/schema.js';
-export { timeText } from './policy/time-zones.js';
 export { policyWarnings } from './policy/warnings.js';
 export { windowIntervals } from './policy/windows.js';

@@ -2,7 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { possibleTransitions } from '@gardener-inplace/node-state';
 import { mermaidDiagram, svgDiagram } from '@gardener-inplace/node-state/diagrams';
 import { explain, planPool, type PoolPolicy, type PoolSnapshot, type Write } from '../src/index.js';
-import { planRollout, rehearse } from '../src/machines.js';
+import { planRollout } from '../src/drivers/machines/forecast.js';
+import { rehearse } from '../src/drivers/machines/rehearse.js';
 import { poolBeforeUpdate } from './support/pool-builder.js';
 
 const said: unknown[] = [];

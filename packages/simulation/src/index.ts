@@ -15,21 +15,6 @@ export type { SimulationOptions } from './actor/actor.js';
 export { type AgentsOptions, startAgents } from './agents/agents.js';
 export type { SimulatedStaging } from './agents/staging.js';
 export {
-  type Approval,
-  type ApprovalQuestion,
-  judge as judgeSigningRequest,
-} from './certificates/approval.js';
-export {
-  type CertificateAuthority,
-  createCertificateAuthority,
-  type SigningOptions,
-} from './certificates/authority.js';
-export {
-  type CertificateApproverOptions,
-  startCertificateApprover,
-} from './certificates/certificate-approver.js';
-export type { CertificateFacts } from './certificates/certificate-facts.js';
-export {
   memoryHost,
   type Host,
   type HostFacts,

@@ -13,11 +13,9 @@ import {
   Pkcs10CertificateRequestGenerator,
   SubjectAlternativeNameExtension,
 } from '@peculiar/x509';
-import {
-  createCertificateAuthority,
-  judgeSigningRequest,
-  startCertificateApprover,
-} from '../src/index.js';
+import { judge as judgeSigningRequest } from '../src/certificates/approval.js';
+import { createCertificateAuthority } from '../src/certificates/authority.js';
+import { startCertificateApprover } from '../src/certificates/certificate-approver.js';
 import { type SimulatedWorld, startWorld } from './world.js';
 
 const kubelet = {

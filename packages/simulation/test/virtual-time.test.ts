@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
-import { createKubeClient, sleep } from '@gardener-inplace/kube-runtime';
+import { createKubeClient } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { createVirtualTime } from '../src/index.js';
 

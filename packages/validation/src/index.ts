@@ -69,12 +69,11 @@ export {
 // Prepare the input
 export { asUpdateOf } from './defaulting/edits.js';
 export { mergeCloudProfile } from './model/profile-overrides.js';
-export { defaultShoot, defaultPool } from './defaulting/default-shoot.js';
 export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';
 
 // Report errors
 export { toStatus, type Status, type StatusCause, type StatusKind } from './status.js';
-export { messages, ruleDescriptions, type RuleDescription } from './rules/all-rules.js';
+export { messages } from './rules/all-rules.js';
 
 // Write rules of your own
 export type { ShootRule } from './custom-rule.js';
@@ -100,12 +99,4 @@ export {
   admitShoot,
   type ShootAdmissionRequest,
 } from './validate.js';
-export { runRules, type Block } from './rule.js';
-export { shootCreateRules, shootUpdateRules, pendingLockRules } from './rules/shoot-rules.js';
-export {
-  shootState,
-  shootUpdate,
-  type PoolPair,
-  type ShootState,
-  type ShootUpdate,
-} from './model/shoot-update.js';
+export type { PoolPair, ShootState, ShootUpdate } from './model/shoot-update.js';

@@ -7,15 +7,15 @@ import {
   type Node,
   orderVersions,
   parseVersion,
-  nearMisses,
 } from '@gardener-inplace/api';
 import {
   groupBy,
   isControlPlaneNode,
-  nameOf,
+  nearMisses,
   selectsNode,
   warnOfKind,
-} from '@gardener-inplace/api/helpers';
+} from '@gardener-inplace/api/internal';
+import { nameOf } from '@gardener-inplace/api/helpers';
 import { type FieldError, runRules } from './rule.js';
 import {
   nodeVersionRules,

@@ -1,16 +1,15 @@
 // One function for each kind of object, which runs that kind's rules. For a Shoot these are only
 // parts of the verdict; `judgeShoot` in verdict.ts reaches the whole.
-import {
-  requireOptions,
-  type CloudProfile,
-  type Input,
-  type MachineDeployment,
-  type NamespacedCloudProfile,
-  type OperatingSystemConfig,
-  type Shoot,
-  type Worker,
+import type {
+  CloudProfile,
+  Input,
+  MachineDeployment,
+  NamespacedCloudProfile,
+  OperatingSystemConfig,
+  Shoot,
+  Worker,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { requireOptions, warnOfKind } from '@gardener-inplace/api/internal';
 import { readAdmissionContext, type AdmissionRequest } from './model/admission.js';
 import type { ValidationOptions } from './model/input.js';
 import { namespacedProfileState, profileState } from './model/profile-state.js';

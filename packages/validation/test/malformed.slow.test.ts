@@ -5,8 +5,6 @@ import {
   checkStructure,
   defaultMachineImages,
   judgeShoot,
-  defaultPool,
-  defaultShoot,
   mergeCloudProfile,
   planUpdatePath,
   toStatus,
@@ -20,6 +18,7 @@ import {
   type FieldError,
   type StructureKind,
 } from '../src/index.js';
+import { defaultPool, withPoolDefaults } from '../src/defaulting/default-shoot.js';
 import { completeShoot, completeStoredShoot } from '../src/defaulting/complete-shoot.js';
 import { anything, broken } from './any-input.js';
 import { cloudProfile, inPlacePool, shoot } from './builders.js';
@@ -122,7 +121,7 @@ describe('input of any shape', () => {
   it('is defaulted, planned and reported without complaint', () => {
     fc.assert(
       fc.property(input, input, anything, (a, b, c) => {
-        defaultShoot(a as never);
+        withPoolDefaults(a as never);
         defaultPool(a as never);
         planUpdatePath({ ...ends, cloudProfile: (b ?? {}) as never, apiServers: c as never });
         const status = toStatus('Shoot', 'a', validateShootCreate(a as never));
@@ -238,7 +237,7 @@ describe('input of any shape', () => {
       '{"__proto__": {"polluted": true}, "constructor": {"prototype": {"polluted": true}}, "spec": {"__proto__": {"provider": {"workers": [{"name": "a"}]}}}}',
     );
     validateShootUpdate(evil, evil);
-    expect(validateShootCreate(defaultShoot(evil)).map(({ rule }) => rule)).toEqual([]);
+    expect(validateShootCreate(withPoolDefaults(evil)).map(({ rule }) => rule)).toEqual([]);
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
   });
 
@@ -259,7 +258,7 @@ describe('input of any shape', () => {
           now: '2026-01-01T00:00:00Z',
         });
       }
-      defaultShoot(a);
+      withPoolDefaults(a);
       planUpdatePath({ ...ends, cloudProfile: b });
     }).not.toThrow();
   });

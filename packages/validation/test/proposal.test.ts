@@ -13,7 +13,7 @@ import {
   validateShootCreate,
   validateShootUpdate,
 } from '../src/index.js';
-import { readable } from '../src/rules.js';
+import { readable } from '../src/rules/structure.js';
 
 const versions = [
   { version: '3.0.0', inPlaceUpdateConfig: { supported: true, minVersionForUpdate: '2.0.0' } },

@@ -3,10 +3,10 @@
 import {
   effectiveKubelet,
   effectiveKubernetesVersion,
-  requireOptions,
   type Shoot,
   type ShootWorker,
 } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import {
   defaultGates,
   discover,

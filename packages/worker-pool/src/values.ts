@@ -1,5 +1,5 @@
-import { type Input, isRecord, type Result, type Shoot, toPlain } from '@gardener-inplace/api';
-import { sameContent as sameJson, warnOfKind } from '@gardener-inplace/api/helpers';
+import { type Input, type Result, type Shoot, toPlain } from '@gardener-inplace/api';
+import { isRecord, sameContent as sameJson, warnOfKind } from '@gardener-inplace/api/internal';
 import { fail, ok } from './result.js';
 
 /** JSON has two ways to say that something isn't there. @internal */

@@ -1,13 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  detectOsVersion,
-  inPlaceHash,
-  inPlaceHashItems,
-  osMatchResult,
-  shareOfBudget,
-  buildMachineDeployments,
-} from '@gardener-inplace/worker-pool';
+import { buildMachineDeployments } from '@gardener-inplace/worker-pool';
 import type { Worker, WorkerPool } from '@gardener-inplace/api';
+import { detectOsVersion, osMatchResult } from '../src/diff/os-version.js';
+import { inPlaceHash, inPlaceHashItems } from '../src/hash/in-place-hash.js';
+import { shareOfBudget } from '../src/zones.js';
 
 const tenMegabytes = 10 * 1024 * 1024;
 const digits = '9'.repeat(tenMegabytes);

@@ -7,6 +7,20 @@ import type {
   Worker,
 } from '@gardener-inplace/api';
 import * as workerPool from '@gardener-inplace/worker-pool';
+import { collectFiles } from '../src/diff/files.js';
+import { runningOsVersionFor } from '../src/diff/os-version.js';
+import { mergeUnits } from '../src/diff/units.js';
+import { generationChange } from '../src/gardenlet/generation.js';
+import { maintenanceVersions } from '../src/gardenlet/maintenance-versions.js';
+import { releaseManualPools, wakesShootStatus } from '../src/gardenlet/manual-pools.js';
+import { inPlaceSectionOf } from '../src/gardenlet/operating-system-config.js';
+import { addPendingPools, clearPendingAfterWorkerReady } from '../src/gardenlet/pending-pools.js';
+import { recordedHashes } from '../src/gardenlet/recorded-hashes.js';
+import { machineDeploymentHealth, rolloutAnswer } from '../src/gardenlet/rollout-wait.js';
+import { advanceRotations } from '../src/gardenlet/rotation-phase.js';
+import { agentSecretNameOf } from '../src/hash/agent-secret-name.js';
+import { reducedOperatingSystemConfig } from '../src/node-config/node-agent-secret.js';
+import { normalizeOperations } from '../src/operations.js';
 import { impactOf } from './impact/impact-of.js';
 import { deployment, osc, profile, shoot, worker } from './whole-manifests.js';
 
@@ -91,7 +105,7 @@ const questions: readonly (readonly [string, keyof Manifests, (input: Manifests)
   [
     'agentSecretNameOf',
     'shoot',
-    (input) => poolsIn(input).map((pool) => workerPool.agentSecretNameOf(input.shoot, pool)),
+    (input) => poolsIn(input).map((pool) => agentSecretNameOf(input.shoot, pool)),
   ],
   [
     'desiredHashOf',
@@ -101,39 +115,33 @@ const questions: readonly (readonly [string, keyof Manifests, (input: Manifests)
   [
     'inPlaceSectionOf',
     'shoot',
-    (input) =>
-      poolsIn(input).map((pool) => workerPool.inPlaceSectionOf(input.shoot, pool, 'reconcile')),
+    (input) => poolsIn(input).map((pool) => inPlaceSectionOf(input.shoot, pool, 'reconcile')),
   ],
   [
     'maintenanceVersions',
     'shoot',
-    (input) =>
-      poolsIn(input).map((pool) => workerPool.maintenanceVersions(pool, [{ version: '1.0.0' }])),
+    (input) => poolsIn(input).map((pool) => maintenanceVersions(pool, [{ version: '1.0.0' }])),
   ],
   [
     'generationChange, the same',
     'shoot',
-    (input) => workerPool.generationChange(input.shoot, copyOf(input.shoot)),
+    (input) => generationChange(input.shoot, copyOf(input.shoot)),
   ],
-  ['normalizeOperations', 'shoot', (input) => workerPool.normalizeOperations(input.shoot)],
+  ['normalizeOperations', 'shoot', (input) => normalizeOperations(input.shoot)],
   ['impact, new', 'shoot', (input) => impactOf(shoot, input.shoot ?? {}, profile)],
   ['impact, old', 'shoot', (input) => impactOf(input.shoot, shoot, profile)],
-  ['addPendingPools', 'shoot', (input) => workerPool.addPendingPools(input.shoot, worker)],
-  [
-    'clearPendingAfterWorkerReady',
-    'shoot',
-    (input) => workerPool.clearPendingAfterWorkerReady(input.shoot),
-  ],
+  ['addPendingPools', 'shoot', (input) => addPendingPools(input.shoot, worker)],
+  ['clearPendingAfterWorkerReady', 'shoot', (input) => clearPendingAfterWorkerReady(input.shoot)],
   ['prunePendingPools', 'shoot', (input) => workerPool.prunePendingPools(input.shoot)],
   [
     'releaseManualPools',
     'shoot',
-    (input) => workerPool.releaseManualPools(input.shoot, worker, { seedName: 's' }),
+    (input) => releaseManualPools(input.shoot, worker, { seedName: 's' }),
   ],
-  ['advanceRotations', 'shoot', (input) => workerPool.advanceRotations(input.shoot, now)],
+  ['advanceRotations', 'shoot', (input) => advanceRotations(input.shoot, now)],
   ['manualConstraint', 'shoot', (input) => workerPool.manualConstraint(input.shoot)],
-  ['generationChange, new', 'shoot', (input) => workerPool.generationChange(shoot, input.shoot)],
-  ['generationChange, old', 'shoot', (input) => workerPool.generationChange(input.shoot, shoot)],
+  ['generationChange, new', 'shoot', (input) => generationChange(shoot, input.shoot)],
+  ['generationChange, old', 'shoot', (input) => generationChange(input.shoot, shoot)],
   [
     'buildMachineDeployments',
     'worker',
@@ -162,7 +170,7 @@ const questions: readonly (readonly [string, keyof Manifests, (input: Manifests)
     'recordedHashes, current ones',
     'worker',
     (input) =>
-      workerPool.recordedHashes({
+      recordedHashes({
         pools: worker.spec.pools,
         machineDeployments: [
           {
@@ -185,42 +193,34 @@ const questions: readonly (readonly [string, keyof Manifests, (input: Manifests)
     'profile',
     (input) =>
       listIn(input.profile?.spec?.machineImages).map((image) =>
-        workerPool.maintenanceVersions(shoot.spec.provider.workers![0]!, image?.versions),
+        maintenanceVersions(shoot.spec.provider.workers![0]!, image?.versions),
       ),
   ],
   [
     'reducedOperatingSystemConfig',
     'osc',
-    (input) => workerPool.reducedOperatingSystemConfig(input.osc, 'gep'),
+    (input) => reducedOperatingSystemConfig(input.osc, 'gep'),
   ],
   [
     'diffOperatingSystemConfig, the same',
     'osc',
     (input) => workerPool.diffOperatingSystemConfig(input.osc, copyOf(input.osc), facts),
   ],
-  ['mergeUnits', 'osc', (input) => workerPool.mergeUnits(input.osc)],
-  ['collectFiles', 'osc', (input) => workerPool.collectFiles(input.osc, 'h')],
-  [
-    'runningOsVersionFor',
-    'osc',
-    (input) => workerPool.runningOsVersionFor(input.osc, 'PRETTY_NAME=1.2'),
-  ],
-  ['addPendingPools, Worker', 'worker', (input) => workerPool.addPendingPools(shoot, input.worker)],
-  [
-    'releaseManualPools, Worker',
-    'worker',
-    (input) => workerPool.releaseManualPools(shoot, input.worker),
-  ],
+  ['mergeUnits', 'osc', (input) => mergeUnits(input.osc)],
+  ['collectFiles', 'osc', (input) => collectFiles(input.osc, 'h')],
+  ['runningOsVersionFor', 'osc', (input) => runningOsVersionFor(input.osc, 'PRETTY_NAME=1.2')],
+  ['addPendingPools, Worker', 'worker', (input) => addPendingPools(shoot, input.worker)],
+  ['releaseManualPools, Worker', 'worker', (input) => releaseManualPools(shoot, input.worker)],
   [
     'wakesShootStatus',
     'worker',
-    (input) => workerPool.wakesShootStatus({ event: 'update', old: worker, worker: input.worker }),
+    (input) => wakesShootStatus({ event: 'update', old: worker, worker: input.worker }),
   ],
   [
     'recordedHashes, pools',
     'worker',
     (input) =>
-      workerPool.recordedHashes({
+      recordedHashes({
         pools: input.worker?.spec?.pools,
         machineDeployments: [deployment],
       }),
@@ -240,23 +240,17 @@ const questions: readonly (readonly [string, keyof Manifests, (input: Manifests)
     'recordedHashes, deployments',
     'deployment',
     (input) =>
-      workerPool.recordedHashes({
+      recordedHashes({
         pools: worker.spec.pools,
         machineDeployments: [input.deployment],
       }),
   ],
-  [
-    'machineDeploymentHealth',
-    'deployment',
-    (input) => workerPool.machineDeploymentHealth(input.deployment),
-  ],
+  ['machineDeploymentHealth', 'deployment', (input) => machineDeploymentHealth(input.deployment)],
   [
     'rolloutAnswer',
     'deployment',
     (input) =>
-      workerPool.rolloutAnswer([
-        { machineDeployment: input.deployment, machineSets: [], oldMachines: [] },
-      ]),
+      rolloutAnswer([{ machineDeployment: input.deployment, machineSets: [], oldMachines: [] }]),
   ],
 ];
 

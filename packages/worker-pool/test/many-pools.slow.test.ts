@@ -1,11 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  addPendingPools,
-  buildWorker,
-  desiredHashOf,
-  recordedHashes,
-} from '@gardener-inplace/worker-pool';
+import { buildWorker, desiredHashOf } from '@gardener-inplace/worker-pool';
 import type { WorkerPool } from '@gardener-inplace/api';
+import { addPendingPools } from '../src/gardenlet/pending-pools.js';
+import { recordedHashes } from '../src/gardenlet/recorded-hashes.js';
 import { poolWith, shootWith, valueOf } from './shoots.js';
 import { impactOf } from './impact/impact-of.js';
 

@@ -1,6 +1,18 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import type { Shoot } from '@gardener-inplace/api';
 import * as workerPool from '@gardener-inplace/worker-pool';
+import { needsEmptyNode, noFlags } from '../src/diff/in-place-flags.js';
+import { osMatchResult } from '../src/diff/os-version.js';
+import { mergeUnits } from '../src/diff/units.js';
+import { generationChange } from '../src/gardenlet/generation.js';
+import { releaseManualPools } from '../src/gardenlet/manual-pools.js';
+import { recordedHashes } from '../src/gardenlet/recorded-hashes.js';
+import { machineDeploymentHealth } from '../src/gardenlet/rollout-wait.js';
+import { inPlaceHash } from '../src/hash/in-place-hash.js';
+import { operatingSystemConfigKey } from '../src/hash/operating-system-config-key.js';
+import { workerPoolHash } from '../src/hash/worker-pool-hash.js';
+import { renderKubeletConfig } from '../src/node-config/kubelet-files.js';
+import { secretChecksum } from '../src/node-config/node-agent-secret.js';
 import { manualPool, pendingStatus, poolWith, shootWith, valueOf } from './shoots.js';
 import { impactOf } from './impact/impact-of.js';
 import { deployment, shoot, worker } from './whole-manifests.js';
@@ -20,8 +32,7 @@ describe('odd content means what it says', () => {
     const loop: Record<string, unknown> = {};
     loop['self'] = [loop];
     const isChanged = (a: unknown, b: unknown) =>
-      workerPool.generationChange(shootWith({ spec: { a } }), shootWith({ spec: { a: b } }))
-        .increased;
+      generationChange(shootWith({ spec: { a } }), shootWith({ spec: { a: b } })).increased;
     expect([
       isChanged([nested(), 1], [nested(), 1]),
       isChanged([nested(), 1], [[nested()], 2]),
@@ -39,7 +50,7 @@ describe('odd content means what it says', () => {
       metadata: { labels: { 'worker.gardener.cloud/pool': name } },
       status: { replicas: 2, updatedReplicas: 1 },
     }));
-    expect(workerPool.recordedHashes({ pools, machineDeployments, current: {} })).toEqual({
+    expect(recordedHashes({ pools, machineDeployments, current: {} })).toEqual({
       ok: true,
       value: {},
     });
@@ -48,7 +59,7 @@ describe('odd content means what it says', () => {
       status: pendingStatus({ manual: ['constructor'] }),
     });
     const recorded = { ...worker, status: { inPlaceUpdates: { workerPoolToHashMap: {} } } };
-    expect(workerPool.releaseManualPools(own, recorded, { desiredHashes: {} })).toEqual({
+    expect(releaseManualPools(own, recorded, { desiredHashes: {} })).toEqual({
       ok: true,
       value: own,
     });
@@ -66,15 +77,15 @@ describe('odd content means what it says', () => {
     null,
     5,
     {},
-    { ...workerPool.noFlags, kubelet: null },
-    { ...workerPool.noFlags, operatingSystem: undefined },
+    { ...noFlags, kubelet: null },
+    { ...noFlags, operatingSystem: undefined },
   ])('flags of which some are not there, as in %j, may ask for an empty node', (flags) =>
-    expect(workerPool.needsEmptyNode(flags as never)).toBe(true),
+    expect(needsEmptyNode(flags as never)).toBe(true),
   );
 
   it.each([undefined, null, 5, {}])('there is no checksum of %j', (text) => {
     const message = 'secretChecksum: the content of osc.yaml must be a string';
-    expect(() => workerPool.secretChecksum(text as never)).toThrow(new TypeError(message));
+    expect(() => secretChecksum(text as never)).toThrow(new TypeError(message));
   });
 
   const functions = Object.entries(workerPool).flatMap(([name, value]) =>
@@ -134,10 +145,9 @@ describe('odd content means what it says', () => {
     const deep = nested() as never;
     const input = { poolName: 'a', kubernetesVersion: '1.32.0' };
     const asked = [
-      () =>
-        workerPool.inPlaceHash({ ...input, kubelet: { evictionHard: { memoryAvailable: deep } } }),
-      () => workerPool.operatingSystemConfigKey({ ...input, poolName: deep }),
-      () => workerPool.osMatchResult('1.2', deep),
+      () => inPlaceHash({ ...input, kubelet: { evictionHard: { memoryAvailable: deep } } }),
+      () => operatingSystemConfigKey({ ...input, poolName: deep }),
+      () => osMatchResult('1.2', deep),
       () =>
         workerPool.buildMachineDeployments({
           worker,
@@ -146,12 +156,12 @@ describe('odd content means what it says', () => {
         }),
     ];
     for (const ask of asked) expect(ask()).toMatchObject({ ok: false });
-    expect(workerPool.renderKubeletConfig({ maxPods: deep })).toMatchObject({ ok: true });
+    expect(renderKubeletConfig({ maxPods: deep })).toMatchObject({ ok: true });
     expect(() =>
       workerPool.nodeAgentSecretOf({ spec: { files: deep, criConfig: deep } }),
     ).not.toThrow();
     expect(() =>
-      workerPool.machineDeploymentHealth({ ...deployment, metadata: { generation: deep } }),
+      machineDeploymentHealth({ ...deployment, metadata: { generation: deep } }),
     ).not.toThrow();
     expect(() =>
       impactOf(shoot, {
@@ -188,7 +198,7 @@ describe('odd content means what it says', () => {
       const data = { additionalData, additionalDataInPlace: additionalData } as {
         additionalData?: readonly string[];
       };
-      const answer = workerPool.workerPoolHash({
+      const answer = workerPoolHash({
         poolName: 'a',
         kubernetesVersion: '1.32.0',
         nodeAgentSecretName: 's',
@@ -224,12 +234,12 @@ describe('odd content means what it says', () => {
   it('a text that is none is an error, not text of its own', () => {
     const kubelet = { evictionHard: { memoryAvailable: 100 } } as never;
     const input = { poolName: 'a', kubernetesVersion: '1.32.0' };
-    expect(workerPool.inPlaceHash({ ...input, kubelet })).toMatchObject({
+    expect(inPlaceHash({ ...input, kubelet })).toMatchObject({
       ok: false,
       error: { code: 'TEXT_EXPECTED', value: 100 },
     });
     expect(
-      workerPool.operatingSystemConfigKey({
+      operatingSystemConfigKey({
         ...input,
         machineImage: { name: 'i', version: 1.2 as never },
       }),
@@ -272,12 +282,12 @@ describe('odd content means what it says', () => {
       maxPods: null,
       evictionHard: { memoryAvailable: '1Gi', nodeFSAvailable: null },
     } as never;
-    expect(workerPool.renderKubeletConfig(settings)).toEqual(
-      workerPool.renderKubeletConfig({ evictionHard: { memoryAvailable: '1Gi' } }),
+    expect(renderKubeletConfig(settings)).toEqual(
+      renderKubeletConfig({ evictionHard: { memoryAvailable: '1Gi' } }),
     );
     const units = [{ name: 'a', enable: false, content: '#' }];
     const extensionUnits = [{ name: 'a', enable: null, content: null, command: 'stop' }] as never;
-    expect(workerPool.mergeUnits({ spec: { units }, status: { extensionUnits } })).toEqual([
+    expect(mergeUnits({ spec: { units }, status: { extensionUnits } })).toEqual([
       { name: 'a', enable: false, content: '#', command: 'stop' },
     ]);
   });
@@ -288,7 +298,7 @@ describe('odd content means what it says', () => {
       metadata: { ...shoot.metadata, deletionTimestamp: null },
     } as never as Shoot;
     expect(
-      workerPool.generationChange(shootWith(), {
+      generationChange(shootWith(), {
         ...shootWith(),
         metadata: { deletionTimestamp: null },
       } as never).increased,
@@ -301,7 +311,7 @@ describe('odd content means what it says', () => {
         },
       },
     };
-    const released = valueOf(workerPool.releaseManualPools(asked, recorded));
+    const released = valueOf(releaseManualPools(asked, recorded));
     expect(released.status?.inPlaceUpdates?.pendingWorkerUpdates).toEqual({
       autoInPlaceUpdate: ['a'],
     });

@@ -71,7 +71,7 @@ async function run(): Promise<boolean> {
     );
     return false;
   }
-  const subject = import.meta.resolve('@gardener-inplace/state-machine');
+  const subject = import.meta.resolve('./planners.js');
   const jobs = asked.map((configuration) => ({
     configuration: { ...configuration, cap: Math.min(cap, configuration.cap) },
     subject,

@@ -1,6 +1,6 @@
-import type * as StateMachine from '@gardener-inplace/state-machine';
+import type * as Planners from './planners.js';
 
-/** The published package under examination, or a copy of it with a mistake built in. */
-export type Subject = typeof StateMachine;
+/** The published functions under examination, or a copy of them with a mistake built in. */
+export type Subject = typeof Planners;
 
 export const loadSubject = async (url: string): Promise<Subject> => (await import(url)) as Subject;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import * as stateMachine from '@gardener-inplace/state-machine';
 import { conducted, exploreConductors } from '../src/conductor/conductor.js';
+import * as planners from '../src/planners.js';
 import { explore } from '../src/search/explore.js';
 import { walk } from '../src/search/walk.js';
 import type { Subject } from '../src/subject.js';
@@ -21,9 +21,9 @@ const pool = {
 
 /** The same decider, but without the writes of which this is true. */
 const without = (isLeftOut: (kind: string, resource: string) => boolean): Subject => ({
-  ...stateMachine,
+  ...planners,
   planPool: (snapshot, policy, now) =>
-    stateMachine
+    planners
       .planPool(snapshot, policy, now)
       .map((decision) => ({
         ...decision,
@@ -34,11 +34,11 @@ const without = (isLeftOut: (kind: string, resource: string) => boolean): Subjec
 
 describe('exploration', () => {
   it('visits every state of a small pool and finds nothing broken', () => {
-    expect(explore(stateMachine, pool)).toMatchObject({ end: 'exhausted', findings: [] });
+    expect(explore(planners, pool)).toMatchObject({ end: 'exhausted', findings: [] });
   });
 
   it('says when it stopped at the cap', () => {
-    expect(explore(stateMachine, { ...pool, cap: 50 })).toMatchObject({
+    expect(explore(planners, { ...pool, cap: 50 })).toMatchObject({
       end: 'capped',
       findings: [],
     });
@@ -94,33 +94,33 @@ describe('exploration', () => {
       deadlines: true,
     } as const;
     const withoutForce: Subject = {
-      ...stateMachine,
+      ...planners,
       planPool: (snapshot, policy, now) =>
-        stateMachine
+        planners
           .planPool(snapshot, policy, now)
           .filter(
             ({ writes: [write] }) => write?.resource.kind !== 'Pod' || write.verb === 'evict',
           ),
     };
-    expect(explore(stateMachine, refused)).toMatchObject({ end: 'exhausted', findings: [] });
+    expect(explore(planners, refused)).toMatchObject({ end: 'exhausted', findings: [] });
     expect(explore(withoutForce, refused).findings[0]?.problem).toMatch(/^9 progress/);
   });
 
   it('finds a pool that waits for a lost node and cannot set it aside', () => {
     const deaf: Subject = {
-      ...stateMachine,
+      ...planners,
       setAsideWrite: (rollout, name, _, options) =>
-        stateMachine.setAsideWrite(rollout, name, undefined, options),
+        planners.setAsideWrite(rollout, name, undefined, options),
     };
     const losing = { ...pool, nodes: 1, lag: 0, faults: 1, decisions: 'in order' } as const;
-    expect(explore(stateMachine, losing)).toMatchObject({ end: 'exhausted', findings: [] });
+    expect(explore(planners, losing)).toMatchObject({ end: 'exhausted', findings: [] });
     expect(explore(deaf, losing).findings[0]?.problem).toMatch(/^9 progress/);
   });
 
   it('takes the same walks for the same seed', () => {
     const walks = { count: 2, length: 30 };
     const [first, again, other] = [1, 1, 2].map((seed) =>
-      walk(stateMachine, { ...pool, faults: 2, walks }, seed),
+      walk(planners, { ...pool, faults: 2, walks }, seed),
     );
     expect(again?.transitions).toBe(first?.transitions);
     expect(again?.states).toBe(first?.states);
@@ -132,14 +132,14 @@ describe('pools without Machines', () => {
   const nodes = { ...pool, withoutMachines: 'by note', hasSecondCaller: true, lag: 0 } as const;
 
   it('break nothing under two callers', () => {
-    expect(explore(stateMachine, nodes)).toMatchObject({ end: 'exhausted', findings: [] });
+    expect(explore(planners, nodes)).toMatchObject({ end: 'exhausted', findings: [] });
   });
 
   it('exceed their limit if the record is forgotten', () => {
     const forgetful: Subject = {
-      ...stateMachine,
+      ...planners,
       planNodes: (snapshot, ...rest) => ({
-        ...stateMachine.planNodes({ ...snapshot, record: undefined }, ...rest),
+        ...planners.planNodes({ ...snapshot, record: undefined }, ...rest),
         record: '{"selected":{}}',
       }),
     };
@@ -150,8 +150,8 @@ describe('pools without Machines', () => {
 
   it('are found out if they are complete too early', () => {
     const hasty: Subject = {
-      ...stateMachine,
-      planNodes: (...given) => ({ ...stateMachine.planNodes(...given), isComplete: true }),
+      ...planners,
+      planNodes: (...given) => ({ ...planners.planNodes(...given), isComplete: true }),
     };
     expect(explore(hasty, nodes).findings[0]?.problem).toMatch(/^9 complete/);
   });
@@ -161,7 +161,7 @@ describe('conductors', () => {
   const soaking = conducted({ conductors: 1, soak: true, faults: 1 }, 'pod crash', 'deletion');
 
   it('finish after a crashing pod or a deleted node, and break nothing', () => {
-    expect(exploreConductors(stateMachine, soaking)).toMatchObject({
+    expect(exploreConductors(planners, soaking)).toMatchObject({
       end: 'exhausted',
       findings: [],
     });
@@ -169,8 +169,8 @@ describe('conductors', () => {
 
   it('are found out if they judge a canary by their cache', () => {
     const trusting: Subject = {
-      ...stateMachine,
-      planConductor: (...given) => ({ ...stateMachine.planConductor(...given), reliesOn: [] }),
+      ...planners,
+      planConductor: (...given) => ({ ...planners.planConductor(...given), reliesOn: [] }),
     };
     expect(exploreConductors(trusting, soaking).findings[0]?.problem).toBe(
       'canary: node-1 is chosen although the canary is unhealthy',
@@ -180,11 +180,11 @@ describe('conductors', () => {
   it('finish once their writes succeed again, and are found out if they write to an unwritable node', () => {
     const failing = conducted({ conductors: 1, unwritable: true });
     const stubborn: Subject = {
-      ...stateMachine,
+      ...planners,
       planConductor: (snapshot, ...rest) =>
-        stateMachine.planConductor({ ...snapshot, unwritable: undefined }, ...rest),
+        planners.planConductor({ ...snapshot, unwritable: undefined }, ...rest),
     };
-    expect(exploreConductors(stateMachine, failing)).toMatchObject({
+    expect(exploreConductors(planners, failing)).toMatchObject({
       end: 'exhausted',
       findings: [],
     });

@@ -1,14 +1,14 @@
 import { expect, it } from '@jest/globals';
-import * as stateMachine from '@gardener-inplace/state-machine';
-import type { InPlacePoolSnapshot } from '@gardener-inplace/state-machine';
+import type { InPlacePoolSnapshot } from '@gardener-inplace/rollout/nodes';
 import { exploreInPlacePool, inPlacePool } from '../src/in-place-pool/in-place-pool.js';
+import * as planners from '../src/planners.js';
 import type { Subject } from '../src/subject.js';
 
 type Edit = (snapshot: InPlacePoolSnapshot) => InPlacePoolSnapshot;
 
 const misled = (edit: Edit): Subject => ({
-  ...stateMachine,
-  planInPlacePool: (snapshot, now) => stateMachine.planInPlacePool(edit(snapshot), now),
+  ...planners,
+  planInPlacePool: (snapshot, now) => planners.planInPlacePool(edit(snapshot), now),
 });
 
 const withPolicy =
@@ -25,9 +25,10 @@ const forgetsFaults: Edit = (snapshot) =>
   JSON.stringify(snapshot.pods).includes('CrashLoopBackOff') ? snapshot : ignoresCrashes(snapshot);
 
 it('finishes both rounds after a bad kernel and a downgrade, and breaks nothing', () => {
-  expect(
-    exploreInPlacePool(stateMachine, inPlacePool({ badKernel: 1 }, 'downgrade')),
-  ).toMatchObject({ end: 'exhausted', findings: [] });
+  expect(exploreInPlacePool(planners, inPlacePool({ badKernel: 1 }, 'downgrade'))).toMatchObject({
+    end: 'exhausted',
+    findings: [],
+  });
 });
 
 it.each([

@@ -16,7 +16,6 @@ const pure = [
   'declared-features',
   'node-state',
   'rollout',
-  'state-machine',
   'validation',
   'worker-pool',
 ];
@@ -28,7 +27,7 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     [rollout, "import type {} from '@gardener-inplace/cli';", 'floors'],
     [rollout, "await import('@gardener-inplace/controller');", 'floors'],
     ['packages/node-state/src', ours('rollout'), 'floors'],
-    ['packages/admission/src', ours('state-machine'), 'floors'],
+    ['packages/admission/src', ours('node-update'), 'floors'],
     ['packages/kube-runtime/src', ours('api'), 'floors'],
     ['packages/cli/src', ours('controller')],
     ['packages/cli/src', ours('simulation'), 'floors'],

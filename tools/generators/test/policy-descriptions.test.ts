@@ -1,4 +1,4 @@
-import { inPlacePoolDefinition } from '@gardener-inplace/api';
+import { inPlacePoolDefinition } from '@gardener-inplace/api/internal';
 import { describe, expect, it } from '@jest/globals';
 import type { Schema } from '../src/schemas/schema.js';
 

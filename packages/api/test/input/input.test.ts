@@ -1,6 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from '@jest/globals';
-import { type Input, type Pod, requireTime, timeOf, toPlain } from '../../src/index.js';
+import { type Input, type Pod, toPlain } from '../../src/index.js';
+import { requireTime, timeOf } from '../../src/input/time.js';
 
 const march = Date.UTC(2026, 2, 1);
 const foreignDate: unknown = runInNewContext(`new Date(${march})`);

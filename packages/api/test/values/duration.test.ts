@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { durationMilliseconds, formatDuration, parseDuration } from '../../src/index.js';
+import { durationMilliseconds, parseDuration } from '../../src/index.js';
+import { formatDuration } from '../../src/values/duration.js';
 
 const limit = 2n ** 63n;
 

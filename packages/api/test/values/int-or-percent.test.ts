@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { isIntOrPercent, resolveIntOrPercent } from '../../src/index.js';
+import { resolveIntOrPercent } from '../../src/index.js';
+import { isIntOrPercent } from '../../src/values/int-or-percent.js';
 
 describe('resolveIntOrPercent', () => {
   it.each([

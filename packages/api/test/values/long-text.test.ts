@@ -1,12 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import {
-  canonicalQuantity,
   compareQuantities,
   parseDuration,
   parseQuantity,
   parseVersion,
   resolveIntOrPercent,
 } from '../../src/index.js';
+import { canonicalQuantity } from '../../src/values/quantity.js';
 
 const digits = (count: number) => '9'.repeat(count);
 const tenMegabytes = 10 * 1024 * 1024;

@@ -1,11 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import {
-  canonicalQuantity,
-  compareQuantities,
-  formatQuantity,
-  parseQuantity,
-} from '../../src/index.js';
+import { compareQuantities, parseQuantity } from '../../src/index.js';
+import { canonicalQuantity, formatQuantity } from '../../src/values/quantity.js';
 
 describe('canonicalQuantity prints an integer with the largest suffix that needs no fraction', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { isRecord } from '../../src/index.js';
+import { isRecord } from '../../src/values/record.js';
 
 it('isRecord accepts objects, with or without a prototype', () => {
   expect([{}, Object.create(null)].map(isRecord)).toEqual([true, true]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { sameContent } from '../../src/helpers.js';
+import { sameContent } from '../../src/helpers/json.js';
 
 describe('sameContent', () => {
   it.each([

@@ -1,6 +1,8 @@
 import { expect, it } from '@jest/globals';
-import { durationText, readDuration } from '../../src/helpers.js';
-import { durationMilliseconds, formatDuration, parseDuration } from '../../src/index.js';
+import { readDuration } from '../../src/helpers.js';
+import { durationText } from '../../src/values/typed-duration.js';
+import { durationMilliseconds, parseDuration } from '../../src/index.js';
+import { formatDuration } from '../../src/values/duration.js';
 
 const second = 1000;
 const minute = 60_000;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { comparisonResult, minorSkipResult, type VersionOperator } from '../../src/index.js';
+import { comparisonResult, type VersionOperator } from '../../src/index.js';
+import { minorSkipResult } from '../../src/values/version-comparison.js';
 import { anyVersion, fullVersion } from './any-version.js';
 
 const holds = (a: string, operator: VersionOperator, b: string): boolean => {

@@ -1,6 +1,7 @@
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { comparisonResult, orderVersions, parseVersion, minorSkipResult } from '../../src/index.js';
+import { comparisonResult, orderVersions, parseVersion } from '../../src/index.js';
+import { minorSkipResult } from '../../src/values/version-comparison.js';
 
 /**
  * A version with the numbers that it was made of. Small numbers make ties common, large ones

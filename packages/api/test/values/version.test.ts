@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { majorMinor, normalizeVersion, orderVersions, parseVersion } from '../../src/index.js';
+import { orderVersions, parseVersion } from '../../src/index.js';
+import { majorMinor, normalizeVersion } from '../../src/values/version.js';
 import { anyVersion } from './any-version.js';
 
 describe('parseVersion reads loosely', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { forceReading, writeForce, type Shoot } from '../../src/index.js';
+import { forceReading, type Shoot } from '../../src/index.js';
+import { writeForce } from '../../src/vocabulary/force.js';
 import { deepFreeze } from './deep-freeze.js';
 
 const operation = 'gardener.cloud/operation';

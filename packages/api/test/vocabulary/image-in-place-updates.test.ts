@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { inPlaceConfigOf, writeInPlaceConfig } from '../../src/index.js';
+import { inPlaceConfigOf } from '../../src/index.js';
+import { writeInPlaceConfig } from '../../src/vocabulary/image-in-place-updates.js';
 import { deepFreeze } from './deep-freeze.js';
 
 const version = '1443.8.0';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { kubeletConfigOf, writeKubeletConfig, type WorkerPool } from '../../src/index.js';
+import { kubeletConfigOf, type WorkerPool } from '../../src/index.js';
+import { writeKubeletConfig } from '../../src/vocabulary/kubelet-config.js';
 import { deepFreeze } from './deep-freeze.js';
 
 const pool = (kubelet: Pick<WorkerPool, 'kubelet' | 'kubeletConfig'> = {}): WorkerPool => ({

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { inPlaceSpecOf, osUpdateOf, writeInPlaceSpec, writeOsUpdate } from '../../src/index.js';
+import { inPlaceSpecOf, osUpdateOf } from '../../src/index.js';
+import { writeInPlaceSpec, writeOsUpdate } from '../../src/vocabulary/operating-system-config.js';
 import { deepFreeze } from './deep-freeze.js';
 
 const credentialsRotation = {

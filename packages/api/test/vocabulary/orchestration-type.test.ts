@@ -1,9 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  orchestrationTypeOf,
-  writeOrchestrationType,
-  type MachineDeployment,
-} from '../../src/index.js';
+import { orchestrationTypeOf, type MachineDeployment } from '../../src/index.js';
+import { writeOrchestrationType } from '../../src/vocabulary/orchestration-type.js';
 import { deepFreeze } from './deep-freeze.js';
 
 const deployment = (inPlaceUpdate?: object): MachineDeployment => ({

@@ -1,10 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  pendingWorkersOf,
-  writePendingWorkers,
-  type Shoot,
-  type ShootStatus,
-} from '../../src/index.js';
+import { pendingWorkersOf, type Shoot, type ShootStatus } from '../../src/index.js';
+import { writePendingWorkers } from '../../src/vocabulary/pending-workers.js';
 import { deepFreeze } from './deep-freeze.js';
 
 const shoot = (status?: ShootStatus): Shoot => ({

@@ -14,10 +14,13 @@ import {
 import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
-import { readConductorRecord } from '@gardener-inplace/rollout/conductor';
-import { updatingAnnotation } from '@gardener-inplace/rollout/internal';
-import { readRecord } from '@gardener-inplace/rollout/machines';
-import { type PodSource, readNeededPods } from '@gardener-inplace/rollout/reading';
+import {
+  type PodSource,
+  readConductorRecord,
+  readNeededPods,
+  readRecord,
+  updatingAnnotation,
+} from '@gardener-inplace/rollout/internal';
 import {
   type ClusterObjects,
   hasVolumeClaims,

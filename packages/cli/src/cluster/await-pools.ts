@@ -1,13 +1,9 @@
 // The loop of `status --wait`. It lists the objects anew each time, because a watch that has broken
 // silently could end the wait on an outdated state.
-import { listed, readDuration } from '@gardener-inplace/api/helpers';
-import {
-  isKubeError,
-  type KubeError,
-  retryFor,
-  sleep,
-  systemClock,
-} from '@gardener-inplace/kube-runtime';
+import { readDuration } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
+import { isKubeError, type KubeError, retryFor, systemClock } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call, Name } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';

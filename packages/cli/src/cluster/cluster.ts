@@ -7,13 +7,13 @@ import {
   type ClosableKubeClient,
   createKubeClient,
   createServerClock,
-  inClusterNamespace,
   type KubeClient,
   type KubeClientOptions,
   MissingAccessError,
   type RequestFacts,
   type Resource,
 } from '@gardener-inplace/kube-runtime';
+import { inClusterNamespace } from '@gardener-inplace/kube-runtime/internal';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';

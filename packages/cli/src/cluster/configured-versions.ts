@@ -8,7 +8,7 @@ import {
   resources,
   type Secret,
 } from '@gardener-inplace/api';
-import { versionsText } from '@gardener-inplace/api/helpers';
+import { versionsText } from '@gardener-inplace/api/internal';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { type NodePool, nodePools } from '@gardener-inplace/rollout';
 import { readAllObjects } from '../files/read-objects.js';

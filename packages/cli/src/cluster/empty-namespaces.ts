@@ -2,7 +2,7 @@
 import { type Pod, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import type { PodSource } from '@gardener-inplace/rollout/reading';
+import type { PodSource } from '@gardener-inplace/rollout/internal';
 import { namespacesOf, unmatchedNamespaceWarnings } from '../pools/workload-namespaces.js';
 import type { Cluster } from './cluster.js';
 import type { Lister } from './lists.js';

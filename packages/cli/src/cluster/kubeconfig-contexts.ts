@@ -1,5 +1,5 @@
 // Reads the names of the kubeconfig's contexts, without connecting to a cluster.
-import { readKubeconfigContexts } from '@gardener-inplace/kube-runtime';
+import { readKubeconfigContexts } from '@gardener-inplace/kube-runtime/internal';
 import type { Call } from '../command-line/command.js';
 
 interface Contexts {

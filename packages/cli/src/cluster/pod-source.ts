@@ -1,7 +1,7 @@
 // Sends the requests with which `readNeededPods` fetches only the pods that a question needs.
 import { type LabelSelector, type Pod, resources } from '@gardener-inplace/api';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import type { PodQuery, PodSource } from '@gardener-inplace/rollout/reading';
+import type { PodQuery, PodSource } from '@gardener-inplace/rollout/internal';
 import { trimObject } from '../pools/trim-object.js';
 import type { Cluster } from './cluster.js';
 import type { Lister } from './lists.js';

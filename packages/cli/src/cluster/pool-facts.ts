@@ -2,10 +2,12 @@
 // and the size of workloads. What the user may not read is left out.
 import { marks, resources, type Secret } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { type KubeObject, readReplicas, readServerVersion } from '@gardener-inplace/kube-runtime';
+import { type KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
+import { readServerVersion } from '@gardener-inplace/kube-runtime/internal';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { NamedPool } from '@gardener-inplace/rollout';
-import { agentSecretOf, needsChecksum } from '@gardener-inplace/rollout/machines';
+import { agentSecretOf } from '@gardener-inplace/rollout/machines';
+import { needsChecksum } from '@gardener-inplace/rollout/internal';
 import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import {
   type ClusterObjects,

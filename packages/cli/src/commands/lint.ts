@@ -1,7 +1,8 @@
 // `kubectl inplace lint` finds stale or contradictory labels and annotations on nodes. It exits
 // with 1 if there are any.
 import type { Node } from '@gardener-inplace/api';
-import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import { decodeNode, type Finding, lint } from '@gardener-inplace/node-state';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import type { Call } from '../command-line/command.js';

@@ -1,7 +1,8 @@
 // `kubectl inplace request` asks an InPlacePool to update nodes, and with `--undo` withdraws that
 // request. It checks all nodes before it changes the first one.
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
-import { annotationsOf, listed, nameOf } from '@gardener-inplace/api/helpers';
+import { annotationsOf, nameOf } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import { type Cluster, withCluster } from '../cluster/cluster.js';

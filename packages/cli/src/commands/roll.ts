@@ -1,6 +1,7 @@
 // `kubectl inplace roll` drains and selects the nodes of a manual pool a few at a time, as the
 // policy allows. It checks that it can do so, runs the conductor, and prints what happens.
-import { listed, readDuration } from '@gardener-inplace/api/helpers';
+import { readDuration } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
 import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
 import { type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplace/rollout';

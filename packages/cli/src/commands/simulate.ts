@@ -1,7 +1,8 @@
 // `kubectl inplace simulate` forecasts rollouts: when each node starts, when the last one is back,
 // and which pods are affected. It writes nothing.
-import { durationText, listed, readDuration } from '@gardener-inplace/api/helpers';
-import { timeText } from '@gardener-inplace/rollout/policy';
+import { readDuration } from '@gardener-inplace/api/helpers';
+import { durationText, listed } from '@gardener-inplace/api/internal';
+import { timeText } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { shortSentence } from '../output/advice.js';

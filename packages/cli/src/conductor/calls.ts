@@ -1,5 +1,5 @@
 // Refuses, or warns about, the checks and hooks of a policy that a conductor will not call.
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';

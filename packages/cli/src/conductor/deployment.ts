@@ -1,7 +1,8 @@
 // What `roll` adds when it runs as a Deployment: probes, metrics, Events, and an early warning
 // about its Lease.
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { type ConductorOptions, eventAccess } from '@gardener-inplace/controller';
+import type { ConductorOptions } from '@gardener-inplace/controller';
+import { eventAccess } from '@gardener-inplace/controller/internal';
 import {
   type AccessRule,
   type Check,
@@ -9,10 +10,10 @@ import {
   createMetrics,
   type EventRecorder,
   type Metrics,
-  missingAccess,
   type Occurrence,
   startProbeServer,
 } from '@gardener-inplace/kube-runtime';
+import { missingAccess } from '@gardener-inplace/kube-runtime/internal';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import type { Cluster } from '../cluster/cluster.js';
 import { readConductorLease } from '../cluster/pool-leases.js';

@@ -1,5 +1,5 @@
 // Asks the API server whether `roll` has the permissions that it needs.
-import { callSecretAccess } from '@gardener-inplace/controller';
+import { callSecretAccess } from '@gardener-inplace/controller/internal';
 import {
   type AccessQuestion,
   isKubeError,

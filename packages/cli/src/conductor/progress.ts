@@ -1,13 +1,13 @@
 // Formats the progress of `roll`: the summary that a terminal shows, and the lines about counts and
 // waits that a log shares with it.
-import { durationText, groupBy, listed } from '@gardener-inplace/api/helpers';
+import { durationText, groupBy, listed } from '@gardener-inplace/api/internal';
 import type {
   Blocker,
   ConductorNode,
   ConductorPlan,
   RolloutForecast,
 } from '@gardener-inplace/rollout';
-import { timeText } from '@gardener-inplace/rollout/policy';
+import { timeText } from '@gardener-inplace/rollout/internal';
 import { type Advice, formatBlockerDetail } from '../output/advice.js';
 import { type Block, table } from '../output/block.js';
 import { findFailure, isBeingResolved, shortCause } from '../output/failure.js';

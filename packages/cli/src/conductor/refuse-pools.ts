@@ -7,7 +7,7 @@ import {
   orchestrationTypeOf,
   resources,
 } from '@gardener-inplace/api';
-import { poolNameOf } from '@gardener-inplace/rollout/machines';
+import { poolNameOf } from '@gardener-inplace/rollout/internal';
 import type { Cluster } from '../cluster/cluster.js';
 import { listPoolLeases } from '../cluster/pool-leases.js';
 import { ifVisible } from '../cluster/visible.js';

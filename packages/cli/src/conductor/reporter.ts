@@ -1,6 +1,6 @@
 // Prints what `roll` does: a line for each event of the rollout and, on a terminal, a summary below
 // those lines that is redrawn in place.
-import { durationText, listed } from '@gardener-inplace/api/helpers';
+import { durationText, listed } from '@gardener-inplace/api/internal';
 import type {
   Blocker,
   Call as PolicyCall,
@@ -12,7 +12,7 @@ import type {
   NodeObjects,
   PoolPolicy,
 } from '@gardener-inplace/rollout';
-import { forecastConductor } from '@gardener-inplace/rollout/conductor';
+import { forecastConductor } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';

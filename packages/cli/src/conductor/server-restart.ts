@@ -4,13 +4,12 @@ import {
   isKubeError,
   type KubeObject,
   listAll,
-  missingAccess,
   MissingAccessError,
   type Resource,
   retryFor,
-  sleep,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
+import { missingAccess, sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { type Cluster, refuseGarden } from '../cluster/cluster.js';
 import { isHidden } from '../cluster/visible.js';

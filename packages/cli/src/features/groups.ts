@@ -1,6 +1,7 @@
 // Summarizes what the kubelets of a cluster declare: their features and their newest version.
 import { type Node, orderVersions } from '@gardener-inplace/api';
-import { groupBy, nameOf } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 
 /** Nodes with the features that they all have, or all lack. */
 export interface FeatureGroup {

@@ -1,5 +1,5 @@
 // Formats the result of `features --kubelet-version` for a human reader.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import type { Preflight } from '@gardener-inplace/declared-features';
 import { type Block, type Table, table } from '../output/block.js';
 

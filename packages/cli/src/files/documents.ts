@@ -1,10 +1,10 @@
 // Parses text as JSON or YAML. Each document can report the line of its fields, for messages.
 import {
-  lineFinder,
   parseYamlDocuments,
   YamlError,
   type YamlOptions,
 } from '@gardener-inplace/kube-runtime/yaml';
+import { lineFinder } from '@gardener-inplace/kube-runtime/internal';
 import { Problem } from '../problem/problem.js';
 import { parseJson, findRepeatedKey } from './json-text.js';
 import { requireRoomToParse } from './memory.js';

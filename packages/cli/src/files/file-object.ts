@@ -1,6 +1,6 @@
 // Turns a parsed YAML or JSON document into Kubernetes objects, each with its file and line for
 // messages.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { Problem } from '../problem/problem.js';
 import type { FileDocument } from './documents.js';
 import { isListKind, withItemKind } from './long-lists.js';

@@ -1,7 +1,7 @@
 // Recognizes the kind of an object in a file, and checks the object against the schema of that
 // kind.
 import { resources } from '@gardener-inplace/api';
-import { editDistance } from '@gardener-inplace/api/helpers';
+import { editDistance } from '@gardener-inplace/api/internal';
 import { checkStructure, type FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';

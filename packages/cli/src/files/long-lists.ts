@@ -1,6 +1,6 @@
 // Reads a Kubernetes List item by item, so that a dump of a large cluster need not fit into memory.
-import { isRecord } from '@gardener-inplace/api';
-import { createAnchors } from '@gardener-inplace/kube-runtime/yaml';
+import { isRecord } from '@gardener-inplace/api/internal';
+import { createAnchors } from '@gardener-inplace/kube-runtime/internal';
 import { CompressedQueue } from './compressed-queue.js';
 import {
   type FileDocument,

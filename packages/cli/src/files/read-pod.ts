@@ -1,5 +1,6 @@
 // Reads the pods of a file: Pods themselves, and the pod templates of workloads of any kind.
-import { isRecord, type Pod } from '@gardener-inplace/api';
+import type { Pod } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';

@@ -1,5 +1,5 @@
 // Reads the rollout policy from `--policy` and from flags, and warns of mistakes in it.
-import { unreplacedVariables } from '@gardener-inplace/api/helpers';
+import { unreplacedVariables } from '@gardener-inplace/api/internal';
 import { checkPolicy, type PoolPolicy, type PoolWarning } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
@@ -68,12 +68,12 @@ async function readPolicyFile(call: PolicySource, path: string): Promise<PoolPol
   const policy = checkPolicy(value);
   if (policy.ok) return policy.value;
 
-  const { controllerConfigSchema, parseControllerConfig } =
-    await import('@gardener-inplace/controller');
+  const { controllerConfigSchema } = await import('@gardener-inplace/controller');
   const controllerKeys = Object.keys(controllerConfigSchema.properties ?? {});
   const isControllerConfig = controllerKeys.some((key) => key in value);
   if (!isControllerConfig) return requireValidPolicy(value, where);
 
+  const { parseControllerConfig } = await import('@gardener-inplace/controller/internal');
   // The controller's own parser decides whether the file is valid. Only the namespace is optional,
   // because -n provides it.
   const text =

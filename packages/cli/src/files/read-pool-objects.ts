@@ -1,14 +1,14 @@
 // Reads the objects that describe pools from files, such as the output of `kubectl get -o yaml`.
-import {
-  type InPlacePool,
-  isRecord,
-  type Machine,
-  type MachineDeployment,
-  type MachineSet,
-  type Node,
-  type Pod,
-  type PodDisruptionBudget,
+import type {
+  InPlacePool,
+  Machine,
+  MachineDeployment,
+  MachineSet,
+  Node,
+  Pod,
+  PodDisruptionBudget,
 } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';

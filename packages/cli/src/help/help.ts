@@ -1,5 +1,5 @@
 // Renders the help for a terminal: the overview of all commands, and the page of one command.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { clusterFlags } from '../command-groups/flag-sets.js';
 import { type Command, flagDescription } from '../command-line/command.js';
 import { type FlagName, flagUsage } from '../command-line/flags.js';

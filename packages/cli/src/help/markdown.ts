@@ -1,5 +1,5 @@
 // Renders the help of all commands as one Markdown page, which is the manual's command reference.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { type Command, flagDescription } from '../command-line/command.js';
 import { type FlagName, flagUsage } from '../command-line/flags.js';
 import { fillLines, textWidth } from '../output/wrap.js';

@@ -1,13 +1,13 @@
 // `kubectl inplace manifests conductor`: generates the objects that run `roll --follow` inside a
 // Shoot, with the RBAC rules that its policy needs.
-import { callSecretAccess, eventAccess } from '@gardener-inplace/controller';
+import { callSecretAccess, eventAccess } from '@gardener-inplace/controller/internal';
+import type { Manifest } from '@gardener-inplace/kube-runtime';
 import {
   accessManifests,
   configTypes,
   defineConfig,
-  type Manifest,
   programManifests,
-} from '@gardener-inplace/kube-runtime';
+} from '@gardener-inplace/kube-runtime/internal';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';

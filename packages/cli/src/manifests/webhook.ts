@@ -1,7 +1,7 @@
 // `kubectl inplace manifests webhook`: builds the webhook's configuration from `--config` and the
 // flags, and passes it to the webhook's own generator.
 import type { WebhookManifestOptions } from '@gardener-inplace/admission';
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import { readTexts } from '../files/read-text.js';
@@ -26,7 +26,8 @@ const unreachableWarning =
 
 /** Generates the objects that install the webhook, and warns if it may be unreachable. */
 export async function generateWebhook(call: Call): Promise<readonly Manifest[]> {
-  const { featureGateWarnings, webhookManifests } = await import('@gardener-inplace/admission');
+  const { webhookManifests } = await import('@gardener-inplace/admission');
+  const { featureGateWarnings } = await import('@gardener-inplace/admission-handlers/internal');
   const { namespace, 'tls-secret': tlsSecret } = call.flags;
   const authority = await readAuthority(call);
   const generate = (config: ProgramConfig = {}) =>

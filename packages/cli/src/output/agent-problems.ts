@@ -1,5 +1,5 @@
 // Formats the problems that node agents report about themselves and their hosts.
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { AgentProblem, NodeReport } from '@gardener-inplace/rollout';
 import { grouped, truncateLines } from './summarize.js';
 

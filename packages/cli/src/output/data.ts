@@ -1,6 +1,6 @@
 // Formats data as JSON or YAML. Control characters are escaped, so that the output is safe for a
 // terminal and still parses to the same value.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { escapeInQuotedStrings } from './sanitize.js';
 import { chunked } from './summarize.js';

@@ -1,5 +1,5 @@
 // The text that `explain` prints for a pool or a node: a heading, and indented lines below it.
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { Transition } from '@gardener-inplace/node-state';
 import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';

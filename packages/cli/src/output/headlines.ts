@@ -1,7 +1,7 @@
 // Writes the first lines of `status`: one sentence for each unfinished pool, with its state and the
 // cause. Some facts are read from the planner's sentences, as in failure.ts.
-import { listed } from '@gardener-inplace/api/helpers';
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { listed } from '@gardener-inplace/api/internal';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import {
   type Blocker,
   blockerCodes,

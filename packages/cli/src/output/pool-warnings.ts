@@ -1,6 +1,6 @@
 // Formats the warnings and update requests of pools. A warning that several nodes or pools share is
 // printed once.
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { PoolWarning } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { grouped, truncateLines, withoutNodeName } from './summarize.js';

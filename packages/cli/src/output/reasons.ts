@@ -1,7 +1,7 @@
 // Says why the nodes of a pool wait. Each cause is printed once with its nodes, and each piece of
 // advice is printed once after its causes.
-import { listed } from '@gardener-inplace/api/helpers';
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { listed } from '@gardener-inplace/api/internal';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import type { Blocker, BlockerAction, NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { formatHelp, sentenceKey } from './advice.js';

@@ -1,5 +1,5 @@
 // Describes staging, in which a node downloads what its update needs before it is drained.
-import { groupBy, listed } from '@gardener-inplace/api/helpers';
+import { groupBy, listed } from '@gardener-inplace/api/internal';
 import type { NodeReport } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { grouped } from './summarize.js';

@@ -1,5 +1,5 @@
 // Helpers that keep output short: they count, group, split and cut lists.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 
 /**
  * Formats a number with its noun.

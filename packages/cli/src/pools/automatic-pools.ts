@@ -1,6 +1,6 @@
 // Warns that Gardener may keep updating an automatic pool, despite a hold, a pause or another
 // decision of the user.
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';

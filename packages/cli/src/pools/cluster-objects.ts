@@ -2,7 +2,7 @@
 import type { InPlacePool, Pod } from '@gardener-inplace/api';
 import type { Leader } from '@gardener-inplace/node-state';
 import type { ConductorSnapshot, PoolObjects, PoolPolicy } from '@gardener-inplace/rollout';
-import type { PodQuestion } from '@gardener-inplace/rollout/reading';
+import type { PodQuestion } from '@gardener-inplace/rollout/internal';
 import type { Pool } from './pool.js';
 
 /** Everything that was read from a cluster or from files. */

@@ -1,10 +1,7 @@
 // Finds the state of a pool's conductor among the objects that a command has loaded.
 import type { ConductorSnapshot } from '@gardener-inplace/rollout';
-import {
-  conductorLease,
-  type ConductorRecord,
-  readConductorRecord,
-} from '@gardener-inplace/rollout/conductor';
+import { conductorLease, type ConductorRecord } from '@gardener-inplace/rollout/conductor';
+import { readConductorRecord } from '@gardener-inplace/rollout/internal';
 import type { ClusterObjects } from './cluster-objects.js';
 
 /** Returns what a conductor of the pool reads besides nodes, pods and budgets. */

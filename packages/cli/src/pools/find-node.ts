@@ -1,5 +1,6 @@
 // Looks up the nodes of pools by name, and explains why a name is not found.
-import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';

@@ -1,5 +1,5 @@
 // Looks up pools by name, and explains why a name is not found.
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { Name } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { helpWithSuggestion } from '../problem/suggestions.js';

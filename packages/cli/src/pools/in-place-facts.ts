@@ -1,7 +1,8 @@
 // Answers two questions about InPlacePools: whether a node's agent obeys them, and which pods would
 // miss a declared feature after the update of a pool.
 import { type InPlacePool, marks, type Node, parseVersion, type Pod } from '@gardener-inplace/api';
-import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import { preflight } from '@gardener-inplace/declared-features';
 import { assignmentOf, poolView } from '@gardener-inplace/node-state/agent';
 import type { Commands } from '../output/advised-commands.js';

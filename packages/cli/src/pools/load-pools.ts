@@ -1,7 +1,7 @@
 // Loads the pools for a command, from the files of `-f` or else from the cluster, and prints notes
 // about what could not be loaded.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { Leader } from '@gardener-inplace/node-state';
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';

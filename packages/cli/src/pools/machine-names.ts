@@ -1,8 +1,9 @@
 // Translates the names of Machines, MachineSets and MachineDeployments into those of nodes and
 // pools. `plan`, `pause` and `explain` print such names, but commands work on nodes and pools.
 import { type MachineDeployment, marks, type ObjectMeta } from '@gardener-inplace/api';
-import { listed, nameOf } from '@gardener-inplace/api/helpers';
-import { poolNameOf } from '@gardener-inplace/rollout/machines';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
+import { poolNameOf } from '@gardener-inplace/rollout/internal';
 import type { Call, Name } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { Problem } from '../problem/problem.js';

@@ -1,6 +1,6 @@
 // Says which objects a command needs but does not find in its files, and how to export them.
 import { marks } from '@gardener-inplace/api';
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { ClusterObjects, LoadedPools } from './cluster-objects.js';
 import { obeysInPlacePools } from './in-place-facts.js';
 import { isLeaseOfPool } from './kinds/kinds.js';

@@ -1,8 +1,8 @@
 // Reports the pools of a Shoot that are not updated in place. Only machine-controller-manager
 // handles such pools, so they are left unmanaged if another controller has replaced it.
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { Leader } from '@gardener-inplace/node-state';
-import { poolNameOf } from '@gardener-inplace/rollout/machines';
+import { poolNameOf } from '@gardener-inplace/rollout/internal';
 import type { LoadedPools } from './cluster-objects.js';
 
 /** A pool with a strategy other than `InPlaceUpdate`. */

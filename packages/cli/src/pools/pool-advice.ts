@@ -9,7 +9,7 @@ import {
   type Hold,
   holdOf,
 } from '@gardener-inplace/rollout';
-import { poolNameOf } from '@gardener-inplace/rollout/machines';
+import { poolNameOf } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';

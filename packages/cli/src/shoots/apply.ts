@@ -1,7 +1,7 @@
 // Computes the Shoot that `kubectl apply` makes of a stored Shoot and a manifest.
-import { isRecord, type Shoot } from '@gardener-inplace/api';
+import type { Shoot } from '@gardener-inplace/api';
+import { isRecord, parseJson, sameContent } from '@gardener-inplace/api/internal';
 import { check } from '@gardener-inplace/api/check';
-import { parseJson, sameContent } from '@gardener-inplace/api/helpers';
 import { checkStructure } from '@gardener-inplace/validation';
 import { stringAt } from '../validation/identity.js';
 import { mergeShoot, memberOf } from './three-way-merge.js';

@@ -1,5 +1,5 @@
 // Runs `impact` and `next` for each Shoot, if the files hold several.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';

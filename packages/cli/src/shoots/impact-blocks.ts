@@ -1,5 +1,5 @@
 // Formats the output of `impact`: what a change of a Shoot does to each of its pools.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { ImpactNote, PoolFate, Trigger } from '@gardener-inplace/worker-pool';
 import { type Block, section, table } from '../output/block.js';

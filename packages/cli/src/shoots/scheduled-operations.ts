@@ -1,12 +1,8 @@
 // Describes the operations in a Shoot's maintenance annotation, for the command `next`.
 import { operations, type Shoot } from '@gardener-inplace/api';
 import { type FieldError, validateShootUpdate } from '@gardener-inplace/validation';
-import {
-  operationsIn,
-  type PoolFate,
-  type PoolImpact,
-  reviewShoot,
-} from '@gardener-inplace/worker-pool';
+import { type PoolFate, type PoolImpact, reviewShoot } from '@gardener-inplace/worker-pool';
+import { operationsIn } from '@gardener-inplace/worker-pool/internal';
 
 /** Returns the operations that wait for the Shoot's next maintenance window. */
 export const scheduledOperations = (shoot: Shoot): readonly string[] =>

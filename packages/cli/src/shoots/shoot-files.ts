@@ -1,6 +1,6 @@
 // Picks the Shoot that a command is about from its files, and says what such a file leaves open.
 import type { Shoot } from '@gardener-inplace/api';
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind } from '../files/kinds.js';

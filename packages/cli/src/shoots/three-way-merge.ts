@@ -1,8 +1,7 @@
 // The three-way merge that `kubectl apply` performs on a Shoot. It follows `Patcher.patchSimple` in
 // kubectl and `CreateThreeWayMergePatch` in apimachinery.
 import { isDeepStrictEqual } from 'node:util';
-import { isRecord } from '@gardener-inplace/api';
-import { own } from '@gardener-inplace/api/helpers';
+import { isRecord, own } from '@gardener-inplace/api/internal';
 
 /** One field in the stored Shoot, in the last applied configuration and in the manifest. */
 interface Sides {

@@ -2,7 +2,7 @@
 // policy in its record. Otherwise a user who continues it and leaves out the flags would skip its
 // soak and its windows.
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
-import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
+import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/internal';
 import type { Cluster } from '../cluster/cluster.js';
 import { readConductorLease } from '../cluster/pool-leases.js';
 import type { Call } from '../command-line/command.js';

@@ -1,14 +1,15 @@
 // Finds out how far the drain of a node has come and which program runs it. That decides whether a
 // hold can still cancel the drain.
 import { marks, type Node } from '@gardener-inplace/api';
-import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
+import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import {
   conductorPrefix,
   decodeNode,
   drainNoteOf,
-  hasOpenAttempt,
-  isDrainedByMachineController,
   hasGardenerBegunDrain,
+  hasOpenAttempt,
+  holdsSlot,
+  isDrainedByMachineController,
   isUpdatedByGardenlet,
   readableNode,
 } from '@gardener-inplace/node-state/internal';

@@ -1,5 +1,5 @@
 // Turns the flags of `hold` into the hold that is stored on a node.
-import { timeOf } from '@gardener-inplace/api';
+import { timeOf } from '@gardener-inplace/api/internal';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import type { Hold } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';

@@ -1,7 +1,8 @@
 // `release --failed` puts a node back into service whose InPlacePool was deleted after its update
 // had failed. That needs neither the pool nor the controller.
 import { type InPlacePool, type Node, resources } from '@gardener-inplace/api';
-import { nameOf, selectsNode } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import { isKubeError, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import type { PatchWrite } from '@gardener-inplace/rollout';

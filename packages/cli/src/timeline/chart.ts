@@ -1,6 +1,6 @@
 // Draws the chart of one pool as HTML. Each row has a label on the left, and a track on which bars
 // are positioned by the time scale. style.ts defines the classes.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import type { Timeline } from '@gardener-inplace/rollout';
 import { htmlText } from '../output/html.js';
 import type { Scale } from './scale.js';

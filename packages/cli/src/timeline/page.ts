@@ -1,5 +1,5 @@
 // Assembles the timeline page, which has a section with a chart for each pool.
-import { groupBy, listed } from '@gardener-inplace/api/helpers';
+import { groupBy, listed } from '@gardener-inplace/api/internal';
 import type { Timeline } from '@gardener-inplace/rollout';
 import { htmlText } from '../output/html.js';
 import { changeText, versionPhrases } from '../output/versions.js';

@@ -3,14 +3,13 @@
 // `drainNodeForInPlace` in machine_util.go.
 import {
   durationMilliseconds,
-  formatDuration,
   isInPlace,
   isManualInPlace,
   type MachineDeployment,
   orchestrationTypeOf,
   type Shoot,
 } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/helpers';
+import { durationText, formatDuration } from '@gardener-inplace/api/internal';
 
 /** The pause between two attempts to evict a pod. */
 const evictionRetryMilliseconds = 20_000;

@@ -1,6 +1,6 @@
 // Identifies objects from files by kind, namespace and name. The objects have not been checked yet,
 // so any field may be missing or have the wrong type.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 
 /** A part that the object lacks is an empty string. */
 export interface Identity {

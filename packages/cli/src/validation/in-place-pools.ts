@@ -1,7 +1,8 @@
 // Checks an InPlacePool for `kubectl inplace validate`, against the other pools, nodes and pods in
 // the same files.
 import { judgeInPlacePool } from '@gardener-inplace/admission-handlers';
-import { type InPlacePool, isRecord, type Node, type Pod } from '@gardener-inplace/api';
+import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { checkPolicy } from '@gardener-inplace/rollout';
 import type { UncheckedObject } from '../files/kinds.js';
 import type { Commands } from '../output/advised-commands.js';

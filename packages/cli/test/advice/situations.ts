@@ -7,8 +7,7 @@ import {
   resources,
 } from '@gardener-inplace/api';
 import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
-import { templateHashOf } from '@gardener-inplace/rollout/machines';
-import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
+import { describeNodesLease, templateHashOf } from '@gardener-inplace/rollout/internal';
 import { candidate, gpuNode } from '../conductor/shoot-cluster.js';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { namespace, poolFixture } from '../landscape/pools.js';

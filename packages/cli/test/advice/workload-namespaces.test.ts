@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type Pod, resources } from '@gardener-inplace/api';
 import { runConductor } from '@gardener-inplace/controller';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
-import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
+import { describeNodesLease } from '@gardener-inplace/rollout/internal';
 import { afterAll, afterEach, describe, expect, it } from '@jest/globals';
 import type { Landscape } from '../landscape/landscape.js';
 import { namespace } from '../landscape/pools.js';

@@ -1,7 +1,8 @@
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resources } from '@gardener-inplace/api';
-import { type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
+import type { KubeClient } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { jest } from '@jest/globals';
 import type { Judge } from './judge.js';

@@ -10,8 +10,8 @@ import {
   KubeError,
   type KubeObject,
   silentLogger,
-  sleep,
 } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import {
   type Call,
   type CallAnswer,

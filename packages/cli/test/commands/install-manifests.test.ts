@@ -1,6 +1,6 @@
 import { rootCertificates } from 'node:tls';
 import { describe, expect, it } from '@jest/globals';
-import { parseAdmissionConfig } from '@gardener-inplace/admission';
+import { parseAdmissionConfig } from '@gardener-inplace/admission/internal';
 import { controllerManifests, type Manifest } from '@gardener-inplace/controller';
 import { parseAllDocuments } from 'yaml';
 import { runCommand } from '../run-command.js';

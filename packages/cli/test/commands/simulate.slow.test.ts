@@ -1,5 +1,5 @@
 import { marks, resources } from '@gardener-inplace/api';
-import { parseControllerConfig } from '@gardener-inplace/controller';
+import { parseControllerConfig } from '@gardener-inplace/controller/internal';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';

@@ -1,6 +1,6 @@
 import { type MachineDeployment, type Node, resources } from '@gardener-inplace/api';
 import { decodeNode } from '@gardener-inplace/node-state';
-import { templateHashOf } from '@gardener-inplace/rollout/machines';
+import { templateHashOf } from '@gardener-inplace/rollout/internal';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { namespace, poolFixture } from '../landscape/pools.js';

@@ -5,7 +5,7 @@ import {
   marks,
   type Node,
 } from '@gardener-inplace/api';
-import { templateHashOf } from '@gardener-inplace/rollout/machines';
+import { templateHashOf } from '@gardener-inplace/rollout/internal';
 
 const apiVersion = 'machine.sapcloud.io/v1alpha1' as const;
 

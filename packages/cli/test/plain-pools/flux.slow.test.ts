@@ -1,5 +1,6 @@
 import { type InPlacePool, resources } from '@gardener-inplace/api';
-import { mergePatch, sameContent } from '@gardener-inplace/api/helpers';
+import { mergePatch } from '@gardener-inplace/api/helpers';
+import { sameContent } from '@gardener-inplace/api/internal';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import type { Landscape } from '../landscape/landscape.js';
 import { failedNode, plainNode, plainPool, startPlainCluster } from './plain-cluster.js';

@@ -3,8 +3,7 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
-import { templateHashOf } from '@gardener-inplace/rollout/machines';
-import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
+import { describeNodesLease, templateHashOf } from '@gardener-inplace/rollout/internal';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { namespace, poolFixture } from '../landscape/pools.js';

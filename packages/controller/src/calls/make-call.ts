@@ -1,6 +1,6 @@
 // Makes one call of a check or hook within its timeout: a command, an HTTP request or a Prometheus
 // query.
-import { durationText, unreplacedVariables } from '@gardener-inplace/api/helpers';
+import { durationText, unreplacedVariables } from '@gardener-inplace/api/internal';
 import { type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import type { CallAnswer } from '@gardener-inplace/rollout';
 import { runCommand } from './command.js';

@@ -1,6 +1,7 @@
 // Delivers notifications, which are hooks that no update waits for. The queues are in memory, so a
 // crash loses the messages that were not sent yet.
-import { type Clock, sleep, systemClock } from '@gardener-inplace/kube-runtime';
+import { type Clock, systemClock } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { CallResult } from './make-call.js';
 
 /** Slack and Google Chat take one message a second. */

@@ -1,7 +1,6 @@
 // Inspects the checks and hooks of a policy before any is called: it refuses commands and misspelt
 // keys, and lists the Secrets that the calls need.
-import { nearMisses } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy, nearMisses } from '@gardener-inplace/api/internal';
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { policySchema } from '@gardener-inplace/rollout/policy';

@@ -1,6 +1,5 @@
 // The Prometheus side of a check with a `query`. The check passes if the query returns no series.
-import { isRecord } from '@gardener-inplace/api';
-import { listed, parseJson } from '@gardener-inplace/api/helpers';
+import { isRecord, listed, parseJson } from '@gardener-inplace/api/internal';
 import { CallFailure } from './failure.js';
 
 /** The record keeps this many characters of a result. */

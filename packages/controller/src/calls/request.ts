@@ -1,7 +1,8 @@
 // Sends the HTTP request of a check or hook, and turns whatever goes wrong into a `CallFailure`.
 import http from 'node:http';
 import https from 'node:https';
-import { createHttpAgent, systemClock } from '@gardener-inplace/kube-runtime';
+import { systemClock } from '@gardener-inplace/kube-runtime';
+import { createHttpAgent } from '@gardener-inplace/kube-runtime/internal';
 import type { Credentials } from './credentials.js';
 import { CallFailure, formatErrorCode } from './failure.js';
 

@@ -1,6 +1,6 @@
 // Makes the checks and hooks that the plans of one pool ask for, in the background, and keeps their
 // results for the next plan.
-import { sameContent } from '@gardener-inplace/api/helpers';
+import { sameContent } from '@gardener-inplace/api/internal';
 import type { Clock, Timer } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/rollout';
 import type { CallResult } from './make-call.js';

@@ -1,13 +1,13 @@
 // Puts the variables of a check or hook, such as `$(NODE_NAME)`, into its address, query, headers,
 // body or command. A value that could change the meaning of the text around it fails the call.
-import { isRecord } from '@gardener-inplace/api';
 import {
+  isRecord,
   isSafeInCode,
   mayBeCode,
   replaceVariables,
   scriptIndex,
   withOlderNames,
-} from '@gardener-inplace/api/helpers';
+} from '@gardener-inplace/api/internal';
 import type { Call } from '@gardener-inplace/rollout';
 import { escapeForChat, isShownInChat } from './chat-text.js';
 import { CallFailure } from './failure.js';

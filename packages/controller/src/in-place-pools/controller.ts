@@ -1,5 +1,6 @@
 // The entry point of the controller for InPlacePools, which needs none of Gardener's resources.
-import { type InPlacePool, requireOptions, resources } from '@gardener-inplace/api';
+import { type InPlacePool, resources } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { createInformer, type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';

@@ -2,13 +2,10 @@
 // with `planInPlacePool`, and says which pools a changed node, pod or budget affects.
 import { type InPlacePoolVerdict, judgeInPlacePool } from '@gardener-inplace/admission-handlers';
 import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
-import {
-  findCondition,
-  isControlPlaneNode,
-  nameOf,
-  selectsNode,
-} from '@gardener-inplace/api/helpers';
-import { type Informer, type KubeObject, readServerVersion } from '@gardener-inplace/kube-runtime';
+import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/internal';
+import type { Informer, KubeObject } from '@gardener-inplace/kube-runtime';
+import { readServerVersion } from '@gardener-inplace/kube-runtime/internal';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { checkPolicy, type PoolStatus } from '@gardener-inplace/rollout';
 import {
@@ -16,7 +13,7 @@ import {
   planInPlacePool,
   planOrphanedNodes,
 } from '@gardener-inplace/rollout/nodes';
-import { nodesInRecord } from '@gardener-inplace/rollout/reading';
+import { nodesInRecord } from '@gardener-inplace/rollout/internal';
 import { follow, isInUpdate, nodeNameOf, nodesInUpdate, valuesOf } from '../loop/cluster-caches.js';
 import {
   type LoopDriver,

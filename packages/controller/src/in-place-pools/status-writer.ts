@@ -1,7 +1,8 @@
 // Decides when the status of an InPlacePool is written. Urgent changes are written at once, and
 // others at a limited rate.
 import { type InPlacePool, type InPlacePoolStatus, resources } from '@gardener-inplace/api';
-import { nameOf, sameContent } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { sameContent } from '@gardener-inplace/api/internal';
 import type { Clock, Informer } from '@gardener-inplace/kube-runtime';
 import type { Step } from '../loop/driver.js';
 import { isConditionTrue } from './interrupted-status.js';

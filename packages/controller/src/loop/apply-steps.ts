@@ -1,6 +1,6 @@
 // Applies the steps of a plan in order, and reports the outcome of each to the log, the metrics,
 // the Events and the driver.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { type Clock, KubeError, type Logger } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import type { LoopDriver, Step } from './driver.js';

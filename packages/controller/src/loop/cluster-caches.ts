@@ -13,7 +13,8 @@ import {
   type KubeClient,
   type KubeObject,
 } from '@gardener-inplace/kube-runtime';
-import { type CheckedObject, decodeNode, holdsSlot } from '@gardener-inplace/node-state';
+import { type CheckedObject, decodeNode } from '@gardener-inplace/node-state';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import { hasRelevantChange } from '@gardener-inplace/rollout';
 import { readObject } from '@gardener-inplace/rollout/reading';
 import { hasPodChanged, type PodReader, readNode } from './cached-objects.js';

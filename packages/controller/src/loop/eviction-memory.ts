@@ -3,7 +3,7 @@
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
 import { isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import type { EvictionAnswer } from '@gardener-inplace/rollout';
-import { evictionIntervalMilliseconds } from '@gardener-inplace/rollout/drain';
+import { evictionIntervalMilliseconds } from '@gardener-inplace/rollout/internal';
 
 /**
  * The API server's responses to recent evictions. It is kept in memory only and is safe to lose.

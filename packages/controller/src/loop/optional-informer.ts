@@ -8,10 +8,9 @@ import {
   type KubeClient,
   type KubeError,
   type KubeObject,
-  missingAccess,
   type Resource,
-  sleep,
 } from '@gardener-inplace/kube-runtime';
+import { missingAccess, sleep } from '@gardener-inplace/kube-runtime/internal';
 
 export interface OptionalInformer<T extends KubeObject> extends Informer<T> {
   /** Returns whether the cache is really filled. `hasSynced` is also true after a refusal. */

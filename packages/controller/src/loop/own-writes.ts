@@ -1,11 +1,7 @@
 // Tracks whether the caches show a pool's own writes yet, like the "expectations" of Kubernetes'
 // controllers. A plan from a cache that is behind would repeat those writes.
-import {
-  type Clock,
-  createOwnWrites,
-  type Informer,
-  type KubeObject,
-} from '@gardener-inplace/kube-runtime';
+import type { Clock, Informer, KubeObject } from '@gardener-inplace/kube-runtime';
+import { createOwnWrites } from '@gardener-inplace/kube-runtime/internal';
 
 /** The writes of one pool. An object is given by the plural of its resource and its cache key. */
 export interface PoolWrites {

@@ -1,11 +1,12 @@
 // Selects from the caches the pods, budgets and volumes that the drains of some nodes depend on.
 // The cost of a plan then grows with those nodes, not with the cluster.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { groupBy, matches } from '@gardener-inplace/api/helpers';
+import { groupBy, matches } from '@gardener-inplace/api/internal';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import type { NodeObjects } from '@gardener-inplace/rollout';
-import { awaitedNamespaces, evictedWorkloads } from '@gardener-inplace/rollout/reading';
+import { awaitedNamespaces } from '@gardener-inplace/rollout/reading';
+import { evictedWorkloads } from '@gardener-inplace/rollout/internal';
 import {
   type ClusterCaches,
   nodeNameOf,

@@ -8,7 +8,7 @@ import {
   resources,
   type Secret,
 } from '@gardener-inplace/api';
-import { versionsText } from '@gardener-inplace/api/helpers';
+import { versionsText } from '@gardener-inplace/api/internal';
 import {
   type Clock,
   isKubeError,

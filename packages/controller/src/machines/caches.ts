@@ -15,7 +15,7 @@ import {
   type Resource,
 } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
-import { poolNameOf } from '@gardener-inplace/rollout/machines';
+import { poolNameOf } from '@gardener-inplace/rollout/internal';
 import { readObject } from '@gardener-inplace/rollout/reading';
 import type { ClusterCaches } from '../loop/cluster-caches.js';
 import type { Loop } from '../loop/loop.js';
@@ -96,7 +96,7 @@ export function createCaches(loop: Loop, control: KubeClient, namespace: string)
 }
 
 /** Key of a pool in the work queue. */
-export const poolKey = (deployment: MachineDeployment): string =>
+const poolKey = (deployment: MachineDeployment): string =>
   `${deployment.metadata?.namespace ?? ''}/${poolNameOf(deployment)}`;
 
 export function hasController({ metadata }: CheckedObject<unknown>): boolean {

@@ -12,9 +12,9 @@ import {
   type Metrics,
   type ReconcileReport,
   retryFor,
-  sleep,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { Decision, PoolPolicy } from '@gardener-inplace/rollout';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import { createPlanPodReader } from '../loop/cached-objects.js';

@@ -1,7 +1,8 @@
 // Connects Gardener's pools to the reconcile loop. It collects a pool's objects, plans with
 // `planPool`, and turns the decisions into the loop's steps.
 import { type Node, resources } from '@gardener-inplace/api';
-import { isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import {
   type Decision,
@@ -15,11 +16,9 @@ import {
   agentSecretOf,
   type CheckedSnapshot,
   dueCalls,
-  needsChecksum,
-  poolRecordOf,
   readSnapshot,
-  statusOfPool,
 } from '@gardener-inplace/rollout/machines';
+import { needsChecksum, poolRecordOf, statusOfPool } from '@gardener-inplace/rollout/internal';
 import { nodeNameOf } from '../loop/cluster-caches.js';
 import {
   type LoopDriver,

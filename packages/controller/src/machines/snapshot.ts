@@ -8,7 +8,8 @@ import {
   type Node,
   type Pod,
 } from '@gardener-inplace/api';
-import { isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { strandedPods } from '@gardener-inplace/declared-features';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { type EvictionAnswer, poolSnapshots } from '@gardener-inplace/rollout';
@@ -17,9 +18,8 @@ import {
   type CheckedSnapshot,
   type SnapshotInput,
   isAwayForUpdate,
-  poolRecordOf,
-  recordedNodes,
 } from '@gardener-inplace/rollout/machines';
+import { poolRecordOf, recordedNodes } from '@gardener-inplace/rollout/internal';
 import { awaitedNamespaces } from '@gardener-inplace/rollout/reading';
 import { nodesInUpdate, nodesOfPool, podsOn, valuesOf } from '../loop/cluster-caches.js';
 import { slicesOn, volumesOn } from '../loop/optional-caches.js';

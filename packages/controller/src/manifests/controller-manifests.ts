@@ -1,13 +1,11 @@
 // Builds the Kubernetes objects that install the controller, and checks the options for them.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
+import type { ConfigProblem, ConfigSchema, Manifest } from '@gardener-inplace/kube-runtime';
 import {
-  type ConfigProblem,
-  type ConfigSchema,
   configTypes,
   defineConfig,
-  type Manifest,
   programManifests,
-} from '@gardener-inplace/kube-runtime';
+} from '@gardener-inplace/kube-runtime/internal';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import {
   type ControllerConfig,

@@ -1,6 +1,7 @@
 // The manifests that a controller for InPlacePools needs besides its own Deployment.
-import { inPlacePoolDefinition } from '@gardener-inplace/api';
-import { accessManifests, type Manifest } from '@gardener-inplace/kube-runtime';
+import { inPlacePoolDefinition } from '@gardener-inplace/api/internal';
+import type { Manifest } from '@gardener-inplace/kube-runtime';
+import { accessManifests } from '@gardener-inplace/kube-runtime/internal';
 import {
   disruptionAccess,
   eventAccess,

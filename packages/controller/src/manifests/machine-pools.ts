@@ -1,9 +1,9 @@
 // The roles and bindings that a controller for Gardener's MachineDeployments needs, by cluster.
+import type { Manifest } from '@gardener-inplace/kube-runtime';
 import {
   type AccessManifestOptions,
   accessManifests,
-  type Manifest,
-} from '@gardener-inplace/kube-runtime';
+} from '@gardener-inplace/kube-runtime/internal';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import {
   agentSecretAccess,

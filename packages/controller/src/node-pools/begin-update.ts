@@ -3,7 +3,8 @@
 import { randomInt } from 'node:crypto';
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { listAll, sleep } from '@gardener-inplace/kube-runtime';
+import { listAll } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { orderView } from '@gardener-inplace/node-state/agent';
 import { podsToDrain } from '@gardener-inplace/rollout/drain';

@@ -1,6 +1,7 @@
 // `runConductor` and its options: runs the loop for a Shoot's manual pool, and takes its marks back
 // when it ends.
-import { marks, requireOptions } from '@gardener-inplace/api';
+import { marks } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import type {
   Check,
   Clock,

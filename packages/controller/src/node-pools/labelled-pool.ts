@@ -15,11 +15,11 @@ import {
   adaptPlanToPool,
   annotateRecord,
   type AnnotationChanges,
+  describeNodesLease,
   isGardenerNode,
   readSharedLease,
   reportAbandonedRollout,
 } from '@gardener-inplace/rollout/internal';
-import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
 import type { Step } from '../loop/driver.js';
 import { isRolloutOver } from '../loop/pool-status.js';
 import type { CompetingTargets } from './competing-targets.js';

@@ -11,12 +11,12 @@ import {
   type PoolPolicy,
   type Write,
 } from '@gardener-inplace/rollout';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import {
-  conductorLease,
+  chooseConductorWrites,
   readConductorRecord,
   runningPolicyWrites,
-} from '@gardener-inplace/rollout/conductor';
-import { chooseConductorWrites } from '@gardener-inplace/rollout/internal';
+} from '@gardener-inplace/rollout/internal';
 import type { Step } from '../loop/driver.js';
 import type { NodePoolKind, PassFacts, PlannerResult } from './pool-kind.js';
 import type { NodePoolObjects } from './reader.js';

@@ -1,7 +1,8 @@
 // The requests that an update sends for its Node, and how they are retried. They read from the
 // server, never from a cache, because a stale Node could cause a second call of `update`.
 import { type Node, resources } from '@gardener-inplace/api';
-import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
+import { type Clock, isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { buildFailurePatches } from '@gardener-inplace/rollout/internal';
 import { getIfExists } from '../loop/live-nodes.js';
 import { describeErrorForLog } from './error-text.js';

@@ -1,6 +1,6 @@
 // The options of `runNodeRollout`, and the check that refuses wrong ones before anything starts.
-import { isRecord, marks, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
-import { sameContent } from '@gardener-inplace/api/helpers';
+import { marks, type Node } from '@gardener-inplace/api';
+import { isRecord, nearMisses, requireOptions, sameContent } from '@gardener-inplace/api/internal';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import type {
   Gate,

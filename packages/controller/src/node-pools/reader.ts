@@ -1,12 +1,12 @@
 // Reads the objects of one pool from the caches and from the server, and knows which changes in the
 // cluster can affect the pool.
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
 import {
   controllerOf,
   controlPlaneLabels,
   isControlPlaneNode,
-  nameOf,
-} from '@gardener-inplace/api/helpers';
+} from '@gardener-inplace/api/internal';
 import { type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import type { NodeObjects, NodesSnapshot, PoolPolicy } from '@gardener-inplace/rollout';

@@ -7,8 +7,8 @@ import {
   isKubeError,
   type KubeClient,
   type KubeObject,
-  sleep,
 } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import {
   isRunningNote,
   judgePreviousCall,

@@ -6,9 +6,9 @@ import {
   isKubeError,
   type KubeClient,
   listAll,
-  missingAccess,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
+import { missingAccess } from '@gardener-inplace/kube-runtime/internal';
 import type {
   ConductorPlan,
   ConductorSnapshot,

@@ -1,4 +1,5 @@
-import { createManualClock, silentLogger, sleep } from '@gardener-inplace/kube-runtime';
+import { createManualClock, silentLogger } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { describe, expect, it } from '@jest/globals';
 import type { CallResult } from '../../src/calls/make-call.js';
 import { createNotifier } from '../../src/calls/notifications.js';

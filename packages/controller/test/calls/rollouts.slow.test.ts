@@ -5,11 +5,11 @@ import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import {
   controllerManifests,
-  parseControllerConfig,
   runConductor,
   runNodeRollout,
   runPoolController,
 } from '../../src/index.js';
+import { parseControllerConfig } from '../../src/config.js';
 import { type ManualPool, startManualPool } from '../manual-pool.js';
 import { namespace, startVirtualPool, type VirtualPool } from '../virtual-pool.js';
 import { never } from './call.js';

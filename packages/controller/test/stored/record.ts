@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { marks } from '@gardener-inplace/api';
-import { mergePatchOf } from '@gardener-inplace/kube-runtime';
+import { mergePatchOf } from '@gardener-inplace/kube-runtime/internal';
 import type { TestCluster, WriteRecord } from '@gardener-inplace/test-cluster';
 import { parse } from 'yaml';
 import { createPool, startFleet } from './fleet.js';

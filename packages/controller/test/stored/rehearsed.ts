@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/api';
 import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { planPool, type PoolSnapshot } from '@gardener-inplace/rollout';
-import { rehearse, type Rehearsal } from '@gardener-inplace/rollout/machines';
+import { type Rehearsal, rehearse } from '@gardener-inplace/rollout/internal';
 import { systemOf } from './fleet.js';
 import {
   helpFrom,

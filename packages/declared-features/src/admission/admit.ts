@@ -1,6 +1,7 @@
 // Decides admission requests as kube-apiserver's `NodeDeclaredFeatureValidator` does, by passing
 // each to the check for its resource.
-import { requireOptions, type Input, type Node } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { resolveComponent, type Component } from '../component.js';
 import { nodeAllocatableGate } from '../features/dra-node-allocatable-resources.js';
 import { tryRead, describeThrown } from '../reading.js';

@@ -1,7 +1,7 @@
 // Admits or rejects a ResourceSlice. A device that hands out a node's own CPU or memory may be
 // offered only on nodes that declare the feature for such devices.
 import type { Input, Node } from '@gardener-inplace/api';
-import { warnOfDroppedFields } from '@gardener-inplace/api/helpers';
+import { warnOfDroppedFields } from '@gardener-inplace/api/internal';
 import {
   draExtraNodeAllocatableResources,
   draNodeAllocatableResources,

@@ -1,7 +1,7 @@
 // Warns if a pod comes from a Kubernetes client that is too old to know a field which a feature
 // reads. Such a client drops the field, and the pod would then seem to fit every node.
 import type { Input, Pod } from '@gardener-inplace/api';
-import { warnOfDroppedFields } from '@gardener-inplace/api/helpers';
+import { warnOfDroppedFields } from '@gardener-inplace/api/internal';
 import type { Registry } from '../registry/registry.js';
 
 type Path = readonly string[];

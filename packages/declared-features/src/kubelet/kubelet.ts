@@ -1,5 +1,6 @@
 // Checks new and updated pods against the declared features, as the kubelet does.
-import { requireOptions, type Input, type Pod } from '@gardener-inplace/api';
+import type { Input, Pod } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { resolveComponent, type Component } from '../component.js';
 import { inferForUpdate, errorIfNotPod, requiredForScheduling } from '../inference.js';
 import { match } from '../match.js';

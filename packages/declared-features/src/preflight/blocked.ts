@@ -1,6 +1,6 @@
 // Separates the nodes that can be updated safely from those that are blocked, and says which pods
 // and features block each of them.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { sortedNames } from '../byte-order.js';
 import type { DisplacedPod } from './affected-pods.js';
 import type { NodePlan } from './node-plan.js';

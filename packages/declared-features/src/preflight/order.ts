@@ -1,6 +1,6 @@
 // Searches for an order of node updates in which every displaced pod has a node at all times. Pod
 // classes are identified by numbers, and each list of them is in ascending order.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import type { NodePlan } from './node-plan.js';
 import { UpdateSimulation, type Batch, type UpdateGroup } from './update-simulation.js';
 

@@ -1,5 +1,6 @@
 // Predicts what a change of the nodes' features does to running pods, before any node is updated.
-import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import type { Registry } from '../registry/registry.js';
 import { newestMinor } from '../registry/releases.js';
 import { warnOfUnknownChange } from '../warnings.js';

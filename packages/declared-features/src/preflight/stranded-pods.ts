@@ -1,6 +1,7 @@
 // Finds the nodes that cannot be drained, because no other node has the features that one of their
 // pods needs.
-import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { requiredForScheduling } from '../inference.js';
 import { createNodeFeatureIndex, type NodeFeatureIndex } from '../nodes/node-feature-index.js';
 import { nameOf, filterByKind, tryRead } from '../reading.js';

@@ -1,6 +1,5 @@
 // Handles retired features. Once every supported kubelet has a feature, nodes stop declaring it and
 // pods stop requiring it.
-import { sortedNames } from '../byte-order.js';
 import { readVersion } from '../version.js';
 import { isPastMaxVersion, type Registry } from './registry.js';
 import { registryFor } from './releases.js';
@@ -20,25 +19,6 @@ export function retiredFeatures(
   return registry.features
     .filter((feature) => isPastMaxVersion(feature, parsedVersion))
     .map(({ name }) => name);
-}
-
-/**
- * Lists the declared names that a component of this version ignores: retired, removed or unknown
- * ones. They are harmless, but indicate version skew or a stale list.
- *
- * ```ts
- * leftovers(['GuaranteedQoSPodCPUResize'], '1.36.0'); // ['GuaranteedQoSPodCPUResize']
- * ```
- */
-export function leftovers(
-  declared: readonly string[] | null | undefined,
-  version: string,
-  registry: Registry = registryFor(version),
-): readonly string[] {
-  const retired = new Set(retiredFeatures(version, registry));
-  return sortedNames(Array.isArray(declared) ? declared : []).filter(
-    (name) => !registry.positions.has(name) || retired.has(name),
-  );
 }
 
 /**

@@ -1,7 +1,7 @@
 // Answers kube-scheduler's filter requests to an extender, with the decisions of the plugin
 // `NodeDeclaredFeatures`.
-import { type Input, isRecord, type Node, type Pod } from '@gardener-inplace/api';
-import { kindProblem } from '@gardener-inplace/api/helpers';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
+import { isRecord, kindProblem } from '@gardener-inplace/api/internal';
 import { nameOf, describeThrown, withoutDates, describeWrongKind } from '../reading.js';
 import { stringOrEmpty } from '../text.js';
 import { filter } from './filter.js';

@@ -4,7 +4,6 @@ import {
   defaultGates,
   forVersion,
   isMechanismOn,
-  leftovers,
   recommendedMaxVersion,
   registryFor,
   releaseOf,
@@ -170,16 +169,6 @@ describe('cleaning up after GA', () => {
     ['nonsense', []],
   ])('at %s these are present everywhere', (version, expected) => {
     expect(retiredFeatures(version, registry)).toEqual(expected);
-  });
-
-  it('finds names in a list that nobody reads any more', () => {
-    expect(leftovers(['Endless', 'Other', 'Ended'], '1.39.0', registry)).toEqual([
-      'Ended',
-      'Other',
-    ]);
-    expect(
-      leftovers(['GuaranteedQoSPodCPUResize', 'RestartAllContainersOnContainerExits'], '1.36.0'),
-    ).toEqual(['GuaranteedQoSPodCPUResize']);
   });
 
   it('no built-in feature has an end yet', () => {

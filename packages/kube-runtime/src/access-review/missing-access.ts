@@ -26,7 +26,7 @@ export interface MissingAccess extends AccessRule {
   readonly isDenied?: true;
 }
 
-/** Options of `missingAccess` and `requireAccess`. */
+/** Options of `requireAccess`. */
 export interface AccessQuestion extends CallOptions {
   /** Namespace to check. Default: all namespaces. */
   readonly namespace?: string | undefined;

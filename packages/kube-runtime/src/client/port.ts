@@ -234,9 +234,6 @@ export interface KubeClient {
   evict(reference: ObjectReference, options?: EvictOptions): Promise<void>;
   /** Assigns a pod that has no node yet to one, as a scheduler does. */
   bind(reference: ObjectReference, nodeName: string, options?: WriteOptions): Promise<void>;
-  /**
-   * The unchecked answer of `/version`. Other implementations may lack it, so use
-   * `readServerVersion`.
-   */
+  /** The unchecked answer of `/version`. Other implementations may lack it. */
   version?(options?: CallOptions): Promise<{ readonly gitVersion?: unknown }>;
 }

@@ -25,14 +25,6 @@ export const keyOf = ({
     ? (metadata?.name ?? '')
     : `${metadata.namespace}/${metadata.name ?? ''}`;
 
-/** Splits a key into namespace and name. */
-export const referenceOf = (
-  key: string,
-): { readonly namespace?: string; readonly name: string } => {
-  const slash = key.indexOf('/');
-  return slash < 0 ? { name: key } : { namespace: key.slice(0, slash), name: key.slice(slash + 1) };
-};
-
 type Index = Map<string, Set<string>>;
 
 /** Objects by key and by indexes. */

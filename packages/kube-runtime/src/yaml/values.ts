@@ -23,8 +23,8 @@ export interface YamlOptions {
    */
   readonly repeatedKeys?: boolean;
   /**
-   * For a long document that is parsed in parts: pass the same result of `createAnchors` with each.
-   * Default: none are shared.
+   * For a long document that is parsed in parts: pass the same anchors with each. Default: none are
+   * shared.
    */
   readonly anchors?: Anchors;
 }

@@ -4,10 +4,10 @@ import {
   type AccessRule,
   createKubeClient,
   KubeError,
-  missingAccess,
   MissingAccessError,
   requireAccess,
 } from '../../src/index.js';
+import { missingAccess } from '../../src/access-review/missing-access.js';
 
 interface Asked {
   readonly spec: { readonly resourceAttributes: Readonly<Record<string, string | undefined>> };

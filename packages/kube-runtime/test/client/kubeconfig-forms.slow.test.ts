@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { readKubeconfigContexts } from '../../src/index.js';
+import { readKubeconfigContexts } from '../../src/client/access/kubeconfig-files.js';
 import {
   base64,
   folder,

@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from '@jest/globals';
-import { mergePatchOf } from '../../src/index.js';
+import { mergePatchOf } from '../../src/client/patch-if-changed.js';
 
 describe('a merge patch takes nothing that an object inherits for a field', () => {
   it.each<[string, object, object, string]>([

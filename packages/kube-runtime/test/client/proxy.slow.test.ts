@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
 import { proxyFor } from '../../src/client/proxy/choose-proxy.js';
 import { connectThrough } from '../../src/client/proxy/tunnel.js';
-import { createHttpAgent } from '../../src/index.js';
+import { createHttpAgent } from '../../src/client/proxy/agent.js';
 import {
   base64,
   kubeconfig,

@@ -1,6 +1,7 @@
 import { resources } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
-import { type KubeClient, KubeError, readReplicas } from '../../src/index.js';
+import { type KubeClient, KubeError } from '../../src/index.js';
+import { readReplicas } from '../../src/client/read-replicas.js';
 
 const read = (answer: object) => {
   const get = (() =>

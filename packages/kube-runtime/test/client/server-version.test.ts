@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
-import { type KubeClient, KubeError, readServerVersion } from '../../src/index.js';
+import { type KubeClient, KubeError } from '../../src/index.js';
+import { readServerVersion } from '../../src/client/server-version.js';
 
 const read = (answer: object) =>
   readServerVersion({

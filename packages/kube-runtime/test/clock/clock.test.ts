@@ -1,13 +1,10 @@
 import { getEventListeners, getMaxListeners } from 'node:events';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import {
-  createBackoff,
-  createManualClock,
-  microTime,
-  sleep,
-  systemClock,
-} from '../../src/index.js';
+import { createManualClock, systemClock } from '../../src/index.js';
+import { createBackoff } from '../../src/clock/backoff.js';
+import { microTime } from '../../src/clock/micro-time.js';
+import { sleep } from '../../src/clock/sleep.js';
 import { startTimeLimit } from '../../src/clock/time-limit.js';
 
 const listeners = (signal: AbortSignal) => getEventListeners(signal, 'abort').length;

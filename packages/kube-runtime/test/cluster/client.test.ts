@@ -7,9 +7,9 @@ import {
   evictPod,
   type KubeError,
   listAll,
-  mergePatchOf,
   patchIfChanged,
 } from '../../src/index.js';
+import { mergePatchOf } from '../../src/client/patch-if-changed.js';
 
 let cluster: TestCluster;
 let client: ClosableKubeClient;

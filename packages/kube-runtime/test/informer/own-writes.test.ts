@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { createManualClock, createOwnWrites, patchIfChanged } from '../../src/index.js';
+import { createManualClock, patchIfChanged } from '../../src/index.js';
+import { createOwnWrites } from '../../src/informer/own-writes.js';
 import { node, type Node, nodes } from '../support/resources.js';
 
 const open = (...cached: Node[]) => {

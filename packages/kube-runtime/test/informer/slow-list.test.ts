@@ -9,9 +9,9 @@ import {
   type ListOptions,
   type ListResult,
   runController,
-  sleep,
   waitForSync,
 } from '../../src/index.js';
+import { sleep } from '../../src/clock/sleep.js';
 import { createFakeSource } from '../support/fake-source.js';
 import { failure, page } from '../support/play-informer.js';
 import { node, nodes } from '../support/resources.js';

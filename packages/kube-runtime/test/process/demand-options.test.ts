@@ -1,20 +1,20 @@
 import { describe, expect, it } from '@jest/globals';
 import {
   ConfigError,
-  createBackoff,
   createEventRecorder,
   createInformer,
   createLeaderElector,
   createLogger,
   createManualClock,
   createMetrics,
-  createOwnWrites,
   createWorkQueue,
-  describeStartFailure,
   onShutdown,
   runController,
   startProbeServer,
 } from '../../src/index.js';
+import { createBackoff } from '../../src/clock/backoff.js';
+import { createOwnWrites } from '../../src/informer/own-writes.js';
+import { describeStartFailure } from '../../src/process/start-failure.js';
 import { nodes } from '../support/resources.js';
 
 const client = {

@@ -1,10 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  ConfigError,
-  describeStartFailure,
-  KubeError,
-  MissingAccessError,
-} from '../../src/index.js';
+import { ConfigError, KubeError, MissingAccessError } from '../../src/index.js';
+import { describeStartFailure } from '../../src/process/start-failure.js';
 
 describe('a program that cannot start says what, where and what to do', () => {
   it.each([

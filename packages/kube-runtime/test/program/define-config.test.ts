@@ -2,7 +2,9 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { configTypes, defineConfig, readConfigFile } from '../../src/index.js';
+import { readConfigFile } from '../../src/program/config-file.js';
+import { configTypes } from '../../src/program/config-schema.js';
+import { defineConfig } from '../../src/program/define-config.js';
 
 const { object, string, port, logLevel } = configTypes;
 const format = defineConfig(

@@ -1,11 +1,7 @@
-import {
-  configTypes,
-  defineConfig,
-  runProgram,
-  sleep,
-  StartError,
-  systemClock,
-} from '../../src/index.js';
+import { runProgram, StartError, systemClock } from '../../src/index.js';
+import { sleep } from '../../src/clock/sleep.js';
+import { configTypes } from '../../src/program/config-schema.js';
+import { defineConfig } from '../../src/program/define-config.js';
 
 const format = defineConfig<{ readonly end: string; readonly probePort?: number }>(
   configTypes.object(

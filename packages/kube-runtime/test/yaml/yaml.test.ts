@@ -1,13 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { configTypes, defineConfig } from '../../src/index.js';
-import {
-  kubeconfigYaml,
-  parseYaml,
-  parseYamlDocuments,
-  stringifyYaml,
-  YamlError,
-} from '../../src/yaml.js';
+import { configTypes } from '../../src/program/config-schema.js';
+import { defineConfig } from '../../src/program/define-config.js';
+import { parseYaml, parseYamlDocuments, stringifyYaml, YamlError } from '../../src/yaml.js';
+import { kubeconfigYaml } from '../../src/yaml/values.js';
 
 function errorOf(text: string): YamlError {
   try {

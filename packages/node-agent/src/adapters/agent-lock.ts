@@ -2,7 +2,7 @@
 // power cut, so it names its holder, and is stale as soon as that process is dead.
 import { link, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { paths } from '@gardener-inplace/node-update';
+import { paths } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
 import { makeDirectory, temporarySuffix, unlessCode } from './rooted-files.js';
 

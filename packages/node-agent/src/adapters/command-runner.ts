@@ -3,14 +3,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { type FileHandle, mkdir, open, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import {
-  type CommandRequest,
-  type CommandResult,
-  type CommandTrace,
-  type CommandRunner,
-  paths,
+import type {
+  CommandRequest,
+  CommandResult,
+  CommandTrace,
+  CommandRunner,
 } from '@gardener-inplace/node-update';
-import { longestTimer } from '@gardener-inplace/node-update/internal';
+import { longestTimer, paths } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
 import { createRelay, cutBack, type OutputRelay, readEndOfOutput } from './command-output.js';
 import { findCommandProcesses, stopProcesses } from './command-processes.js';

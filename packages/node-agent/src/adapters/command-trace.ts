@@ -4,8 +4,7 @@ import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
-import { isRecord } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/helpers';
+import { isRecord, parseJson } from '@gardener-inplace/api/internal';
 import type { CommandTrace } from '@gardener-inplace/node-update';
 import { replaceFile } from './rooted-files.js';
 

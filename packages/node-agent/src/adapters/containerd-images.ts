@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { type ImageExtractor, type ImageFile, paths } from '@gardener-inplace/node-update';
+import type { ImageExtractor, ImageFile } from '@gardener-inplace/node-update';
+import { paths } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
 import { execute } from './execute.js';
 import {

@@ -1,6 +1,7 @@
 // Writes what gardenlet reads to judge the node's health: the agent's Lease, and a Node condition.
 import { resources } from '@gardener-inplace/api';
-import { isKubeError, type KubeClient, microTime } from '@gardener-inplace/kube-runtime';
+import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
+import { microTime } from '@gardener-inplace/kube-runtime/internal';
 import {
   currentNode,
   type PeriodicTask,

@@ -1,7 +1,6 @@
 // Keeps a watch on one object open. It notices a watch that is refused, hangs or keeps ending, and
 // makes the agent poll until the watch works again.
 import {
-  createBackoff,
   isKubeError,
   type KubeClient,
   type KubeObject,
@@ -9,6 +8,7 @@ import {
   type WatchEvent,
   type WatchOptions,
 } from '@gardener-inplace/kube-runtime';
+import { createBackoff } from '@gardener-inplace/kube-runtime/internal';
 import type { Clock } from '@gardener-inplace/node-update';
 import { isApiUnavailable, linkedSignal, monotonic } from '@gardener-inplace/node-update/internal';
 

@@ -1,5 +1,6 @@
 // Lists the cluster's InPlacePools cheaply, and checks each against its schema.
-import { type InPlacePool, isRecord, resources } from '@gardener-inplace/api';
+import { type InPlacePool, resources } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { check } from '@gardener-inplace/api/check';
 import { isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import type { PoolList, PoolPorts } from '@gardener-inplace/node-update/internal';

@@ -1,7 +1,7 @@
 // Checks whether a registry mirror can be reached.
 import { get as getPlain } from 'node:http';
 import { get as getSecure } from 'node:https';
-import { createHttpAgent } from '@gardener-inplace/kube-runtime';
+import { createHttpAgent } from '@gardener-inplace/kube-runtime/internal';
 import type { FileSystem, RegistryProbe } from '@gardener-inplace/node-update';
 import { messageOf } from '@gardener-inplace/node-update/internal';
 

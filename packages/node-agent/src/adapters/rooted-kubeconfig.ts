@@ -1,7 +1,8 @@
 // Makes a kubeconfig of the node usable for an agent that sees the node's files below a `root`.
 import { resolve } from 'node:path';
-import { isRecord } from '@gardener-inplace/api';
-import { kubeconfigYaml, parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
+import { isRecord } from '@gardener-inplace/api/internal';
+import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
+import { kubeconfigYaml } from '@gardener-inplace/kube-runtime/internal';
 import { belowRoot } from './below-root.js';
 
 /** The fields of a cluster or user that name a file. */

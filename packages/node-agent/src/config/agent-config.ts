@@ -1,5 +1,5 @@
 // Defines the agent's config after defaults are filled in, and the keys that `inPlacePools` allows.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import type { ConfigProblem } from '@gardener-inplace/kube-runtime';
 import type { Timeouts, TokenFile } from '@gardener-inplace/node-update';
 

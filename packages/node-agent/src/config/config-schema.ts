@@ -1,8 +1,9 @@
 // Defines the schema of the agent's config file. Its descriptions become the manual's reference.
-import { durationText } from '@gardener-inplace/api/helpers';
-import { type ConfigSchema, configTypes } from '@gardener-inplace/kube-runtime';
-import { defaultTimeouts, type Timeouts } from '@gardener-inplace/node-update';
-import { defaultSettings } from '@gardener-inplace/node-update/internal';
+import { durationText } from '@gardener-inplace/api/internal';
+import type { ConfigSchema } from '@gardener-inplace/kube-runtime';
+import { configTypes } from '@gardener-inplace/kube-runtime/internal';
+import type { Timeouts } from '@gardener-inplace/node-update';
+import { defaultSettings, defaultTimeouts } from '@gardener-inplace/node-update/internal';
 import type { AgentConfig } from './agent-config.js';
 
 /** A part of the file whose values have not been checked or converted. */

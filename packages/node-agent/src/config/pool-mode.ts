@@ -6,10 +6,11 @@ import {
   isKubeError,
   type ProgramContext,
 } from '@gardener-inplace/kube-runtime';
-import { defaultTimeouts, paths } from '@gardener-inplace/node-update';
 import {
+  defaultTimeouts,
   errorDetail,
   messageOf,
+  paths,
   type PoolPorts,
   readText,
   repeat,

@@ -1,10 +1,10 @@
 // Checks the agent's config file, and fills in its defaults.
 import { hostname } from 'node:os';
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { readDuration } from '@gardener-inplace/api/helpers';
-import { type ConfigProblem, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
-import { defaultTimeouts } from '@gardener-inplace/node-update';
-import { longestTimer } from '@gardener-inplace/node-update/internal';
+import type { ConfigProblem } from '@gardener-inplace/kube-runtime';
+import { defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime/internal';
+import { defaultTimeouts, longestTimer } from '@gardener-inplace/node-update/internal';
 import { createHostInfo } from '../adapters/host-info.js';
 import { createRootedFiles } from '../adapters/rooted-files.js';
 import { type AgentConfig, poolModeProblems } from './agent-config.js';

@@ -8,14 +8,16 @@ import {
   type ProgramContext,
   StartError,
 } from '@gardener-inplace/kube-runtime';
-import { defaultTimeouts, paths, runNodeAgent } from '@gardener-inplace/node-update';
+import { runNodeAgent } from '@gardener-inplace/node-update';
 import {
   createNotifier,
   createProblemList,
   defaultSettings,
+  defaultTimeouts,
   diskProblem,
   linkedSignal,
   messageOf,
+  paths,
   ProblemError,
   writeFirstKubeconfig,
 } from '@gardener-inplace/node-update/internal';

@@ -2,9 +2,9 @@
 // checks of the kubelet and containerd.
 import { dirname } from 'node:path';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
-import { paths } from '@gardener-inplace/node-update';
 import {
   type Notifier,
+  paths,
   publishProblems,
   repeat,
   runPeriodicTasks,

@@ -1,7 +1,8 @@
 // The entry point of the single executable. Depending on its arguments, the executable acts as the
 // agent, as its installer, or as the supervisor of a command.
 import { relative, resolve } from 'node:path';
-import { describeStartFailure, runProgram } from '@gardener-inplace/kube-runtime';
+import { runProgram } from '@gardener-inplace/kube-runtime';
+import { describeStartFailure } from '@gardener-inplace/kube-runtime/internal';
 import { actAsSupervisor } from '../adapters/command-trace.js';
 import { agentProgram } from '../agent-program.js';
 import type { AgentConfig } from '../config/agent-config.js';

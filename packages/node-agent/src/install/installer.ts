@@ -2,8 +2,8 @@
 // gardener-node-agent. Each command resolves to a message for the user.
 import { basename } from 'node:path';
 import { StartError } from '@gardener-inplace/kube-runtime';
-import { type Journal, paths } from '@gardener-inplace/node-update';
-import { defaultSettings } from '@gardener-inplace/node-update/internal';
+import type { Journal } from '@gardener-inplace/node-update';
+import { defaultSettings, paths } from '@gardener-inplace/node-update/internal';
 import { beside, type Disk } from './disk.js';
 import { isOurUnit, layout, ownScope, unitContent, unitName } from './layout.js';
 import { isEntryOurs, listOriginalConfigs, prepareRestore, saveOriginal } from './original.js';

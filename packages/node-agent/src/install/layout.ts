@@ -1,6 +1,6 @@
 // Defines where an installed agent keeps its files, and the systemd units that run it.
 import { dirname } from 'node:path';
-import { paths } from '@gardener-inplace/node-update';
+import { paths } from '@gardener-inplace/node-update/internal';
 
 /**
  * On a Gardener node, our agent runs under the name of gardener-node-agent's unit, because that is

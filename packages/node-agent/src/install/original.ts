@@ -2,10 +2,10 @@
 // our agent is uninstalled.
 import { basename } from 'node:path';
 import type { Unit } from '@gardener-inplace/api';
-import { defineConfig, StartError } from '@gardener-inplace/kube-runtime';
-import { paths } from '@gardener-inplace/node-update';
-import { messageOf, readConfig } from '@gardener-inplace/node-update/internal';
-import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
+import { StartError } from '@gardener-inplace/kube-runtime';
+import { defineConfig } from '@gardener-inplace/kube-runtime/internal';
+import { messageOf, paths, readConfig } from '@gardener-inplace/node-update/internal';
+import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import type { Disk } from './disk.js';
 import { isOurUnit, layout, unitName } from './layout.js';
 import type { InstallTarget } from './switch-over.js';

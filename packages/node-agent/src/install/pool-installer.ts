@@ -3,8 +3,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { StartError } from '@gardener-inplace/kube-runtime';
-import { paths } from '@gardener-inplace/node-update';
-import { parsePoolJournal, type PoolJournal } from '@gardener-inplace/node-update/internal';
+import { parsePoolJournal, paths, type PoolJournal } from '@gardener-inplace/node-update/internal';
 import type { Disk } from './disk.js';
 import { isInCharge, type Release, stage, describeUnitState, switchFiles } from './installer.js';
 import { layout, poolService, unitContent } from './layout.js';

@@ -3,16 +3,18 @@ import { resources } from '@gardener-inplace/api';
 import { type AccessRule, createKubeClient } from '@gardener-inplace/kube-runtime';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import {
-  agentAccess,
-  agentLeaseAccess,
   agentManifests,
-  agentSecretAccess,
-  agentSecretAccessTo,
   createCertificateRequester,
   createMemoryNode,
   createNodeApi,
   systemClock,
 } from '../../src/index.js';
+import {
+  agentAccess,
+  agentLeaseAccess,
+  agentSecretAccess,
+  agentSecretAccessTo,
+} from '../../src/access.js';
 import { conditionWriter, heartbeat } from '../../src/adapters/health-reports.js';
 
 it('the rules say exactly what an agent can ask the server for', async () => {

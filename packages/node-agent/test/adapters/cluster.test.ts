@@ -6,10 +6,10 @@ import {
   createCertificateRequester,
   createMemoryNode,
   createNodeApi,
-  createTokenSync,
   type NodeApi,
   systemClock,
 } from '../../src/index.js';
+import { createTokenSync } from '@gardener-inplace/node-update/internal';
 
 let cluster: TestCluster;
 let client: ClosableKubeClient;

@@ -18,8 +18,8 @@ import {
   type CommandRunner,
   createCommandRunner,
   createSystemctl,
-  paths,
 } from '../../src/index.js';
+import { paths } from '@gardener-inplace/node-update/internal';
 import { describeOnLinux } from '../linux.js';
 
 let root: string;

@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
-import { paths } from '@gardener-inplace/node-update';
+import { paths } from '@gardener-inplace/node-update/internal';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { acquireAgentLock } from '../../src/adapters/agent-lock.js';
 import { runInstaller } from '../../src/install/command-line.js';

@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
-import { paths } from '../../src/index.js';
+import { paths } from '@gardener-inplace/node-update/internal';
 import {
   config,
   readied,

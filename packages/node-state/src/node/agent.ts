@@ -1,5 +1,6 @@
 // What a node agent reads from its Node, and the patches with which it reports its attempt.
-import { type Input, marks, type Node, requireOptions } from '@gardener-inplace/api';
+import { type Input, marks, type Node } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { readableMetadata } from '../objects/read.js';
 import { type Attempt, formatAttempt } from './attempt.js';
 import { decodeNode, isReadyMarkCurrent } from './decode.js';

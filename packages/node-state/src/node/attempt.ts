@@ -1,6 +1,6 @@
 // The annotation in which a node agent records its attempt to update the node.
-import { isRecord, requireOptions, toPlain } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/helpers';
+import { toPlain } from '@gardener-inplace/api';
+import { isRecord, parseJson, requireOptions } from '@gardener-inplace/api/internal';
 
 /**
  * One run of the agent, with its target and boot ID. A success counts only for that target.

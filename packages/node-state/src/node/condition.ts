@@ -1,12 +1,6 @@
 // The Node condition `InPlaceUpdate`, through which Gardener's releases report an update's phase.
-import {
-  type Condition,
-  type InPlaceReason,
-  type Input,
-  marks,
-  type Node,
-  toPlain,
-} from '@gardener-inplace/api';
+import { type Condition, type Input, marks, type Node, toPlain } from '@gardener-inplace/api';
+import type { InPlaceReason } from '@gardener-inplace/api/internal';
 import { readableNode } from '../objects/read.js';
 import { decodeNode } from './decode.js';
 import { inPlaceCondition } from './marks.js';

@@ -1,7 +1,7 @@
 // The annotation in which a drain stores its progress on the node. The next process and programs
 // that only read need it, because they do not see the eviction responses.
 import { marks, type Node } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/helpers';
+import { parseJson } from '@gardener-inplace/api/internal';
 import { amount, flag, list, moment, object, text } from '../objects/shape.js';
 
 /** The content of the annotation `drain`. All times are in RFC 3339. */

@@ -1,6 +1,7 @@
 // Turns the effects of a transition into a patch of the Node. An effect is one named change, such
 // as `cordon`. The table `writers` says which marks and taints each effect writes.
-import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
+import { type Condition, marks, type Node } from '@gardener-inplace/api';
+import type { InPlaceReason } from '@gardener-inplace/api/internal';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { inPlaceConditionFor } from './condition.js';
 import { conductorPrefix, drainNoteOf, type Obstacle } from './drain-note.js';

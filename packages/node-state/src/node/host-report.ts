@@ -1,6 +1,6 @@
 // The annotation in which a node agent reports whether its host is up to date for an InPlacePool.
 import { type Input, marks, type Node } from '@gardener-inplace/api';
-import { parseJson, warnOfKind } from '@gardener-inplace/api/helpers';
+import { parseJson, warnOfKind } from '@gardener-inplace/api/internal';
 import { flag, integer, object, oneOf, text, timestamp } from '../objects/shape.js';
 
 const hostStates = ['up-to-date', 'outdated', 'error'] as const;

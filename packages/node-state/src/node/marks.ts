@@ -1,6 +1,7 @@
 // Reads the labels, annotations and condition of an update from a Node, in either vocabulary.
 import { type Condition, marks, type Node } from '@gardener-inplace/api';
-import { annotationsOf, isMoment, own } from '@gardener-inplace/api/helpers';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
+import { isMoment, own } from '@gardener-inplace/api/internal';
 import { type Attempt, parseAttempt } from './attempt.js';
 
 /** How an update ended, as the agent's label on the node reports it. */

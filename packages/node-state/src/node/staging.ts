@@ -1,7 +1,7 @@
 // The two annotations about staging: the agent's report of what it has downloaded before the drain,
 // and a rollout's request to download it now.
 import { marks, type Node } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/helpers';
+import { parseJson } from '@gardener-inplace/api/internal';
 import { object, oneOf, scalar, text, timestamp } from '../objects/shape.js';
 
 const stagingStates = ['waiting', 'staging', 'staged', 'skipped', 'failed'] as const;

@@ -1,7 +1,7 @@
 // Checks a Kubernetes object from outside once, on arrival, and keeps the parts that are usable.
 // After that, its type can be trusted.
 import type { Input, Node, ObjectMeta } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { warnOfKind } from '@gardener-inplace/api/internal';
 import {
   flag,
   integer,

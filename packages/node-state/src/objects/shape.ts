@@ -1,7 +1,7 @@
 // Shapes describe the types that we rely on in data from outside. `readAs` checks a value against a
 // shape, and leaves out the parts that do not fit.
-import { isRecord, timeOf, toPlain } from '@gardener-inplace/api';
-import { isMoment, own } from '@gardener-inplace/api/helpers';
+import { toPlain } from '@gardener-inplace/api';
+import { isMoment, isRecord, own, timeOf } from '@gardener-inplace/api/internal';
 
 /** A part of a value that has the wrong type. */
 interface Problem {

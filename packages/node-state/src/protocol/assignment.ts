@@ -1,7 +1,8 @@
 // Decides which InPlacePools a node takes its commands from, and names the work of such a pool by
 // a revision and a target.
 import { type InPlacePool, type Input, type Node, orderVersions } from '@gardener-inplace/api';
-import { fnv32a, nameOf, selectsNode, warnOfKind } from '@gardener-inplace/api/helpers';
+import { fnv32a, nameOf } from '@gardener-inplace/api/helpers';
+import { selectsNode, warnOfKind } from '@gardener-inplace/api/internal';
 import { readMarks } from '../node/marks.js';
 import { isRequestTarget, requestOn } from './requests.js';
 

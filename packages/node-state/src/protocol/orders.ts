@@ -1,6 +1,7 @@
 // The rules that every agent follows: whether it may start, how it records its attempt, and whether
 // its result still counts.
-import { type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import { attemptPatch, isUnclaimed, type Outcome, resultPatch } from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import { claimId } from '../node/marks.js';

@@ -1,12 +1,7 @@
 // The exported forms of functions that the planner also uses. These check the caller's objects
 // first. The planner has checked its own already, and calls the functions in node/ directly.
-import {
-  type InputOptions,
-  type Node,
-  requireOptions,
-  requireTimestamp,
-  toPlain,
-} from '@gardener-inplace/api';
+import { type InputOptions, type Node, toPlain } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import * as agent from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import * as decode from '../node/decode.js';

@@ -1,15 +1,13 @@
 // The arguments of `transitionNode`: its options, their defaults, and the checks that turn a
 // caller's mistake into a TypeError.
+import { marks, type Node, toPlain } from '@gardener-inplace/api';
 import {
-  marks,
+  kindProblem,
   nearestName,
   nearMisses,
-  type Node,
   requireOptions,
   requireTimestamp,
-  toPlain,
-} from '@gardener-inplace/api';
-import { kindProblem } from '@gardener-inplace/api/helpers';
+} from '@gardener-inplace/api/internal';
 import { messageLimit } from '../node/agent.js';
 import { labelsOf, longestTarget } from '../node/marks.js';
 import type { TransitionContext } from '../node/next.js';

@@ -1,5 +1,5 @@
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
-import { mergeUnits } from '@gardener-inplace/worker-pool';
+import { mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import { hostsPath, registryFolder } from '../containerd/settings.js';
 import { exists } from '../journal/files.js';
 import { writeJournal } from '../journal/journal-file.js';

@@ -1,6 +1,6 @@
 import { parseYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { inPlaceSpecOf, type Node, marks, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { secretChecksum } from '@gardener-inplace/worker-pool';
+import { secretChecksum } from '@gardener-inplace/worker-pool/internal';
 import { withContainerdDropIn } from '../containerd/settings.js';
 import { type Facts, needsPlan } from '../decide/next.js';
 import type { Journal } from '../journal/journal.js';

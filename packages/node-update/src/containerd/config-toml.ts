@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type ContainerdPlugin, isRecord } from '@gardener-inplace/api';
+import type { ContainerdPlugin } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { runcType, runtimeEdits } from './runtimes.js';
 import { containerdPaths, type ContainerdSettings } from './settings.js';
 import {

@@ -4,7 +4,7 @@ import type {
   RegistryConfig,
   RegistryHost,
 } from '@gardener-inplace/api';
-import { mergeUnits } from '@gardener-inplace/worker-pool';
+import { mergeUnits } from '@gardener-inplace/worker-pool/internal';
 
 export const containerdUnit = 'containerd.service';
 

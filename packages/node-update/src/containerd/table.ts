@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { parse, stringify, TomlError } from 'smol-toml';
 
 export type Table = Readonly<Record<string, unknown>>;

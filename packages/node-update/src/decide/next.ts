@@ -3,7 +3,7 @@
 import { type InputOptions, marks, type Node, toPlain } from '@gardener-inplace/api';
 import { mayStart, readiness, type Readiness } from '@gardener-inplace/node-state/agent';
 import { readMarks } from '@gardener-inplace/node-state/marks';
-import { needsEmptyNode, noFlags } from '@gardener-inplace/worker-pool';
+import { needsEmptyNode, noFlags } from '@gardener-inplace/worker-pool/internal';
 import type { Journal, Run } from '../journal/journal.js';
 import { emptyPlan, type Plan, type PlanProblem } from '../plan/plan.js';
 

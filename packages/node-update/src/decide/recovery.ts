@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { type Order, readiness } from '@gardener-inplace/node-state/agent';
 import { readMarks } from '@gardener-inplace/node-state/marks';
-import { noFlags } from '@gardener-inplace/worker-pool';
+import { noFlags } from '@gardener-inplace/worker-pool/internal';
 import type { Failure, Journal } from '../journal/journal.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
 import type { Plan } from '../plan/plan.js';

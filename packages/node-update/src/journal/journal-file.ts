@@ -1,5 +1,6 @@
-import { isRecord } from '@gardener-inplace/api';
-import { type ConfigSchema, defineConfig } from '@gardener-inplace/kube-runtime';
+import { isRecord } from '@gardener-inplace/api/internal';
+import type { ConfigSchema } from '@gardener-inplace/kube-runtime';
+import { defineConfig } from '@gardener-inplace/kube-runtime/internal';
 import { paths } from '../paths.js';
 import type { FileSystem } from '../ports.js';
 import { ProblemError } from '../problems/problem.js';

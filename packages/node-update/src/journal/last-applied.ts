@@ -1,10 +1,5 @@
-import {
-  inPlaceSpecOf,
-  type OperatingSystemConfig,
-  osUpdateOf,
-  writeInPlaceSpec,
-  writeOsUpdate,
-} from '@gardener-inplace/api';
+import { inPlaceSpecOf, type OperatingSystemConfig, osUpdateOf } from '@gardener-inplace/api';
+import { writeInPlaceSpec, writeOsUpdate } from '@gardener-inplace/api/internal';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { paths } from '../paths.js';
 import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';

@@ -1,5 +1,5 @@
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
-import { mergeUnits } from '@gardener-inplace/worker-pool';
+import { mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import { mustFinish } from '../decide/next.js';
 import { readJournal } from '../journal/journal-file.js';
 import { emptyJournal } from '../journal/journal.js';

@@ -1,4 +1,4 @@
-import { checkNodeConfig } from '@gardener-inplace/worker-pool';
+import { checkNodeConfig } from '@gardener-inplace/worker-pool/internal';
 
 /**
  * The first thing in a config that the agent could not carry out as it says.

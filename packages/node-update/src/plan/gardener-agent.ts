@@ -1,5 +1,5 @@
 import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
+import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import { hostsPath } from '../containerd/settings.js';
 import type { Plan } from './plan.js';
 

@@ -1,5 +1,6 @@
 import type { Unit } from '@gardener-inplace/api';
-import { diffUnits, type InPlaceFlags } from '@gardener-inplace/worker-pool';
+import type { InPlaceFlags } from '@gardener-inplace/worker-pool';
+import { diffUnits } from '@gardener-inplace/worker-pool/internal';
 import type { Plan, TouchedUnit } from './plan.js';
 
 export interface WantedFilesAndUnits {

@@ -1,5 +1,5 @@
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
-import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
+import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import { exists } from '../journal/files.js';
 import type { FileSystem, Ports } from '../ports.js';
 import type { Settings } from '../settings.js';

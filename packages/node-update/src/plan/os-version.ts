@@ -1,7 +1,8 @@
 // Reads the version of the running system from /etc/os-release, and compares it with the version
 // that a config asks for. A wanted version may name a whole line of releases, such as 24.04.
-import { inPlaceSpecOf, normalizeVersion, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { detectOsVersion } from '@gardener-inplace/worker-pool';
+import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
+import { normalizeVersion } from '@gardener-inplace/api/internal';
+import { detectOsVersion } from '@gardener-inplace/worker-pool/internal';
 import type { PlanProblem } from './plan.js';
 
 /** What `runningOs` recognises the running system by. */

@@ -4,15 +4,13 @@ import {
   osUpdateOf,
   type OperatingSystemConfig,
   type Unit,
-  writeInPlaceSpec,
 } from '@gardener-inplace/api';
+import { writeInPlaceSpec } from '@gardener-inplace/api/internal';
 import {
-  collectFiles,
   diffOperatingSystemConfig,
-  diffUnits,
-  mergeUnits,
   type OperatingSystemConfigChanges,
 } from '@gardener-inplace/worker-pool';
+import { collectFiles, diffUnits, mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import { containerdSettingsOf, containerdUnit, registriesOf } from '../containerd/settings.js';
 import { type Unmanaged, withoutUnmanaged } from './gardener-agent.js';
 import { withLeftovers } from './leftovers.js';

@@ -1,4 +1,5 @@
-import { type InPlaceFlags, noFlags } from '@gardener-inplace/worker-pool';
+import type { InPlaceFlags } from '@gardener-inplace/worker-pool';
+import { noFlags } from '@gardener-inplace/worker-pool/internal';
 
 /**
  * What one run has to do, as names: contents come from the config of the run. Small enough for the

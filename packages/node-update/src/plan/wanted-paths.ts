@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { OperatingSystemConfig, Unit } from '@gardener-inplace/api';
-import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
+import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import {
   containerdPaths,
   containerdSettingsOf,

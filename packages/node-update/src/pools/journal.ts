@@ -1,4 +1,5 @@
-import { type ConfigSchema, defineConfig } from '@gardener-inplace/kube-runtime';
+import type { ConfigSchema } from '@gardener-inplace/kube-runtime';
+import { defineConfig } from '@gardener-inplace/kube-runtime/internal';
 import type { HostReport, Order } from '@gardener-inplace/node-state/agent';
 import { object, parseJournal, writeJournal } from '../journal/journal-file.js';
 import { emptyJournal, type Journal } from '../journal/journal.js';

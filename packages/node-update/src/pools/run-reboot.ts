@@ -2,7 +2,7 @@
 // which the two exchange in the annotation `marks.reboot`: the controller writes `ask`, the agent
 // writes `asked`, and the controller answers `seen TIME` and then `agreed`.
 import { marks, type Node } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/helpers';
+import { durationText } from '@gardener-inplace/api/internal';
 import { readiness } from '@gardener-inplace/node-state/agent';
 import { isWithdrawn, withdrawnCause } from '../decide/withdrawn.js';
 import { precondition, withNotes } from '../notes.js';

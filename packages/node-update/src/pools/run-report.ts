@@ -1,7 +1,7 @@
 // Decides the last step of a run: it writes the result to the Node, and then removes the run from
 // the journal.
 import { marks, type Node } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/helpers';
+import { durationText } from '@gardener-inplace/api/internal';
 import { orderView } from '@gardener-inplace/node-state/agent';
 import { type Notes, withNotes } from '../notes.js';
 import { defaultTimeouts } from '../settings.js';

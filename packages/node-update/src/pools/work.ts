@@ -1,10 +1,6 @@
 import type { InPlacePool } from '@gardener-inplace/api';
-import {
-  readDuration,
-  replaceVariables,
-  scriptIndex,
-  withOlderNames,
-} from '@gardener-inplace/api/helpers';
+import { readDuration } from '@gardener-inplace/api/helpers';
+import { replaceVariables, scriptIndex, withOlderNames } from '@gardener-inplace/api/internal';
 import type { HostReport } from '@gardener-inplace/node-state/agent';
 import { checkPolicy } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';

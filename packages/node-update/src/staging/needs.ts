@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
-import { collectFiles } from '@gardener-inplace/worker-pool';
+import { collectFiles } from '@gardener-inplace/worker-pool/internal';
 import { containerdPaths, containerdSettingsOf, registriesOf } from '../containerd/settings.js';
 import { osVersionOf } from '../plan/os-version.js';
 import type { Plan } from '../plan/plan.js';

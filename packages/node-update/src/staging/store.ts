@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { isRecord } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/helpers';
+import { isRecord, parseJson } from '@gardener-inplace/api/internal';
 import { exists, readText } from '../journal/files.js';
 import { paths } from '../paths.js';
 import type { FileSystem, ImageFile, Ports } from '../ports.js';

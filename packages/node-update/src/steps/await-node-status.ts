@@ -1,5 +1,5 @@
 import { inPlaceSpecOf, type Node } from '@gardener-inplace/api';
-import { osMatchResult } from '@gardener-inplace/worker-pool';
+import { osMatchResult } from '@gardener-inplace/worker-pool/internal';
 import { monotonic } from '../monotonic.js';
 import { isInLine, isSameLine, versionIn } from '../plan/os-version.js';
 import { done, failed, type Step, type StepContext, type StepOutcome } from './step.js';

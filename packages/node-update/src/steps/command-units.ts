@@ -1,5 +1,5 @@
-import { isRecord } from '@gardener-inplace/api';
-import { kubeletConfigPath } from '@gardener-inplace/worker-pool';
+import { isRecord } from '@gardener-inplace/api/internal';
+import { kubeletConfigPath } from '@gardener-inplace/worker-pool/internal';
 import { containerdUnit } from '../containerd/settings.js';
 import { bootstrapKubelet } from '../credentials/kubelet.js';
 import { isBusy } from '../decide/unit-job.js';

@@ -1,5 +1,5 @@
 import type { RegistryConfig } from '@gardener-inplace/api';
-import { collectFiles } from '@gardener-inplace/worker-pool';
+import { collectFiles } from '@gardener-inplace/worker-pool/internal';
 import { listCniFolders, forwardCniPlugins } from '../containerd/cni-plugins.js';
 import { minimalConfig, patchConfigToml } from '../containerd/config-toml.js';
 import { findFault, inFile, invalidFile } from '../containerd/in-effect.js';

@@ -1,5 +1,5 @@
 import type { Input, Pod } from '@gardener-inplace/api';
-import { controllerOf } from '@gardener-inplace/api/helpers';
+import { controllerOf } from '@gardener-inplace/api/internal';
 import { isWithdrawn } from '../decide/withdrawn.js';
 import type { PodReference } from '../ports.js';
 import { done, type Step } from './step.js';

@@ -4,9 +4,8 @@
 // have read files that their units do not name.
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { isRecord } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/helpers';
-import { collectFiles } from '@gardener-inplace/worker-pool';
+import { isRecord, parseJson } from '@gardener-inplace/api/internal';
+import { collectFiles } from '@gardener-inplace/worker-pool/internal';
 import { readText } from '../journal/files.js';
 import { paths } from '../paths.js';
 import type { FileSystem } from '../ports.js';

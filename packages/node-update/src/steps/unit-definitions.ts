@@ -1,7 +1,7 @@
 // What a config says about each of its units, and whether the disk has that already.
 import { createHash } from 'node:crypto';
 import type { File, Unit } from '@gardener-inplace/api';
-import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
+import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import { containerdPaths, containerdUnit } from '../containerd/settings.js';
 import { exists, readText } from '../journal/files.js';
 import { kubeletUnit, paths } from '../paths.js';

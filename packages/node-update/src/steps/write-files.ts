@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { File } from '@gardener-inplace/api';
 import { isKubeError, type Logger } from '@gardener-inplace/kube-runtime';
-import { checkNodeConfig, collectFiles } from '@gardener-inplace/worker-pool';
+import { checkNodeConfig, collectFiles } from '@gardener-inplace/worker-pool/internal';
 import { gardenerSettingsText } from '../plan/gardener-agent.js';
 import { removerFor } from '../plan/wanted-paths.js';
 import { errorDetail } from '../problems/error-detail.js';

@@ -1,5 +1,5 @@
 import type { Unit } from '@gardener-inplace/api';
-import { mergeUnits } from '@gardener-inplace/worker-pool';
+import { mergeUnits } from '@gardener-inplace/worker-pool/internal';
 import { paths } from '../paths.js';
 import type { TouchedUnit } from '../plan/plan.js';
 import { type Remove, removerFor } from '../plan/wanted-paths.js';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { paths } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import { certificateOf, kubeconfigOf, kubelet, nodeWith, restarted } from './world.js';
 
 test("the kubelet's files are written durably before its bootstrap kubeconfig is removed", async () => {

@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
-import { createMemoryNode, createTokenSync } from '../../src/index.js';
+import { createMemoryNode } from '../../src/index.js';
+import { createTokenSync } from '../../src/credentials/secret-tokens.js';
 
 it('syncs of tokens that meet take turns, also after one that failed', async () => {
   const { ports, files } = createMemoryNode();

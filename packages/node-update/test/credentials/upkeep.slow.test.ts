@@ -4,10 +4,10 @@ import {
   createMemoryNode,
   type KubeconfigAccess,
   type MemoryNode,
-  paths,
   type Ports,
   runNodeAgent,
 } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import { config, osRelease, plainNode, runUntilIdle, secretOf } from '../fixture.js';
 import {
   accessOf,

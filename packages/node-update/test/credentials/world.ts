@@ -5,9 +5,9 @@ import {
   type KubeconfigAccess,
   type MemoryNode,
   type MemoryNodeOptions,
-  paths,
   type Ports,
 } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import { config, osRelease, plainNode, runUntilIdle, secretOf } from '../fixture.js';
 
 export const agentKubeconfig = '/var/lib/gardener-node-agent/credentials/kubeconfig';

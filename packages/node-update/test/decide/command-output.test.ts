@@ -1,6 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { classifyCommand } from '../../src/index.js';
-import { describeCommandFailure } from '../../src/decide/command-output.js';
+import { classifyCommand, describeCommandFailure } from '../../src/decide/command-output.js';
 
 describe('the end of an OS update command', () => {
   it.each([

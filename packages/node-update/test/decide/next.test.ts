@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Node } from '@gardener-inplace/api';
-import { noFlags } from '@gardener-inplace/worker-pool';
+import { noFlags } from '@gardener-inplace/worker-pool/internal';
 import { decideNext, type Facts, type Journal, type Plan, type Run } from '../../src/index.js';
 import { emptyPlan } from '../../src/plan/plan.js';
 import { plainNode, readyNode } from '../fixture.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { decideOsUpdate, type OsUpdateFacts } from '../../src/index.js';
+import { decideOsUpdate, type OsUpdateFacts } from '../../src/decide/os-update.js';
 
 const timeouts = {
   osCommand: 600_000,

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import { createMemoryNode, type Journal, paths } from '../../src/index.js';
+import { createMemoryNode, type Journal } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import {
   checksumOf,
   config,

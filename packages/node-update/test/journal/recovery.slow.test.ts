@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import { type MemoryNode, paths } from '../../src/index.js';
+import type { MemoryNode } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import { classifyError } from '../../src/problems/problem.js';
 import { annotationsOf, config, makeReady, secretOf, settledNode, textFile } from '../fixture.js';
 import {

@@ -2,7 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { unitStatesFrom } from '../../../node-agent/src/adapters/unit-properties.js';
 import { createNodeState } from '../../src/periodic-tasks/node-state.js';
 import { shareServices, supervise } from '../../src/periodic-tasks/supervision.js';
-import { createMemoryNode, type MemoryNode, paths } from '../../src/index.js';
+import { createMemoryNode, type MemoryNode } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import { emptyPlan } from '../../src/plan/plan.js';
 import { config, settledNode } from '../fixture.js';
 

@@ -2,7 +2,8 @@ import { expect, it } from '@jest/globals';
 import { unitStatesFrom } from '../../../node-agent/src/adapters/unit-properties.js';
 import { createNodeState, deriveExpectedUnits } from '../../src/periodic-tasks/node-state.js';
 import { buildUnitsCondition, judgeUnit, unitCheck } from '../../src/periodic-tasks/unit-check.js';
-import { createMemoryNode, paths } from '../../src/index.js';
+import { createMemoryNode } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 
 it.each([
   ['active', true, undefined, 'AllUnitsHealthy'],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { noFlags } from '@gardener-inplace/worker-pool';
+import { noFlags } from '@gardener-inplace/worker-pool/internal';
 import {
   mergeLeftovers,
   type WantedFilesAndUnits,

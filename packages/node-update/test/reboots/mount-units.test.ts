@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Unit } from '@gardener-inplace/api';
-import { type MemoryNode, paths, type ServiceManager } from '../../src/index.js';
+import type { MemoryNode, ServiceManager } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import {
   annotationsOf,
   config,

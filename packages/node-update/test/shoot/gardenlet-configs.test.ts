@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import { paths } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import {
   annotationsOf,
   config,

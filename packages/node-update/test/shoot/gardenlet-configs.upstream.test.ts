@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig, type Secret } from '@gardener-inplace/api';
 import { parse } from 'yaml';
-import { paths } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import { annotationsOf, config, makeReady, osRelease, secretName } from '../fixture.js';
 import { agentKubeconfig, binary, installed, name, unitFile } from './installed-agent.js';
 import { newNode, settle, textOf, updateCommand } from './shoot-node.js';

@@ -1,5 +1,5 @@
 // The files of a node on which our agent is installed under the name of gardener-node-agent.
-import { paths } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 
 export const name = 'gardener-node-agent.service';
 export const unitFile = `${paths.units}/${name}`;

@@ -2,7 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import { parse, stringify } from 'yaml';
-import { type MemoryNode, paths } from '../../src/index.js';
+import type { MemoryNode } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import {
   annotationsOf,
   checksumOf,

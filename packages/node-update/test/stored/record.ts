@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Secret } from '@gardener-inplace/api';
-import { mergePatchOf } from '@gardener-inplace/kube-runtime';
+import { mergePatchOf } from '@gardener-inplace/kube-runtime/internal';
 import { type CommandResult, createMemoryNode, type MemoryNode } from '../../src/index.js';
 import { firstNode, ordered, osRelease, secrets, superviseUntilIdle } from './updates.js';
 import type { StoredNode } from './stored-node.js';

@@ -3,7 +3,7 @@ import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { transitionNode } from '@gardener-inplace/node-state';
 import { readiness } from '@gardener-inplace/node-state/agent';
-import { paths } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import { parsePoolJournal } from '../../src/pools/journal.js';
 import { pool } from '../pools/fixture.js';
 import { createHost, type Host } from '../pools/host.js';

@@ -7,7 +7,8 @@ import {
   type Unit,
 } from '@gardener-inplace/api';
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
-import { defaultTimeouts, type MemoryNode, runNodeAgent } from '../../src/index.js';
+import { type MemoryNode, runNodeAgent } from '../../src/index.js';
+import { defaultTimeouts } from '../../src/settings.js';
 
 const secretName = 'gardener-node-agent-worker-1';
 

@@ -1,6 +1,6 @@
 // Finds which PodDisruptionBudgets cover a pod, by their namespaces and selectors.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { groupBy, matches } from '@gardener-inplace/api/helpers';
+import { groupBy, matches } from '@gardener-inplace/api/internal';
 import { memoized } from '../objects/helpers.js';
 import { createLabelMatcher } from './matcher.js';
 

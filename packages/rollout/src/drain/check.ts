@@ -1,6 +1,7 @@
 // The drain check, which predicts what the drain of a node would do to its pods. This file runs the
 // checks of `risks.ts`, `room/` and `jobs.ts` on the facts from `facts.ts`.
-import { type Input, type Node, type Pod, requireOptions } from '@gardener-inplace/api';
+import type { Input, Node, Pod } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { groupByNonEmptyKey, podName } from '../objects/helpers.js';
 import { warnOfDroppedFeatures } from '../objects/read.js';
 import { selectedPods } from '../policy/pod-selector.js';

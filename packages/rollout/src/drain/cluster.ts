@@ -1,12 +1,7 @@
 // Reads the nodes, pods, PodDisruptionBudgets and volumes that a caller passes in. They may come
 // from saved files, so they can be malformed, listed twice, or lack a status.
-import {
-  type Input,
-  type Node,
-  type Pod,
-  type PodDisruptionBudget,
-  requireOptions,
-} from '@gardener-inplace/api';
+import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { readableBudget, readablePod, sortByNamespaceAndName } from '../objects/read.js';
 import { withEstimatedStatus } from './budget-status.js';

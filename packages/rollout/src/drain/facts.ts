@@ -1,11 +1,7 @@
 // Gathers the facts about a cluster that the drain check needs for each pod, such as its disruption
 // budgets and the ready replicas of its workload.
-import {
-  type Node,
-  type Pod,
-  type PodDisruptionBudget,
-  requireTimestamp,
-} from '@gardener-inplace/api';
+import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import { controllerOf, groupByNonEmptyKey, isReady } from '../objects/helpers.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import { indexBudgets } from './budget-coverage.js';

@@ -1,7 +1,7 @@
 // Finds the running jobs that a drain would interrupt, for `checkDrain`. A job is any work that an
 // eviction throws away: pods that run to completion, or pods that only work as a group.
 import type { Pod } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/helpers';
+import { durationText } from '@gardener-inplace/api/internal';
 import {
   controllerOf,
   groupByNonEmptyKey,

@@ -9,7 +9,7 @@ import {
   type Pod,
   type Taint,
 } from '@gardener-inplace/api';
-import { matches } from '@gardener-inplace/api/helpers';
+import { matches } from '@gardener-inplace/api/internal';
 import { readPoolNode } from '../node/pool-node.js';
 import { findStartupTaint, isCordonOrConditionTaint } from '../node/taints.js';
 import { findCondition, lazy, nameOf } from '../objects/helpers.js';

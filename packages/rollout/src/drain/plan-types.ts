@@ -50,8 +50,8 @@ export interface EvictionAnswer {
   /** The response in words. It is shown as the reason why the pod waits. */
   readonly detail: string;
   /**
-   * Number of evictions whose outcome was `blocked` or `accepted`, counting at most one per
-   * `evictionIntervalMilliseconds`. Default: 0.
+   * Number of evictions whose outcome was `blocked` or `accepted`, counting at most one in 20
+   * seconds. Default: 0.
    */
   readonly attempts?: number;
 }

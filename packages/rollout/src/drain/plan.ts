@@ -1,11 +1,11 @@
 // Plans the next step of one node's drain. `pod-step.ts` decides for each pod. This file gathers
 // what those decisions share, and limits how many pods are evicted at once.
 import type { Pod } from '@gardener-inplace/api';
-import { countWhere, isTerminating, podName } from '../objects/helpers.js';
+import { countWhere, isTerminating } from '../objects/helpers.js';
 import { parseTime } from '../objects/time.js';
 import { goesBeforeCritical, isCritical } from './critical-pods.js';
 import type { DrainExceptions, DrainInput, DrainPlan, WaitingPod } from './plan-types.js';
-import { decidePodStep, lastEvictionOf, type ObservedDrain, whyLeaving } from './pod-step.js';
+import { decidePodStep, lastEvictionOf, type ObservedDrain } from './pod-step.js';
 import { isMoving, podsToDrain } from './pods.js';
 
 /**

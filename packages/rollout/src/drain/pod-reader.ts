@@ -11,7 +11,7 @@ import { safeToEvictAnnotations } from './risks.js';
 import { trimToSchedulingFields } from './room/requirements.js';
 import { trimPod } from './trim-pod.js';
 
-/** What `createPodReader` keeps beyond the fields of `trimPod`. */
+/** What `createPodReader` keeps beyond the fields that `planPool` reads. */
 export interface PodReaderOptions {
   /**
    * Also keeps what `explain` and `checkDrain` read: the names of local volumes, and the devices

@@ -1,7 +1,7 @@
 // The risks that the drain check reports, and the checks that find them for one pod at a time.
 // `NO_ROOM` and `RUNNING_JOB` depend on several pods together, and come from `room/` and `jobs.ts`.
 import type { Pod, PodDisruptionBudget, PodVolume } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/helpers';
+import { durationText } from '@gardener-inplace/api/internal';
 import { controllerOf, isTerminating } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
 import { relaxBudgetHelp } from './budget-help.js';

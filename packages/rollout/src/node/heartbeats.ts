@@ -1,8 +1,8 @@
 // Tells from the Leases of the kubelets whether they are alive. The Node does not show that: it
 // stays Ready for 50 seconds after its kubelet has stopped, and for as long as
 // kube-controller-manager is down.
-import { type Input, type Node, requireTimestamp } from '@gardener-inplace/api';
-import { isMoment } from '@gardener-inplace/api/helpers';
+import type { Input, Node } from '@gardener-inplace/api';
+import { isMoment, requireTimestamp } from '@gardener-inplace/api/internal';
 import type { NodeMarks, ObjectInput } from '@gardener-inplace/node-state';
 import { integer, object, readableNode, readAs, text } from '@gardener-inplace/node-state/internal';
 import { isReady, nameOf, own } from '../objects/helpers.js';

@@ -1,6 +1,6 @@
 // Reads what earlier updates and canceled drains have left on a Node, and when they happened.
 import { marks, type Node } from '@gardener-inplace/api';
-import { isMoment } from '@gardener-inplace/api/helpers';
+import { isMoment } from '@gardener-inplace/api/internal';
 import type { NodeMarks, NodeState } from '@gardener-inplace/node-state';
 import {
   claimStartOf,

@@ -1,6 +1,6 @@
 // Reads and writes a hold: the annotation with which a user leaves a node out of rollouts.
-import { type Input, type Node, requireTime, timeOf } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import type { Input, Node } from '@gardener-inplace/api';
+import { requireTime, timeOf, warnOfKind } from '@gardener-inplace/api/internal';
 import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
 import { formatTime, timestamp } from '../objects/time.js';

@@ -1,6 +1,7 @@
 // Reads whether a node is in its load balancers, and how long its drain waits for it to leave them.
 import { marks, type Node } from '@gardener-inplace/api';
-import { annotationsOf, isMoment } from '@gardener-inplace/api/helpers';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
+import { isMoment } from '@gardener-inplace/api/internal';
 import { exclusionOf, hasExclusionMarks } from '@gardener-inplace/node-state/internal';
 import { isReady } from '../objects/helpers.js';
 import { whyBeingRemoved } from './taints.js';

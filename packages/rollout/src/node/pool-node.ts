@@ -1,7 +1,7 @@
 // Reads the state of a node's update from the Node alone, whichever program updates it.
 import type { Node, Pod } from '@gardener-inplace/api';
-import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
-import { decodeNode } from '@gardener-inplace/node-state/internal';
+import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
+import { decodeNode, holdsSlot } from '@gardener-inplace/node-state/internal';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { conductedSince, phaseUnderGardenlet } from './other-programs.js';
 import { lastUpdateTimes } from './history.js';

@@ -1,16 +1,10 @@
 // Small helpers for Kubernetes objects, lists and messages. Many of them run for every node or pod.
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
-import { fnv32a, groupBy, nameOf } from '@gardener-inplace/api/helpers';
+import { fnv32a, nameOf } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 
-export {
-  controllerOf,
-  findCondition,
-  isReady,
-  listed,
-  nameOf,
-  own,
-  parseJson,
-} from '@gardener-inplace/api/helpers';
+export { findCondition, isReady, nameOf } from '@gardener-inplace/api/helpers';
+export { controllerOf, listed, own, parseJson } from '@gardener-inplace/api/internal';
 
 /** Returns the name of a pod as `namespace/name`. */
 export const podName = (pod: Pod): string => `${pod.metadata?.namespace ?? ''}/${nameOf(pod)}`;

@@ -1,5 +1,6 @@
 // Finds out from their Leases which of a Shoot's machine controllers are running.
-import { type Input, requireTimestamp } from '@gardener-inplace/api';
+import type { Input } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import type { Leader } from '@gardener-inplace/node-state';
 import { readAs } from '@gardener-inplace/node-state/internal';
 import { shapes } from './shapes.js';

@@ -1,6 +1,5 @@
 // Computes JSON merge patches (RFC 7386).
-import { isRecord } from '@gardener-inplace/api';
-import { own } from '@gardener-inplace/api/helpers';
+import { isRecord, own } from '@gardener-inplace/api/internal';
 
 /**
  * Compares the old and the new value of a field. It is not called if the new value is an object, if

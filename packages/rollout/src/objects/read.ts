@@ -12,7 +12,7 @@ import {
   type PodDisruptionBudget,
   toPlain,
 } from '@gardener-inplace/api';
-import { warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/helpers';
+import { warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/internal';
 import type { CheckedObject, ObjectInput } from '@gardener-inplace/node-state';
 import {
   checkedAs,
@@ -21,7 +21,7 @@ import {
   readingOf,
 } from '@gardener-inplace/node-state/internal';
 import { compareStrings } from './helpers.js';
-import { shapes, template } from './shapes.js';
+import { shapes } from './shapes.js';
 
 /** A part of an object that has the wrong type and was left out. */
 export interface Unreadable {
@@ -130,10 +130,6 @@ export function readableSet(input: ObjectInput<MachineSet>): MachineSet {
 
 export function readableDeployment(input: ObjectInput<MachineDeployment>): MachineDeployment {
   return readOrEmpty('MachineDeployment', input, emptyDeployment);
-}
-
-export function readableTemplate(input: Input<MachineTemplate>): MachineTemplate {
-  return readAs<MachineTemplate>(input, template).value ?? emptyTemplate;
 }
 
 function readOrEmpty<Kind extends keyof Kinds>(

@@ -55,7 +55,7 @@ const machineSpec = {
   nodeTemplate: data,
 };
 
-export const template = objectOfData(
+const template = objectOfData(
   {
     metadata: object({ labels: map(text), annotations: map(text), finalizers: list(text) }),
     spec: object(machineSpec, ['class']),

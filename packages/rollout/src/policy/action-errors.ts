@@ -1,7 +1,7 @@
 // Finds the errors in checks and hooks that the schema cannot express. No message repeats a value,
 // because the value might be a secret.
-import { isRecord } from '@gardener-inplace/api';
-import { readDuration, replaceVariables } from '@gardener-inplace/api/helpers';
+import { isRecord, replaceVariables } from '@gardener-inplace/api/internal';
+import { readDuration } from '@gardener-inplace/api/helpers';
 import { actionKeys, isCallable } from './actions.js';
 import { invalid, type PolicyError, type PolicySource, type Unchecked } from './errors.js';
 

@@ -1,5 +1,5 @@
 // Checks a policy. A user's policy gets a list of errors, and a planner's caller gets a TypeError.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { actionErrors } from './action-errors.js';
 import {
   invalid,

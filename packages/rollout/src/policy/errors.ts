@@ -1,5 +1,5 @@
 // Defines the errors of a policy, and words those that its JSON Schema finds.
-import { nearestName } from '@gardener-inplace/api';
+import { nearestName } from '@gardener-inplace/api/internal';
 import { keyRows } from './keys.js';
 import { validate } from './validate.generated.js';
 

@@ -1,6 +1,6 @@
 // Finds the errors in the keys of a policy that the schema cannot express, or cannot explain.
 // Checks and hooks have their own file, action-errors.ts.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import { dayRange } from './calendar.js';
 import {

@@ -1,6 +1,6 @@
 // Reads and applies `drainPodSelector`, which limits a drain to some of a node's pods.
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
-import { matches } from '@gardener-inplace/api/helpers';
+import { matches } from '@gardener-inplace/api/internal';
 
 type Requirement = NonNullable<LabelSelector['matchExpressions']>[number];
 

@@ -1,7 +1,7 @@
 // Users write a policy's values in many ways. This file converts them to one canonical form, which
 // planners get and which every release can read from the Lease.
-import { formatDuration, isRecord } from '@gardener-inplace/api';
-import { readDuration, sameContent } from '@gardener-inplace/api/helpers';
+import { formatDuration, isRecord, sameContent } from '@gardener-inplace/api/internal';
+import { readDuration } from '@gardener-inplace/api/helpers';
 import { keyRows } from './keys.js';
 import { dateRange, duration, timeOfDay, type Value, weekdays, windowsValue } from './values.js';
 

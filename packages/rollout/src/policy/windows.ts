@@ -1,7 +1,6 @@
 // Answers questions about the maintenance windows of a policy: when they are open, and whether a
 // node's update fits into the current one.
-import { requireTime } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/helpers';
+import { durationText, requireTime } from '@gardener-inplace/api/internal';
 import { blocked, type Blocker } from '../objects/blocker.js';
 import { day, type Interval, timestamp } from '../objects/time.js';
 import type { Span } from './calendar.js';

@@ -10,7 +10,7 @@ import {
   type Pod,
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { groupBy, isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { groupBy, isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { workloadOf } from '../core/observe/pods.js';
 import { controllerUidOf } from '../drivers/machines/ownership.js';

@@ -7,13 +7,11 @@ import {
   type Node,
   type Pod,
   type PodDisruptionBudget,
-  requireOptions,
-  requireTimestamp,
   toPlain,
 } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableNode } from '@gardener-inplace/node-state/internal';
-import * as budgetCoverage from '../drain/budget-coverage.js';
 import * as budgetStatus from '../drain/budget-status.js';
 import * as budgetRules from '../drain/budgets.js';
 import * as force from '../drain/force.js';
@@ -35,17 +33,6 @@ function toTimestamp(time: string | Date | undefined): string | undefined {
 }
 
 /**
- * Returns why a pod may stay on its node during the update, or undefined if it must leave.
- *
- * @param cordonedSince if given, pods that tolerate the cordon and were created after it may stay.
- */
-export const staysBecause = (
-  pod: ObjectInput<Pod>,
-  cordonedSince?: string | Date,
-): podRules.StayReason | undefined =>
-  podRules.staysBecause(readablePod(pod), toTimestamp(cordonedSince));
-
-/**
  * Returns the pods that must leave a node before its update, including terminating ones. They are
  * sorted by priority, highest first, and then by namespace and name.
  *
@@ -62,13 +49,6 @@ export const podsToDrain = (
     selectedPods(pods.map(readablePod), typeof podSelector === 'string' ? podSelector : undefined),
     toTimestamp(cordonedSince),
   );
-
-/**
- * Returns whether a disruption budget selects a pod. An absent selector selects nothing, and an
- * empty one selects the whole namespace.
- */
-export const covers = (budget: BudgetInput, pod: ObjectInput<Pod>): boolean =>
-  budgetCoverage.covers(readableBudget(budget), readablePod(pod));
 
 /**
  * Returns whether a disruption budget allows no eviction even though all its pods are healthy, so

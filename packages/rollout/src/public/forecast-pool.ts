@@ -1,12 +1,7 @@
 // Forecasts the rollout of any kind of pool: it chooses the driver and the policy to simulate, and
 // lists the caveats of the result.
-import {
-  marks,
-  type Node,
-  type Pod,
-  requireOptions,
-  requireTimestamp,
-} from '@gardener-inplace/api';
+import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import type { RolloutAssumptions } from '../core/forecast/assumptions.js';
 import { forecastInput } from '../core/forecast/input.js';
 import { simulate } from '../core/forecast/simulate.js';
@@ -86,10 +81,9 @@ interface NodesPool extends NodesSnapshot {
 }
 
 /**
- * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes,
- * otherwise with `planRollout`. Use it to tell when a rollout will end, or to try a policy. An
- * InPlacePool has its own policy by default. If some of its nodes have not reported on its target,
- * the forecast assumes that they need the update (`NOT_REPORTED`).
+ * Forecasts the rollout of any kind of pool. Use it to tell when a rollout will end, or to try a
+ * policy. An InPlacePool has its own policy by default. If some of its nodes have not reported on
+ * its target, the forecast assumes that they need the update (`NOT_REPORTED`).
  *
  * @example
  * nodePools({ nodes, pods, budgets }).map(

@@ -1,8 +1,8 @@
 // Reconstructs the phases of one node's update from the times in its marks, on its Machine and in a
 // conductor's record. Any of these times may be missing.
-import { holdsSlot, type NodeMarks } from '@gardener-inplace/node-state';
+import type { NodeMarks } from '@gardener-inplace/node-state';
 import type { Attempt } from '@gardener-inplace/node-state/agent';
-import { claimStartOf } from '@gardener-inplace/node-state/internal';
+import { claimStartOf, holdsSlot } from '@gardener-inplace/node-state/internal';
 import type { NodeReport } from '../core/status/report.js';
 import type { ConductedUpdate } from '../drivers/conductor/record-slot.js';
 import type { PoolNode } from '../node/pool-node.js';

@@ -1,6 +1,6 @@
 // Reconstructs the timeline of a pool's current or last rollout, for every kind of pool.
 // history-rows.ts builds the row of each node.
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import { soakInterval } from '../core/proof/state.js';
 import { parseProgress } from '../core/record/progress-format.js';
 import type { RolloutProgress } from '../core/record/progress.js';

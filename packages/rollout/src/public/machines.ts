@@ -1,71 +1,24 @@
 // The public forms of the functions in `drivers/machines/`. Each one checks the caller's objects
 // and then calls the function of the same name, which the planner uses without that check.
-import {
-  type Input,
-  type Machine,
-  type MachineDeployment,
-  type MachineSet,
-  type MachineTemplate,
-  type Node,
-  requireOptions,
-  requireTimestamp,
+import type {
+  Input,
+  Machine,
+  MachineDeployment,
+  MachineSet,
+  MachineTemplate,
+  Node,
 } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import type { PoolRecord } from '../core/record/record.js';
 import * as deletion from '../drivers/machines/deletion-order.js';
-import * as health from '../drivers/machines/health.js';
-import * as preserved from '../drivers/machines/preserved.js';
 import * as record from '../drivers/machines/record.js';
 import * as template from '../drivers/machines/template.js';
 import * as view from '../drivers/machines/view.js';
-import {
-  plainList,
-  readableDeployment,
-  readableMachine,
-  readableSet,
-  readableTemplate,
-} from '../objects/read.js';
+import { plainList, readableDeployment, readableMachine } from '../objects/read.js';
 
 type Deployment = ObjectInput<MachineDeployment>;
-
-/**
- * Returns whether a node is ready and has none of the conditions that are listed in its machine's
- * `nodeConditions`.
- */
-export const isHealthy = (
-  machine: ObjectInput<Machine>,
-  node: ObjectInput<Node> | undefined,
-): boolean => health.isHealthy(readableMachine(machine), readableNode(node ?? {}));
-
-/**
- * Decides what happens to a machine whose health timeout has expired. The result is undefined until
- * then. A machine that was updated but never became healthy turns `Unknown`. One whose update
- * failed, or that stayed `Unknown`, turns `Failed` and is replaced. Machines are replaced one at a
- * time, and not at all during a meltdown.
- */
-export function judgeHealth(input: Input<health.HealthInput>): health.HealthVerdict | undefined {
-  requireOptions(
-    'judgeHealth',
-    input,
-    ['healthTimeoutMilliseconds', 'machines', 'missing', 'isMeltdown'],
-    ['machine', 'node'],
-  );
-  return health.judgeHealth({
-    ...input,
-    now: requireTimestamp(input.now, 'judgeHealth: now'),
-    machine: readableMachine(input.machine),
-    node: readableNode(input.node ?? {}),
-    machines: input.machines.filter((other) => other !== input.machine).map(readableMachine),
-  });
-}
-
-/** Returns whether a machine is kept for inspection, which lasts until its `preserveExpiryTime`. */
-export const isPreserved = (machine: Input<Machine>, now: string | Date): boolean =>
-  preserved.isPreserved(
-    readableMachine({ spec: { class: {} }, status: machine?.status }),
-    requireTimestamp(now, 'isPreserved: now'),
-  );
 
 /**
  * Sorts machines in the order in which a scale-down deletes them: not preserved, chosen by the
@@ -104,31 +57,9 @@ export function poolNameOf(deployment: Input<MachineDeployment>): string {
   return template.poolNameOf({ metadata: readableMetadata(deployment), spec });
 }
 
-/**
- * Returns whether two templates differ only in fields that are copied to existing machines and
- * start no update.
- */
-export const isSameTemplate = (a: Input<MachineTemplate>, b: Input<MachineTemplate>): boolean =>
-  template.isSameTemplate(readableTemplate(a), readableTemplate(b));
-
 /** Returns the hash of a deployment's current template. */
 export const templateHashOf = (deployment: Deployment): string =>
   template.templateHashOf(readableDeployment(deployment));
-
-/** Returns the name of the MachineSet for a deployment's current template. */
-export const setNameOf = (deployment: Deployment): string =>
-  template.setNameOf(readableDeployment(deployment));
-
-/**
- * Returns the name of a set's nth machine. The name is deterministic, so a repeated create fails
- * instead of making a second machine.
- */
-export const machineNameOf = (set: ObjectInput<MachineSet>, ordinal: number): string =>
-  template.machineNameOf(readableSet(set), ordinal);
-
-/** Returns the template hash of a MachineSet. */
-export const hashOfSet = (set: ObjectInput<MachineSet>): string =>
-  template.hashOfSet(readableSet(set));
 
 /**
  * Returns the deployment that holds the pool record: the first by name among those that are not

@@ -1,7 +1,6 @@
 // The description of a pool that is stored as JSON in the pool's Lease, and the check of a stored
 // description. nodes-lease.ts writes and reads it. "The program" is the one that calls `planNodes`.
-import { isRecord } from '@gardener-inplace/api';
-import { isMoment } from '@gardener-inplace/api/helpers';
+import { isMoment, isRecord } from '@gardener-inplace/api/internal';
 import type { Gate } from '../core/gate.js';
 import { isSetAsideEntry, isTarget } from '../drivers/nodes/input.js';
 import type { NodesSnapshot } from '../drivers/nodes/types.js';

@@ -51,7 +51,7 @@ export interface PoolObjects {
 export interface NamedPool {
   /** Namespace of the pool's MachineDeployments. */
   readonly namespace: string;
-  /** Name of the worker pool; see `poolNameOf`. */
+  /** Name of the worker pool: its label, or else the MachineDeployment's own name. */
   readonly name: string;
   /** The pool's objects, for `planPool`, `explain` and `requeueAfter`. */
   readonly snapshot: PoolSnapshot;

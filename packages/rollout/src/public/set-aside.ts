@@ -1,6 +1,7 @@
 // Checks a user's decision to set a node or a workload aside, and builds the write that stores it.
 // `core/record/set-aside.ts` reads these decisions.
-import { requireOptions, requireTimestamp, type Result } from '@gardener-inplace/api';
+import type { Result } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import type { Phase } from '@gardener-inplace/node-state';
 import {
   isWorkloadName,

@@ -1,12 +1,6 @@
 // Builds the writes with which a user selects one node, or retries its failed update.
-import {
-  marks,
-  nearMisses,
-  type Node,
-  requireOptions,
-  requireTimestamp,
-  type Result,
-} from '@gardener-inplace/api';
+import { marks, type Node, type Result } from '@gardener-inplace/api';
+import { nearMisses, requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import {
   type Leader,
   type NodeMarks,

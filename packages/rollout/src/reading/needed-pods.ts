@@ -2,12 +2,8 @@
 // looks at, and names that part (paths are from `src/`). If a report begins to look at other pods,
 // a step has to read them. The package's test/reading/same-answers.slow.test.ts checks this: on
 // generated clusters, it compares the report from these pods with the report from all pods.
-import {
-  type Pod,
-  type PodDisruptionBudget,
-  requireOptions,
-  requireTimestamp,
-} from '@gardener-inplace/api';
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { formatOwner } from '../core/observe/evicted-workloads.js';
 import { diagnosePod, nothingStarts } from '../core/observe/pod-problems.js';

@@ -1,6 +1,6 @@
 // Lists the pools of every kind, with just enough about each to tell which pods matter.
 import type { InPlacePool, Input } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { readableMetadata, readableNode, revisionOf } from '@gardener-inplace/node-state/internal';
 import { viewPool } from '../drivers/machines/view.js';

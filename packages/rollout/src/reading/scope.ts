@@ -1,7 +1,7 @@
 // Decides which pools and nodes a question is about, and whose pods are read in any case. A
 // question says what the caller of `readNeededPods` wants to report, such as why `worker-1` waits.
 // This needs no pods, so nothing here sends a request.
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import type { RolloutProgress } from '../core/record/progress.js';
 import { followedNodes } from '../core/record/record.js';
 import { lastUpdateTimes, parseDrainRefusal } from '../node/history.js';

@@ -1,7 +1,7 @@
 // Decides whether another process is still updating a node. A Node shows that an update has begun,
 // but not whether its process still runs, and the Node may be deleted meanwhile. So the process
 // that calls `update` keeps a note about the node in a Lease, and renews it while the call runs.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { measureSilence, type Silence } from './silence.js';
 
 /** A process renews the notes of its running calls this often. */

@@ -10,7 +10,8 @@
 //    one whose patch is stored goes on.
 // 3. It announces the call in a note.
 // 4. It checks that the Node is still drained, and for the right target.
-import { formatDuration, type Node } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
+import { formatDuration } from '@gardener-inplace/api/internal';
 import { attemptPatch, mayStart, orderView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, readableNode } from '@gardener-inplace/node-state/internal';
 import { nameOf } from '../objects/helpers.js';

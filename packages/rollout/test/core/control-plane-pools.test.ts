@@ -3,7 +3,7 @@ import { nameOf } from '@gardener-inplace/api/helpers';
 import { expect, it } from '@jest/globals';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import { planInPlacePool } from '../../src/nodes.js';
-import { rehearse } from '../../src/machines.js';
+import { rehearse } from '../../src/drivers/machines/rehearse.js';
 import { controlPlane, since as now } from '../support/builders.js';
 
 /**

@@ -2,9 +2,10 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { explain, planConductor, planNodes, planPool } from '../../src/index.js';
-import { forecastConductor } from '../../src/conductor.js';
-import { planRollout, poolRecordOf } from '../../src/machines.js';
-import { trimPod } from '../../src/reading.js';
+import { forecastConductor } from '../../src/drivers/conductor/forecast.js';
+import { planRollout } from '../../src/drivers/machines/forecast.js';
+import { poolRecordOf } from '../../src/public/machines.js';
+import { trimPod } from '../../src/drain/trim-pod.js';
 import { nodeNamed, notReady, Pool } from '../drivers/nodes/pool.js';
 import {
   candidate,

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
-import { forecastConductor } from '../../src/conductor.js';
-import { planRollout } from '../../src/machines.js';
+import { forecastConductor } from '../../src/drivers/conductor/forecast.js';
+import { planRollout } from '../../src/drivers/machines/forecast.js';
 import type { PoolPolicy } from '../../src/index.js';
 import { Conducted, Controlled } from '../stories/gardener-pools.js';
 import { Plain } from '../stories/plain-pools.js';

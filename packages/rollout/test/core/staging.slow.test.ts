@@ -18,7 +18,7 @@ import {
   type PoolPolicy,
   type Write,
 } from '../../src/index.js';
-import { forecastConductor } from '../../src/conductor.js';
+import { forecastConductor } from '../../src/drivers/conductor/forecast.js';
 import { labelledPool } from '../support/explainers.js';
 import { candidate, ManualPool, updated } from '../support/manual-pool.js';
 import { drive } from '../support/pool-driver.js';

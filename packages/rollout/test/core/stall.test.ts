@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { planPool } from '../../src/index.js';
-import { rehearse, statusOfPool } from '../../src/machines.js';
+import { statusOfPool } from '../../src/drivers/machines/explain.js';
+import { rehearse } from '../../src/drivers/machines/rehearse.js';
 import { type Activity, followStall, type Stall } from '../../src/core/record/stall.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 

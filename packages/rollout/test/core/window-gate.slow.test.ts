@@ -1,7 +1,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { forecastConductor } from '../../src/conductor.js';
-import { planNodeDrain, planRollout } from '../../src/machines.js';
+import { forecastConductor } from '../../src/drivers/conductor/forecast.js';
+import { planRollout } from '../../src/drivers/machines/forecast.js';
+import { planNodeDrain } from '../../src/drivers/machines/plan.js';
 import type { PoolPolicy } from '../../src/index.js';
 import { Pool } from '../drivers/nodes/pool.js';
 import { explainers, labelledPool } from '../support/explainers.js';

@@ -1,6 +1,6 @@
 import type { LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { budgetName, indexBudgets } from '../../src/drain/budget-coverage.js';
+import { budgetName, covers, indexBudgets } from '../../src/drain/budget-coverage.js';
 import { relaxBudgetHelp } from '../../src/drain/budget-help.js';
 import {
   allowedDisruptions,
@@ -14,7 +14,7 @@ import {
   evictionBlocker,
 } from '../../src/drain/budgets.js';
 import { readNodeObjects } from '../../src/drain/cluster.js';
-import { covers, isImpossible } from '../../src/drain.js';
+import { isImpossible } from '../../src/public/drains.js';
 
 const counts = {
   expectedPods: 3,

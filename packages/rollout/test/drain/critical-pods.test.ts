@@ -1,8 +1,8 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { explain, type PoolPolicy, type PoolSnapshot } from '../../src/index.js';
-import { planNodeDrain } from '../../src/machines.js';
-import { trimPod } from '../../src/reading.js';
+import { planNodeDrain } from '../../src/drivers/machines/plan.js';
+import { trimPod } from '../../src/drain/trim-pod.js';
 import { Pool } from '../drivers/nodes/pool.js';
 import { begun, budget } from '../core/budgets/workloads.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';

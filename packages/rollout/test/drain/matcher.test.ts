@@ -1,5 +1,5 @@
 import type { LabelSelector } from '@gardener-inplace/api';
-import { matches } from '@gardener-inplace/api/helpers';
+import { matches } from '@gardener-inplace/api/internal';
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { createLabelMatcher } from '../../src/drain/matcher.js';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
-import { drainBlockers, staysBecause } from '../../src/drain.js';
+import { drainBlockers } from '../../src/drain.js';
+import { staysBecause } from '../../src/drain/pods.js';
 import { findDoNotDisturbAnnotation } from '../../src/drain/do-not-disturb.js';
 import { podsToDrain, tolerates } from '../../src/drain/pods.js';
 import { leftAttached, leftInUse } from '../../src/drain/volumes.js';

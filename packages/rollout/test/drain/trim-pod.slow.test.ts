@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { planPool, type PoolPolicy } from '../../src/index.js';
-import { trimPod } from '../../src/reading.js';
+import { trimPod } from '../../src/drain/trim-pod.js';
 import { pod, poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive } from '../support/pool-driver.js';
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { type InPlacePool, isRecord, resources } from '@gardener-inplace/api';
+import { type InPlacePool, resources } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { describe, expect, it } from '@jest/globals';
 import fengari from 'fengari';
 import { parse } from 'yaml';

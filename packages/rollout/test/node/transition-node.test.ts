@@ -3,7 +3,7 @@ import { marks } from '@gardener-inplace/api';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import { readiness } from '@gardener-inplace/node-state/agent';
 import { explain, planPool } from '../../src/index.js';
-import { rehearse } from '../../src/machines.js';
+import { rehearse } from '../../src/drivers/machines/rehearse.js';
 import { resolvePolicy } from '../../src/policy.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 

@@ -1,12 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { attemptPatch, readiness } from '@gardener-inplace/node-state/agent';
-import {
-  type CheckedSnapshot,
-  planNodeDrain,
-  planRollout,
-  readSnapshot,
-} from '../../src/machines.js';
+import { type CheckedSnapshot, readSnapshot } from '../../src/machines.js';
+import { planRollout } from '../../src/drivers/machines/forecast.js';
+import { planNodeDrain } from '../../src/drivers/machines/plan.js';
 import {
   explain,
   requeueAfter,

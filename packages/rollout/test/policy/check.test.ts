@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, holdOf, holdPatch } from '../../src/index.js';
-import { planRollout } from '../../src/machines.js';
+import { planRollout } from '../../src/drivers/machines/forecast.js';
 import { resolvePolicy } from '../../src/policy.js';
 import { configuredEntries } from '../../src/policy/policy.js';
 import { resolveRules } from '../../src/policy/rules.js';

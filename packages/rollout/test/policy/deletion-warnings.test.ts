@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { formatConductorRecord } from '../../src/drivers/conductor/record.js';
 import type { PoolPolicy } from '../../src/index.js';
-import { describeNodesLease } from '../../src/nodes.js';
+import { describeNodesLease } from '../../src/public/nodes-lease.js';
 import { policyWarnings, resolvePolicy } from '../../src/policy.js';
 import { kinds } from '../stories/kinds.js';
 

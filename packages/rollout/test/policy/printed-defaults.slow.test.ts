@@ -1,8 +1,8 @@
 // Writing out a default that the reference, the schema or the CRD prints changes nothing, whatever
 // else the policy says.
 import { readFileSync } from 'node:fs';
-import { inPlacePoolDefinition, isRecord } from '@gardener-inplace/api';
-import { mergePatch, parseJson } from '@gardener-inplace/api/helpers';
+import { inPlacePoolDefinition, isRecord, parseJson } from '@gardener-inplace/api/internal';
+import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { listAgentNeeds } from '../../src/drivers/nodes/in-place-pool/agent-levels.js';
 import type { PoolPolicy } from '../../src/index.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, type PoolPolicy } from '../../src/index.js';
 import { resolvePolicy, windowIntervals } from '../../src/policy.js';
-import { runningPolicyWrites } from '../../src/conductor.js';
+import { runningPolicyWrites } from '../../src/drivers/conductor/running-policy.js';
 import { keyRows } from '../../src/policy/keys.js';
 import { validate } from '../../src/policy/validate.generated.js';
 import { parsePodSelector } from '../../src/policy/pod-selector.js';

@@ -1,7 +1,8 @@
 import { expect, it } from '@jest/globals';
 import { resolvePolicy } from '../../src/policy.js';
 import type { PoolPolicy } from '../../src/index.js';
-import { readConductorRecord, runningPolicy } from '../../src/conductor.js';
+import { readConductorRecord } from '../../src/drivers/conductor/record.js';
+import { runningPolicy } from '../../src/drivers/conductor/running-policy.js';
 import { Conducted } from '../core/health/rollouts.js';
 
 const known = { soak: '1h', window: { start: '12:00', end: '18:00' } };

@@ -1,6 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { checkPolicy, type PoolPolicy } from '../../src/index.js';
-import { timeText, windowIntervals } from '../../src/policy.js';
+import { windowIntervals } from '../../src/policy.js';
+import { timeText } from '../../src/policy/time-zones.js';
 import { resolveRules } from '../../src/policy/rules.js';
 import { windowBlocker } from '../../src/policy/windows.js';
 

@@ -1,9 +1,10 @@
 // The compiler checks half of this: each input takes a string, and each result has the narrower
 // type that programs rely on.
 import { expect, it } from '@jest/globals';
-import { runningPolicy } from '../../src/conductor.js';
+import { runningPolicy } from '../../src/drivers/conductor/running-policy.js';
 import { checkPolicy, forecastPool, type PoolPolicy, type TimeWindow } from '../../src/index.js';
-import { describeNodesLease, type LeasedPool, readNodesLease } from '../../src/nodes.js';
+import type { LeasedPool } from '../../src/nodes.js';
+import { describeNodesLease, readNodesLease } from '../../src/public/nodes-lease.js';
 import { Controlled } from '../stories/gardener-pools.js';
 import { InPlace, Plain } from '../stories/plain-pools.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf } from '../../src/objects/helpers.js';
-import { describeNodesLease, readNodesLease } from '../../src/nodes.js';
+import { describeNodesLease, readNodesLease } from '../../src/public/nodes-lease.js';
 import { selected } from '../support/builders.js';
 
 type Pool = Parameters<typeof describeNodesLease>[1];

@@ -1,5 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
-import type { PodQuery, PodSource } from '../../src/reading.js';
+import type { PodQuery, PodSource } from '../../src/reading/needed-pods.js';
 
 function holds(term: string, valueOf: (key: string) => string | undefined): boolean {
   const [, key = '', operator, value = ''] = /^!?([^ !=]+)(!=|=| in | notin )?(.*)$/.exec(term)!;

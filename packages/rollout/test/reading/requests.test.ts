@@ -6,7 +6,7 @@ import {
   type PodDisruptionBudget,
 } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { type PodQuery, type PodQuestion, readNeededPods } from '../../src/reading.js';
+import { type PodQuery, type PodQuestion, readNeededPods } from '../../src/reading/needed-pods.js';
 import type { PoolPolicy } from '../../src/index.js';
 import {
   budget,

@@ -9,7 +9,7 @@ import {
   type PoolObjects,
   poolSnapshots,
 } from '../../src/index.js';
-import { type PodQuestion, readNeededPods } from '../../src/reading.js';
+import { type PodQuestion, readNeededPods } from '../../src/reading/needed-pods.js';
 import { isFullMatrix } from '../support/matrix.js';
 import { podServer } from './pod-server.js';
 import { isLongAfterUpdate, now, type World, worlds } from './worlds.js';

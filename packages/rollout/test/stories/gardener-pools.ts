@@ -1,8 +1,9 @@
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
 import { mergePatch, nameOf } from '@gardener-inplace/api/helpers';
 import { decodeNode } from '@gardener-inplace/node-state';
-import { forecastConductor } from '../../src/conductor.js';
-import { dueCalls, planRollout } from '../../src/machines.js';
+import { forecastConductor } from '../../src/drivers/conductor/forecast.js';
+import { dueCalls } from '../../src/machines.js';
+import { planRollout } from '../../src/drivers/machines/forecast.js';
 import {
   type Call,
   explain,
@@ -17,8 +18,8 @@ import {
   setAsideWrite,
   type Write,
 } from '../../src/index.js';
-import { staysBecause } from '../../src/drain.js';
-import { trimPod } from '../../src/reading.js';
+import { staysBecause } from '../../src/drain/pods.js';
+import { trimPod } from '../../src/drain/trim-pod.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 import { type Control, type Report, Rollout } from './world.js';
 

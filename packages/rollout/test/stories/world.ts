@@ -17,7 +17,7 @@ import {
   type setAsideWrite,
   type Write,
 } from '../../src/index.js';
-import { rehearse } from '../../src/machines.js';
+import { rehearse } from '../../src/drivers/machines/rehearse.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 
 export const first = 'node-01';

@@ -1,5 +1,5 @@
 import type { Machine, MachineDeployment, MachineSet, Node, Pod } from '@gardener-inplace/api';
-import { templateHashOf } from '../../src/machines.js';
+import { templateHashOf } from '../../src/public/machines.js';
 import type { PoolSnapshot } from '../../src/index.js';
 
 export interface PoolOptions {

@@ -3,7 +3,7 @@ import { decodeNode } from '@gardener-inplace/node-state';
 import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { planPool, type PoolPolicy, type PoolSnapshot, type Write } from '../../src/index.js';
-import { rehearse, type Rehearsal } from '../../src/machines.js';
+import { type Rehearsal, rehearse } from '../../src/drivers/machines/rehearse.js';
 
 const nodes = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false };
 

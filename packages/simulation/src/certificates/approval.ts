@@ -2,7 +2,7 @@ import type { Input, Node } from '@gardener-inplace/api';
 import type { CertificateFacts } from './certificate-facts.js';
 
 /** A stored signing request, with the requester that the API server authenticated. */
-export interface ApprovalQuestion {
+interface ApprovalQuestion {
   readonly signerName: string;
   readonly username: string;
   readonly groups: readonly string[];

@@ -14,7 +14,7 @@ export interface CertificateAuthority {
 }
 
 /** What a certificate may be used for, and when it is valid. */
-export interface SigningOptions {
+interface SigningOptions {
   /** As the request names them, for example `client auth`. */
   readonly usages: readonly string[];
   /** Milliseconds since 1970. */

@@ -7,13 +7,13 @@ import {
   type Worker,
 } from '@gardener-inplace/api';
 import {
-  addPendingPools,
   buildMachineDeployments,
   buildOperatingSystemConfig,
   buildWorker,
   nodeAgentSecretOf,
   prunePendingPools,
 } from '@gardener-inplace/worker-pool';
+import { addPendingPools } from '@gardener-inplace/worker-pool/gardenlet';
 import { unlessGone } from '../actor/actor.js';
 import { apply, find } from './apply.js';
 import { markForForcedDeletion, wantsHibernation } from './hibernation.js';

@@ -8,14 +8,14 @@ import {
   type Worker,
 } from '@gardener-inplace/api';
 import { type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
+import { manualConstraint } from '@gardener-inplace/worker-pool';
 import {
   clearPendingAfterWorkerReady,
   type DeploymentRollout,
-  manualConstraint,
   recordedHashes,
   releaseManualPools,
   rolloutAnswer,
-} from '@gardener-inplace/worker-pool';
+} from '@gardener-inplace/worker-pool/internal';
 import type { Applied } from './apply-spec.js';
 import { areConfigsApplied } from './applied-configs.js';
 import { hibernationState, wantsHibernation } from './hibernation.js';

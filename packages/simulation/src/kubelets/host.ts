@@ -1,5 +1,6 @@
 import type { Pod, Taint } from '@gardener-inplace/api';
-import { type Clock, sleep, systemClock } from '@gardener-inplace/kube-runtime';
+import { type Clock, systemClock } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 
 /** The state of the machine that a kubelet runs on. */
 export interface HostFacts {

@@ -5,9 +5,8 @@ import {
   type KubeClient,
   type KubeObject,
   type Logger,
-  microTime,
-  sleep,
 } from '@gardener-inplace/kube-runtime';
+import { microTime, sleep } from '@gardener-inplace/kube-runtime/internal';
 import { unlessThere } from '../actor/actor.js';
 
 export const leaseNamespace = 'kube-node-lease';

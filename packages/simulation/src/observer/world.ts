@@ -1,5 +1,4 @@
-import { isRecord } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/helpers';
+import { isRecord, parseJson } from '@gardener-inplace/api/internal';
 
 /** One stored write, as in an audit log. */
 export interface ObservedWrite {

@@ -1,5 +1,5 @@
 import type { OwnerReference } from '@gardener-inplace/api';
-import { controllerOf } from '@gardener-inplace/api/helpers';
+import { controllerOf } from '@gardener-inplace/api/internal';
 import { objectAt } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import type { ServedResources } from '../served/served-resources.js';

@@ -1,4 +1,4 @@
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 
 /** A JSON object as it came off the wire: nothing is known of its fields. */
 export interface JsonObject {

@@ -1,4 +1,4 @@
-import { canonicalQuantity } from '@gardener-inplace/api';
+import { canonicalQuantity } from '@gardener-inplace/api/internal';
 import { arrayAt, isJsonObject, objectAt, without, type JsonObject } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import {

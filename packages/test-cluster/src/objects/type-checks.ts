@@ -1,4 +1,4 @@
-import { canonicalQuantity } from '@gardener-inplace/api';
+import { canonicalQuantity } from '@gardener-inplace/api/internal';
 import { badRequest } from '../errors/api-error.js';
 import { isJsonObject, toText, type JsonObject } from '../json/json-object.js';
 

@@ -1,4 +1,4 @@
-import { own } from '@gardener-inplace/api/helpers';
+import { own } from '@gardener-inplace/api/internal';
 import { arrayAt, isJsonObject, objectAt, stringAt, type JsonObject } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import { int64, parseLabelTerms, type LabelTerm } from './parse-label-selector.js';

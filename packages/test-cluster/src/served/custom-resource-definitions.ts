@@ -1,4 +1,5 @@
-import { inPlacePoolDefinition, type ResourceType } from '@gardener-inplace/api';
+import type { ResourceType } from '@gardener-inplace/api';
+import { inPlacePoolDefinition } from '@gardener-inplace/api/internal';
 import {
   arrayAt,
   isJsonObject,

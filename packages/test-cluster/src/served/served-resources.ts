@@ -1,9 +1,5 @@
-import {
-  customResources,
-  type CustomResourceTraits,
-  resources,
-  type ResourceType,
-} from '@gardener-inplace/api';
+import { resources, type ResourceType } from '@gardener-inplace/api';
+import { customResources, type CustomResourceTraits } from '@gardener-inplace/api/internal';
 import { builtInTraits } from './built-in-traits.js';
 import {
   apiVersionOf,

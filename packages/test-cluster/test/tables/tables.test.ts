@@ -1,4 +1,5 @@
-import { inPlacePoolDefinition, resources, type ResourceType } from '@gardener-inplace/api';
+import { resources, type ResourceType } from '@gardener-inplace/api';
+import { inPlacePoolDefinition } from '@gardener-inplace/api/internal';
 import { describe, expect, it } from '@jest/globals';
 import type { TestCluster } from '../../src/index.js';
 import { formatAge } from '../../src/tables/column.js';

@@ -14,7 +14,7 @@ import { mapPools, withDeepDefaults } from './edits.js';
 /**
  * Applies a pool's defaults: update strategy, surge and unavailability limits, health timeout and
  * system components. Values that are set are kept, including 0 and false. A manual pool gets no
- * limits. For all pools, use `defaultShoot`.
+ * limits.
  *
  * @source Gardener, `SetDefaults_Worker`
  */
@@ -26,19 +26,7 @@ export function defaultPool(pool: Input<ShootWorker>): ShootWorker {
 }
 
 /**
- * Applies the API's defaults to every pool. Call it before validating, because rules only see the
- * values that are present. Malformed entries are left unchanged. `judgeShoot` does this for you,
- * and returns the result as `shoot`.
- *
- * ```ts
- * validateShootCreate(defaultShoot(shoot), { featureGates: { InPlaceNodeUpdates: true } });
- * ```
- * @source Gardener, `SetDefaults_Shoot` and `SetDefaults_Worker`
- */
-export const defaultShoot = (shoot: Input<Shoot>): Shoot => withPoolDefaults(toPlain<Shoot>(shoot));
-
-/**
- * Applies {@link defaultShoot} and the API's defaults outside the pools. It omits the random
+ * Applies {@link withPoolDefaults} and the API's defaults outside the pools. It omits the random
  * maintenance window, tolerations, and optional sections such as autoscalers.
  */
 export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
@@ -73,7 +61,12 @@ export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
   });
 }
 
-function withPoolDefaults(shoot: Shoot): Shoot {
+/**
+ * Applies the API's defaults to every pool. Malformed entries are left unchanged.
+ *
+ * @source Gardener, `SetDefaults_Shoot` and `SetDefaults_Worker`
+ */
+export function withPoolDefaults(shoot: Shoot): Shoot {
   // Machines that Gardener did not create can't be replaced.
   const strategy = isUnmanaged(readShoot(shoot, 'shipped'))
     ? 'AutoInPlaceUpdate'

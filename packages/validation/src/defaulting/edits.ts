@@ -1,7 +1,7 @@
 // Defines what the defaulting steps share: the types of their inputs and results, and functions
 // that edit a copy of a Shoot. `asUpdateOf` uses those to turn a manifest into an update.
 import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { warnOfKind } from '@gardener-inplace/api/internal';
 import { isMembers, memberAt, membersOf, type Members, type Settings } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
 import {

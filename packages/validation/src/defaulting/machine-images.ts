@@ -1,12 +1,7 @@
 // Fills in the architecture and the machine image of each pool, as Gardener's API server does.
 // Without a CloudProfile it guesses, and lists the field as unresolved.
-import {
-  requireOptions,
-  toPlain,
-  type CloudProfile,
-  type Input,
-  type Shoot,
-} from '@gardener-inplace/api';
+import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import {
   isOfferedFor,
   isUsableInPlace,

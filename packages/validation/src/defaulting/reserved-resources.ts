@@ -1,6 +1,7 @@
 // Fills in `kubeReserved`, as Gardener's API server does. A garden reserves either fixed amounts
 // or, with its `useGKEFormula` setting, amounts that depend on the size of each pool's machines.
-import { formatQuantity, parseQuantity } from '@gardener-inplace/api';
+import { parseQuantity } from '@gardener-inplace/api';
+import { formatQuantity } from '@gardener-inplace/api/internal';
 import { memberAt, type Members } from '../model/input.js';
 import { machineTypesIn, type MachineTypes } from '../model/machine-types.js';
 import type { Pool, ShootView } from '../model/shoot.js';

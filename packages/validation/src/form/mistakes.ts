@@ -1,5 +1,5 @@
 // Detects mistakes in a call of `versionChoices` that would otherwise give a wrong answer.
-import { requireOptions } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { memberAt } from '../model/input.js';
 
 /** A request as a caller without types may pass it. */

@@ -1,6 +1,6 @@
 // Derives the progress of an update from a Shoot's status, for display on a page. A status that
 // leaves any doubt is never reported as a finished update.
-import { kindProblem, own } from '@gardener-inplace/api/helpers';
+import { kindProblem, own } from '@gardener-inplace/api/internal';
 import { entriesOf, isMembers, memberAt, textOf } from '../model/input.js';
 import { rotationPhase } from '../model/operations.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';

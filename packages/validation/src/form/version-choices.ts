@@ -1,6 +1,7 @@
 // Lists the image and Kubernetes versions that a form can offer for a Shoot, and says for each
 // whether it may be chosen.
-import { minorSkipResult, toPlain } from '@gardener-inplace/api';
+import { toPlain } from '@gardener-inplace/api';
+import { minorSkipResult } from '@gardener-inplace/api/internal';
 import type { ShootRule } from '../custom-rule.js';
 import { withControlPlaneVersion, withImage, withPoolVersion } from '../defaulting/chosen-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';

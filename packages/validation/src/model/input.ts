@@ -1,11 +1,7 @@
 // Reads the input of a validation: its options, and objects that may have any shape. Rules must not
 // throw on malformed objects, so they read fields through the functions here.
-import {
-  requireTime,
-  toPlain,
-  type Vocabulary,
-  type VocabularyConflict,
-} from '@gardener-inplace/api';
+import { toPlain, type Vocabulary, type VocabularyConflict } from '@gardener-inplace/api';
+import { requireTime } from '@gardener-inplace/api/internal';
 import { fieldPath, type FieldPath } from '../rule.js';
 
 /** The settings of the Gardener landscape that the rules are applied for, and the current time. */

@@ -6,7 +6,7 @@ import {
   type Input,
   type NamespacedCloudProfile,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { warnOfKind } from '@gardener-inplace/api/internal';
 import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from './input.js';
 import { withProviderFlavors } from './provider-flavors.js';
 import { parseInstant } from './versions.js';

@@ -3,7 +3,7 @@
 // A profile in Git may name the flavors of its images only in providerConfig. The admission webhook
 // of the provider's extension copies them to spec.machineImages before Gardener validates. In the
 // extensions: `mutateMachineImageCapabilityFlavors`.
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { entriesOf, memberAt, membersOf, textOf } from './input.js';
 import { indexEntriesByName, capabilitiesIn, defaultArchitecture } from './machine-types.js';
 

@@ -1,6 +1,7 @@
 // Compares two Kubernetes objects by meaning, not by spelling. Gardener gets that from its Go
 // types. Plain data has no types, so the tables here say by a field's name how to compare it.
-import { compareQuantities, parseDuration, timeOf } from '@gardener-inplace/api';
+import { compareQuantities, parseDuration } from '@gardener-inplace/api';
+import { timeOf } from '@gardener-inplace/api/internal';
 import { isMembers } from './input.js';
 
 /** Fields that hold a quantity. Quantities are equal by amount, so `1Gi` equals `1024Mi`. */

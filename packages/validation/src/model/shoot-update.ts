@@ -1,7 +1,7 @@
 // Prepares the contexts for the rules about one Shoot and about a Shoot update, and lists the
 // changes of Kubernetes versions that an update makes.
-import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { comparisonResult } from '@gardener-inplace/api';
+import { minorSkipResult, warnOfKind } from '@gardener-inplace/api/internal';
 import type { FieldPath } from '../rule.js';
 import {
   contradictionAt,

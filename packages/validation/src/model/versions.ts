@@ -4,10 +4,10 @@ import {
   comparisonResult,
   orderVersions,
   parseVersion,
-  timeOf,
   type Version,
   type VersionOperator,
 } from '@gardener-inplace/api';
+import { timeOf } from '@gardener-inplace/api/internal';
 import type { FieldPath } from '../rule.js';
 import { entriesOf, memberAt, textOf, type Defect } from './input.js';
 

@@ -1,13 +1,7 @@
 // Forecasts the updates that Gardener's maintenance will make to a Shoot. It simulates one
 // maintenance window after another, and collects the updates of each version that the Shoot uses.
-import {
-  requireTime,
-  toPlain,
-  type CloudProfile,
-  type Input,
-  type Shoot,
-} from '@gardener-inplace/api';
-import { offeredProfile, warnOfKind } from '@gardener-inplace/api/helpers';
+import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { offeredProfile, requireTime, warnOfKind } from '@gardener-inplace/api/internal';
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';
 import { readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
 import { memberAt } from '../model/input.js';

@@ -2,7 +2,8 @@
 // versions to run the rules on all of them. So the rules run once for each version, and this file
 // repeats their checks of the distance between two versions. The estimate only guides the search:
 // the rules judge every step of the path that it finds.
-import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
+import { comparisonResult } from '@gardener-inplace/api';
+import { minorSkipResult } from '@gardener-inplace/api/internal';
 import { isReachableFrom } from '../model/cloud-profile.js';
 import { isTrueResult } from '../model/shoot-update.js';
 import type { PathPools } from './path-pools.js';

@@ -1,12 +1,7 @@
 // Reads the argument of `planUpdatePath`. Callers may have no types, so this file checks what is
 // required, and throws a TypeError for a caller's mistake.
-import {
-  requireTime,
-  toPlain,
-  type CloudProfile,
-  type Input,
-  type Shoot,
-} from '@gardener-inplace/api';
+import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { requireTime } from '@gardener-inplace/api/internal';
 import { readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
 import { isMembers, membersOf, resolveSettings, type Settings } from '../model/input.js';
 import type { FieldError } from '../rule.js';

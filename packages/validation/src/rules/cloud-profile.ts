@@ -61,7 +61,7 @@ const invalidMinimum = (
   });
 
 /** No pool could ever meet a minimum that is not a version. */
-export const readableMinimum: Rule<ProfileState> = {
+const readableMinimum: Rule<ProfileState> = {
   id: 'V-CP-01',
   sentence: 'The minimum of an image version is a valid version number.',
   condition:
@@ -78,7 +78,7 @@ export const readableMinimum: Rule<ProfileState> = {
 };
 
 /** Defaulting, admission and maintenance all compare versions. */
-export const readableVersion: Rule<ProfileState> = {
+const readableVersion: Rule<ProfileState> = {
   id: 'V-CP-02',
   sentence: 'An image version is a valid version number.',
   condition: 'Required and Invalid when version is empty; Invalid when it cannot be parsed.',
@@ -100,7 +100,7 @@ export const readableVersion: Rule<ProfileState> = {
 };
 
 /** A version below its own minimum can only be reached by a downgrade, which V-SHOOT-15 refuses. */
-export const minimumWithinReach: Rule<ProfileState> = {
+const minimumWithinReach: Rule<ProfileState> = {
   id: 'STRICT-05',
   sentence: 'The minimum of an image version is not above the version.',
   condition: 'Invalid at the minimum when it is higher than the version.',
@@ -139,7 +139,7 @@ function findForbiddenFields(
  * The landscape's operator defines what an image supports; a project only decides how long it is
  * offered.
  */
-export const overrideOnlyExpiration: Rule<NamespacedProfileState> = {
+const overrideOnlyExpiration: Rule<NamespacedProfileState> = {
   id: 'V-NCP-01',
   sentence:
     'A version of the parent is given another expiration date or life cycle and nothing else.',
@@ -203,7 +203,7 @@ function checkExpiry(
 }
 
 /** An expiry that is moved into the past would withdraw the version at once. */
-export const overrideExpiration: Rule<NamespacedProfileState> = {
+const overrideExpiration: Rule<NamespacedProfileState> = {
   id: 'V-NCP-02',
   sentence:
     'An override of an image version has an expiration date or a life cycle, and an update does not move the expiry into the past.',
@@ -227,7 +227,7 @@ export const overrideExpiration: Rule<NamespacedProfileState> = {
  * A version that a project added before its parent did may stay unchanged, because pools already
  * use it.
  */
-export const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
+const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
   id: 'V-NCP-04',
   sentence:
     'A version made here before the parent got it stays as it is, except for its expiration date and life cycle.',
@@ -254,7 +254,7 @@ export const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
  * The operator decides which Kubernetes versions Gardener runs. A project only decides how long
  * they are offered.
  */
-export const kubernetesOverrides: Rule<NamespacedProfileState & KubernetesOverrides> = {
+const kubernetesOverrides: Rule<NamespacedProfileState & KubernetesOverrides> = {
   id: 'V-NCP-05',
   sentence:
     "A Kubernetes version is one of the parent's, with another expiration date or life cycle.",

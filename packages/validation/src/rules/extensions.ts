@@ -83,7 +83,7 @@ export const readExtensionState = (
 });
 
 /** An extension deletes what the stored spec describes. */
-export const unchangedInDeletion: Rule<ExtensionState> = {
+const unchangedInDeletion: Rule<ExtensionState> = {
   id: 'V-EXT-02b',
   sentence: 'The spec of an extension resource in deletion does not change.',
   condition:
@@ -116,13 +116,10 @@ const createImmutabilityRule = (fields: readonly string[]): Rule<ExtensionState>
 });
 
 /** A new extension would inherit resources it did not create, and the old one would orphan them. */
-export const immutableWorkerFields: Rule<ExtensionState> = createImmutabilityRule([
-  'type',
-  'region',
-]);
+const immutableWorkerFields: Rule<ExtensionState> = createImmutabilityRule(['type', 'region']);
 
 /** Type and purpose determine which extension handles it, and how. */
-export const immutableOperatingSystemConfigFields: Rule<ExtensionState> = createImmutabilityRule([
+const immutableOperatingSystemConfigFields: Rule<ExtensionState> = createImmutabilityRule([
   'type',
   'purpose',
 ]);
@@ -162,7 +159,7 @@ const checkWorkerPool = (pool: unknown, index: number): readonly Finding[] => {
  * A provider extension needs these fields to create machines. In-place restrictions are enforced on
  * the Shoot, not here.
  */
-export const workerFields: Rule<ExtensionState> = {
+const workerFields: Rule<ExtensionState> = {
   id: 'V-EXT-02',
   sentence:
     'A Worker has a type, region and secret, and each pool has a name, machine type and image.',
@@ -225,7 +222,7 @@ const checkOsUpdateCommand = ({ current: { object } }: ExtensionState): readonly
  * A node that is given only one of its target versions would report success without reaching the
  * other.
  */
-export const inPlaceSectionComplete: Rule<ExtensionState> = {
+const inPlaceSectionComplete: Rule<ExtensionState> = {
   id: 'V-EXT-01',
   sentence:
     'An OperatingSystemConfig that asks for an in-place update names both versions, and its status names a command.',

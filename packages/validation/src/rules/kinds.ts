@@ -1,6 +1,6 @@
 // Checks the arguments of this package's functions before any rule runs: a Shoot must be a Shoot,
 // and a profile must be usable for that Shoot.
-import { kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
+import { kindProblem, offeredProfile } from '@gardener-inplace/api/internal';
 import { memberAt, textOf } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
 import type { FieldError } from '../rule.js';

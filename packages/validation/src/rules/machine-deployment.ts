@@ -81,7 +81,7 @@ export function readMachineDeploymentState(
 }
 
 /** machine-controller-manager does not reconcile a deployment with an invalid replica count. */
-export const replicas: Rule<MachineDeploymentState> = {
+const replicas: Rule<MachineDeploymentState> = {
   id: 'V-MD-06',
   sentence: 'The replicas of a MachineDeployment are a non-negative integer.',
   condition: 'Required at spec.replicas when it is negative or not an integer.',
@@ -95,7 +95,7 @@ export const replicas: Rule<MachineDeploymentState> = {
 };
 
 /** machine-controller-manager does not reconcile a deployment with an unknown strategy. */
-export const knownStrategy: Rule<MachineDeploymentState> = {
+const knownStrategy: Rule<MachineDeploymentState> = {
   id: 'V-MD-01',
   sentence: 'A MachineDeployment names the strategy Recreate, RollingUpdate or InPlaceUpdate.',
   condition: 'Invalid at spec.strategy.type for anything else, empty included.',
@@ -134,7 +134,7 @@ function checkBound(
 }
 
 /** The bounds have no default. They are required even for manual updates, which ignore them. */
-export const inPlaceBounds: Rule<MachineDeploymentState> = {
+const inPlaceBounds: Rule<MachineDeploymentState> = {
   id: 'V-MD-02',
   sentence:
     'A MachineDeployment of type InPlaceUpdate or RollingUpdate gives maxSurge and maxUnavailable.',
@@ -162,7 +162,7 @@ export const inPlaceBounds: Rule<MachineDeploymentState> = {
 };
 
 /** There is no default: neither value is a safe guess. */
-export const orchestrationType: Rule<MachineDeploymentState> = {
+const orchestrationType: Rule<MachineDeploymentState> = {
   id: 'V-MD-03',
   sentence: 'A MachineDeployment of type InPlaceUpdate says who selects nodes.',
   condition:
@@ -187,7 +187,7 @@ export const orchestrationType: Rule<MachineDeploymentState> = {
 };
 
 /** Machines that the deployment does not select would be created forever. */
-export const selectorMatchesTemplate: Rule<MachineDeploymentState> = {
+const selectorMatchesTemplate: Rule<MachineDeploymentState> = {
   id: 'V-MD-04',
   sentence: 'The selector of a MachineDeployment selects the machines of its template.',
   condition:
@@ -208,7 +208,7 @@ export const selectorMatchesTemplate: Rule<MachineDeploymentState> = {
 };
 
 /** Machines are created from the class, and a new class name starts an update. */
-export const machineClass: Rule<MachineDeploymentState> = {
+const machineClass: Rule<MachineDeploymentState> = {
   id: 'V-MD-05',
   sentence: 'A MachineDeployment names the kind and name of its machine class.',
   condition: 'Required for each of class.kind and class.name that is empty.',
@@ -227,7 +227,7 @@ export const machineClass: Rule<MachineDeploymentState> = {
  * machine-controller-manager accepts a negative bound, and then selects no node. Two zeros and more
  * than 100% are valid: Gardener writes both when it distributes a pool's bounds over its zones.
  */
-export const boundsMakeSense: Rule<MachineDeploymentState> = {
+const boundsMakeSense: Rule<MachineDeploymentState> = {
   id: 'STRICT-06',
   sentence: 'The bounds of an in-place MachineDeployment are not negative.',
   condition: 'Invalid for each of maxUnavailable and maxSurge that is negative.',

@@ -1,8 +1,8 @@
 // Checks that an object has the fields and types of its kind. The api package finds the problems,
 // and this file turns them into errors with advice.
-import { nearestName, type schemas } from '@gardener-inplace/api';
+import type { schemas } from '@gardener-inplace/api';
+import { kindProblem, nearestName, own } from '@gardener-inplace/api/internal';
 import { check, checkShoot, type StructureProblem } from '@gardener-inplace/api/check';
-import { kindProblem, own } from '@gardener-inplace/api/helpers';
 import type { Contradiction, Defect } from '../model/input.js';
 import {
   formatMessage,

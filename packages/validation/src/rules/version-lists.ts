@@ -1,7 +1,7 @@
 // Rules for the lists of Kubernetes and image versions in a CloudProfile or NamespacedCloudProfile.
 // They follow cloudprofile.go and utils.go in Gardener's pkg/api/core/validation.
 import { parseVersion } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import type { ImageCatalog, ImageVersion, KubernetesEntry } from '../model/cloud-profile.js';
 import type { Settings } from '../model/input.js';
 import type { VersionLists } from '../model/profile-state.js';

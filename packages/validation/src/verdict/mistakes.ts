@@ -1,6 +1,6 @@
 // A caller's own mistakes in the arguments of `judgeShoot`. Each throws a TypeError, because going
 // on could allow a forbidden change. Mistakes in the objects are errors of the verdict instead.
-import { nearMisses, requireTime } from '@gardener-inplace/api';
+import { nearMisses, requireTime } from '@gardener-inplace/api/internal';
 import type { ShootRule } from '../custom-rule.js';
 import { resolveSettings, type Settings } from '../model/input.js';
 import type { Runnable } from '../rule.js';

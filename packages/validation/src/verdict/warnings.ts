@@ -1,5 +1,6 @@
 // What may make a verdict wrong, although it is no reason to refuse the Shoot or the call.
-import { type CloudProfile, nearMisses } from '@gardener-inplace/api';
+import type { CloudProfile } from '@gardener-inplace/api';
+import { nearMisses } from '@gardener-inplace/api/internal';
 import type { ShootRule } from '../custom-rule.js';
 import { isMembers, textOf, type ValidationOptions } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';

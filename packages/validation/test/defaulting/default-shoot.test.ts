@@ -1,6 +1,7 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { defaultPool, defaultShoot, validateShootCreate } from '../../src/index.js';
+import { validateShootCreate } from '../../src/index.js';
+import { defaultPool, withPoolDefaults } from '../../src/defaulting/default-shoot.js';
 import { shoot } from '../builders.js';
 
 const pool = (part: object) => defaultPool({ name: 'a', machine: { type: 'm' }, ...part } as never);
@@ -72,9 +73,9 @@ describe('what a pool without values gets', () => {
   });
 });
 
-describe('defaultShoot', () => {
+describe('withPoolDefaults', () => {
   it('also names the container runtime and lets kubelets fail on swap', () => {
-    const { spec } = defaultShoot(
+    const { spec } = withPoolDefaults(
       shoot({
         pools: [
           { name: 'a', kubernetes: { version: '1.33.0', kubelet: { maxPods: 5 } } },
@@ -101,19 +102,19 @@ describe('defaultShoot', () => {
     );
     const options = { featureGates: { InPlaceNodeUpdates: true } };
     expect(validateShootCreate(shoot({ pools }), options)).not.toEqual([]);
-    expect(validateShootCreate(defaultShoot(shoot({ pools })), options)).toEqual([]);
+    expect(validateShootCreate(withPoolDefaults(shoot({ pools })), options)).toEqual([]);
   });
 
   it('changes nothing the second time', () => {
-    const once = defaultShoot(
+    const once = withPoolDefaults(
       shoot({ pools: [{ name: 'a', updateStrategy: 'AutoInPlaceUpdate' }] }),
     );
-    expect(defaultShoot(once)).toEqual(once);
+    expect(withPoolDefaults(once)).toEqual(once);
   });
 
   it('leaves what is no Shoot as it is', () => {
     const odd = { spec: { provider: { workers: ['a', null] } } } as unknown as Shoot;
-    expect(defaultShoot(odd)).toEqual(odd);
-    expect(defaultShoot(null as unknown as Shoot)).toBeNull();
+    expect(withPoolDefaults(odd)).toEqual(odd);
+    expect(withPoolDefaults(null as unknown as Shoot)).toBeNull();
   });
 });

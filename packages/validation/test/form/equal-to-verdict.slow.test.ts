@@ -5,14 +5,13 @@ import { mapPools, withValueAt } from '../../src/defaulting/edits.js';
 import { dependentRules } from '../../src/form/choice-rules.js';
 import {
   judgeShoot,
-  shootUpdate,
-  shootUpdateRules,
   versionChoices,
   type ShootUpdate,
   type VersionChoice,
   type VersionChoices,
 } from '../../src/index.js';
-import { admissionRules } from '../../src/rules/shoot-rules.js';
+import { shootUpdate } from '../../src/model/shoot-update.js';
+import { admissionRules, shootUpdateRules } from '../../src/rules/shoot-rules.js';
 import { providerRules } from '../../src/rules/shoot/providers.js';
 import { storedCases } from './stored-shoots.js';
 

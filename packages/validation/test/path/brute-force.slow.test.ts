@@ -1,4 +1,5 @@
-import { comparisonResult, minorSkipResult, type CloudProfile } from '@gardener-inplace/api';
+import { comparisonResult, type CloudProfile } from '@gardener-inplace/api';
+import { minorSkipResult } from '@gardener-inplace/api/internal';
 import { describe, expect, it } from '@jest/globals';
 import { planUpdatePath } from '../../src/index.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { messages, ruleDescriptions, shootCreateRules, shootUpdateRules } from '../../src/index.js';
-import * as rules from '../../src/rules.js';
+import { messages } from '../../src/index.js';
+import { ruleDescriptions } from '../../src/rules/all-rules.js';
 
 describe('every rule', () => {
   it.each(ruleDescriptions.map((rule) => [rule.id, rule] as const))(
@@ -30,24 +30,5 @@ describe('every rule', () => {
     const named = ruleDescriptions.filter(({ id }) => id.startsWith('STRICT'));
     expect(named).not.toEqual([]);
     expect(ruleDescriptions.filter(({ strict }) => strict === true)).toEqual(named);
-  });
-
-  it('can be imported by its name', () => {
-    const named = new Set<unknown>(Object.values(rules));
-    expect(
-      [...shootCreateRules, ...shootUpdateRules].flat().filter((rule) => !named.has(rule)),
-    ).toEqual([]);
-    const ids = new Set(Object.values(rules).map(({ id }) => id));
-    const notRules = [
-      'M-01',
-      'M-03',
-      'M-04',
-      'PATH-01',
-      'PATH-02',
-      'PATH-03',
-      'PATH-04',
-      'STRUCTURE-01',
-    ];
-    expect(ruleDescriptions.map(({ id }) => id).filter((id) => !ids.has(id))).toEqual(notRules);
   });
 });

@@ -1,12 +1,12 @@
 import {
   forbidden,
-  runRules,
-  shootUpdate,
   type FieldError,
   type Rule,
   type ShootUpdate,
 } from '@gardener-inplace/validation';
 import type { Shoot } from '@gardener-inplace/api';
+import { shootUpdate } from '../../src/model/shoot-update.js';
+import { runRules } from '../../src/rule.js';
 
 /**
  * A rule of one's own looks like a built-in one. `pairs` are the pools of the new Shoot, each with

@@ -4,7 +4,7 @@ import {
   type OperatingSystemConfig,
   type Result,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { warnOfKind } from '@gardener-inplace/api/internal';
 import { reducedOperatingSystemConfig } from '../node-config/node-agent-secret.js';
 import { map } from '../result.js';
 import { isAbsent, sameContent } from '../values.js';

@@ -23,7 +23,7 @@ export function collectFiles(
   );
 }
 
-/** The result of `diffFiles`: the files to write and to delete. */
+/** The files to write and to delete. */
 export interface FileChanges {
   /** New or different, in the order of the desired files. */
   readonly changed: readonly File[];

@@ -1,9 +1,5 @@
-import {
-  inPlaceSpecOf,
-  isRecord,
-  type OperatingSystemConfig,
-  type Result,
-} from '@gardener-inplace/api';
+import { inPlaceSpecOf, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { fromBase64 } from '../encoding.js';
 import { kubeletConfigPath } from '../node-config/kubelet-files.js';
 import { all, fail, ok } from '../result.js';
@@ -31,7 +27,7 @@ export interface InPlaceFlags {
 
 /** What is known about the node. */
 export interface NodeFacts {
-  /** See `runningOsVersionFor`. */
+  /** The version in /etc/os-release. Leave it out for a node that is not updated in place. */
   readonly runningOsVersion?: string | undefined;
   /** Files meant for another host are left out. */
   readonly hostName?: string | undefined;
@@ -46,7 +42,10 @@ export interface NodeFacts {
    * such an update, and it would block all other changes.
    */
   readonly osDrift?: 'report' | 'update' | undefined;
-  /** See `osMatchResult`. */
+  /**
+   * Compare all parts of the OS version, and its suffix. Default false: a desired version with one
+   * or two parts matches its whole release line.
+   */
   readonly exactOsVersion?: boolean | undefined;
 }
 

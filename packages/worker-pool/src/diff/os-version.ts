@@ -1,11 +1,11 @@
 import {
   comparisonResult,
   inPlaceSpecOf,
-  normalizeVersion,
   type Input,
   type OperatingSystemConfig,
   type Result,
 } from '@gardener-inplace/api';
+import { normalizeVersion } from '@gardener-inplace/api/internal';
 import { fail, ok } from '../result.js';
 import { shown } from '../values.js';
 

@@ -18,7 +18,7 @@ export interface UnitCommand {
   readonly command: 'restart' | 'stop';
 }
 
-/** The result of `diffUnits`: the units to write and remove, and the commands that follow. */
+/** The units to write and remove, and the commands that follow. */
 export interface UnitChanges {
   /** New or different, or one of their files changed. */
   readonly changed: readonly ChangedUnit[];

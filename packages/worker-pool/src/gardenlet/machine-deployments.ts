@@ -3,9 +3,7 @@ import {
   isManualInPlace,
   kubeletConfigOf,
   marks,
-  requireOptions,
   toPlain,
-  writeOrchestrationType,
   type InputOptions,
   type MachineClass,
   type MachineDeployment,
@@ -15,6 +13,7 @@ import {
   type Worker,
   type WorkerPool,
 } from '@gardener-inplace/api';
+import { requireOptions, writeOrchestrationType } from '@gardener-inplace/api/internal';
 import type { Credentials } from '../hash/hash-item.js';
 import { workerPoolHash } from '../hash/worker-pool-hash.js';
 import { chain, map } from '../result.js';
@@ -61,11 +60,11 @@ export interface MachineDeployments {
 }
 
 /**
- * Builds a MachineDeployment `<technicalID>-<pool>-z<n>` and its MachineClass
- * `<deployment>-<pool hash>` for each zone of a pool, as a provider extension does. A pool without
- * zones gets one deployment. Bounds and budgets are distributed over the zones. Errors: those of
- * {@link workerPoolHash}; a size or a budget that can't be distributed (`COUNT_EXPECTED`,
- * `BUDGET_EXPECTED`).
+ * Builds a MachineDeployment `<technicalID>-<pool>-z<n>` and its MachineClass `<deployment>-<pool
+ * hash>` for each zone of a pool, as a provider extension does. A pool without zones gets one
+ * deployment. Bounds and budgets are distributed over the zones. Errors: those of `desiredHashOf`;
+ * a missing name of the agent's Secret; additional hash data that is not a list of strings; a size
+ * or a budget that can't be distributed (`COUNT_EXPECTED`, `BUDGET_EXPECTED`).
  *
  * ```ts
  * const built = worker.spec.pools.map((pool) =>

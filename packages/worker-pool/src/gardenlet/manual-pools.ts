@@ -2,8 +2,6 @@ import {
   isInPlace,
   isManualInPlace,
   pendingWorkersOf,
-  requireOptions,
-  writePendingWorkers,
   type CredentialRotation,
   type Input,
   type InputOptions,
@@ -12,6 +10,7 @@ import {
   type Vocabulary,
   type Worker,
 } from '@gardener-inplace/api';
+import { requireOptions, writePendingWorkers } from '@gardener-inplace/api/internal';
 import { withOperation } from '../operations.js';
 import { all, map, ok } from '../result.js';
 import { entryOf, isAbsent, listOf, plainShoot, sameContent } from '../values.js';

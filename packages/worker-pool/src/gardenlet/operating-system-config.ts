@@ -3,9 +3,7 @@ import {
   effectiveKubernetesVersion,
   isInPlace,
   marks,
-  requireOptions,
   toPlain,
-  writeInPlaceSpec,
   type CredentialRotation,
   type CredentialsRotation,
   type File,
@@ -20,7 +18,7 @@ import {
   type Unit,
   type Vocabulary,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { requireOptions, warnOfKind, writeInPlaceSpec } from '@gardener-inplace/api/internal';
 import { agentSecretNameOf } from '../hash/agent-secret-name.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { lastInitiationTime } from '../hash/rotation-time.js';

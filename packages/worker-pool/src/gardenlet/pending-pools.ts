@@ -5,8 +5,6 @@ import {
   isManualInPlace,
   forceReading,
   pendingWorkersOf,
-  writeForce,
-  writePendingWorkers,
   type CredentialRotation,
   type Input,
   type PendingWorkers,
@@ -18,7 +16,7 @@ import {
   type Vocabulary,
   type Worker,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { warnOfKind, writeForce, writePendingWorkers } from '@gardener-inplace/api/internal';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { inPlaceHash } from '../hash/in-place-hash.js';
@@ -26,7 +24,8 @@ import { all, map } from '../result.js';
 import { entryOf, isAbsent, listOf, plainShoot } from '../values.js';
 
 /**
- * The hash that a pool's nodes should have reached. Errors: those of {@link inPlaceHash}.
+ * The hash that a pool's nodes should have reached. Errors: a version, time or quantity that can't
+ * be parsed; a non-string in a string field.
  *
  * ```ts
  * desiredHashOf(shoot, pool); // { ok: true, value: '89e7871a154fd3d0' }

@@ -3,13 +3,13 @@ import {
   isManualInPlace,
   kubeletConfigOf,
   marks,
-  requireOptions,
   toPlain,
   type InputOptions,
   type MachineDeployment,
   type Result,
   type WorkerPool,
 } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { inPlaceHash } from '../hash/in-place-hash.js';

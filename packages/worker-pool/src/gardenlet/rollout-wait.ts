@@ -1,7 +1,6 @@
 import {
   marks,
   orchestrationTypeOf,
-  requireOptions,
   toPlain,
   type Condition,
   type Input,
@@ -9,7 +8,7 @@ import {
   type MachineDeployment,
   type MachineSet,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { requireOptions, warnOfKind } from '@gardener-inplace/api/internal';
 import { countOf, isAbsent, listOf, shown } from '../values.js';
 
 /**
@@ -27,7 +26,7 @@ export interface DeploymentRollout {
 }
 
 /** One thing that a Worker's reconciliation waits for. */
-export interface RolloutWait {
+interface RolloutWait {
   readonly code:
     | 'UNHEALTHY'
     | 'NO_NEW_SET'

@@ -1,11 +1,11 @@
 import {
   pendingWorkersOf,
-  requireTimestamp,
   type CredentialRotation,
   type Input,
   type RotationPhase,
   type Shoot,
 } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import { listOf, plainShoot } from '../values.js';
 
 /**

@@ -3,9 +3,7 @@ import {
   effectiveKubernetesVersion,
   isManualInPlace,
   marks,
-  requireOptions,
   toPlain,
-  writeKubeletConfig,
   type CloudProfile,
   type InputOptions,
   type MachineType,
@@ -17,7 +15,13 @@ import {
   type Worker,
   type WorkerPool,
 } from '@gardener-inplace/api';
-import { kindProblem, offeredProfile, warnOfKind } from '@gardener-inplace/api/helpers';
+import {
+  kindProblem,
+  offeredProfile,
+  requireOptions,
+  warnOfKind,
+  writeKubeletConfig,
+} from '@gardener-inplace/api/internal';
 import { buildKeyInput } from '../hash/agent-secret-name.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import { operatingSystemConfigKey } from '../hash/operating-system-config-key.js';

@@ -1,4 +1,5 @@
-import { majorMinor, type CredentialRotation, type Result } from '@gardener-inplace/api';
+import type { CredentialRotation, Result } from '@gardener-inplace/api';
+import { majorMinor } from '@gardener-inplace/api/internal';
 import { all, map, ok } from '../result.js';
 import { hashedTime, lastInitiationTime } from './rotation-time.js';
 

@@ -1,10 +1,5 @@
-import {
-  requireOptions,
-  toPlain,
-  type InputOptions,
-  type KubeletConfig,
-  type Result,
-} from '@gardener-inplace/api';
+import { toPlain, type InputOptions, type KubeletConfig, type Result } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { all, chain, map } from '../result.js';
 import { readText } from '../values.js';
 import {

@@ -1,10 +1,10 @@
-import {
-  canonicalQuantity,
-  type KubeletConfig,
-  type KubeletEviction,
-  type KubeletReserved,
-  type Result,
+import type {
+  KubeletConfig,
+  KubeletEviction,
+  KubeletReserved,
+  Result,
 } from '@gardener-inplace/api';
+import { canonicalQuantity } from '@gardener-inplace/api/internal';
 import { all, map, ok } from '../result.js';
 import { isAbsent, readText } from '../values.js';
 import type { HashItem } from './hash-item.js';

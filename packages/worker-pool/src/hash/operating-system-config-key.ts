@@ -1,7 +1,6 @@
 import {
   comparisonResult,
   isInPlace,
-  requireOptions,
   toPlain,
   type InputOptions,
   type KubeletConfig,
@@ -10,6 +9,7 @@ import {
   type UpdateStrategy,
   type Volume,
 } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { all, chain, map, ok } from '../result.js';
 import { isAbsent, readText } from '../values.js';
 import {

@@ -1,10 +1,10 @@
 import {
   isInPlace,
-  requireOptions,
   type InputOptions,
   type Result,
   type UpdateStrategy,
 } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { all, chain, fail } from '../result.js';
 import { isAbsent, shown, readText } from '../values.js';
 import { inPlaceHash, type InPlaceHashInput } from './in-place-hash.js';

@@ -1,5 +1,6 @@
 // Compares everything, so that a field which no rule knows is still named.
-import { isRecord, type Shoot, type Taint } from '@gardener-inplace/api';
+import type { Shoot, Taint } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { semanticallyEqual } from '@gardener-inplace/validation';
 import { entryOf, isAbsent, listOf } from '../values.js';
 import type { PlacedPool } from './hash-triggers.js';

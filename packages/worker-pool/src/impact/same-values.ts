@@ -1,7 +1,8 @@
 // A pool's hash is made of what the Shoot says, but gardener-node-agent compares what gardenlet
 // renders. If only the hash changes, the agent applies the config at once and ignores the order
 // that follows the drain. The interop scene `same-values` shows that.
-import { compareQuantities, effectiveKubelet, normalizeVersion } from '@gardener-inplace/api';
+import { compareQuantities, effectiveKubelet } from '@gardener-inplace/api';
+import { normalizeVersion } from '@gardener-inplace/api/internal';
 import { osMatchResult } from '../diff/os-version.js';
 import { kubeletItems } from '../hash/kubelet-items.js';
 import { isAbsent, sameContent, shown, valueAt } from '../values.js';

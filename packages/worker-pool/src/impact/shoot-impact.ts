@@ -1,5 +1,5 @@
 import { type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
-import { groupBy, offeredProfile } from '@gardener-inplace/api/helpers';
+import { groupBy, offeredProfile } from '@gardener-inplace/api/internal';
 import type { FieldError, ShootRequest } from '@gardener-inplace/validation';
 import { isAbsent } from '../values.js';
 import { hasWorker } from '../gardenlet/pending-pools.js';

@@ -1,4 +1,5 @@
-import { isRecord, type OperatingSystemConfig, toPlain } from '@gardener-inplace/api';
+import { type OperatingSystemConfig, toPlain } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { isAbsent } from '../values.js';
 import { fileModeWarnings, modeHelp } from './file-modes.js';
 import {

@@ -1,11 +1,5 @@
-import {
-  canonicalQuantity,
-  type File,
-  type KubeletConfig,
-  type QuantityString,
-  type Result,
-  type Unit,
-} from '@gardener-inplace/api';
+import type { File, KubeletConfig, QuantityString, Result, Unit } from '@gardener-inplace/api';
+import { canonicalQuantity } from '@gardener-inplace/api/internal';
 import { isAbsent } from '../values.js';
 import { all, map, ok } from '../result.js';
 import { stableJson } from '../encoding.js';

@@ -2,12 +2,12 @@ import {
   inPlaceSpecOf,
   marks,
   toPlain,
-  writeInPlaceSpec,
   type Input,
   type OperatingSystemConfig,
   type Secret,
   type Vocabulary,
 } from '@gardener-inplace/api';
+import { writeInPlaceSpec } from '@gardener-inplace/api/internal';
 import { base64, stableJson } from '../encoding.js';
 import { sha256Hex } from '../hash/sha256.js';
 import { given, shown } from '../values.js';
@@ -26,8 +26,8 @@ export interface NodeAgentSecret {
   /** Default `kube-system`. */
   readonly namespace?: string | undefined;
   /**
-   * Content of `osc.yaml`, for example your own YAML of {@link reducedOperatingSystemConfig}.
-   * Default: its JSON with sorted keys.
+   * Content of `osc.yaml`, for example your own YAML. Default: the part of the config that a node
+   * agent reads, as JSON with sorted keys.
    */
   readonly text?: string | undefined;
   /** Default `shipped`. */

@@ -1,11 +1,11 @@
 import {
   inPlaceSpecOf,
-  isRecord,
   type OperatingSystemConfig,
   osUpdateOf,
   parseVersion,
   toPlain,
 } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { checkStructure, type FieldError } from '@gardener-inplace/validation';
 import { classify, type NodeFacts } from '../diff/in-place-flags.js';
 import { checkNodeConfig, type NodeConfigFindings } from './check-config.js';
@@ -14,9 +14,9 @@ import { kubeletConfigPath } from './kubelet-files.js';
 import { invalid, type NodeConfigProblem } from './shape.js';
 
 /**
- * Checks a node config that a user wrote. Beyond {@link checkNodeConfig}, it refuses unknown
- * fields, unsafe file modes that were probably meant as octal, and what an agent would apply once
- * but hold back at the next change, such as a missing kubelet config.
+ * Checks a node config that a user wrote. Beyond the node agent's own check on arrival, it refuses
+ * unknown fields, unsafe file modes that were probably meant as octal, and what an agent would
+ * apply once but hold back at the next change, such as a missing kubelet config.
  *
  * ```ts
  * reviewNodeConfig({ spec: { unit: [] } }).errors;

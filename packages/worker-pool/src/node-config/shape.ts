@@ -1,4 +1,4 @@
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { isAbsent } from '../values.js';
 
 /**

@@ -1,13 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  collectFiles,
-  compareKubeletConfig,
-  diffFiles,
-  diffUnits,
-  minorUpdateResult,
-  mergeUnits,
-  rotationChanges,
-} from '@gardener-inplace/worker-pool';
+import { collectFiles, diffFiles } from '../../src/diff/files.js';
+import { compareKubeletConfig } from '../../src/diff/kubelet-config.js';
+import { minorUpdateResult } from '../../src/diff/kubelet-version.js';
+import { rotationChanges } from '../../src/diff/rotation-changes.js';
+import { diffUnits, mergeUnits } from '../../src/diff/units.js';
 
 describe('kubelet versions', () => {
   it.each([

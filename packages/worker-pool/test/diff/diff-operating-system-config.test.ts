@@ -3,9 +3,9 @@ import type { KubeletConfig, OperatingSystemConfig, Shoot } from '@gardener-inpl
 import {
   buildOperatingSystemConfig,
   diffOperatingSystemConfig,
-  noFlags,
   type NodeFacts,
 } from '@gardener-inplace/worker-pool';
+import { noFlags } from '../../src/diff/in-place-flags.js';
 import { poolWith, rollingPool, shootWith, valueOf } from '../shoots.js';
 
 interface Node {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { detectOsVersion, osMatchResult, runningOsVersionFor } from '@gardener-inplace/worker-pool';
+import { detectOsVersion, osMatchResult, runningOsVersionFor } from '../../src/diff/os-version.js';
 
 describe('the version of the running operating system', () => {
   it.each([

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import {
   inPlaceHash,
-  inPlaceHashItems,
   type InPlaceHashInput,
-} from '@gardener-inplace/worker-pool';
+  inPlaceHashItems,
+} from '../../src/hash/in-place-hash.js';
 
 const full: InPlaceHashInput = {
   poolName: 'worker',

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { operatingSystemConfigKey, workerPoolHash } from '@gardener-inplace/worker-pool';
+import { operatingSystemConfigKey } from '../../src/hash/operating-system-config-key.js';
+import { workerPoolHash } from '../../src/hash/worker-pool-hash.js';
 
 describe('the key of an OperatingSystemConfig', () => {
   const rolling = {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { isRecord, schemas } from '@gardener-inplace/api';
+import { schemas } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { type PoolImpact, reviewShoot } from '../../src/index.js';
 import { poolWith, shootWith } from '../shoots.js';

@@ -1,14 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import type { Shoot, Worker } from '@gardener-inplace/api';
+import { buildWorker, desiredHashOf, prunePendingPools } from '@gardener-inplace/worker-pool';
 import {
   addPendingPools,
-  buildWorker,
   clearPendingAfterWorkerReady,
-  desiredHashOf,
-  prunePendingPools,
-  recordedHashes,
-} from '@gardener-inplace/worker-pool';
+} from '../../src/gardenlet/pending-pools.js';
+import { recordedHashes } from '../../src/gardenlet/recorded-hashes.js';
 import { manualPool, pendingStatus, poolWith, rollingPool, shootWith, valueOf } from '../shoots.js';
 
 const pendingOf = (shoot: Shoot) => shoot.status?.inPlaceUpdates ?? null;

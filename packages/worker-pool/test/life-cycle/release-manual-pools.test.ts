@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { CredentialRotation, Shoot, Worker } from '@gardener-inplace/api';
-import { releaseManualPools, wakesShootStatus } from '@gardener-inplace/worker-pool';
+import { releaseManualPools, wakesShootStatus } from '../../src/gardenlet/manual-pools.js';
 import { manualPool, pendingStatus, poolWith, shootWith, valueOf } from '../shoots.js';
 
 const workerWith = (workerPoolToHashMap?: Readonly<Record<string, string>>): Worker => ({

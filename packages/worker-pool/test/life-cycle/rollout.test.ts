@@ -1,12 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Machine, MachineDeployment, MachineSet, WorkerPool } from '@gardener-inplace/api';
+import { maintenanceVersions } from '../../src/gardenlet/maintenance-versions.js';
+import { recordedHashes } from '../../src/gardenlet/recorded-hashes.js';
 import {
-  machineDeploymentHealth,
-  maintenanceVersions,
-  recordedHashes,
-  rolloutAnswer,
   type DeploymentRollout,
-} from '@gardener-inplace/worker-pool';
+  machineDeploymentHealth,
+  rolloutAnswer,
+} from '../../src/gardenlet/rollout-wait.js';
 import { poolWith, rollingPool, valueOf } from '../shoots.js';
 
 const available = { type: 'Available', status: 'True' } as const;

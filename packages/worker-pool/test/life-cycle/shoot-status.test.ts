@@ -1,12 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { CredentialRotation, Shoot, ShootWorker } from '@gardener-inplace/api';
-import {
-  advanceRotations,
-  generationChange,
-  manualConstraint,
-  normalizeOperations,
-  operationsIn,
-} from '@gardener-inplace/worker-pool';
+import { manualConstraint } from '@gardener-inplace/worker-pool';
+import { generationChange } from '../../src/gardenlet/generation.js';
+import { advanceRotations } from '../../src/gardenlet/rotation-phase.js';
+import { normalizeOperations, operationsIn } from '../../src/operations.js';
 import { manualPool, pendingStatus, poolWith, rollingPool, shootWith } from '../shoots.js';
 
 const now = '2025-03-01T00:00:00Z';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { shareOf, shareOfBudget } from '@gardener-inplace/worker-pool';
+import { shareOf, shareOfBudget } from '../../src/zones.js';
 
 const zonesOf = (zones: number) => Array.from({ length: zones }, (_, zone) => zone);
 

@@ -3,9 +3,9 @@ import type { ShootWorker } from '@gardener-inplace/api';
 import {
   buildMachineDeployments,
   buildWorker,
-  workerPoolHash,
   type BuildMachineDeployments,
 } from '@gardener-inplace/worker-pool';
+import { workerPoolHash } from '../../src/hash/worker-pool-hash.js';
 import { manualPool, poolWith, rollingPool, shootWith, valueOf } from '../shoots.js';
 
 const technicalID = 'shoot--dev--crazy-botany';

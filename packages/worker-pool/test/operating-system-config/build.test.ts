@@ -3,12 +3,11 @@ import fc from 'fast-check';
 import type { KubeletConfig } from '@gardener-inplace/api';
 import {
   buildOperatingSystemConfig,
-  compareKubeletConfig,
-  inPlaceHash,
-  renderKubeletConfig,
   type BuildOperatingSystemConfig,
-  type KubeletConfiguration,
 } from '@gardener-inplace/worker-pool';
+import { compareKubeletConfig, type KubeletConfiguration } from '../../src/diff/kubelet-config.js';
+import { inPlaceHash } from '../../src/hash/in-place-hash.js';
+import { renderKubeletConfig } from '../../src/node-config/kubelet-files.js';
 import { manualPool, poolWith, rollingPool, shootWith, valueOf } from '../shoots.js';
 
 const build = (options: Partial<BuildOperatingSystemConfig> = {}) =>

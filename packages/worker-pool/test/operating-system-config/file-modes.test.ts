@@ -1,9 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  checkNodeConfig,
-  nodeAgentSecretOf,
-  type NodeConfigProblem,
-} from '@gardener-inplace/worker-pool';
+import { nodeAgentSecretOf, type NodeConfigProblem } from '@gardener-inplace/worker-pool';
+import { checkNodeConfig } from '../../src/node-config/check-config.js';
 
 const fileWith = (permissions: number) => ({
   path: '/etc/a',

@@ -2,11 +2,8 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
-import {
-  buildOperatingSystemConfig,
-  nodeAgentSecretOf,
-  secretChecksum,
-} from '@gardener-inplace/worker-pool';
+import { buildOperatingSystemConfig, nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
+import { secretChecksum } from '../../src/node-config/node-agent-secret.js';
 import { poolWith, shootWith, valueOf } from '../shoots.js';
 
 const osc = valueOf(

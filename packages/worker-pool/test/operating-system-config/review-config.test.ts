@@ -1,9 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  checkNodeConfig,
-  kubeletConfigPath,
-  reviewNodeConfig,
-} from '@gardener-inplace/worker-pool';
+import { reviewNodeConfig } from '@gardener-inplace/worker-pool';
+import { checkNodeConfig } from '../../src/node-config/check-config.js';
+import { kubeletConfigPath } from '../../src/node-config/kubelet-files.js';
 
 const file = (change: object = {}) => ({
   path: '/etc/a',

@@ -1,8 +1,7 @@
 import { poolOf } from '@gardener-inplace-tests/mixed-clusters/machine-pool';
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '@gardener-inplace/rollout';
-import { forecastConductor } from '@gardener-inplace/rollout/conductor';
-import { planRollout } from '@gardener-inplace/rollout/machines';
+import { forecastConductor, planRollout } from '@gardener-inplace/rollout/internal';
 import { type Effort, timeAgainst } from '../measure.js';
 import type { Ceiling } from '../row.js';
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { inPlaceHash, inPlaceHashItems } from '@gardener-inplace/worker-pool';
+import { inPlaceHash, inPlaceHashItems } from '@gardener-inplace/worker-pool/internal';
 import { type Effort, timeAgainst } from '../measure.js';
 import type { Comparison } from '../row.js';
 

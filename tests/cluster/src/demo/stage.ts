@@ -1,5 +1,4 @@
-import { isRecord } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/helpers';
+import { isRecord, parseJson } from '@gardener-inplace/api/internal';
 import type { Observer } from '@gardener-inplace/simulation';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';

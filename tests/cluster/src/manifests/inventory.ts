@@ -1,5 +1,5 @@
 import { marks } from '@gardener-inplace/api';
-import { shareOf } from '@gardener-inplace/worker-pool';
+import { shareOf } from '@gardener-inplace/worker-pool/internal';
 import { ClusterProblem } from '../problem.js';
 import type { Manifests } from './contents.js';
 import { poolsOf } from './pools.js';

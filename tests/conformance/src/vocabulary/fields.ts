@@ -6,12 +6,6 @@ import {
   operations,
   osUpdateOf,
   pendingWorkersOf,
-  writeForce,
-  writeInPlaceConfig,
-  writeInPlaceSpec,
-  writeKubeletConfig,
-  writeOsUpdate,
-  writePendingWorkers,
   type CloudProfile,
   type MachineImageVersion,
   type OperatingSystemConfig,
@@ -19,6 +13,14 @@ import {
   type Worker,
   type WorkerPool,
 } from '@gardener-inplace/api';
+import {
+  writeForce,
+  writeInPlaceConfig,
+  writeInPlaceSpec,
+  writeKubeletConfig,
+  writeOsUpdate,
+  writePendingWorkers,
+} from '@gardener-inplace/api/internal';
 import type { FieldWithoutCounterpart, SpelledField } from './field.js';
 
 const sameJson = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -1,7 +1,8 @@
 // @kubernetes/client-node drops the fields that its classes lack.
 import type { Pod, PodSpec } from '@gardener-inplace/api';
 import * as features from '@gardener-inplace/declared-features';
-import { checkDrain, decodeNode, hasRelevantChange } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
+import { checkDrain, hasRelevantChange } from '@gardener-inplace/rollout';
 import { afterAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { ObjectSerializer } from '@kubernetes/client-node/dist/gen/models/ObjectSerializer.js';
 

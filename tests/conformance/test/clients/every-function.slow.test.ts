@@ -1,4 +1,4 @@
-import { decodeNode } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
 import { describe, expect, it, jest } from '@jest/globals';
 import fc from 'fast-check';
 import { featureCalls, stateMachineCalls } from './node-calls.js';

@@ -2,13 +2,8 @@
 // client-node without a cast. The suite newer-node also compiles it against the tarballs, with both
 // majors of client-node.
 import * as handlers from '@gardener-inplace/admission-handlers';
-import {
-  annotationsOf,
-  controllerOf,
-  isControlPlaneNode,
-  nameOf,
-  selectsNode,
-} from '@gardener-inplace/api/helpers';
+import { annotationsOf, nameOf } from '@gardener-inplace/api/helpers';
+import { controllerOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/internal';
 import * as features from '@gardener-inplace/declared-features';
 import * as nodeAgent from '@gardener-inplace/node-agent';
 import { decodeNode, lint, transitionNode } from '@gardener-inplace/node-state';
@@ -104,7 +99,7 @@ agent.readiness(node);
 agent.resultPatch(node, other, other);
 agent.stagingOf(node);
 
-// rollout. The package state-machine exports the same functions.
+// rollout
 rollout.checkDrain(objects, other);
 rollout.explain(pool, other, other);
 rollout.explainNodePool(rollout.nodePools(objects)[0]!, other);
@@ -123,46 +118,22 @@ rollout.retryWrite(node, other);
 rollout.rolloutHistory(inPlacePool, other);
 rollout.selectWrite(node, other);
 rollout.setAsideWrite(inPlacePool, other, other, other);
-conductor.forecastConductor(conducted, other, other);
-conductor.runningPolicyWrites(conducted, other, other);
 conductor.withdrawalWrites(conducted);
-drain.covers(other, pod);
 drain.drainBlockers(pods, other);
-drain.exclusiveClaims(pods);
 drain.forceReason({ ...rest(drain.forceReason, 'node'), node });
 drain.leftAttached(node, pods, other);
 drain.planDrain({ ...rest(drain.planDrain, 'pods'), pods });
 drain.podsToDrain(pods, other);
-drain.staysBecause(pod, other);
 machines.agentSecretOf(pool);
 machines.dueCalls(pool, other, other);
 machines.isAwayForUpdate(node, other);
-machines.isHealthy(other, node);
-machines.judgeHealth({ ...rest(machines.judgeHealth, 'node'), node });
-machines.needsChecksum(pool);
-machines.planNodeDrain(pool, other, other, other);
-machines.planRollout(pool, other, other);
 machines.readSnapshot(pool);
-machines.rehearse(pool);
-machines.statusOfPool(pool, other, other);
-machines.viewPool(pool);
-plainNodes.describeNodesLease(other, {
-  ...rest((_: Parameters<typeof plainNodes.describeNodesLease>[1]) => _, 'nodes'),
-  nodes,
-});
 plainNodes.planInPlacePool(inPlacePool, other);
 plainNodes.planOrphanedNodes(nodes, other, other);
-plainNodes.readNodesLease(other, nodes);
 reading.awaitedWorkloads(pool);
 reading.createPodReader()(pod);
-void reading.readNeededPods(pool, other, {
-  list: async () => pods,
-  selectorOf: other,
-  volumes: other,
-});
 reading.readObject('Node', node);
 reading.readObject('Pod', pod);
-reading.trimPod(pod);
 
 // node-agent, which exports these from node-update
 const { ports, setNode } = nodeAgent.createMemoryNode({ node, pods });
@@ -175,17 +146,11 @@ const api = {
   getSecret: async () => secret,
 };
 setNode(() => node);
-nodeAgent.createTokenSync(other, api, other);
 nodeAgent.decideNext({ ...rest(nodeAgent.decideNext, 'node'), node });
-nodeAgent.podsToRestart(pods);
 void nodeAgent.runNodeAgent({ ports: { ...ports, api }, nodeName: other, signal: other });
 
 // simulation and test-cluster
 declare const cluster: TestCluster;
-simulation.judgeSigningRequest({
-  ...rest(simulation.judgeSigningRequest, 'node'),
-  node: () => node,
-});
 simulation.startKubelets(other, other).join(node, other);
 simulation.startMachineProvider(
   {

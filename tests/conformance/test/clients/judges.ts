@@ -1,14 +1,11 @@
 // Every function at a package's root that judges or matches a Shoot, a profile, a node or a pod,
 // once for each such argument.
 import * as handlers from '@gardener-inplace/admission-handlers';
-import * as api from '@gardener-inplace/api';
 import * as features from '@gardener-inplace/declared-features';
-import * as states from '@gardener-inplace/state-machine';
-import * as validation from '@gardener-inplace/validation';
-import * as pools from '@gardener-inplace/worker-pool';
+import { api, pools, states, validation } from './entries.js';
 import { now, plain, snapshotOf } from './objects.js';
 
-const { node, pod, budget, machine } = plain;
+const { node, pod, budget } = plain;
 const provider = { type: 'local', workers: [{ ...plain.pool, maxSurge: 0, maxUnavailable: 1 }] };
 const shoot = {
   ...plain.shoot,
@@ -139,7 +136,6 @@ const shootJudges: readonly Judge[] = [
     'Shoot',
     (given) => hasAnswered(pools.inPlaceSectionOf(given, plain.pool, 'reconcile')),
   ],
-  ['normalizeOperations', 'Shoot', (given) => hasAnswered(pools.normalizeOperations(given))],
   ['pendingWorkersOf', 'Shoot', (given) => hasAnswered(api.pendingWorkersOf(given))],
   ['forceReading', 'Shoot', (given) => hasAnswered(api.forceReading(given))],
   ['manualConstraint', 'Shoot', (given) => hasAnswered(pools.manualConstraint(given))],
@@ -426,7 +422,6 @@ const stateJudges: readonly Judge[] = [
   ['assignmentOf', 'Node', (given) => hasAnswered(states.assignmentOf(given, []))],
   ['holdOf', 'Node', (given) => hasAnswered(states.holdOf(given, now))],
   ['hasRelevantChange', 'Node', (given) => hasAnswered(states.hasRelevantChange(node, given))],
-  ['isHealthy', 'Node', (given) => hasAnswered(states.isHealthy(machine, given))],
   [
     'observeLeases',
     'Node',
@@ -440,8 +435,6 @@ const stateJudges: readonly Judge[] = [
   ],
   ['selectWrite', 'Node', (given) => hasAnswered(states.selectWrite(given, { now })), 'throws'],
   ['retryWrite', 'Node', (given) => hasAnswered(states.retryWrite(given, { now })), 'throws'],
-  ['covers', 'Pod', (given) => hasAnswered(states.covers(budget, given))],
-  ['staysBecause', 'Pod', (given) => hasAnswered(states.staysBecause(given))],
   ['podsToDrain', 'Pod', (given) => hasAnswered(states.podsToDrain([given]))],
   ['drainBlockers', 'Pod', (given) => hasAnswered(states.drainBlockers([given], [budget]))],
   ...ofCluster('checkDrain', (objects) => states.checkDrain(objects, { nodeNames: ['node-1'] })),

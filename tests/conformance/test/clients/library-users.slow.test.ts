@@ -5,16 +5,14 @@ import {
   preflight,
   strandedPods,
 } from '@gardener-inplace/declared-features';
-import {
-  encodeEffects,
-  planDrain,
-  planPool,
-  planRollout,
-  poolSnapshots,
-  resolvePolicy,
-} from '@gardener-inplace/state-machine';
+import { encodeEffects } from '@gardener-inplace/node-state/marks';
+import { planPool, poolSnapshots } from '@gardener-inplace/rollout';
+import { planDrain } from '@gardener-inplace/rollout/drain';
+import { planRollout } from '@gardener-inplace/rollout/internal';
+import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
-import { buildMachineDeployments, inPlaceHash } from '@gardener-inplace/worker-pool';
+import { buildMachineDeployments } from '@gardener-inplace/worker-pool';
+import { inPlaceHash } from '@gardener-inplace/worker-pool/internal';
 import { describe, expect, it } from '@jest/globals';
 import { CoreV1Api, KubeConfig, type V1Node, V1Secret } from '@kubernetes/client-node';
 import { fromClient, now, plain, snapshotOf } from './objects.js';

@@ -3,7 +3,8 @@
 import { extenderRoute } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, marks, resources } from '@gardener-inplace/api';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
-import { createPodReader, readNeededPods } from '@gardener-inplace/rollout/reading';
+import { createPodReader } from '@gardener-inplace/rollout/reading';
+import { readNeededPods } from '@gardener-inplace/rollout/internal';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { expect, it, jest } from '@jest/globals';
 import { fromClient, now, type Objects, plain, snapshotOf } from './objects.js';

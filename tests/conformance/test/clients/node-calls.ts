@@ -1,5 +1,5 @@
 import * as features from '@gardener-inplace/declared-features';
-import * as states from '@gardener-inplace/state-machine';
+import { states } from './entries.js';
 import { type Calls, now as since, plain, snapshotOf } from './objects.js';
 
 const attempt = { bootID: 'b', started: since };
@@ -19,8 +19,7 @@ export const stateMachineCalls: Calls<typeof states> = {
     states.mergeCondition(node?.status?.conditions?.[0], { type: 'Ready', status: 'True' }),
   encodeEffects: ({ node, now }) =>
     states.transitions.map(({ then }) => states.encodeEffects(node, then, { ...context, now })),
-  isNews: ({ node }) => states.isNews(plain.node, node),
-  covers: ({ pod, budget }) => states.covers(budget, pod),
+  hasRelevantChange: ({ node }) => states.hasRelevantChange(plain.node, node),
   drainBlockers: ({ pod, budget }) => states.drainBlockers([pod], [budget, budget]),
   isImpossible: ({ budget }) => states.isImpossible(budget),
   forceReason: ({ node, machine, now }) =>
@@ -42,21 +41,8 @@ export const stateMachineCalls: Calls<typeof states> = {
       maximumParallel: 1,
     }),
   podsToDrain: ({ pod, now }) => states.podsToDrain([pod], now),
-  staysBecause: ({ pod, now }) => states.staysBecause(pod, now),
   exclusiveClaims: ({ pod }) => states.exclusiveClaims([pod]),
   leftAttached: ({ node, pod }) => states.leftAttached(node, [pod], { 'default/data': 'disk' }),
-  isHealthy: ({ node, machine }) => states.isHealthy(machine, node),
-  judgeHealth: ({ node, machine, now }) =>
-    states.judgeHealth({
-      machine,
-      node,
-      now,
-      healthTimeoutMilliseconds: 1,
-      machines: [machine],
-      missing: 0,
-      isMeltdown: false,
-    }),
-  isPreserved: ({ machine, now }) => states.isPreserved(machine, now),
   isAwayForUpdate: ({ node, machine }) => states.isAwayForUpdate(node, machine),
   deletionOrder: ({ deployment, machine, now }) =>
     states.deletionOrder([machine, plain.machine], now, deployment),
@@ -68,20 +54,15 @@ export const stateMachineCalls: Calls<typeof states> = {
   rehearse: (all) => states.rehearse(snapshotOf(all)).snapshot(),
   explain: (all) => states.explain(snapshotOf(all), policy, all.now),
   planPool: (all) => states.planPool(snapshotOf(all), policy, all.now),
-  nextLook: (all) => states.nextLook(snapshotOf(all), all.now),
+  requeueAfter: (all) => states.requeueAfter(snapshotOf(all), all.now),
   planNodeDrain: (all) => states.planNodeDrain(snapshotOf(all), policy, all.now, 'node-1'),
   planRollout: (all) => states.planRollout(snapshotOf(all), {}, { now: all.now, maximumRounds: 1 }),
   poolNameOf: ({ deployment }) => states.poolNameOf(deployment),
   readRecord: ({ deployment }) => states.readRecord(deployment),
-  setNameOf: ({ deployment }) => states.setNameOf(deployment),
   templateHashOf: ({ deployment }) => states.templateHashOf(deployment),
   poolRecordOf: ({ deployment }) => states.poolRecordOf([deployment]),
   recordedNodes: ({ deployment }) => states.recordedNodes([deployment]),
   recordHolder: ({ deployment }) => states.recordHolder([deployment]),
-  hashOfSet: ({ set }) => states.hashOfSet(set),
-  machineNameOf: ({ set }) => states.machineNameOf(set, 1),
-  isSameTemplate: ({ deployment }) =>
-    states.isSameTemplate(deployment?.spec?.template, plain.deployment.spec.template),
 };
 
 const component = { version: '1.36.1', declaredFeatures: [] };

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type * as api from '@gardener-inplace/api';
-import { planPool, readiness, rehearse, resultPatch } from '@gardener-inplace/state-machine';
+import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
+import { planPool } from '@gardener-inplace/rollout';
+import { rehearse } from '@gardener-inplace/rollout/internal';
 import { buildOperatingSystemConfig, buildWorker } from '@gardener-inplace/worker-pool';
 import type { V1Lease, V1Node, V1Pod, V1PodDisruptionBudget } from '@kubernetes/client-node';
 import { ObjectSerializer } from '@kubernetes/client-node/dist/gen/models/ObjectSerializer.js';

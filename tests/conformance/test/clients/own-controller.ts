@@ -8,7 +8,7 @@ import {
   type V1alpha1MachineSet,
   type V1beta1Shoot,
 } from '@gardener-inplace/controller';
-import { planConductor, planPool } from '@gardener-inplace/state-machine';
+import { planConductor, planPool } from '@gardener-inplace/rollout';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import {
   CoordinationV1Api,

@@ -1,6 +1,4 @@
-import * as api from '@gardener-inplace/api';
-import * as validation from '@gardener-inplace/validation';
-import * as pools from '@gardener-inplace/worker-pool';
+import { api, pools, validation } from './entries.js';
 import { type Calls, plain } from './objects.js';
 
 export const apiCalls: Calls<typeof api> = {
@@ -33,8 +31,6 @@ export const workerPoolCalls: Calls<typeof pools> = {
     pools.inPlaceHashItems({ ...hashed, credentials: shoot?.status?.credentials }),
   operatingSystemConfigKey: ({ shoot }) =>
     pools.operatingSystemConfigKey({ ...hashed, credentials: shoot?.status?.credentials }),
-  rollingHashItems: ({ shoot }) =>
-    pools.rollingHashItems({ ...hashed, credentials: shoot?.status?.credentials }),
   workerPoolHash: ({ shoot }) =>
     pools.workerPoolHash({
       ...hashed,
@@ -57,12 +53,9 @@ export const workerPoolCalls: Calls<typeof pools> = {
   buildOperatingSystemConfig: ({ shoot, pool }) =>
     pools.buildOperatingSystemConfig({ shoot, pool }),
   inPlaceSectionOf: ({ shoot, pool }) => pools.inPlaceSectionOf(shoot, pool, 'reconcile'),
-  renderKubeletConfig: ({ shoot, pool }) =>
-    pools.renderKubeletConfig(api.effectiveKubelet(shoot, pool)),
   nodeAgentSecretOf: ({ config }) => pools.nodeAgentSecretOf(config),
   checkNodeConfig: ({ config }) => pools.checkNodeConfig(config),
   reviewNodeConfig: ({ config }) => pools.reviewNodeConfig(config),
-  reducedOperatingSystemConfig: ({ config }) => pools.reducedOperatingSystemConfig(config),
   collectFiles: ({ config }) => pools.collectFiles(config),
   mergeUnits: ({ config }) => pools.mergeUnits(config),
   diffOperatingSystemConfig: ({ config }) =>
@@ -75,7 +68,6 @@ export const workerPoolCalls: Calls<typeof pools> = {
   clearPendingAfterWorkerReady: ({ shoot }) => pools.clearPendingAfterWorkerReady(shoot),
   prunePendingPools: ({ shoot }) => pools.prunePendingPools(shoot),
   manualConstraint: ({ shoot }) => pools.manualConstraint(shoot),
-  normalizeOperations: ({ shoot }) => pools.normalizeOperations(shoot),
   wakesShootStatus: ({ worker }) =>
     pools.wakesShootStatus({ event: 'update', old: plain.worker, worker }),
   advanceRotations: ({ shoot, now }) => pools.advanceRotations(shoot, now),
@@ -132,7 +124,6 @@ export const validationCalls: Calls<typeof validation> = {
     validation.validateOperatingSystemConfig({ operatingSystemConfig: config, old: plain.config }),
   validateWorkerResource: ({ worker }) =>
     validation.validateWorkerResource({ worker, old: plain.worker }),
-  defaultShoot: ({ shoot }) => validation.defaultShoot(shoot),
   nextMaintenance: ({ shoot, cloudProfile, now }) =>
     validation.nextMaintenance({ shoot, cloudProfile, now }),
   asUpdateOf: ({ shoot }) => [

@@ -4,6 +4,7 @@ import * as nodeState from '@gardener-inplace/node-state';
 import * as rollout from '@gardener-inplace/rollout';
 import * as validation from '@gardener-inplace/validation';
 import * as pools from '@gardener-inplace/worker-pool';
+import { rolloutAnswer } from '@gardener-inplace/worker-pool/internal';
 import { afterAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { ObjectSerializer } from '@kubernetes/client-node/dist/gen/models/ObjectSerializer.js';
 import { dump } from 'js-yaml';
@@ -63,19 +64,15 @@ describe.each(judges.map((judge) => [judge[0], judge] as const))('%s', (_, judge
 
 /** These judge none of the four kinds, or only through a function in the table. */
 const otherFunctions = `
-  defaultPool defaultShoot duplicate fieldPath forbidden invalid notSupported required runRules semanticallyEqual toStatus
-  validateMachineDeployment validateOperatingSystemConfig validateWorkerResource
-  createRegistry defaultGates difference discover featureSet featureSetOf formatFeatureSet forVersion isFeatureName isMechanismOn
-  knownNames leftovers match recommendedMaxVersion registeredEvents registeredNames registryFor releaseOf reportedFeatures requirementsOf
-  retiredFeatures staleFeatures storedFeatures validateDeclaredFeatures
-  answerReview extenderRoute featureGateWarnings inPlacePoolHandler machineDeploymentHandler reviewProblem reviewRoute
-  holdsSlot possibleTransitions transitionFor
-  checkPolicy explainNodePool forecastPool holdPatch rolloutHistory setAsideWrite
-  buildMachineDeployments buildOperatingSystemConfig checkNodeConfig collectFiles compareKubeletConfig detectOsVersion diffFiles
-  diffOperatingSystemConfig diffUnits inPlaceHash inPlaceHashItems lastInitiationTime machineDeploymentHealth
-  maintenanceVersions mergeUnits minorUpdateResult needsEmptyNode nodeAgentSecretOf operatingSystemConfigKey operationsIn osMatchResult
-  recordedHashes reducedOperatingSystemConfig renderKubeletConfig reviewNodeConfig rollingHashItems rolloutAnswer rotationChanges
-  runningOsVersionFor secretChecksum shareOf shareOfBudget wakesShootStatus workerPoolHash`;
+  duplicate fieldPath forbidden invalid notSupported required semanticallyEqual toStatus
+  validateMachineDeployment validateOperatingSystemConfig validateWorkerResource createRegistry
+  defaultGates difference discover featureSet featureSetOf formatFeatureSet forVersion isFeatureName
+  isMechanismOn knownNames match recommendedMaxVersion registeredEvents registeredNames registryFor
+  releaseOf reportedFeatures requirementsOf retiredFeatures staleFeatures storedFeatures
+  validateDeclaredFeatures answerReview extenderRoute inPlacePoolHandler machineDeploymentHandler
+  reviewRoute possibleTransitions transitionFor checkPolicy explainNodePool forecastPool holdPatch
+  rolloutHistory setAsideWrite buildMachineDeployments buildOperatingSystemConfig
+  diffOperatingSystemConfig nodeAgentSecretOf reviewNodeConfig`;
 
 it('a new function at these roots needs a row in the table, or an entry in the list of the others', () => {
   const known = [...judges.map(([call]) => call.split(':')[0]), ...otherFunctions.split(/\s+/)];
@@ -132,7 +129,7 @@ describe('a slip in another argument', () => {
       'a profile in place of the options',
       () => validation.validateShootCreate(plain.shoot, rightObjects.CloudProfile as never),
     ],
-    ['rollouts that are a promise', () => pools.rolloutAnswer(promised([]))],
+    ['rollouts that are a promise', () => rolloutAnswer(promised([]))],
     [
       'a node config that is a promise',
       () => pools.diffOperatingSystemConfig(plain.config, promised(plain.config), {} as never),

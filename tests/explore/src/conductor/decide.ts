@@ -1,5 +1,5 @@
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
-import type { ConductorWrite } from '@gardener-inplace/state-machine';
+import type { ConductorWrite } from '@gardener-inplace/rollout';
 import { writesWithoutStall } from '../store/stall.js';
 import type { Subject } from '../subject.js';
 import {

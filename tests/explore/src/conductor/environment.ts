@@ -1,5 +1,5 @@
 import type { ObjectMeta } from '@gardener-inplace/api';
-import type { NodePool } from '@gardener-inplace/state-machine';
+import type { NodePool } from '@gardener-inplace/rollout';
 import type { Subject } from '../subject.js';
 import { leaseObject, leaseOf, nodeObjects } from './decide.js';
 import { healthOf, lossOf, recordIn } from './invariants.js';

@@ -1,6 +1,6 @@
 // One controller with current caches. Stale views and lost leads are explored under `planNodes`,
 // which has the same driver.
-import type { Decision } from '@gardener-inplace/state-machine';
+import type { Decision } from '@gardener-inplace/rollout';
 import { isCheck, preconditionOf } from '../store/perform.js';
 import { withoutStall } from '../store/stall.js';
 import { evict, patchNode, podsOf, timestampOf } from './cluster.js';

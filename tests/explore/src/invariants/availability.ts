@@ -1,4 +1,4 @@
-import type { Decision, Write } from '@gardener-inplace/state-machine';
+import type { Decision, Write } from '@gardener-inplace/rollout';
 import { isManual } from '../model/owners.js';
 import type { State } from '../model/state.js';
 import type { Step } from '../model/step.js';

@@ -1,4 +1,4 @@
-import type { NodeReport, PoolReport } from '@gardener-inplace/state-machine';
+import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import {
   isLiving,
   machinesOf,

@@ -1,4 +1,4 @@
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import type { Node } from '@gardener-inplace/api';
 import { readyMark, wantedClass } from '../model/agents.js';
 import { foreign, hasOwnSoftTaint } from '../model/initial.js';

@@ -1,5 +1,5 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import type { Content } from '../store/content.js';
 import { lookUp, once } from '../store/once.js';
 import { perform } from '../store/perform.js';

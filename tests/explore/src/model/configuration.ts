@@ -1,4 +1,4 @@
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 
 /** What is explored. */
 export interface Configuration {

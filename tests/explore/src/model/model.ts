@@ -1,5 +1,5 @@
 import type { MachineDeployment } from '@gardener-inplace/api';
-import type { Decision } from '@gardener-inplace/state-machine';
+import type { Decision } from '@gardener-inplace/rollout';
 import type { Stored } from '../store/content.js';
 import type { Stores } from '../store/perform.js';
 import type { Subject } from '../subject.js';

@@ -1,4 +1,4 @@
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import { isCheck, perform, type Stores } from '../store/perform.js';
 import type { Model } from './model.js';
 import { isPrerequisite, type Order, rest } from './order.js';

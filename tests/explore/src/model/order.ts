@@ -1,4 +1,4 @@
-import type { Decision, Write } from '@gardener-inplace/state-machine';
+import type { Decision, Write } from '@gardener-inplace/rollout';
 import { currentVersion, keyOf, preconditionOf, type Stores } from '../store/perform.js';
 import { once } from '../store/once.js';
 import { renameTicks, ticksIn } from '../store/time.js';

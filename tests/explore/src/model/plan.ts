@@ -1,5 +1,5 @@
 import { marks } from '@gardener-inplace/api';
-import type { PoolSnapshot } from '@gardener-inplace/state-machine';
+import type { PoolSnapshot } from '@gardener-inplace/rollout';
 import type { Content, Stored } from '../store/content.js';
 import { once } from '../store/once.js';
 import type { Stores } from '../store/perform.js';

@@ -1,4 +1,4 @@
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import { nextOrder } from './orchestrator.js';
 import type { State } from './state.js';
 

@@ -1,4 +1,4 @@
-import type { Decision, Write } from '@gardener-inplace/state-machine';
+import type { Decision, Write } from '@gardener-inplace/rollout';
 import type { Stores } from '../store/perform.js';
 import type { Change, State } from './state.js';
 

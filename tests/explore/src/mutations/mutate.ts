@@ -6,12 +6,13 @@ import { transformSync } from '@swc/core';
 import type { Mutation } from './mutations.js';
 
 const packages = dirname(
-  dirname(createRequire(import.meta.url).resolve('@gardener-inplace/state-machine/package.json')),
+  dirname(createRequire(import.meta.url).resolve('@gardener-inplace/rollout/package.json')),
 );
-const copied = ['node-state', 'rollout', 'state-machine'];
+const copied = ['node-state', 'rollout'];
 const importOfCopied = new RegExp(`'@gardener-inplace/(${copied.join('|')})(?:/([\\w-]+))?'`, 'g');
 /** Below this package, so that what the copy imports is found. */
 const copies = fileURLToPath(new URL('../mutants/', import.meta.url));
+const planners = new URL('../../src/planners.ts', import.meta.url);
 
 const sourceOf = (file: string): string =>
   readFileSync(join(packages, file.replace('/', '/src/')), 'utf8');
@@ -36,22 +37,26 @@ export function mutated({ name, file, find, replace }: Mutation): string {
   return parts.join(replace);
 }
 
-/** A copy of the three packages with one mistake; its address. */
+/** Copies the two packages with one mistake, and returns the address of their `planners`. */
 export function mutate(mutation: Mutation): string {
   const folder = join(copies, mutation.name.replaceAll(/\W+/g, '-'));
   const addressOf = (name: string, entry = 'index'): string =>
     pathToFileURL(join(folder, name, `${entry}.js`)).href;
-  const mistaken = mutated(mutation);
-  for (const file of copied.flatMap(filesOf)) {
-    const source = file === mutation.file ? mistaken : sourceOf(file);
+  const write = (file: string, source: string): void => {
     const linked = source.replace(importOfCopied, (_, name: string, entry?: string) =>
       JSON.stringify(addressOf(name, entry)),
     );
     const target = join(folder, file.replace(/\.ts$/, '.js'));
     mkdirSync(dirname(target), { recursive: true });
     writeFileSync(target, compile(linked));
+  };
+
+  const mistaken = mutated(mutation);
+  for (const file of copied.flatMap(filesOf)) {
+    write(file, file === mutation.file ? mistaken : sourceOf(file));
   }
-  return addressOf('state-machine');
+  write('planners.ts', readFileSync(planners, 'utf8'));
+  return pathToFileURL(join(folder, 'planners.js')).href;
 }
 
 const compile = (source: string): string =>

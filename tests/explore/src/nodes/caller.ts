@@ -6,7 +6,7 @@ import type {
   NodesSnapshot,
   SetAside,
   Write,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout';
 import { policyOf } from '../model/configuration.js';
 import { classNameOf, type Decided, type Model, versionOfClass } from '../model/model.js';
 import { snapshotOf } from '../model/plan.js';

@@ -1,4 +1,4 @@
-import type { SetAside } from '@gardener-inplace/state-machine';
+import type { SetAside } from '@gardener-inplace/rollout';
 import { nodeFacts, nodeNamed, poolFacts } from '../invariants/facts.js';
 import { holdAnnotation } from '../model/cancellations.js';
 import { added, edited, ofKind } from '../model/edit.js';

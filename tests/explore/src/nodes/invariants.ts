@@ -1,4 +1,4 @@
-import type { NodeReport } from '@gardener-inplace/state-machine';
+import type { NodeReport } from '@gardener-inplace/rollout';
 import { type NodeFacts, nodeNamed, nodesOf, poolFacts } from '../invariants/facts.js';
 import { type Invariant, isOurs } from '../invariants/invariant.js';
 import { hasOurTaint, type Reasons, reasons, unclean, unjustified } from '../invariants/judge.js';

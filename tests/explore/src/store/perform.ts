@@ -1,4 +1,4 @@
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import { type Content, intern, type Stored } from './content.js';
 import { merge } from './merge.js';
 import { once } from './once.js';

@@ -1,6 +1,6 @@
 // A record's clock of a wait is only a signal. No decision reads it, so it is no part of a state.
 import type { ObjectMeta } from '@gardener-inplace/api';
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 
 export function withoutStall(record: string): string {
   const { stall: _, ...rest } = JSON.parse(record) as Readonly<Record<string, unknown>>;

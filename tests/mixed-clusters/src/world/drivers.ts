@@ -26,7 +26,7 @@ import {
   setAsideWrite,
   type Write,
 } from '@gardener-inplace/rollout';
-import { statusOfPool } from '@gardener-inplace/rollout/machines';
+import { statusOfPool } from '@gardener-inplace/rollout/internal';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { cordon, drainAndReboot, machineControllerOf, runAgents, selectByHand } from './actors.js';
 import { clientOf } from './client.js';

@@ -1,7 +1,7 @@
 // The objects of a pool with Machines whose deployment has just got a new template.
 import type { Machine, MachineDeployment, MachineSet, Node } from '@gardener-inplace/api';
 import type { PoolSnapshot } from '@gardener-inplace/rollout';
-import { templateHashOf } from '@gardener-inplace/rollout/machines';
+import { templateHashOf } from '@gardener-inplace/rollout/internal';
 
 const apiVersion = 'machine.sapcloud.io/v1alpha1' as const;
 

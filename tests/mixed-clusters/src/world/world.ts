@@ -1,7 +1,8 @@
 // A cluster in memory that advances by the minute: eviction API, disruption controller, scheduler
 // and kubelets.
 import type { Node } from '@gardener-inplace/api';
-import { type EvictionOutcome, evictionOutcomeOf, KubeError } from '@gardener-inplace/kube-runtime';
+import { type EvictionOutcome, KubeError } from '@gardener-inplace/kube-runtime';
+import { evictionOutcomeOf } from '@gardener-inplace/kube-runtime/internal';
 import { Circles } from './circles.js';
 import { Store } from './store.js';
 

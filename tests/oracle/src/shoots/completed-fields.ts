@@ -1,4 +1,5 @@
-import { canonicalQuantity, parseDuration } from '@gardener-inplace/api';
+import { parseDuration } from '@gardener-inplace/api';
+import { canonicalQuantity } from '@gardener-inplace/api/internal';
 import type { Json } from '../validation/json.js';
 
 /** What is compared of a Shoot that both sides allow. */

@@ -1,11 +1,6 @@
 import { comparisonResult, type Shoot } from '@gardener-inplace/api';
-import {
-  runRules,
-  shootState,
-  validateShootCreate,
-  validateShootUpdate,
-} from '@gardener-inplace/validation';
-import { knownFeatures } from '@gardener-inplace/validation/rules';
+import { validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';
+import { knownFeatures, runRules, shootState } from '@gardener-inplace/validation/internal';
 import type { Envelope } from '../harness/trial.js';
 import { compare, different, explained, same, type Verdict } from '../harness/verdict.js';
 import {

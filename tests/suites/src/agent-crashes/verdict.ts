@@ -1,5 +1,6 @@
 import { createPublicKey } from 'node:crypto';
-import { type Journal, paths } from '@gardener-inplace/node-agent';
+import type { Journal } from '@gardener-inplace/node-agent';
+import { paths } from '@gardener-inplace/node-update/internal';
 import type { RecordedCrash } from './crash-points.js';
 import { signedPrefix } from './machine/cluster.js';
 import type { Disk, Tree } from './machine/disk.js';

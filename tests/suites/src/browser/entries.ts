@@ -13,7 +13,6 @@ const pure = [
   'worker-pool',
   'node-state',
   'rollout',
-  'state-machine',
   'declared-features',
   'admission-handlers',
 ] as const;
@@ -25,14 +24,6 @@ const everythingOf = (names: readonly string[]): readonly string[] =>
 
 /** Every way to take a part of the packages that has a ceiling, and each pure package by itself. */
 export const entries: readonly Entry[] = [
-  {
-    name: 'a single rule, with its words',
-    lines: [
-      `export { noMinorVersionSkip } from '@gardener-inplace/validation/rules';`,
-      `export { runRules, shootUpdate } from '@gardener-inplace/validation';`,
-    ],
-    ceiling: 8_700,
-  },
   {
     name: 'the structure of a Shoot',
     lines: [`export { checkShoot } from '@gardener-inplace/api/check';`],
@@ -57,7 +48,7 @@ export const entries: readonly Entry[] = [
   },
   {
     name: 'everything about API, validation and pools',
-    lines: everythingOf(['api', 'validation', 'validation/rules', 'worker-pool']),
+    lines: everythingOf(['api', 'validation', 'worker-pool']),
     ceiling: 155_000,
   },
   ...pure.map((name) => ({ name: `all of ${name}`, lines: everythingOf([name]) })),

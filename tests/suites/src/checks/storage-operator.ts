@@ -1,12 +1,8 @@
 // A model of Longhorn's instance managers: each has a budget that allows no disruption until the
 // rest of its node is drained.
 import { type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
-import {
-  type KubeClient,
-  type KubeObject,
-  sleep,
-  systemClock,
-} from '@gardener-inplace/kube-runtime';
+import { type KubeClient, type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { Check, StoryContext } from './check.js';
 import { eventually, unless } from './eventually.js';
 

@@ -4,13 +4,8 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import {
-  type InPlacePool,
-  inPlacePoolDefinition,
-  marks,
-  type Node,
-  resources,
-} from '@gardener-inplace/api';
+import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
+import { inPlacePoolDefinition } from '@gardener-inplace/api/internal';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { runInPlacePools, sendWrites } from '@gardener-inplace/controller';
 import { type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';

@@ -1,4 +1,5 @@
-import { admissionConfigSchema, admissionAccess } from '@gardener-inplace/admission';
+import { admissionConfigSchema } from '@gardener-inplace/admission';
+import { admissionAccess } from '@gardener-inplace/admission/internal';
 import { controllerConfigSchema, controllerManifests } from '@gardener-inplace/controller';
 import type { AccessRule, ConfigSchema, Manifest } from '@gardener-inplace/kube-runtime';
 import { agentConfigSchema, agentManifests } from '@gardener-inplace/node-agent';

@@ -1,4 +1,4 @@
-import { inPlacePoolDefinition } from '@gardener-inplace/api';
+import { inPlacePoolDefinition } from '@gardener-inplace/api/internal';
 import { blocks, page, prose } from '../markdown.js';
 import type { Generated } from '../output.js';
 import { type FieldSchema, listFields, fieldTable } from './field-tables.js';

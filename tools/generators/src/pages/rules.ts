@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { messages, type RuleDescription, ruleDescriptions } from '@gardener-inplace/validation';
+import { messages } from '@gardener-inplace/validation';
+import { type RuleDescription, ruleDescriptions } from '@gardener-inplace/validation/internal';
 import { escapeHtml, page, plainItem as item, prose, wrap } from '../markdown.js';
 import { type Generated, root } from '../output.js';
 

@@ -1,6 +1,5 @@
 import {
   type Actor,
-  holdsSlot,
   type Phase,
   phaseMeanings,
   phases,
@@ -8,7 +7,7 @@ import {
   type Transition,
   transitions,
 } from '@gardener-inplace/node-state';
-import { conditionReasonOf } from '@gardener-inplace/node-state/marks';
+import { conditionReasonOf, holdsSlot } from '@gardener-inplace/node-state/internal';
 import { blocks, page, prose, sentence, table } from '../markdown.js';
 import type { Generated } from '../output.js';
 

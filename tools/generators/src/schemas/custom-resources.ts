@@ -1,4 +1,5 @@
-import type { CustomResourceTraits, ResourceType } from '@gardener-inplace/api';
+import type { ResourceType } from '@gardener-inplace/api';
+import type { CustomResourceTraits } from '@gardener-inplace/api/internal';
 import { stringify } from 'yaml';
 import { inPlacePoolColumns, inPlacePoolStructure } from './in-place-pool.js';
 import type { Kind } from './kinds.js';

@@ -1,6 +1,7 @@
 // Builds the state of an InPlacePool for `status` and `explain`, with what each node's agent
 // reports.
-import { nameOf, own } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { own } from '@gardener-inplace/api/internal';
 import {
   assignmentOf,
   type HostReport,

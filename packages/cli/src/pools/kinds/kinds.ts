@@ -1,7 +1,7 @@
 // Sorts the objects of a cluster into the four kinds of pool, and builds a `Pool` for each.
 import { type InPlacePool, marks, type ObjectMeta } from '@gardener-inplace/api';
 import { type NamedPool, type NodePool, nodePools, poolSnapshots } from '@gardener-inplace/rollout';
-import { readNodesLease } from '@gardener-inplace/rollout/nodes';
+import { readNodesLease } from '@gardener-inplace/rollout/internal';
 import type { ClusterObjects, Lease, LoadedPools } from '../cluster-objects.js';
 import { buildInPlacePool } from './in-place-pool.js';
 import { buildLeasedPool, type LeasedSource } from './leased.js';

@@ -1,7 +1,8 @@
 // Implements `Pool` for a pool that the user's own program updates with `runNodeRollout`. That
 // program describes the pool in a Lease.
 import { marks, type Node, resources, type Result } from '@gardener-inplace/api';
-import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { listed } from '@gardener-inplace/api/internal';
 import { decodeNode } from '@gardener-inplace/node-state';
 import {
   forecastPool,

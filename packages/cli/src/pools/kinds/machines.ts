@@ -16,8 +16,10 @@ import {
   drainPolicyForMachine,
   isDrainedByGardener,
   mergeConductorReport,
+  type PoolView,
+  recordHolder,
+  viewPool,
 } from '@gardener-inplace/rollout/internal';
-import { type PoolView, recordHolder, viewPool } from '@gardener-inplace/rollout/machines';
 import { policyUnlessEmpty, requireGardenerPolicy } from '../../files/read-policy.js';
 import { limitLines } from '../../output/pool-lines.js';
 import { withConfiguredTarget } from '../../output/versions.js';

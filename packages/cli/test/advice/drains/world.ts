@@ -10,8 +10,8 @@ import {
   type KubeClient,
   KubeError,
   silentLogger,
-  sleep,
 } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import * as simulation from '@gardener-inplace/simulation';

@@ -6,8 +6,8 @@ import {
   type Node,
   type Pod,
   type PodDisruptionBudget,
-  requireTime,
 } from '@gardener-inplace/api';
+import { requireTime } from '@gardener-inplace/api/internal';
 import { day, minute } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 

@@ -1,8 +1,7 @@
 // Turns a rollout into the input of `simulate`: how far each node is, what keeps it from ever
 // starting, and how long updates have taken so far.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
-import { isCordonOfMachineController } from '@gardener-inplace/node-state/internal';
+import { holdsSlot, isCordonOfMachineController } from '@gardener-inplace/node-state/internal';
 import type { DisruptionFacts } from '../../drain/disruptions.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { skippedDelay } from '../../node/load-balancers.js';

@@ -1,7 +1,7 @@
 // Sorts the waiting nodes of a simulation into queues of nodes that the gates treat alike.
 // `decideStarts` sees only the head of each queue. With all nodes at every step, a forecast would
 // take quadratic time.
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { holdBlocker } from '../../node/hold.js';
 import { groupByNonEmptyKey, zoneOf } from '../../objects/helpers.js';
 import { orderCandidates } from '../gates/order.js';

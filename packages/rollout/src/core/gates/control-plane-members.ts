@@ -1,7 +1,8 @@
 // Judges etcd and the API server on control plane nodes. The planner does not talk to either, so it
 // goes by what the cluster shows: mirror pods, role labels and a node condition.
 import type { Node, Pod } from '@gardener-inplace/api';
-import { controlPlaneLabels, findCondition } from '@gardener-inplace/api/helpers';
+import { findCondition } from '@gardener-inplace/api/helpers';
+import { controlPlaneLabels } from '@gardener-inplace/api/internal';
 import { indexPods, mirrorAnnotation } from '../../drain/pods.js';
 import { isReady, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import type { ControlPlaneNode } from '../types.js';

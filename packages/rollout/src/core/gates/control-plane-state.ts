@@ -1,9 +1,9 @@
 // Describes the control plane nodes of all pools as their peers see them: which of them is
 // unavailable and why, and which is about to go down. `control-plane.ts` decides on that basis.
 import { marks, type Node } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { holdsSlot, type Phase } from '@gardener-inplace/node-state';
-import { decodeNode } from '@gardener-inplace/node-state/internal';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
+import type { Phase } from '@gardener-inplace/node-state';
+import { decodeNode, holdsSlot } from '@gardener-inplace/node-state/internal';
 import { type Heartbeats, isSilent } from '../../node/heartbeats.js';
 import { holdBlocker } from '../../node/hold.js';
 import { conductedSince } from '../../node/other-programs.js';

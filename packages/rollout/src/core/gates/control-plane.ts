@@ -3,7 +3,7 @@
 // its reboot. Setting a node aside does not bring its vote back, so that ends the wait for the node
 // only if it no longer exists.
 import { marks, type Node } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { conductedSince } from '../../node/other-programs.js';
 import { blocked, type Blocker, derivedBlocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
@@ -229,7 +229,7 @@ function staleLeaseBlocker(
 export function findEtcdOutageBlocker(
   { controlPlane, nodes }: RolloutContext,
   starts: Starts | undefined,
-): ControlPlaneBlocker | undefined {
+): Blocker | undefined {
   if (controlPlane() === undefined) return undefined;
 
   return nodes

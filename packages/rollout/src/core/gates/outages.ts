@@ -1,6 +1,6 @@
 // Recognises outages that are larger than one node: many nodes that are down, or many kubelets that
 // are silent. Acting on single nodes would make such an outage worse.
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import { isUnreachable } from '../../drain/force.js';
 import { isSilent } from '../../node/heartbeats.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';

@@ -1,7 +1,7 @@
 // The stages that only concern control plane nodes. control-plane.ts has the rules that protect
 // their quorum, and stages.ts has the order of the stages.
 import type { Node } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';

@@ -2,7 +2,7 @@
 // the time that any node takes. The rules here add the long grace periods of a node's own pods.
 // A node that then fits no window at all may start when a window opens.
 import type { Pod } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/helpers';
+import { durationText } from '@gardener-inplace/api/internal';
 import { isCritical } from '../../drain/critical-pods.js';
 import { longestGraceMilliseconds } from '../../drain/force.js';
 import { defaultGraceMilliseconds, graceMillisecondsOf } from '../../drain/grace.js';

@@ -1,6 +1,6 @@
 // Finds what is wrong on one recently updated node: it is down or degraded, its kubelet rejects
 // pods, or its pods fail. unhealthy-nodes.ts decides which nodes are judged, and what follows.
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import { parseTime } from '../../objects/time.js';
 import { awaitsVersion, type RolloutNode } from '../node.js';
 import type { UnreleasedSlot } from '../outcome.js';

@@ -1,8 +1,8 @@
 // Reads how far a single node has come, from its marks, its slot and the pool's record. Drivers use
 // this to complete their `RolloutNode`s, and gates and steps share its questions about a node.
 import type { Node } from '@gardener-inplace/api';
-import { holdsSlot, type NodeState } from '@gardener-inplace/node-state';
-import { hasAttemptEndedSinceClaim } from '@gardener-inplace/node-state/internal';
+import type { NodeState } from '@gardener-inplace/node-state';
+import { hasAttemptEndedSinceClaim, holdsSlot } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes } from '../../node/history.js';
 import { loadBalancerDelayEnd } from '../../node/load-balancers.js';
 import { conductedSince } from '../../node/other-programs.js';

@@ -12,7 +12,7 @@
 // A pod with a wrong image tag gets an entry without a kind, even if its replacement has another
 // name. The peers of a pod are the active pods of its workload that have the same template.
 import type { Pod } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { isReady, itemsThatFit, own, podName } from '../../objects/helpers.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';

@@ -5,7 +5,7 @@
 // had. The record keeps it in `harms` after the node has recovered, because a user may only have
 // repaired that one host. One node is then updated alone: the next canary, stored as `successor`.
 // That answers the fault, which means that it needs no further canary.
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { automaticNodes, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import { wasUnhealthy } from '../observe/nodes.js';

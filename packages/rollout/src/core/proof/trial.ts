@@ -2,7 +2,7 @@
 // nearly empty during its soak. So the next node with pods is drained alone, and is updated only
 // once the pods that have moved to updated nodes run there. `follow-trial.ts` follows that drain.
 import type { Pod } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { podsToDrain } from '../../drain/pods.js';
 import { describeNodeOutage } from '../../node/taints.js';
 import { controllerOf, isReady, lazy } from '../../objects/helpers.js';

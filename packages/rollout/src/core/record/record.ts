@@ -15,7 +15,8 @@
 // conductor has slots of its own in `ConductorRecord` (`drivers/conductor/record.ts`), and stores
 // the same progress and stall clock beside them. The paths in this folder's comments are relative
 // to `core/`, except those that begin with `drivers/` or `public/`.
-import { isRecord, marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { nameOf } from '../../objects/helpers.js';
 import { knownProgress, readProgress } from './progress-format.js';

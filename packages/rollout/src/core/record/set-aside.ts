@@ -1,6 +1,7 @@
 // Reads the decisions of users that a rollout ignores a node or a workload, and says which of them
 // still apply. They are stored in an annotation beside the record, and no plan changes them.
-import { isRecord, type Node, type ObjectMeta } from '@gardener-inplace/api';
+import type { Node, ObjectMeta } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { readPoolNode } from '../../node/pool-node.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { parseJson } from '../../objects/helpers.js';

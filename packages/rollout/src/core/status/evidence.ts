@@ -1,9 +1,9 @@
 // Adds to a blocker what the objects show about its cause, so that users need not look it up: a
 // node's bad conditions, a second Node of its machine, its cordon, and the pods that a disruption
 // budget lacks. No decision depends on these messages.
-import { type Condition, isRecord, type Node, type Pod } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
-import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/internal';
+import type { Condition, Node, Pod } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
+import { conductorPrefix, decodeNode, holdsSlot } from '@gardener-inplace/node-state/internal';
 import { isProblemCondition } from '../../node/conditions.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { parseProblemConditions } from '../../node/taints.js';

@@ -1,7 +1,6 @@
 // Explains to users why a pool selects no node, and what each of its nodes waits for. A driver asks
 // `recordedReason` about a node first, and `phaseReason` if that has no answer.
-import { holdsSlot } from '@gardener-inplace/node-state';
-import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
+import { holdsSlot, isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { hasShownLife } from '../../node/heartbeats.js';
 import { taintWaitEnd } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';

@@ -1,6 +1,7 @@
 // Builds the lines of a status. The drivers describe each node as a `StatusLine`: its state, and
 // what it waits for.
-import { holdsSlot, type Phase } from '@gardener-inplace/node-state';
+import type { Phase } from '@gardener-inplace/node-state';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import type { Blocker } from '../../objects/blocker.js';
 import type { RolloutNode } from '../node.js';
 import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';

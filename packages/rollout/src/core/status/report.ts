@@ -1,9 +1,9 @@
 // Builds the parts of a report that are the same for every kind of pool: the entry of each node,
 // the notes on its drain, and the counts of the pool's unavailable nodes.
 import type { Node, Pod } from '@gardener-inplace/api';
-import { type Finding, holdsSlot, type Leader, type Phase } from '@gardener-inplace/node-state';
+import type { Finding, Leader, Phase } from '@gardener-inplace/node-state';
 import type { Staging } from '@gardener-inplace/node-state/agent';
-import { lint, stagingOf, taintedBy } from '@gardener-inplace/node-state/internal';
+import { holdsSlot, lint, stagingOf, taintedBy } from '@gardener-inplace/node-state/internal';
 import { findPodRisks, summarizeRisks } from '../../drain/check.js';
 import { longestGraceMilliseconds } from '../../drain/force.js';
 import { isMoving, podsToDrain, staysBecause } from '../../drain/pods.js';

@@ -1,7 +1,7 @@
 // Finds the nodes that have their turn but no claim. That happens in two ways: the controller
 // stored a slot and then crashed or was paused, or another orchestrator, such as
 // machine-controller-manager, began the node's update.
-import { isMoment } from '@gardener-inplace/api/helpers';
+import { isMoment } from '@gardener-inplace/api/internal';
 import {
   isMarkedReadyByGardener,
   isUpdatedByGardenlet,

@@ -7,7 +7,7 @@
 //   seen TIME  We have seen the request. The other control plane nodes must be alive after TIME.
 //   agreed     They are alive, so the agent may reboot.
 import { marks } from '@gardener-inplace/api';
-import { isMoment } from '@gardener-inplace/api/helpers';
+import { isMoment } from '@gardener-inplace/api/internal';
 import { isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
 import { leaderClockSkewMilliseconds } from '../../objects/time.js';
 import { annotateNode, type Decision } from '../../objects/write.js';

@@ -1,12 +1,13 @@
 // Repairs nodes whose marks or cordon do not fit their phase. Users and other controllers write to
 // the same Nodes as we do, so a node can lose its cordon, or keep the ready mark of an old update.
-import { type Effect, holdsSlot } from '@gardener-inplace/node-state';
+import type { Effect } from '@gardener-inplace/node-state';
 import {
+  type ExtraEffect,
+  hasGardenerBegunDrain,
   hasLostExclusion,
+  holdsSlot,
   isClaimOver,
   isReadyMarkCurrent,
-  hasGardenerBegunDrain,
-  type ExtraEffect,
 } from '@gardener-inplace/node-state/internal';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { readyMarkSince } from '../../node/other-programs.js';

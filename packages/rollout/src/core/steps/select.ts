@@ -1,8 +1,9 @@
 // Decides which slots the pool's record holds next, and which nodes are claimed once that record is
 // stored. The gates choose the nodes that start. This step adds the claims that a crash, a pause or
 // another orchestrator has left unwritten, and removes the slots that are no longer in use.
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { holdsSlot, type Phase, transitionFor } from '@gardener-inplace/node-state';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
+import { type Phase, transitionFor } from '@gardener-inplace/node-state';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import { claimTime } from '../../node/history.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { minute } from '../../objects/time.js';

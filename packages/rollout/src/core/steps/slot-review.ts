@@ -4,8 +4,8 @@
 // that claim landed after the slot had gone to another node, the pool would exceed
 // `maxUnavailable`. So the slot is closed first, by a request that rules a late claim out.
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
 import {
+  holdsSlot,
   isUpdatedByGardenlet,
   poolNamedIn,
   readMarks,

@@ -4,7 +4,7 @@
 // The gates do not ask again whether such a node may start, because it already counts as updating.
 // Only some of their rules are repeated here. A rule that the slot itself sets off, such as "no
 // slot is free", would make the planner grant and withdraw the slot without end.
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import { closedBy } from '../../node/closed.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { checkResultLifetimeMilliseconds } from '../calls/checks.js';

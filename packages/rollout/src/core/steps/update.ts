@@ -3,7 +3,7 @@
 // Afterwards, release.ts returns it to service.
 //
 // Each plan takes one step. The next plan reads from the node's phase where to continue.
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import type { Claim, Effect } from '@gardener-inplace/node-state';
 import {
   type ExtraEffect,

@@ -1,7 +1,7 @@
 // Filters nodes by required pod anti-affinity, as kube-scheduler's plugin InterPodAffinity does.
 // Pod affinity is not modeled.
 import type { Pod } from '@gardener-inplace/api';
-import { groupBy, matches } from '@gardener-inplace/api/helpers';
+import { groupBy, matches } from '@gardener-inplace/api/internal';
 import { lazy, own } from '../../objects/helpers.js';
 import type { Effort } from './effort.js';
 import type { Filter, PodLocations } from './filter.js';

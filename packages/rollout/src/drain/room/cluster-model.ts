@@ -1,7 +1,7 @@
 // Indexes the objects of the cluster once for all simulated drains of a check. A simulation fills
 // the caches of these indexes, but keeps the pods that it moves in its own `Scheduler`.
 import type { Node, Pod } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { nameOf } from '../../objects/helpers.js';
 import { isExpectedByBudget } from '../budget-status.js';
 import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';

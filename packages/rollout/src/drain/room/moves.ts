@@ -1,7 +1,7 @@
 // Works out which pods need another node for a drain to end, and how many evictions each disruption
 // budget allows before the drain has to wait for a replacement.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { countWhere, isTerminating, memoized } from '../../objects/helpers.js';
 import { isBackedOff, scheduledAt } from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';

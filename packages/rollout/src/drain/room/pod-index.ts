@@ -1,6 +1,6 @@
 // Finds the pods that a label selector selects, without testing every pod of the cluster.
 import type { LabelSelector, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { lazy, memoized, own } from '../../objects/helpers.js';
 import { createLabelMatcher } from '../matcher.js';
 import type { Effort } from './effort.js';

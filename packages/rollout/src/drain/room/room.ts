@@ -4,7 +4,7 @@
 // This is the entry point of the folder. `moves.ts` turns each drain into a scenario, which
 // `simulation.ts` runs against the model of kube-scheduler in `scheduler.ts`.
 import type { Pod } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy } from '@gardener-inplace/api/internal';
 import { podName } from '../../objects/helpers.js';
 import { budgetName } from '../budget-coverage.js';
 import { areAllNodesKnown } from '../cluster.js';

@@ -1,6 +1,6 @@
 // Reports on a Shoot's pool from its nodes alone. The report comes from the plan that a conductor
 // would make now, without what would only be true after that plan's writes.
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import { isAskedToStage } from '../../core/gates/staging.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { parseProgress } from '../../core/record/progress-format.js';

@@ -1,5 +1,6 @@
 // Forecasts a conducted rollout, by turning the conductor's view into the input of `simulate`.
-import { type Input, requireTimestamp } from '@gardener-inplace/api';
+import type { Input } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import { sharedStartInput } from '../../core/gates/plan-starts.js';
 import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';

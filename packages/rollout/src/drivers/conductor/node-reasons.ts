@@ -1,6 +1,6 @@
 // Says what one node of a Shoot's pool waits for, as far as the nodes and the Lease show it.
 import { marks } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/helpers';
+import { durationText } from '@gardener-inplace/api/internal';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { isJustBack } from '../../core/observe/unreleased-slots.js';
 import { setAsideBlocker } from '../../core/record/set-aside.js';

@@ -1,7 +1,7 @@
 // Makes a conductor's plan for a manual pool. Begin here: `view.ts` reads the snapshot, the core
 // decides which nodes start, `drain.ts` continues the drains, `next-record.ts` updates the record,
 // and `plan-writes.ts` puts the writes in order.
-import { requireTimestamp } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import { requeueDelay } from '../../core/finish-plan.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { blocked } from '../../objects/blocker.js';

@@ -5,9 +5,9 @@ import {
   type Node,
   type Pod,
   type PodDisruptionBudget,
-  requireOptions,
   type Result,
 } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';

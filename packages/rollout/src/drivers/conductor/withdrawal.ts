@@ -1,5 +1,6 @@
 // Takes back the marks that a conductor has set and not used, when that conductor exits.
-import { isRecord, type Node, requireOptions } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
+import { isRecord, requireOptions } from '@gardener-inplace/api/internal';
 import { readableMetadata, stagingOf } from '@gardener-inplace/node-state/internal';
 import { formatProgress, parseProgress } from '../../core/record/progress-format.js';
 import { readNodeObjects } from '../../drain/cluster.js';

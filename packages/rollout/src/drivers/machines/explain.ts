@@ -1,5 +1,5 @@
 // Builds the report on a pool with Machines, with its status and what each node waits for.
-import { requireTimestamp } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import type { Leader } from '@gardener-inplace/node-state';
 import { unreleasedSlotBlocker } from '../../core/observe/unreleased-slots.js';
 import { type PoolWarning, setAsideWarnings } from '../../core/status/warnings.js';

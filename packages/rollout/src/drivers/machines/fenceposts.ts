@@ -4,10 +4,10 @@ import {
   type IntOrString,
   type MachineDeployment,
   orchestrationTypeOf,
-  requireOptions,
   resolveIntOrPercent,
   type Result,
 } from '@gardener-inplace/api';
+import { requireOptions } from '@gardener-inplace/api/internal';
 
 /** The two limits of a rollout, in machines. */
 export interface Fenceposts {

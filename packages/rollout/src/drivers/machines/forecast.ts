@@ -1,6 +1,7 @@
 // Forecasts the rollout of a pool with Machines. It works out which machines will be deleted or
 // created, and passes the resulting pool to the core's simulation.
-import { type Input, requireTime } from '@gardener-inplace/api';
+import type { Input } from '@gardener-inplace/api';
+import { requireTime } from '@gardener-inplace/api/internal';
 import { countWhere, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import type { DecisionKind } from '../../objects/write.js';

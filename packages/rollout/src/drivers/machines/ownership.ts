@@ -8,7 +8,7 @@ import type {
   ObjectMeta,
   OwnerReference,
 } from '@gardener-inplace/api';
-import { matches } from '@gardener-inplace/api/helpers';
+import { matches } from '@gardener-inplace/api/internal';
 import { controllerOf, isTerminating, nameOf } from '../../objects/helpers.js';
 
 interface ObjectWithMetadata {

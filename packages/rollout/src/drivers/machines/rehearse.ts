@@ -8,9 +8,9 @@ import {
   type Node,
   type ObjectMeta,
   type Pod,
-  requireTimestamp,
   toPlain,
 } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { readableMetadata, strategicPatch } from '@gardener-inplace/node-state/internal';
 import { drainBlockers } from '../../drain/budgets.js';

@@ -1,16 +1,15 @@
 // Defines the objects and facts that a caller passes for a pool with Machines, and checks them once
 // before anything is planned.
-import {
-  type Input,
-  type Machine,
-  type MachineDeployment,
-  type MachineSet,
-  type Node,
-  type Pod,
-  type PodDisruptionBudget,
-  requireOptions,
+import type {
+  Input,
+  Machine,
+  MachineDeployment,
+  MachineSet,
+  Node,
+  Pod,
+  PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
+import { requireOptions, warnOfKind } from '@gardener-inplace/api/internal';
 import type { Leader, ObjectInput } from '@gardener-inplace/node-state';
 import {
   flag,

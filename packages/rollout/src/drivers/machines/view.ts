@@ -10,8 +10,8 @@ import {
   orchestrationTypeOf,
   type Pod,
 } from '@gardener-inplace/api';
-import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-state';
-import { decodeNode, decodeUnclaimed } from '@gardener-inplace/node-state/internal';
+import type { NodeState, Phase } from '@gardener-inplace/node-state';
+import { decodeNode, decodeUnclaimed, holdsSlot } from '@gardener-inplace/node-state/internal';
 import { indexPods } from '../../drain/pods.js';
 import { findStartupTaint } from '../../node/taints.js';
 import {

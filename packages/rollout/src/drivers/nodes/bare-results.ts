@@ -6,11 +6,11 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { Claim, NodeMarks } from '@gardener-inplace/node-state';
-import { formatAttempt } from '@gardener-inplace/node-state/agent';
 import {
+  formatAttempt,
+  hasAttemptEndedSinceClaim,
   hasOpenAttempt,
   isReadyMarkCurrent,
-  hasAttemptEndedSinceClaim,
   timeoutMessage,
 } from '@gardener-inplace/node-state/internal';
 import { isoTime, parseTime } from '../../objects/time.js';

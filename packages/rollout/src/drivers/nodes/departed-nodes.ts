@@ -3,9 +3,9 @@
 // they hold up the pool meanwhile.
 import type { Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { holdsSlot } from '@gardener-inplace/node-state';
 import {
   decodeNode,
+  holdsSlot,
   isAgentUpdatingHost,
   isUpdatedByGardenlet,
   poolAnnotation,

@@ -1,8 +1,7 @@
 // Turns the snapshot of a pool without Machines into a rollout for the core: a `RolloutPool` and an
 // `UpdateDriver`. `planNodes` uses them as they are, and an InPlacePool adds an `Overlay`.
 import { marks, type Node } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
-import { decodeNode, isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
+import { decodeNode, holdsSlot, isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
 import { indexPods } from '../../drain/pods.js';
 import { readPoolNode } from '../../node/pool-node.js';
 import { describeNodeOutage, whyBeingRemoved } from '../../node/taints.js';

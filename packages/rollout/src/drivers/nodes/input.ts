@@ -1,5 +1,5 @@
 // Checks the snapshot and the options that a caller passes to `planNodes`.
-import { isRecord, nearMisses, requireOptions } from '@gardener-inplace/api';
+import { isRecord, nearMisses, requireOptions } from '@gardener-inplace/api/internal';
 import type { Shape } from '@gardener-inplace/node-state/internal';
 import { factShapes } from '../../objects/shapes.js';
 import { setAsideKinds } from '../../core/record/set-aside.js';

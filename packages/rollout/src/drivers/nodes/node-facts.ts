@@ -1,8 +1,7 @@
 // Describes one node of a pool without Machines to the core: whether it is available, and whether
 // it has the target.
 import { marks, type Node } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
-import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
+import { hasOpenAttempt, holdsSlot } from '@gardener-inplace/node-state/internal';
 import { podsToDrain } from '../../drain/pods.js';
 import { findStartupTaint } from '../../node/taints.js';
 import { isReady, isTerminating, nameOf } from '../../objects/helpers.js';

@@ -1,6 +1,7 @@
 // `planNodes`, and the part of a plan that InPlacePools share with it: the next record, and the
 // decisions in the order of their steps.
-import { marks, requireTimestamp } from '@gardener-inplace/api';
+import { marks } from '@gardener-inplace/api';
+import { requireTimestamp } from '@gardener-inplace/api/internal';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';

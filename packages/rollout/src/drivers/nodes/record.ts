@@ -1,8 +1,7 @@
 // The record of a pool without Machines: the fields that it adds to the core's `PoolRecord`, and
 // how it is written and read. The caller of `planNodes` stores it, and an InPlacePool has it in
 // `status.record`. The keys are stored in clusters, so they never change.
-import { isRecord } from '@gardener-inplace/api';
-import { isMoment } from '@gardener-inplace/api/helpers';
+import { isMoment, isRecord } from '@gardener-inplace/api/internal';
 import { list, object, text } from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
 import { readProgress } from '../../core/record/progress-format.js';

@@ -7,7 +7,6 @@ import type {
   Pod,
   PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import type { Phase } from '@gardener-inplace/node-state';
 import type { PoolWarning } from '../../core/status/warnings.js';
 import type { EvictionAnswer } from '../../drain/plan-types.js';
 import type { Heartbeats } from '../../node/heartbeats.js';

@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { EvictionAnswer, PoolPolicy, PoolSnapshot } from '../../../src/index.js';
-import { planNodeDrain } from '../../../src/machines.js';
+import { planNodeDrain } from '../../../src/drivers/machines/plan.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { askedUntil, drive } from '../../support/pool-driver.js';
 import { begun, budget, member, volume } from './workloads.js';

@@ -1,7 +1,7 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { explain, planConductor, type PoolPolicy } from '../../../src/index.js';
-import { forecastConductor } from '../../../src/conductor.js';
-import { planRollout } from '../../../src/machines.js';
+import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
+import { planRollout } from '../../../src/drivers/machines/forecast.js';
 import { candidate, ManualPool, selections } from '../../support/manual-pool.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { askedUntil, drive } from '../../support/pool-driver.js';

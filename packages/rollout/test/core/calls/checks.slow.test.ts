@@ -6,7 +6,11 @@ import {
   planConductor,
   type PoolPolicy,
 } from '../../../src/index.js';
-import { forecastConductor, runningPolicy, runningPolicyWrites } from '../../../src/conductor.js';
+import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
+import {
+  runningPolicy,
+  runningPolicyWrites,
+} from '../../../src/drivers/conductor/running-policy.js';
 import { Pool } from '../../drivers/nodes/pool.js';
 import { Conducted, Controlled, first, planners, second } from '../health/rollouts.js';
 import { Caller, url } from './caller.js';

@@ -1,7 +1,8 @@
 import { marks, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { planRollout, viewPool } from '../../../src/machines.js';
+import { planRollout } from '../../../src/drivers/machines/forecast.js';
+import { viewPool } from '../../../src/drivers/machines/view.js';
 import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '../../../src/index.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { createNodesRollout } from '../../../src/drivers/nodes/driver.js';
-import { forecastConductor } from '../../../src/conductor.js';
+import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
 import { type Gate, planConductor } from '../../../src/index.js';
 import { resolvePolicy } from '../../../src/policy.js';
 import { forecastInput } from '../../../src/core/forecast/input.js';

@@ -1,6 +1,6 @@
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { planRollout } from '../../../src/machines.js';
+import { planRollout } from '../../../src/drivers/machines/forecast.js';
 import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '../../../src/index.js';
 import { resolveRules } from '../../../src/policy/rules.js';
 import { nodeInState } from '../../../src/core/node.js';

@@ -1,6 +1,6 @@
 import { marks, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { planRollout } from '../../../src/machines.js';
+import { planRollout } from '../../../src/drivers/machines/forecast.js';
 import type { PoolPolicy, RolloutForecast } from '../../../src/index.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';

@@ -1,8 +1,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { forecastConductor } from '../../../src/conductor.js';
+import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
 import { hasRelevantChange, type PoolPolicy } from '../../../src/index.js';
-import { planRollout } from '../../../src/machines.js';
+import { planRollout } from '../../../src/drivers/machines/forecast.js';
 import {
   backedOff,
   Conducted,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { type ConductorSnapshot, planConductor } from '../../../src/index.js';
-import { forecastConductor } from '../../../src/conductor.js';
+import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
 import { resolvePolicy } from '../../../src/policy.js';
 import {
   at,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { forecastConductor, readConductorRecord } from '../../../src/conductor.js';
+import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
+import { readConductorRecord } from '../../../src/drivers/conductor/record.js';
 import type { PoolPolicy } from '../../../src/index.js';
 import {
   at,

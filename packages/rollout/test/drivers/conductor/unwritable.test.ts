@@ -6,7 +6,7 @@ import {
   planConductor,
   type PoolPolicy,
 } from '../../../src/index.js';
-import { evictedWorkloads } from '../../../src/reading.js';
+import { evictedWorkloads } from '../../../src/public/snapshot-needs.js';
 
 const now = '2026-12-01T12:00:00Z';
 const unwritable = { a: 'a webhook denies it' };

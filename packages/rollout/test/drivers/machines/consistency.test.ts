@@ -6,7 +6,7 @@ import {
   poolSnapshots,
   type PoolSnapshot,
 } from '../../../src/index.js';
-import { rehearse } from '../../../src/machines.js';
+import { rehearse } from '../../../src/drivers/machines/rehearse.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
 

@@ -1,6 +1,7 @@
 import type { Machine, MachinePhase } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { deletionOrder, isHealthy } from '../../../src/machines.js';
+import { isHealthy } from '../../../src/drivers/machines/health.js';
+import { deletionOrder } from '../../../src/public/machines.js';
 
 const now = '2026-11-30T12:00:00Z';
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { explain, type PoolPolicy, type PoolSnapshot } from '../../../src/index.js';
-import { planRollout, viewPool } from '../../../src/machines.js';
+import { planRollout } from '../../../src/drivers/machines/forecast.js';
+import { viewPool } from '../../../src/drivers/machines/view.js';
 import { resolvePolicy } from '../../../src/policy.js';
 import { computeDeploymentLimits } from '../../../src/drivers/machines/deployment-limits.js';
 import { poolBeforeUpdate, type PoolOptions } from '../../support/pool-builder.js';

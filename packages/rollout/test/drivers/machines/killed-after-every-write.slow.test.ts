@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import { planPool } from '../../../src/index.js';
-import { trimPod } from '../../../src/reading.js';
+import { trimPod } from '../../../src/drain/trim-pod.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { askedUntil, drive } from '../../support/pool-driver.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { type MachineDeployment, resources } from '@gardener-inplace/api';
 import { explain } from '../../../src/index.js';
-import { readRecord, recordHolder } from '../../../src/machines.js';
+import { readRecord, recordHolder } from '../../../src/public/machines.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 

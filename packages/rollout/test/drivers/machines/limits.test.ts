@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { explain, planPool } from '../../../src/index.js';
-import { planNodeDrain } from '../../../src/machines.js';
+import { planNodeDrain } from '../../../src/drivers/machines/plan.js';
 import { orderCandidates } from '../../../src/core/gates/order.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { attemptPatch, readiness } from '@gardener-inplace/node-state/agent';
-import { formatRecord, readRecord } from '../../../src/machines.js';
+import { formatRecord } from '../../../src/core/record/record.js';
+import { readRecord } from '../../../src/public/machines.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 

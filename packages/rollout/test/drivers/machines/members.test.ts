@@ -3,7 +3,8 @@ import { describe, expect, it } from '@jest/globals';
 import { getOrCreateContext } from '../../../src/drivers/machines/driver.js';
 import { managerReason } from '../../../src/drivers/machines/explain-manager.js';
 import { planPool, type PoolSnapshot } from '../../../src/index.js';
-import { rehearse, viewPool } from '../../../src/machines.js';
+import { rehearse } from '../../../src/drivers/machines/rehearse.js';
+import { viewPool } from '../../../src/drivers/machines/view.js';
 import { budget, candidate, node, type NodeTraits, pod, selected } from '../../support/builders.js';
 import { poolBeforeUpdate, type PoolOptions } from '../../support/pool-builder.js';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { type Node, resources } from '@gardener-inplace/api';
 import { attemptPatch, readiness } from '@gardener-inplace/node-state/agent';
 import { explain, planPool } from '../../../src/index.js';
-import { readRecord } from '../../../src/machines.js';
+import { readRecord } from '../../../src/public/machines.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
 import { explain, planPool, type PoolSnapshot, poolSnapshots } from '../../../src/index.js';
-import { readRecord } from '../../../src/machines.js';
+import { readRecord } from '../../../src/public/machines.js';
 import { poolBeforeUpdate, type PoolOptions } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 

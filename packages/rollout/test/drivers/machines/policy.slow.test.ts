@@ -1,8 +1,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { explain, holdPatch, type PoolPolicy, type PoolSnapshot } from '../../../src/index.js';
-import { poolRecordOf } from '../../../src/machines.js';
-import { trimPod } from '../../../src/reading.js';
+import { poolRecordOf } from '../../../src/public/machines.js';
+import { trimPod } from '../../../src/drain/trim-pod.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
 

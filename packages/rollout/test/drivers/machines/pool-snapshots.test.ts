@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { type Machine, type MachinePhase, marks, type Node } from '@gardener-inplace/api';
-import { formatRecord, poolNameOf } from '../../../src/machines.js';
+import { formatRecord } from '../../../src/core/record/record.js';
+import { poolNameOf } from '../../../src/public/machines.js';
 import { poolSnapshots, type PoolObjects, type PoolSnapshot } from '../../../src/index.js';
 import { ownedBy } from '../../support/builders.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';

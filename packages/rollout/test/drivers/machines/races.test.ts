@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { planPool } from '../../../src/index.js';
-import { readRecord } from '../../../src/machines.js';
+import { readRecord } from '../../../src/public/machines.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
 

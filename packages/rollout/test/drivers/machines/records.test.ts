@@ -1,12 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import {
-  formatRecord,
-  readRecord,
-  recordedNodes,
-  statusOfPool,
-  templateHashOf,
-} from '../../../src/machines.js';
+import { formatRecord } from '../../../src/core/record/record.js';
+import { statusOfPool } from '../../../src/drivers/machines/explain.js';
+import { readRecord, recordedNodes, templateHashOf } from '../../../src/public/machines.js';
 import { planPool, type PoolSnapshot } from '../../../src/index.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';

@@ -1,7 +1,7 @@
 import { resources } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { Write } from '../../../src/objects/write.js';
-import { rehearse } from '../../../src/machines.js';
+import { rehearse } from '../../../src/drivers/machines/rehearse.js';
 import { budget, node, pod } from '../../support/builders.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { planRollout } from '../../../src/machines.js';
+import { planRollout } from '../../../src/drivers/machines/forecast.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 
 const now = '2026-11-30T12:00:00Z';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { deletionOrder } from '../../../src/machines.js';
+import { deletionOrder } from '../../../src/public/machines.js';
 import { explain } from '../../../src/index.js';
 import { pod, poolBeforeUpdate, type PoolOptions } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
 import { explain, planPool } from '../../../src/index.js';
-import { resolveFenceposts } from '../../../src/machines.js';
+import { resolveFenceposts } from '../../../src/drivers/machines/fenceposts.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 

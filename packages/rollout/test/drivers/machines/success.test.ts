@@ -2,7 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { judgeSuccess } from '../../../src/drivers/machines/success.js';
 import { viewPool } from '../../../src/drivers/machines/view.js';
-import { templateHashOf } from '../../../src/machines.js';
+import { templateHashOf } from '../../../src/public/machines.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 
 const claimedAt = '2026-12-01T12:00:00Z';

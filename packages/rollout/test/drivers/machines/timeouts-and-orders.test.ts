@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { type Machine, type Node, resources } from '@gardener-inplace/api';
 import { attemptPatch, readiness } from '@gardener-inplace/node-state/agent';
 import { explain, planPool, type Write } from '../../../src/index.js';
-import { planNodeDrain } from '../../../src/machines.js';
+import { planNodeDrain } from '../../../src/drivers/machines/plan.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 

@@ -15,7 +15,7 @@ import {
   planInPlacePool,
   planOrphanedNodes,
 } from '../../../src/nodes.js';
-import { rehearse, type Rehearsal } from '../../../src/machines.js';
+import { type Rehearsal, rehearse } from '../../../src/drivers/machines/rehearse.js';
 import { nodeNamed, start } from './pool.js';
 
 /**

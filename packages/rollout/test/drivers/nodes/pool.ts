@@ -8,7 +8,7 @@ import {
   type PoolPolicy,
   type Write,
 } from '../../../src/index.js';
-import { rehearse, type Rehearsal } from '../../../src/machines.js';
+import { type Rehearsal, rehearse } from '../../../src/drivers/machines/rehearse.js';
 
 export const start = Date.parse('2026-12-01T12:00:00Z');
 

@@ -1,7 +1,7 @@
 // Finds likely mistakes in the commands, checks and hooks of an InPlacePool: commands that do not
 // run as they were meant to, and tokens that every node could read.
-import { type InPlacePoolSpec, isRecord } from '@gardener-inplace/api';
-import { scriptIndex, unreplacedVariables } from '@gardener-inplace/api/helpers';
+import type { InPlacePoolSpec } from '@gardener-inplace/api';
+import { isRecord, scriptIndex, unreplacedVariables } from '@gardener-inplace/api/internal';
 import { entriesOf, memberAt, textOf } from '../../model/input.js';
 import { commandFields } from './form.js';
 

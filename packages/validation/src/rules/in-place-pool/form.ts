@@ -1,6 +1,7 @@
 // Rules for the sizes and formats in an InPlacePool. Its CustomResourceDefinition enforces the same
 // limits, so these rules matter for files, and for servers without that definition.
-import { type InPlacePool, inPlacePoolDefinition } from '@gardener-inplace/api';
+import type { InPlacePool } from '@gardener-inplace/api';
+import { inPlacePoolDefinition } from '@gardener-inplace/api/internal';
 import { entriesOf, memberAt, membersOf, textOf } from '../../model/input.js';
 import {
   fieldPath,

@@ -1,6 +1,7 @@
 // Rules that decide whether a node may get the Kubernetes version of its InPlacePool. Each message
 // has the cause, a semicolon and the remedy, because `reviewInPlacePool` splits it there.
-import { orderVersions, parseVersion, minorSkipResult } from '@gardener-inplace/api';
+import { orderVersions, parseVersion } from '@gardener-inplace/api';
+import { minorSkipResult } from '@gardener-inplace/api/internal';
 import { type Block, fieldPath, forbidden, type Params, type Rule } from '../../rule.js';
 
 /** The versions that matter for one node. Suffixes of vendors, such as `+k3s1`, never count. */
@@ -37,7 +38,7 @@ const mayBeLater = (a: string, b: string | undefined): boolean => {
 };
 
 /** Without it, a skipped minor or a downgrade cannot be ruled out. */
-export const readableKubeletVersion: Rule<NodeVersions> = {
+const readableKubeletVersion: Rule<NodeVersions> = {
   id: 'V-POOL-09',
   sentence: 'A node is updated to a Kubernetes version only if it reports its own.',
   condition: 'The node is refused with VERSION_REFUSED.',

@@ -7,7 +7,7 @@ import {
   replaceVariables,
   scriptIndex,
   unreplacedVariables,
-} from '@gardener-inplace/api/helpers';
+} from '@gardener-inplace/api/internal';
 import { entriesOf, memberAt, textOf } from '../../model/input.js';
 import {
   type Block,
@@ -47,7 +47,7 @@ function checkActions(
 }
 
 /** The right to write a pool must not give the controller's own permissions, files or token. */
-export const noControllerCommands: Rule<InPlacePoolState> = {
+const noControllerCommands: Rule<InPlacePoolState> = {
   id: 'V-POOL-05',
   sentence: 'The checks and hooks of a pool have no command and no secretDirectory.',
   condition: 'Forbidden at that key.',
@@ -67,7 +67,7 @@ export const noControllerCommands: Rule<InPlacePoolState> = {
 };
 
 /** A check sends its Secret to an address of the pool's choice. */
-export const ownSecretsOnly: Rule<InPlacePoolState> = {
+const ownSecretsOnly: Rule<InPlacePoolState> = {
   id: 'V-POOL-06',
   sentence: "The checks and hooks of a pool name only Secrets in the controller's namespace.",
   condition: 'Forbidden at the key secret.',
@@ -87,7 +87,7 @@ export const ownSecretsOnly: Rule<InPlacePoolState> = {
 };
 
 /** A query with `$NODE_NAME` matches no series, and so would pass while the node's alert fires. */
-export const replacedVariables: Rule<InPlacePoolState> = {
+const replacedVariables: Rule<InPlacePoolState> = {
   id: 'V-POOL-14',
   sentence: 'A pool writes each variable so that its value arrives as text.',
   condition:
@@ -127,7 +127,7 @@ const usesTarget = (word: string): boolean =>
   replaceVariables(word, (name) => (name === 'TARGET' ? '' : undefined)) !== word;
 
 /** Pools that wait for each other would never start. */
-export const noCycleOfPools: Rule<InPlacePoolState> = {
+const noCycleOfPools: Rule<InPlacePoolState> = {
   id: 'V-POOL-07',
   sentence: 'No pool waits for itself, directly or through other pools.',
   condition: 'Invalid at each entry of spec.after that leads back to the pool.',
@@ -166,7 +166,7 @@ const withoutLeadingV = (version: string | undefined): string | undefined =>
 /**
  * A second change would leave the pool with three versions, and hide whether the first one worked.
  */
-export const pendingPoolVersion: Rule<InPlacePoolState> = {
+const pendingPoolVersion: Rule<InPlacePoolState> = {
   id: 'V-POOL-08',
   sentence: 'The Kubernetes version of a pool stays until its rollout is complete.',
   condition:
@@ -200,7 +200,7 @@ export const pendingPoolVersion: Rule<InPlacePoolState> = {
  * The cordons and taints of a pool have to be recognised after a change of its policy, and after
  * its deletion.
  */
-export const noOwnerOfPool: Rule<InPlacePoolState> = {
+const noOwnerOfPool: Rule<InPlacePoolState> = {
   id: 'V-POOL-13',
   sentence: 'The policy of a pool has no owner.',
   condition: 'Forbidden at spec.policy.owner.',

@@ -9,13 +9,13 @@ import {
   orderVersions,
   parseVersion,
 } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
 import {
   isControlPlaneNode,
   matches,
-  nameOf,
   sameContent,
   selectsNode,
-} from '@gardener-inplace/api/helpers';
+} from '@gardener-inplace/api/internal';
 import { findActionWarnings, findCommandWarnings } from './command-warnings.js';
 import type { InPlacePoolState } from './form.js';
 

@@ -42,7 +42,7 @@ function checkFieldUnchanged(update: ShootUpdate, field: string): Findings {
  * The provider's settings are used when a machine is created, and nothing applies them to one that
  * exists.
  */
-export const frozenProviderConfig: Rule<ShootUpdate> = {
+const frozenProviderConfig: Rule<ShootUpdate> = {
   id: 'V-PROV-01',
   sentence: 'The providerConfig of a pool that is updated in place does not change.',
   condition:
@@ -58,7 +58,7 @@ export const frozenProviderConfig: Rule<ShootUpdate> = {
 };
 
 /** Data volumes are created with their machine, and the machine stays. */
-export const frozenDataVolumes: Rule<ShootUpdate> = {
+const frozenDataVolumes: Rule<ShootUpdate> = {
   id: 'V-PROV-02',
   sentence: 'The data volumes of a pool that is updated in place do not change.',
   condition: 'Invalid when dataVolumes differ on AWS, Azure, GCP or OpenStack; their order counts.',
@@ -74,7 +74,7 @@ export const frozenDataVolumes: Rule<ShootUpdate> = {
  * A MachineDeployment is named after the position of its zone, so another order would move
  * machines.
  */
-export const zonesOnlyAppended: Rule<ShootUpdate> = {
+const zonesOnlyAppended: Rule<ShootUpdate> = {
   id: 'V-PROV-03',
   sentence: 'A pool keeps its zones and their order.',
   condition:
@@ -95,7 +95,7 @@ export const zonesOnlyAppended: Rule<ShootUpdate> = {
 };
 
 /** An Azure machine gets its identity and its subnet when it is created. */
-export const frozenAzureInfrastructure: Rule<ShootUpdate> = {
+const frozenAzureInfrastructure: Rule<ShootUpdate> = {
   id: 'V-PROV-04',
   sentence:
     'On Azure, the identity and the network zones do not change while a pool is updated in place.',

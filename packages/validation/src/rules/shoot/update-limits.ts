@@ -1,7 +1,8 @@
 // Rules for the settings that limit an update of a pool: its bounds, which are `maxSurge` and
 // `maxUnavailable`, and the timeouts of machine-controller-manager.
 
-import { isIntOrPercent, parseDuration } from '@gardener-inplace/api';
+import { parseDuration } from '@gardener-inplace/api';
+import { isIntOrPercent } from '@gardener-inplace/api/internal';
 import { memberAt } from '../../model/input.js';
 import type { ShootState } from '../../model/shoot-update.js';
 import type { Pool } from '../../model/shoot.js';

@@ -1,6 +1,7 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { expect } from '@jest/globals';
-import { ruleDescriptions, validateShootCreate, validateShootUpdate } from '../../../src/index.js';
+import { validateShootCreate, validateShootUpdate } from '../../../src/index.js';
+import { ruleDescriptions } from '../../../src/rules/all-rules.js';
 
 const options = { featureGates: { InPlaceNodeUpdates: true } };
 const sentences = ruleDescriptions.map(({ sentence }) => sentence);

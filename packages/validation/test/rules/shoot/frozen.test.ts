@@ -6,7 +6,7 @@ import {
   frozenMachineType,
   frozenVolume,
   frozenWhenUnset,
-} from '../../../src/rules.js';
+} from '../../../src/rules/shoot/machine-stays.js';
 import type { Rule } from '../../../src/rule.js';
 import type { ShootUpdate } from '../../../src/model/shoot-update.js';
 import { validateShootUpdate } from '../../../src/validate.js';

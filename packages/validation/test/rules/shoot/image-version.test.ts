@@ -3,7 +3,7 @@ import {
   comparableImageVersion,
   imageVersionPresent,
   noImageDowngrade,
-} from '../../../src/rules.js';
+} from '../../../src/rules/shoot/machine-stays.js';
 import {
   imageVersion,
   inPlacePool,

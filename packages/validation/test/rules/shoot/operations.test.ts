@@ -1,14 +1,13 @@
 import type { ShootStatus } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
+import { rotationCompletion, rotationStart } from '../../../src/rules/shoot/credentials.js';
 import {
   compatibleOperations,
   knownOperation,
   operationWhileHibernated,
   rolloutWorkersOperation,
   rotateRolloutWorkersOperation,
-  rotationCompletion,
-  rotationStart,
-} from '../../../src/rules.js';
+} from '../../../src/rules/shoot/operations.js';
 import { operationRules } from '../../../src/rules/shoot-rules.js';
 import { runRules } from '../../../src/rule.js';
 import { shootState } from '../../../src/model/shoot-update.js';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import {
+  pendingLock,
   pendingLockControlPlaneVersion,
   pendingLockPoolVersion,
-  pendingLock,
-} from '../../../src/rules.js';
+} from '../../../src/rules/shoot/update-strategy.js';
 import { pendingLockRules } from '../../../src/rules/shoot-rules.js';
 import { runRules } from '../../../src/rule.js';
 import { shootUpdate } from '../../../src/model/shoot-update.js';

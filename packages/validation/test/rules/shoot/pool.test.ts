@@ -1,16 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
+import { knownContainerRuntime, machineFields, volumes } from '../../../src/rules/shoot/machine.js';
+import { uniquePoolNames } from '../../../src/rules/shoot/pool-size.js';
 import {
   boundsAllowProgress,
   boundsFormat,
   healthTimeoutOnlyInPlace,
   inPlaceTimeoutNotNegative,
   inPlaceTimeoutOnlyInPlace,
-  knownContainerRuntime,
-  machineFields,
   manualBounds,
-  uniquePoolNames,
-  volumes,
-} from '../../../src/rules.js';
+} from '../../../src/rules/shoot/update-limits.js';
 import {
   complaints,
   imageVersion,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
+import { noHibernationInRotation } from '../../../src/rules/shoot/credentials.js';
 import {
   noChangeInDeletion,
-  noHibernationInRotation,
   nodeLocalDNS,
   workersOrWorkerless,
-} from '../../../src/rules.js';
+} from '../../../src/rules/shoot/whole-shoot.js';
 import { validateShootUpdate } from '../../../src/validate.js';
 import {
   inPlacePool,

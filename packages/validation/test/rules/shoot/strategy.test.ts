@@ -5,7 +5,7 @@ import {
   knownUpdateStrategy,
   noSwitchToInPlace,
   noSwitchToRolling,
-} from '../../../src/rules.js';
+} from '../../../src/rules/shoot/update-strategy.js';
 import {
   complaints,
   inPlacePool,

@@ -7,7 +7,7 @@ import {
   noPoolDowngrade,
   noStepBackToPreRelease,
   versionSkew,
-} from '../../../src/rules.js';
+} from '../../../src/rules/shoot/kubernetes-versions.js';
 import {
   complaints,
   inPlacePool,

@@ -9,10 +9,6 @@ import type {
 import {
   admitShoot,
   defaultMachineImages,
-  defaultPool,
-  pendingLockRules,
-  runRules,
-  shootUpdate,
   validateCloudProfile,
   validateNamespacedCloudProfile,
   validateOperatingSystemConfig,
@@ -22,6 +18,12 @@ import {
   type FieldError,
   type ValidationOptions,
 } from '@gardener-inplace/validation';
+import {
+  defaultPool,
+  pendingLockRules,
+  runRules,
+  shootUpdate,
+} from '@gardener-inplace/validation/internal';
 import type { Area, CaseInput } from '../../area.js';
 import { compareKeys } from '../../compare.js';
 

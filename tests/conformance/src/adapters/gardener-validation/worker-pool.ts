@@ -15,10 +15,15 @@ import {
   type Vocabulary,
   type Worker,
   type WorkerPool,
-  writePendingWorkers,
 } from '@gardener-inplace/api';
+import { writePendingWorkers } from '@gardener-inplace/api/internal';
 import {
-  addPendingPools,
+  manualConstraint,
+  prunePendingPools,
+  type Credentials,
+} from '@gardener-inplace/worker-pool';
+import { addPendingPools } from '@gardener-inplace/worker-pool/gardenlet';
+import {
   advanceRotations,
   clearPendingAfterWorkerReady,
   generationChange,
@@ -26,13 +31,10 @@ import {
   inPlaceSectionOf,
   lastInitiationTime,
   maintenanceVersions,
-  manualConstraint,
-  prunePendingPools,
   recordedHashes,
   releaseManualPools,
   wakesShootStatus,
-  type Credentials,
-} from '@gardener-inplace/worker-pool';
+} from '@gardener-inplace/worker-pool/internal';
 import type { Area, CaseInput } from '../../area.js';
 
 /** None of these areas has validation errors. */

@@ -2,13 +2,13 @@ import type { File, OperatingSystemConfig, Unit } from '@gardener-inplace/api';
 import {
   createMemoryNode,
   decideNext,
-  paths,
   planChange,
   type Journal,
   type MemoryNode,
   type Plan,
   type PlanProblem,
 } from '@gardener-inplace/node-agent';
+import { paths } from '@gardener-inplace/node-update/internal';
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import type { Area } from '../../area.js';
 import { compareKeys } from '../../compare.js';

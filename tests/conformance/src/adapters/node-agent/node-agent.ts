@@ -9,7 +9,7 @@ import {
   type Plan,
   type PlanProblem,
 } from '@gardener-inplace/node-agent';
-import { osMatchResult } from '@gardener-inplace/worker-pool';
+import { osMatchResult } from '@gardener-inplace/worker-pool/internal';
 import type { Area } from '../../area.js';
 import { compareAnswer, errorOf, marksOf } from './agent/answers.js';
 import {

@@ -1,8 +1,6 @@
 import {
   forceReading,
   pendingWorkersOf,
-  writeForce,
-  writePendingWorkers,
   type CredentialRotation,
   type KubeletConfig,
   type Machine,
@@ -14,12 +12,13 @@ import {
   type Vocabulary,
   type Worker,
 } from '@gardener-inplace/api';
+import { writeForce, writePendingWorkers } from '@gardener-inplace/api/internal';
+import { addPendingPools } from '@gardener-inplace/worker-pool/gardenlet';
 import {
-  addPendingPools,
+  type DeploymentRollout,
   releaseManualPools,
   rolloutAnswer,
-  type DeploymentRollout,
-} from '@gardener-inplace/worker-pool';
+} from '@gardener-inplace/worker-pool/internal';
 import type { Area } from '../../area.js';
 import { compareKeys } from '../../compare.js';
 

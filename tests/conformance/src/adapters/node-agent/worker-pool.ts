@@ -10,24 +10,24 @@ import type {
   UpdateStrategy,
   WorkerPool,
 } from '@gardener-inplace/api';
+import type { Credentials } from '@gardener-inplace/worker-pool';
 import {
   collectFiles,
   compareKubeletConfig,
   inPlaceHash,
   inPlaceSectionOf,
-  minorUpdateResult,
-  osMatchResult,
+  type KubeletConfiguration,
   machineDeploymentHealth,
+  minorUpdateResult,
   operatingSystemConfigKey,
+  type OperatingSystemConfigKeyInput,
+  osMatchResult,
   recordedHashes,
   rotationChanges,
   runningOsVersionFor,
   workerPoolHash,
-  type Credentials,
-  type KubeletConfiguration,
-  type OperatingSystemConfigKeyInput,
   type WorkerPoolHashInput,
-} from '@gardener-inplace/worker-pool';
+} from '@gardener-inplace/worker-pool/internal';
 import type { Area } from '../../area.js';
 import { compareKeys } from '../../compare.js';
 

@@ -1,9 +1,9 @@
 import {
-  admissionAccess,
   startAdmissionServer,
   startWebhook,
   webhookConfiguration,
 } from '@gardener-inplace/admission';
+import { admissionAccess } from '@gardener-inplace/admission/internal';
 import { operations, resources } from '@gardener-inplace/api';
 import { createAuthority } from '@gardener-inplace-tests/cluster/control-plane';
 import {

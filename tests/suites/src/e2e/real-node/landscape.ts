@@ -14,11 +14,8 @@ import {
   type KubeClient,
   type KubeObject,
 } from '@gardener-inplace/kube-runtime';
-import {
-  type Server,
-  startCertificateApprover,
-  startMachineProvider,
-} from '@gardener-inplace/simulation';
+import { type Server, startMachineProvider } from '@gardener-inplace/simulation';
+import { startCertificateApprover } from '@gardener-inplace/simulation/internal';
 import { stringify } from 'yaml';
 import { grantAgents, grantController } from '../rights.js';
 import { installDefinitions } from '../../checks/definitions.js';

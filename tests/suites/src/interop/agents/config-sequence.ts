@@ -1,5 +1,5 @@
 import type { ContainerdConfig, File, Unit } from '@gardener-inplace/api';
-import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool/gardenlet';
+import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import { secretWith } from '../test-node/cluster.js';
 import type { Step } from '../test-node/steps.js';
 import {

@@ -1,7 +1,7 @@
 import { createAuthority } from '@gardener-inplace-tests/cluster/control-plane';
 import { makeGardenletSecrets } from '@gardener-inplace-tests/oracle/gardenlet-secrets';
 import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool/gardenlet';
+import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import { parse } from 'yaml';
 import { base64, fromBase64 } from '../test-node/cluster.js';
 import type { Step } from '../test-node/steps.js';

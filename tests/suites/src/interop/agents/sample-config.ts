@@ -6,7 +6,7 @@ import type {
   ShootWorker,
   Unit,
 } from '@gardener-inplace/api';
-import { buildOperatingSystemConfig } from '@gardener-inplace/worker-pool/gardenlet';
+import { buildOperatingSystemConfig } from '@gardener-inplace/worker-pool';
 import { base64 } from '../test-node/cluster.js';
 import { firstVersions, nodeName } from '../test-node/test-node.js';
 

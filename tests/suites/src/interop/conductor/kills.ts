@@ -1,5 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { sleep, systemClock } from '@gardener-inplace/kube-runtime';
+import { systemClock } from '@gardener-inplace/kube-runtime';
+import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { Conductors } from './conductors.js';
 import {
   isUnavailable,

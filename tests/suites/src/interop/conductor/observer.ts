@@ -1,10 +1,7 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type KubeClient, keyOf } from '@gardener-inplace/kube-runtime';
-import {
-  conductorLease,
-  type ConductorRecord,
-  readConductorRecord,
-} from '@gardener-inplace/rollout/conductor';
+import { conductorLease, type ConductorRecord } from '@gardener-inplace/rollout/conductor';
+import { readConductorRecord } from '@gardener-inplace/rollout/internal';
 import { manual } from '../landscape/example.js';
 import { isCordoned } from '../scenes/history.js';
 

@@ -6,7 +6,7 @@ import {
   resources,
   type Worker,
 } from '@gardener-inplace/api';
-import { deletionOrder } from '@gardener-inplace/rollout/machines';
+import { deletionOrder } from '@gardener-inplace/rollout/internal';
 import type { Check } from '../../checks/check.js';
 import { eventually, unless } from '../../checks/eventually.js';
 import type { Clusters } from '../landscape/clusters.js';

@@ -4,11 +4,11 @@ import type { ControlPlane } from '@gardener-inplace-tests/cluster/control-plane
 import {
   type ClosableKubeClient,
   createInformer,
-  isExpired,
   keyOf,
   type KubeObject,
   listAll,
 } from '@gardener-inplace/kube-runtime';
+import { isExpired } from '@gardener-inplace/kube-runtime/internal';
 import { amidOutages, type Check, configMap, configMaps, demand, withNamespace } from './check.js';
 
 const versions = (objects: readonly KubeObject[]): Readonly<Record<string, string | undefined>> =>

@@ -1,5 +1,6 @@
 // Handles `spec.rollbackTo` of a MachineDeployment, which asks for the template of an earlier set.
-import { isRecord, type MachineSet, type MachineTemplate } from '@gardener-inplace/api';
+import type { MachineSet, MachineTemplate } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';

@@ -1,6 +1,6 @@
 // Decides whether an InPlacePool still waits for the pools that it names in `spec.after`.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
 import { takesNoSlot } from '../../../core/record/set-aside.js';

@@ -1,7 +1,7 @@
 // Decides whether a node's agent is new enough for what an InPlacePool asks of it. An agent states
 // its level in its host report, and each feature of a pool needs a certain level.
 import type { InPlacePoolSpec, Node } from '@gardener-inplace/api';
-import { replaceVariables, scriptIndex } from '@gardener-inplace/api/helpers';
+import { replaceVariables, scriptIndex } from '@gardener-inplace/api/internal';
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
 import { blocked, type Blocker } from '../../../objects/blocker.js';
 import { listed, nameOf, own } from '../../../objects/helpers.js';

@@ -1,7 +1,7 @@
 // The blockers that only an InPlacePool has, on top of the core's. They keep a node from starting
 // its update, or from being given the commands that the pool's spec has now.
 import type { Node } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
 import type { GateFacts } from '../../../core/gate.js';
 import type { NodeFacts } from '../../../core/node.js';

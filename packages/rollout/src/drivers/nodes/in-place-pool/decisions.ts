@@ -1,11 +1,12 @@
 // Adapts the decisions of the `nodes` driver to an InPlacePool. Those that come too early are
 // dropped, and those that only an InPlacePool has are added.
 import { marks } from '@gardener-inplace/api';
-import { annotationsOf, isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import {
   decodeNode,
   hasOpenAttempt,
+  holdsSlot,
   isAgentUpdatingHost,
   parseTarget,
   poolId,

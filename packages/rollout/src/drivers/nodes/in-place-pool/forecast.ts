@@ -1,10 +1,14 @@
 // Forecasts the rollout of an InPlacePool. It fills in what the agents have not reported yet, and
 // what the pools of `spec.after` will have done, and then runs the core's simulation.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
-import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/internal';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
-import { decodeNode, readableNode, revisionOf } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  holdsSlot,
+  readableNode,
+  revisionOf,
+} from '@gardener-inplace/node-state/internal';
 import type { RolloutAssumptions } from '../../../core/forecast/assumptions.js';
 import { withPoolBlocker } from '../../../core/forecast/gates.js';
 import { type ForecastInput, forecastInput } from '../../../core/forecast/input.js';

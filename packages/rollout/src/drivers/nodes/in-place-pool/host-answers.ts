@@ -2,7 +2,7 @@
 // of its agent says so. The exceptions are here: an overlap with other pools, a node that has
 // joined with a later patch, and an agent that is too old for the pool's `upToDate` command.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import { readMarks, withoutConflicts } from '@gardener-inplace/node-state/internal';
 import { readAgentProblems } from '../../../node/agent-problems.js';

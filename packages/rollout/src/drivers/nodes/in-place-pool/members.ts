@@ -3,7 +3,7 @@
 // other pools select the node too. And it keeps a node that it no longer selects while the result
 // of that node's update is in doubt, unless the node is set aside or has moved to another pool.
 import type { Node } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import { readMarks } from '@gardener-inplace/node-state/internal';
 import { classifySoak } from '../../../core/proof/state.js';
 import { isReregistered } from '../../../core/record/set-aside.js';

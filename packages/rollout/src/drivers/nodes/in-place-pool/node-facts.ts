@@ -1,8 +1,9 @@
 // Tells the core what an InPlacePool knows about one of its nodes: which target the node should
 // have, and whether it has reached that target.
-import { holdsSlot, type NodeMarks } from '@gardener-inplace/node-state';
+import type { NodeMarks } from '@gardener-inplace/node-state';
 import {
   hasOpenAttempt,
+  holdsSlot,
   isRequestTarget,
   parseTarget,
 } from '@gardener-inplace/node-state/internal';

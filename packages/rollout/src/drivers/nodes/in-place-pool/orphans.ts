@@ -1,6 +1,7 @@
 // Cleans up the nodes of InPlacePools that were deleted. No plan of a pool covers them any more.
-import { type InPlacePool, marks, type Node, requireTimestamp } from '@gardener-inplace/api';
-import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
+import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
+import { requireTimestamp, selectsNode } from '@gardener-inplace/api/internal';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { NodeState, ObjectInput } from '@gardener-inplace/node-state';
 import {
   decodeNode,

@@ -1,5 +1,5 @@
 // The entry to this folder: makes one plan for an InPlacePool.
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import { parseTarget } from '@gardener-inplace/node-state/internal';
 import { dropConflictingDecisions } from '../../../core/finish-plan.js';
 import { needsSlot } from '../../../core/observe/nodes.js';

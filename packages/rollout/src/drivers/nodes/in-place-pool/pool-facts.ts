@@ -1,7 +1,7 @@
 // Reads the facts about an InPlacePool from which the rest of this folder starts: its nodes, its
 // record and the other pools.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import {
   parseTarget,
   readableNode,

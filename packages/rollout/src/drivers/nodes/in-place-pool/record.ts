@@ -1,6 +1,7 @@
 // Reads the record of an InPlacePool, and what follows from it about the pool's nodes.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
-import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import { poolNamedIn, readMarks } from '@gardener-inplace/node-state/internal';
 import { wasUnhealthy } from '../../../core/observe/nodes.js';
 import type { RolloutProgress } from '../../../core/record/progress.js';

@@ -7,7 +7,8 @@
 // `onRequest`. `hostAnswers` leaves requests aside, so there such a node is still `up-to-date`, and
 // `outdated` means that the host itself needs the pool's update.
 import { marks, type Node } from '@gardener-inplace/api';
-import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/internal';
 import type { Phase } from '@gardener-inplace/node-state';
 import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, isRequestTarget, requestOn } from '@gardener-inplace/node-state/internal';

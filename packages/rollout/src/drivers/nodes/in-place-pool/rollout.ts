@@ -1,6 +1,7 @@
 // Turns an InPlacePool into a rollout of the driver for nodes without Machines.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
-import { isControlPlaneNode, readDuration, selectsNode } from '@gardener-inplace/api/helpers';
+import { readDuration } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/internal';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { parseTarget, poolId } from '@gardener-inplace/node-state/internal';
 import type { Driver, Targets } from '../../../core/types.js';

@@ -1,6 +1,6 @@
 // Says where an InPlacePool stands: what its nodes wait for, and what its `status` is to be.
 import type { InPlacePoolStatus } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
+import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import type { RolloutNode } from '../../../core/node.js';
 import type { PoolStatus } from '../../../core/status/status.js';
 import type { Selection } from '../../../core/steps/select.js';

@@ -1,5 +1,5 @@
 import type { Machine, MachineSet, Node } from '@gardener-inplace/api';
-import { isSameTemplate } from '../../../../src/machines.js';
+import { isSameTemplate } from '../../../../src/drivers/machines/template.js';
 import { label, nameOf, ownerOf, prefix, type Stage, type Steps } from './stage.js';
 
 const candidate = `${prefix}/candidate-for-update`;

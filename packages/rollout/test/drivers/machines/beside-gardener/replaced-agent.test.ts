@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import { type Attempt, formatAttempt, readiness } from '@gardener-inplace/node-state/agent';
-import { needsChecksum } from '../../../../src/machines.js';
+import { type Attempt, readiness } from '@gardener-inplace/node-state/agent';
+import { formatAttempt } from '@gardener-inplace/node-state/internal';
+import { needsChecksum } from '../../../../src/drivers/machines/agent-secret.js';
 import { poolBeforeUpdate } from '../../../support/pool-builder.js';
 import { complaints, type Play, rest, round } from './play.js';
 import { stageOf } from './stage.js';

@@ -6,7 +6,7 @@ import type {
   Node,
 } from '@gardener-inplace/api';
 import type { PoolSnapshot } from '../../../../src/index.js';
-import { rehearse, type Rehearsal } from '../../../../src/machines.js';
+import { type Rehearsal, rehearse } from '../../../../src/drivers/machines/rehearse.js';
 
 /**
  * A pool that several programs work on in turn. Each of their writes is a step, after which any of

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { type Pod } from '@gardener-inplace/api';
 import { drainLimits, planDrain } from '../../../../src/drain.js';
 import { explain, planPool } from '../../../../src/index.js';
-import { planNodeDrain } from '../../../../src/machines.js';
+import { planNodeDrain } from '../../../../src/drivers/machines/plan.js';
 import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
 import { drive } from '../../../support/pool-driver.js';
 

@@ -1,8 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { type Pod } from '@gardener-inplace/api';
-import { drainLimits, exclusiveClaims, planDrain } from '../../../../src/drain.js';
+import { drainLimits, planDrain } from '../../../../src/drain.js';
+import { exclusiveClaims } from '../../../../src/public/drains.js';
 import { type EvictionAnswer, explain, planPool } from '../../../../src/index.js';
-import { planNodeDrain } from '../../../../src/machines.js';
+import { planNodeDrain } from '../../../../src/drivers/machines/plan.js';
 import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
 import { askedUntil, drive } from '../../../support/pool-driver.js';
 

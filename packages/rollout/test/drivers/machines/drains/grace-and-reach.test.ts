@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { explain, type PoolSnapshot } from '../../../../src/index.js';
-import { planNodeDrain } from '../../../../src/machines.js';
+import { planNodeDrain } from '../../../../src/drivers/machines/plan.js';
 import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
 import { askedUntil, drive } from '../../../support/pool-driver.js';
 

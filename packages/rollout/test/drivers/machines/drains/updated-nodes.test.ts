@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Pod, type Taint } from '@gardener-inplace/api';
 import { explain, type PoolPolicy } from '../../../../src/index.js';
-import { planRollout } from '../../../../src/machines.js';
+import { planRollout } from '../../../../src/drivers/machines/forecast.js';
 import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../../support/pool-driver.js';
 

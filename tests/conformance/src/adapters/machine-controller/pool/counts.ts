@@ -6,7 +6,7 @@ import {
   resolveFenceposts,
   type StatedLimits,
   viewPool,
-} from '@gardener-inplace/rollout/machines';
+} from '@gardener-inplace/rollout/internal';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { decided, movedIn, selectedNow, sizeOf, sizesOf } from './decided.js';
 import { type NodeForm, now, type PoolForm } from './forms.js';

@@ -6,7 +6,7 @@ import {
   type PoolSnapshot,
   type Write,
 } from '@gardener-inplace/rollout';
-import { rehearse, type Rehearsal } from '@gardener-inplace/rollout/machines';
+import { type Rehearsal, rehearse } from '@gardener-inplace/rollout/internal';
 import { now } from './forms.js';
 
 export interface Decided {

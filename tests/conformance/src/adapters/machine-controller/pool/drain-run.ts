@@ -1,11 +1,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { EvictionAnswer } from '@gardener-inplace/rollout';
-import {
-  drainBlockers,
-  drainLimits,
-  exclusiveClaims,
-  planDrain,
-} from '@gardener-inplace/rollout/drain';
+import { drainBlockers, drainLimits, planDrain } from '@gardener-inplace/rollout/drain';
+import { exclusiveClaims } from '@gardener-inplace/rollout/internal';
 import { budgetOf, type BudgetStatus } from './drains.js';
 import { ago, now } from './forms.js';
 

@@ -1,7 +1,6 @@
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
-import { inPlaceConditionFor } from '@gardener-inplace/node-state/marks';
-import { isImpossible } from '@gardener-inplace/rollout/drain';
-import { planNodeDrain } from '@gardener-inplace/rollout/machines';
+import { inPlaceConditionFor } from '@gardener-inplace/node-state/internal';
+import { isImpossible, planNodeDrain } from '@gardener-inplace/rollout/internal';
 import { decided } from './decided.js';
 import { type ConditionForm, type MachineForm, type NodeForm, now } from './forms.js';
 import { sceneOf } from './scene.js';

@@ -1,5 +1,5 @@
 import { type Condition, type Machine, marks, type Node } from '@gardener-inplace/api';
-import { formatAttempt } from '@gardener-inplace/node-state/agent';
+import { formatAttempt } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { ago, type ConditionForm, type NodeForm, now } from './forms.js';
 

@@ -1,6 +1,6 @@
 import { type Machine, marks } from '@gardener-inplace/api';
 import { explain, type PoolPolicy, type PoolSnapshot } from '@gardener-inplace/rollout';
-import { deletionOrder as orderOfDeletion } from '@gardener-inplace/rollout/machines';
+import { deletionOrder as orderOfDeletion } from '@gardener-inplace/rollout/internal';
 import { decided, movedIn, sizesOf, writesTo } from './decided.js';
 import { type MachineForm, now, type PoolForm, type SetForm } from './forms.js';
 import { nameOf, nodesIn } from './objects.js';

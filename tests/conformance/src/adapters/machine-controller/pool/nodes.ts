@@ -1,6 +1,7 @@
 import { type Condition, marks, type Node } from '@gardener-inplace/api';
-import { conditionOf, encodeEffects, mergeCondition } from '@gardener-inplace/node-state/marks';
-import { rehearse } from '@gardener-inplace/rollout/machines';
+import { conditionOf, encodeEffects } from '@gardener-inplace/node-state/marks';
+import { mergeCondition } from '@gardener-inplace/node-state/internal';
+import { rehearse } from '@gardener-inplace/rollout/internal';
 import { decided } from './decided.js';
 import { conditionsOf, held, nodeOf } from './evidence.js';
 import { type ConditionForm, type MachineForm, type NodeForm, now } from './forms.js';

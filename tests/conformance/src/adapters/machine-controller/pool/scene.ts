@@ -6,7 +6,7 @@ import {
   type Node,
 } from '@gardener-inplace/api';
 import type { PoolSnapshot } from '@gardener-inplace/rollout';
-import { templateHashOf } from '@gardener-inplace/rollout/machines';
+import { templateHashOf } from '@gardener-inplace/rollout/internal';
 import { conditionsOf, nodeOf } from './evidence.js';
 import {
   ago,

@@ -1,6 +1,6 @@
 import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { planPool } from '@gardener-inplace/rollout';
-import { budgetOf, rehearse, viewPool } from '@gardener-inplace/rollout/machines';
+import { budgetOf, rehearse, viewPool } from '@gardener-inplace/rollout/internal';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { type DeploymentForm, now } from './forms.js';
 import { sceneOfCounts } from './summary.js';

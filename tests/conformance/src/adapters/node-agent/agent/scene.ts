@@ -7,8 +7,6 @@ import {
 } from '@gardener-inplace/api';
 import {
   createMemoryNode,
-  defaultTimeouts,
-  paths,
   runNodeAgent,
   type Journal,
   type MemoryNode,
@@ -18,7 +16,9 @@ import {
   type Ports,
   type Run,
 } from '@gardener-inplace/node-agent';
-import { nodeAgentSecretOf, noFlags, type InPlaceFlags } from '@gardener-inplace/worker-pool';
+import { defaultTimeouts, paths } from '@gardener-inplace/node-update/internal';
+import { nodeAgentSecretOf, type InPlaceFlags } from '@gardener-inplace/worker-pool';
+import { noFlags } from '@gardener-inplace/worker-pool/internal';
 
 export type PartialFlags = {
   readonly [Flag in keyof InPlaceFlags]?: InPlaceFlags[Flag] extends boolean

@@ -9,11 +9,8 @@ import {
   type Shoot,
   type Unit,
 } from '@gardener-inplace/api';
-import {
-  agentSecretNameOf,
-  buildOperatingSystemConfig,
-  nodeAgentSecretOf,
-} from '@gardener-inplace/worker-pool';
+import { buildOperatingSystemConfig, nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
+import { agentSecretNameOf } from '@gardener-inplace/worker-pool/internal';
 import { imageRegistry } from '../machines/registry.js';
 import { onNode } from './disk.js';
 import { updateCommand } from './operating-system.js';

@@ -1,12 +1,12 @@
 import { createKubeClient, createLogger } from '@gardener-inplace/kube-runtime';
 import {
   memoryHost,
-  startCertificateApprover,
   startKubelets,
   startNodeLifecycle,
   startScheduler,
   startWorkloads,
 } from '@gardener-inplace/simulation';
+import { startCertificateApprover } from '@gardener-inplace/simulation/internal';
 import type { Check } from '../../../checks/check.js';
 import { version } from '../../declared-features/features.js';
 import { checksInCluster, type Cluster } from '../../in-cluster.js';

@@ -2,9 +2,13 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Shoot } from '@gardener-inplace/api';
-import { controlAccess, targetAccess } from '@gardener-inplace/controller';
+import { controlAccess, targetAccess } from '@gardener-inplace/controller/internal';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
-import { agentAccess, agentLeaseAccess, agentSecretAccessTo } from '@gardener-inplace/node-agent';
+import {
+  agentAccess,
+  agentLeaseAccess,
+  agentSecretAccessTo,
+} from '@gardener-inplace/node-agent/internal';
 import { programOf, technicalID } from '@gardener-inplace-tests/cluster';
 import { stringify } from 'yaml';
 import type { Check } from '../../../checks/check.js';

@@ -2,7 +2,10 @@ import { X509Certificate } from 'node:crypto';
 import { resources } from '@gardener-inplace/api';
 import { signingRequest } from '@gardener-inplace-tests/cluster/control-plane';
 import { createKubeClient, type KubeObject, silentLogger } from '@gardener-inplace/kube-runtime';
-import { createCertificateAuthority, startCertificateApprover } from '@gardener-inplace/simulation';
+import {
+  createCertificateAuthority,
+  startCertificateApprover,
+} from '@gardener-inplace/simulation/internal';
 import type { Check } from '../../../checks/check.js';
 import type { Cluster } from '../../in-cluster.js';
 import { eventually, unless } from '../../../checks/eventually.js';

@@ -3,8 +3,7 @@
 // whether they may update the node, and whether it counts against their limits.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { holdsSlot } from '@gardener-inplace/node-state';
-import { decodeNode, poolNamedIn } from '@gardener-inplace/node-state/internal';
+import { decodeNode, holdsSlot, poolNamedIn } from '@gardener-inplace/node-state/internal';
 import { listClosedNodes } from '../../../../core/gates/closing.js';
 import { classifySoak, runningTrial } from '../../../../core/proof/state.js';
 import { collectSlots } from '../../../../core/record/record.js';

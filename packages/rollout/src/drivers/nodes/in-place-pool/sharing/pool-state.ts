@@ -1,6 +1,6 @@
 // Reads what the pools that share nodes have to know about each other.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import { resolvePolicyLimit } from '../../../../core/gates/limit.js';
 import { activeStops } from '../../../../core/observe/failed-workloads.js';
 import { untriedCanaries } from '../../../../core/proof/state.js';

@@ -6,7 +6,7 @@
 // A *tie* arises when two pools store slots at the same time, each without having seen the other's.
 // The pool whose name sorts later loses, and withdraws its slot if the two do not fit together.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import type { Blocker } from '../../../../objects/blocker.js';
 import { lazy, nameOf } from '../../../../objects/helpers.js';
 import type { NodesRecord } from '../../record.js';

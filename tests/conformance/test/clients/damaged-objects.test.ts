@@ -1,5 +1,5 @@
 import { describe, expect, it, jest } from '@jest/globals';
-import * as machine from '../src/index.js';
+import { states } from './entries.js';
 
 // Much of this input is the wrong kind of thing, which gets a warning.
 jest.spyOn(console, 'warn').mockImplementation(() => undefined);
@@ -98,34 +98,32 @@ const values: readonly (readonly [string, unknown])[] = [
 
 const claim = { target: 't', since: now };
 const context = { vocabulary: 'shipped', now, owner: 'us', claim } as const;
-const effects = [...new Set(machine.transitions.flatMap(({ then }) => then))];
+const effects = [...new Set(states.transitions.flatMap(({ then }) => then))];
 const attempt = { bootID: 'b', started: now };
 const limits = { attemptMilliseconds: 1, evictions: 1 };
 const selectsAll = { metadata: { name: 'b' }, spec: { selector: {} } };
 
 /** Every public function that is handed an object of a cluster. */
 const questions: Readonly<Record<string, (odd: never) => unknown>> = {
-  decodeNode: (odd) => machine.decodeNode(odd),
-  readMarks: (odd) => machine.readMarks(odd),
-  lint: (odd) => machine.lint(odd),
-  readiness: (odd) => machine.readiness(odd),
-  conditionOf: (odd) => machine.conditionOf(odd),
+  decodeNode: (odd) => states.decodeNode(odd),
+  readMarks: (odd) => states.readMarks(odd),
+  lint: (odd) => states.lint(odd),
+  readiness: (odd) => states.readiness(odd),
+  conditionOf: (odd) => states.conditionOf(odd),
   hasRelevantChange: (odd) => [
-    machine.hasRelevantChange(odd, {}),
-    machine.hasRelevantChange({}, odd),
+    states.hasRelevantChange(odd, {}),
+    states.hasRelevantChange({}, odd),
   ],
-  encodeEffects: (odd) => effects.map((effect) => machine.encodeEffects(odd, [effect], context)),
-  attemptPatch: (odd) => machine.attemptPatch(odd, attempt),
-  resultPatch: (odd) => machine.resultPatch(odd, 'gep', { result: 'successful', attempt }),
-  parseAttempt: (odd) => machine.parseAttempt(odd),
-  covers: (odd) => [machine.covers(odd, {}), machine.covers(selectsAll as never, odd)],
+  encodeEffects: (odd) => effects.map((effect) => states.encodeEffects(odd, [effect], context)),
+  attemptPatch: (odd) => states.attemptPatch(odd, attempt),
+  resultPatch: (odd) => states.resultPatch(odd, 'gep', { result: 'successful', attempt }),
   drainBlockers: (odd) => [
-    machine.drainBlockers([odd], [selectsAll as never, odd]),
-    machine.drainBlockers([{}], [odd]),
+    states.drainBlockers([odd], [selectsAll as never, odd]),
+    states.drainBlockers([{}], [odd]),
   ],
-  isImpossible: (odd) => machine.isImpossible(odd),
+  isImpossible: (odd) => states.isImpossible(odd),
   forceReason: (odd) =>
-    machine.forceReason({
+    states.forceReason({
       machine: odd,
       node: odd,
       since: now,
@@ -134,7 +132,7 @@ const questions: Readonly<Record<string, (odd: never) => unknown>> = {
       isMeltdown: false,
     }),
   planDrain: (odd) =>
-    machine.planDrain({
+    states.planDrain({
       pods: [odd],
       evictions: {},
       force: undefined,
@@ -142,38 +140,21 @@ const questions: Readonly<Record<string, (odd: never) => unknown>> = {
       now,
       maximumParallel: 1,
     }),
-  podsToDrain: (odd) => machine.podsToDrain([odd, odd]),
-  staysBecause: (odd) => machine.staysBecause(odd),
-  exclusiveClaims: (odd) => machine.exclusiveClaims([odd, odd]),
-  leftAttached: (odd) => machine.leftAttached(odd, [odd], {}),
-  isHealthy: (odd) => machine.isHealthy(odd, odd),
-  judgeHealth: (odd) =>
-    machine.judgeHealth({
-      machine: odd,
-      node: odd,
-      now,
-      healthTimeoutMilliseconds: 1,
-      machines: [odd],
-      missing: 0,
-      isMeltdown: false,
-    }),
-  isPreserved: (odd) => machine.isPreserved(odd, now),
-  deletionOrder: (odd) => machine.deletionOrder([odd, odd], now),
-  poolNameOf: (odd) => machine.poolNameOf(odd),
-  readRecord: (odd) => machine.readRecord(odd),
-  poolRecordOf: (odd) => machine.poolRecordOf([odd, odd]),
-  recordedNodes: (odd) => machine.recordedNodes([odd, odd]),
-  recordHolder: (odd) => machine.recordHolder([odd, odd]),
-  hashOfSet: (odd) => machine.hashOfSet(odd),
-  isSameTemplate: (odd) => machine.isSameTemplate(odd, odd),
-  machineNameOf: (odd) => machine.machineNameOf(odd, 0),
-  setNameOf: (odd) => machine.setNameOf(odd),
-  templateHashOf: (odd) => machine.templateHashOf(odd),
-  viewPool: (odd) => machine.viewPool(odd),
-  planPool: (odd) => machine.planPool(odd, {}, now),
-  explain: (odd) => machine.explain(odd, {}, now),
-  requeueAfter: (odd) => machine.requeueAfter(odd, now),
-  planRollout: (odd) => machine.planRollout(odd, {}, { now }),
+  podsToDrain: (odd) => states.podsToDrain([odd, odd]),
+  exclusiveClaims: (odd) => states.exclusiveClaims([odd, odd]),
+  leftAttached: (odd) => states.leftAttached(odd, [odd], {}),
+  deletionOrder: (odd) => states.deletionOrder([odd, odd], now),
+  poolNameOf: (odd) => states.poolNameOf(odd),
+  readRecord: (odd) => states.readRecord(odd),
+  poolRecordOf: (odd) => states.poolRecordOf([odd, odd]),
+  recordedNodes: (odd) => states.recordedNodes([odd, odd]),
+  recordHolder: (odd) => states.recordHolder([odd, odd]),
+  templateHashOf: (odd) => states.templateHashOf(odd),
+  viewPool: (odd) => states.viewPool(odd),
+  planPool: (odd) => states.planPool(odd, {}, now),
+  explain: (odd) => states.explain(odd, {}, now),
+  requeueAfter: (odd) => states.requeueAfter(odd, now),
+  planRollout: (odd) => states.planRollout(odd, {}, { now }),
 };
 
 describe.each(Object.entries(questions))('%s', (_, ask) => {
@@ -185,7 +166,7 @@ describe.each(Object.entries(questions))('%s', (_, ask) => {
 it('poolSnapshots does not throw whatever its objects are', () => {
   const odd = values.flatMap(([, value]) => around(value)) as never;
   expect(() =>
-    machine.poolSnapshots({
+    states.poolSnapshots({
       deployments: odd,
       machineSets: odd,
       machines: odd,

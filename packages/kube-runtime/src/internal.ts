@@ -1,0 +1,23 @@
+// Unsupported: any release may change these names. They are for this project's other packages and
+// tests. A package that imports them depends on the exact version of this one.
+
+export { missingAccess } from './access-review/missing-access.js';
+export { inClusterNamespace } from './client/access/in-cluster.js';
+export { readKubeconfigContexts } from './client/access/kubeconfig-files.js';
+export { isExpired } from './client/list-all.js';
+export { mergePatchOf } from './client/patch-if-changed.js';
+export { createHttpAgent } from './client/proxy/agent.js';
+export { readServerVersion } from './client/server-version.js';
+export { createBackoff } from './clock/backoff.js';
+export { microTime } from './clock/micro-time.js';
+export { sleep } from './clock/sleep.js';
+export { evictionOutcomeOf } from './eviction/evict-pod.js';
+export { createOwnWrites } from './informer/own-writes.js';
+export { type AccessManifestOptions, accessManifests } from './manifests/access-manifests.js';
+export { programManifests } from './manifests/program-manifests.js';
+export { describeStartFailure } from './process/start-failure.js';
+export { readConfigFile } from './program/config-file.js';
+export { configTypes } from './program/config-schema.js';
+export { type ConfigFormat, defineConfig } from './program/define-config.js';
+export { lineFinder } from './yaml/parse.js';
+export { createAnchors, kubeconfigYaml } from './yaml/values.js';

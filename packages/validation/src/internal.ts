@@ -1,0 +1,9 @@
+// Unsupported: any release may change these names. They are for this project's other packages and
+// tests. A package that imports them depends on the exact version of this one.
+
+export { defaultPool } from './defaulting/default-shoot.js';
+export { shootState, shootUpdate } from './model/shoot-update.js';
+export { runRules } from './rule.js';
+export { type RuleDescription, ruleDescriptions } from './rules/all-rules.js';
+export { pendingLockRules } from './rules/shoot-rules.js';
+export { knownFeatures } from './rules/shoot/kubernetes-minors.js';
