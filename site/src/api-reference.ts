@@ -62,8 +62,8 @@ function findMainApi(entry: DeclarationReflection): DeclarationReflection[] {
     .map(({ text }) => text.trim());
   return [...new Set(names)].map((name) => {
     const declaration = entry.children?.find((each) => each.name === name);
-    if (declaration === undefined || declaration.isDeprecated()) {
-      throw new Error(`the main API of ${entry.name} names ${name}, which is gone or deprecated`);
+    if (declaration === undefined) {
+      throw new Error(`the main API of ${entry.name} names ${name}, which is gone`);
     }
     return declaration;
   });
