@@ -12,8 +12,6 @@ tests:
         values: 1x10
       - series: gardener_inplace_node_reason{pool="reboot", node="metal-4", state="updating", reason="AGENT"}
         values: 1x10
-      - series: gardener_inplace_nodes{pool="shoot--a/old", phase="Failed"}
-        values: 1x10
     alert_rule_test:
       - eval_time: 10m
         alertname: InPlaceNodeFailed
@@ -42,13 +40,6 @@ tests:
               description: |-
                 See the cause, and what to do about it:
                   kubectl inplace explain metal-3
-              runbook_url: docs/monitor.md#inplacenodefailed
-          - exp_labels: { severity: warning, pool: shoot--a/old, phase: Failed }
-            exp_annotations:
-              summary: A node of pool shoot--a/old failed to update.
-              description: |-
-                See the cause, and what to do about it:
-                  kubectl inplace explain old -n shoot--a
               runbook_url: docs/monitor.md#inplacenodefailed
 
   - name: an alert about a pool names its reason, and its node if it has one

@@ -29,12 +29,6 @@ tests:
         values: _x46 1x24 stale
       - series: gardener_inplace_rollout_needs_person{pool="failed", pod="c"}
         values: _x68 1x60
-      - series: gardener_inplace_nodes{pool="earlier-release", phase="Failed", pod="a"}
-        values: 1x40 stale
-      - series: gardener_inplace_nodes{pool="earlier-release", phase="Failed", pod="b"}
-        values: _x46 1x24 stale
-      - series: gardener_inplace_nodes{pool="earlier-release", phase="Failed", pod="c"}
-        values: _x68 1x60
       - series: gardener_inplace_rollout_state{pool="stopped", state="stopped", pod="a"}
         values: 1x40 stale
       - series: gardener_inplace_rollout_state{pool="stopped", state="stopped", pod="b"}
@@ -59,7 +53,6 @@ tests:
         eval_time: 100m
         exp_samples:
           - { labels: '{alertname="InPlaceNodeFailed", pool="failed"}', value: 96 }
-          - { labels: '{alertname="InPlaceNodeFailed", pool="earlier-release"}', value: 96 }
           - { labels: '{alertname="InPlaceRolloutStopped", pool="stopped"}', value: 96 }
           - { labels: '{alertname="InPlaceRolloutNeedsPerson", pool="rolling"}', value: 96 }
           - { labels: '{alertname="InPlaceRolloutStalled", pool="draining"}', value: 11 }

@@ -52,7 +52,7 @@ tests:
         values: 0+0x120
       - series: up{job="gardener-inplace-admission"}
         values: 0+0x120
-      - series: gardener_inplace_nodes{pool="a/workers", phase="Failed"}
+      - series: gardener_inplace_node_reason{pool="a/workers", node="n", state="failed", reason="FAILED"}
         values: 1+0x120
       - series: gardener_inplace_nodes{pool="a/workers", phase="Draining"}
         values: 1+0x120
@@ -103,7 +103,7 @@ tests:
         values: 1+0x120
       - series: gardener_inplace_rollout_state{job="inplace-conductor-stopped", pool="stopped", state="stopped"}
         values: 1+0x120
-      - series: gardener_inplace_nodes{job="inplace-conductor-stopped", pool="stopped", phase="Failed"}
+      - series: gardener_inplace_node_reason{job="inplace-conductor-stopped", pool="other", node="n", state="failed", reason="FAILED"}
         values: 1+0x120
       - series: up{job="inplace-conductor-gone"}
         values: 1+0x30 stale
