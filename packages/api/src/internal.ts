@@ -35,3 +35,5 @@ export { writeKubeletConfig } from './vocabulary/kubelet-config.js';
 export { writeInPlaceSpec, writeOsUpdate } from './vocabulary/operating-system-config.js';
 export { writeOrchestrationType } from './vocabulary/orchestration-type.js';
 export { writePendingWorkers } from './vocabulary/pending-workers.js';
+
+export { nearestNames } from './input/near-misses.js';

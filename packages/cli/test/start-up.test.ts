@@ -25,7 +25,7 @@ describe('starting', () => {
   it('loads no package but the shared helpers before a command is called', async () => {
     const loaded = await loadedBy(join(import.meta.dirname, '../src/index.ts'));
     expect([...loaded].filter((name) => !name.startsWith('/')).sort()).toEqual([
-      '@gardener-inplace/api/helpers',
+      '@gardener-inplace/api/internal',
       'node:util',
     ]);
   });

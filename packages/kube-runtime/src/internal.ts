@@ -21,3 +21,6 @@ export { configTypes } from './program/config-schema.js';
 export { type ConfigFormat, defineConfig } from './program/define-config.js';
 export { lineFinder } from './yaml/parse.js';
 export { createAnchors, kubeconfigYaml } from './yaml/values.js';
+
+export { decodeText, streamAsUtf8, TextError } from './text/decode-text.js';
+export { readTextFile } from './text/read-text-file.js';

@@ -4,4 +4,3 @@ export { parseYaml, parseYamlDocuments, type YamlDocument } from './yaml/parse.j
 export { YamlError } from './yaml/syntax.js';
 export type { Anchors, YamlOptions } from './yaml/values.js';
 export { stringifyYaml } from './yaml/stringify.js';
-export { decodeText, streamAsUtf8, TextError } from './text/decode-text.js';

@@ -1,7 +1,9 @@
 import { createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import { describe, expect, it } from '@jest/globals';
-import * as simulation from '../src/index.js';
+import * as root from '../src/index.js';
+import * as internal from '../src/internal.js';
 
+const simulation = { ...root, ...internal };
 const { signal } = new AbortController();
 const client = await createKubeClient({
   server: { url: 'http://127.0.0.1:1' },
@@ -31,9 +33,11 @@ const start = (name: string, options: unknown, end: unknown) =>
 
 describe('whoever is started says at once what it was not given', () => {
   it('knows every starter', () => {
-    expect(Object.keys(simulation).filter((name) => name.startsWith('start'))).toEqual(
-      Object.keys(starters),
-    );
+    expect(
+      Object.keys(simulation)
+        .filter((name) => name.startsWith('start'))
+        .sort(),
+    ).toEqual(Object.keys(starters));
   });
 
   const cases = Object.entries(starters).flatMap(([name, needed]) =>

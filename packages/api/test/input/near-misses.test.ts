@@ -1,6 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { nearestNames } from '../../src/helpers.js';
-import { nearestName, nearMisses } from '../../src/index.js';
+import { nearestName, nearestNames, nearMisses } from '../../src/input/near-misses.js';
 
 const known = ['now', 'strict', 'rules', 'featureGates'];
 

@@ -1,6 +1,6 @@
 // Reads a file or stdin piece by piece, and converts UTF-16 to UTF-8 on the way.
 import { createReadStream } from 'node:fs';
-import { decodeText, streamAsUtf8, TextError } from '@gardener-inplace/kube-runtime/yaml';
+import { decodeText, streamAsUtf8, TextError } from '@gardener-inplace/kube-runtime/internal';
 import { Problem } from '../problem/problem.js';
 import {
   type FileSource,

@@ -1,5 +1,5 @@
 // Suggests what a user may have meant by a mistyped command, flag, value or name.
-import { nearestNames } from '@gardener-inplace/api/helpers';
+import { nearestNames } from '@gardener-inplace/api/internal';
 
 /** A longer list would not help, so nothing is suggested then. */
 const maxSuggestions = 3;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resources } from '@gardener-inplace/api';
-import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
+import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/internal';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { interruptAt, type ShootCluster, startShootCluster } from '../conductor/shoot-cluster.js';
 import { webPod } from './pods.js';

@@ -4,7 +4,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { decodeText, TextError } from '@gardener-inplace/kube-runtime/yaml';
+import { decodeText, TextError } from '@gardener-inplace/kube-runtime/internal';
 import type { Call } from '@gardener-inplace/rollout';
 import { CallFailure, formatErrorCode } from './failure.js';
 

@@ -1,7 +1,7 @@
 import { TextError } from '../text/decode-text.js';
 import { describeReadFailure, readTextFile } from '../text/read-text-file.js';
 import { parseYaml } from '../yaml/parse.js';
-import { parseSyntax, YamlError } from '../yaml/syntax.js';
+import { YamlError } from '../yaml/syntax.js';
 import { ConfigError } from './config-error.js';
 
 /** The size limit of a ConfigMap. */
@@ -54,21 +54,5 @@ export function parseConfigYaml(
     throw error instanceof YamlError
       ? notYaml(error.message, helps[error.code] ?? 'correct the YAML')
       : error;
-  }
-}
-
-/**
- * Whether YAML is nested about 200 levels deep or more. Call it before a recursive parser: running
- * out of stack can abort the process instead of throwing. The parsers of this package check it
- * themselves.
- *
- * @example isYamlTooDeep('['.repeat(1000)); // true
- */
-export function isYamlTooDeep(text: string): boolean {
-  try {
-    parseSyntax(text);
-    return false;
-  } catch (error) {
-    return error instanceof YamlError && error.code === 'TOO_DEEP';
   }
 }

@@ -70,6 +70,18 @@ describe('a configuration with a schema', () => {
     expect(() => format.parse(text, 'a.yaml')).toThrow(message);
   });
 
+  it.each([undefined, 5, Buffer.from('name: a')])('refuses %j in place of YAML', (content) => {
+    expect(() => format.parse(content as never, 'a.yaml')).toThrow('a.yaml: is not a string');
+  });
+
+  it('says what to do when the file is missing', async () => {
+    await expect(readConfigFile('/nowhere/a.yaml')).rejects.toMatchObject({
+      code: 'CONFIG_UNREADABLE',
+      message: "/nowhere/a.yaml: the file can't be read (ENOENT)",
+      facts: { object: '/nowhere/a.yaml', help: 'name a readable YAML file with --config' },
+    });
+  });
+
   it('is read from UTF-16, but not from Windows-1252 or a file over 1 MiB', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'config-'));
     const file = join(folder, 'a.yaml');

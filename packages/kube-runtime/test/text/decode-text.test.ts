@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from '@jest/globals';
-import { decodeText, streamAsUtf8 } from '../../src/yaml.js';
+import { decodeText, streamAsUtf8 } from '../../src/text/decode-text.js';
 
 const text = 'a: 1\r\nb: Müller 😀\r\n';
 const utf16 = (given: string) => Buffer.from(given, 'utf16le');

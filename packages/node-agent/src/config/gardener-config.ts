@@ -2,8 +2,13 @@
 // agent takes the API server, the name of its Secret and the tokens to sync from that file.
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { durationMilliseconds } from '@gardener-inplace/api';
-import { type ConfigSchema, configTypes, defineConfig } from '@gardener-inplace/kube-runtime';
-import { decodeText, TextError } from '@gardener-inplace/kube-runtime/yaml';
+import type { ConfigSchema } from '@gardener-inplace/kube-runtime';
+import {
+  configTypes,
+  decodeText,
+  defineConfig,
+  TextError,
+} from '@gardener-inplace/kube-runtime/internal';
 import type { TokenFile } from '@gardener-inplace/node-update';
 import {
   type GardenerTokens,

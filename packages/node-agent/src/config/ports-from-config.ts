@@ -5,8 +5,8 @@ import {
   createKubeClient,
   type KubeClientOptions,
   type Logger,
-  readTextFile,
 } from '@gardener-inplace/kube-runtime';
+import { readTextFile } from '@gardener-inplace/kube-runtime/internal';
 import type { ImageExtractor } from '@gardener-inplace/node-update';
 import {
   createTokenKeeper,

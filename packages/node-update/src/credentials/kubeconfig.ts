@@ -1,8 +1,5 @@
-import {
-  decodeText,
-  kubeconfigYaml,
-  parseYamlDocuments,
-} from '@gardener-inplace/kube-runtime/yaml';
+import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
+import { decodeText, kubeconfigYaml } from '@gardener-inplace/kube-runtime/internal';
 
 export type KubeconfigFields = Readonly<Record<string, unknown>>;
 

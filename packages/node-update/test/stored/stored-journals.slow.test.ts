@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Secret } from '@gardener-inplace/api';
-import { type Journal, type MemoryNode, paths } from '../../src/index.js';
+import type { Journal, MemoryNode } from '../../src/index.js';
+import { paths } from '../../src/paths.js';
 import { readStates, type StoredNode, wakeUp } from './stored-node.js';
 import { ordered, osRelease, superviseUntilIdle } from './updates.js';
 

@@ -1,5 +1,5 @@
 // Checks the names of time zones, and converts between local times and UTC with the help of `Intl`.
-import { nearestName, requireTime } from '@gardener-inplace/api';
+import { nearestName, requireTime } from '@gardener-inplace/api/internal';
 import { day, formatTime, minute, timestamp } from '../objects/time.js';
 
 /**

@@ -21,6 +21,6 @@ it('imports no public function of node-state that has an unchecked version with 
     file.endsWith('.ts'),
   );
   const imported = files.flatMap((file) => publicNamesIn(file).map((name) => ({ file, name })));
-  expect(imported.map(({ name }) => name)).toContain('holdsSlot');
+  expect(imported.map(({ name }) => name)).toContain('transitionNode');
   expect(imported.filter(({ name }) => name in internal)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 // Reads a conductor's record that is stored in parts. Such a record has some keys of its policy in
 // `morePolicy`, and some fields of its progress in `moreProgress`. We store a record whole.
-import { isRecord } from '@gardener-inplace/api';
+import { isRecord } from '@gardener-inplace/api/internal';
 import { checkPolicyInUse } from '../../policy/check.js';
 import { type CanonicalPolicy, configuredEntries } from '../../policy/policy.js';
 import { formatProgress, parseProgress, readProgress } from '../../core/record/progress-format.js';
