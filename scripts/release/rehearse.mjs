@@ -16,12 +16,14 @@ import { mixes } from './mixed-pools.mjs';
 import { installIntoPnpmProject, installIntoPnpmWorkspace } from './pnpm-projects.mjs';
 import { publish, publishFix, setVersions } from './publishing.mjs';
 import { mixWith, rollBackTo } from './rollback.mjs';
+import { checkSamples } from './samples.mjs';
 import { createSandbox, support } from './sandbox.mjs';
 import { tryWithJest, oldestTypeScript, tryWithVite, tryWithVitest } from './toolchains.mjs';
 
 const usage = `Usage: npm run check -- release [--all] [--only TEXT] [--keep]
 
 Releases a copy of the working tree to temporary registries on loopback, and tries the result as a user.
+Its first step is \`npm run check -- samples\`, which also runs alone.
   --all   also try pnpm, yarn, Vite, jest, vitest and the oldest TypeScript; run this before a release
   --only  run the steps with this text in their title, and those that they build on
   --keep  keep the temporary folder`;
@@ -44,12 +46,14 @@ const stepWith = (revision, title, run) => ({
 /**
  * @returns {{
  *   title: string,
- *   run: (sandbox: import('./sandbox.mjs').Sandbox) => Promise<void>,
+ *   run: (sandbox: import('./sandbox.mjs').Sandbox) => Promise<number | void>,
  *   isEssential?: boolean,
  *   skip?: string
  * }[]}
  */
 const stepsFor = (all, previous) => [
+  // Without the history it fails, because the suite must not pass without this step.
+  { title: "the latest release's samples and examples", run: () => checkSamples([]) },
   ...[11, 12].flatMap((major) => [
     { title: `npm ${major}: npx from a git URL runs the quickstart`, run: npxFromGit(major) },
     { title: `npm ${major}: npm install from a git URL`, run: installFromGit(major) },

@@ -1,4 +1,5 @@
 import { rehearse } from '../release/rehearse.mjs';
+import { checkSamples } from '../release/samples.mjs';
 import { withLogs } from '../suites/logs.mjs';
 import { verify } from '../suites/verify.mjs';
 import { build, compile } from './build.mjs';
@@ -101,6 +102,10 @@ const singles = {
   'node-matrix': {
     about: 'the quick and the slow tests, on the other supported versions of Node',
     run: afterBuild('node-matrix', (args) => node([inRoot('scripts/node-matrix.mjs'), ...args])),
+  },
+  samples: {
+    about: "the latest release's samples and examples, on today's packages",
+    run: checkSamples,
   },
   release: { about: 'a rehearsal of a release, with registries on loopback', run: rehearse },
 };

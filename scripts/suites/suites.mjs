@@ -132,7 +132,7 @@ export const suites = [
   },
   {
     name: 'release',
-    after: 'packaging, dependencies, stored data, image, chart',
+    after: 'exports, packaging, dependencies, stored data, image, chart',
     command: 'npm run check -- release',
     long: 'npm run check -- release --all',
     needsConda: true,

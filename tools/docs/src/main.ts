@@ -5,15 +5,16 @@ import { parseArgs } from 'node:util';
 import { isRunnable } from './blocks.js';
 import { pagesIn } from './find-pages.js';
 import { formProblems } from './form.js';
-import { isManual, type Page, parsePage } from './page.js';
+import { forEachCluster, formatFailure, isManual, type Page, parsePage } from './page.js';
 import { needsPromtool, providePromtool } from './promtool.js';
 import { fillStore } from './store.js';
+import { Tally } from './tally.js';
 import { allTasks, taskProblems, withSamplePool } from './tasks.js';
 
 const root = join(import.meta.dirname, '../../..');
 const exists = (path: string): boolean => existsSync(join(root, path));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-const count = { passed: 0, failed: 0, skipped: 0 };
+const tally = new Tally();
 
 /**
  * A page that a program prints has no room for hidden setup, so that is kept in a page of its own.
@@ -23,15 +24,6 @@ function withSetup(page: Page, all: readonly Page[]): Page {
   return setup === undefined
     ? page
     : { ...setup, ...page, blocks: [...setup.blocks, ...page.blocks] };
-}
-
-/** A page that names several clusters runs once in each. */
-const forEachCluster = (page: Page): readonly Page[] =>
-  page.cluster?.split(', ').map((cluster) => ({ ...page, cluster })) ?? [page];
-
-function report(title: string, failures: readonly string[]): void {
-  count[failures.length === 0 ? 'passed' : 'failed'] += 1;
-  console.log([`${failures.length === 0 ? 'ok  ' : 'FAIL'} ${title}`, ...failures].join('\n'));
 }
 
 async function runPages(queue: Page[], kept: string | undefined): Promise<void> {
@@ -58,19 +50,20 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
       page = queue.shift()
     ) {
       if (binaries === undefined && needsBinaries(page)) {
-        count.skipped += 1;
-        console.log(`skip ${page.path}: needs the programs of \`npm run control-plane\``);
+        tally.skip(`${page.path}: needs the programs of \`npm run control-plane\``);
         continue;
       }
       if (lacksPromtool && page.blocks.some(needsPromtool)) {
-        count.skipped += 1;
-        console.log(
-          `skip part of ${page.path}: promtool is not installed, and apt-get could not download it`,
+        tally.skip(
+          `part of ${page.path}: promtool is not installed, and apt-get could not download it`,
         );
         page = { ...page, blocks: page.blocks.filter((block) => !needsPromtool(block)) };
       }
-      const failures = await runPage(page, workspace).catch((error: Error) => [error.message]);
-      report(`${page.path} (${page.blocks.filter(isRunnable).length} blocks)`, failures);
+      const failures = await runPage(page, workspace).then(
+        (all) => all.map(formatFailure),
+        (error: Error) => [error.message],
+      );
+      tally.report(`${page.path} (${page.blocks.filter(isRunnable).length} blocks)`, failures);
     }
   };
   try {
@@ -110,7 +103,7 @@ const prefixes = positionals.map(normalize);
 const isChosen = (text: string): boolean =>
   prefixes.length === 0 || prefixes.some((prefix) => text.startsWith(prefix));
 const unknown = prefixes.filter((prefix) => !pages.some(({ path }) => path.startsWith(prefix)));
-report('widths, links and lengths', [
+tally.report('widths, links and lengths', [
   ...unknown.map((path) => `${path}: no such page`),
   ...formProblems(pages, exists, read).filter(isChosen),
   ...taskProblems(pages).filter(isChosen),
@@ -127,8 +120,7 @@ const runnable = [tasksTogether, ...pages.map((page) => withSamplePool(page, pag
       values.only === undefined || (cluster === 'real') === (values.only === 'real-cluster'),
   );
 if (values.only !== undefined && runnable.length === 0) {
-  report(`--only ${values.only}`, ['no page has blocks to run']);
+  tally.report(`--only ${values.only}`, ['no page has blocks to run']);
 }
 if (!values.form && runnable.length > 0) await runPages(runnable, values.keep);
-console.log(`${count.passed} passed, ${count.failed} failed, ${count.skipped} skipped`);
-process.exitCode = count.failed === 0 ? 0 : 1;
+process.exitCode = tally.close();

@@ -23,6 +23,20 @@ export interface Page {
   cluster?: string;
 }
 
+/** A block that did not do what its page says. */
+export interface Failure {
+  readonly path: string;
+  readonly line: number;
+  readonly problem: string;
+}
+
+export const formatFailure = ({ path, line, problem }: Failure): string =>
+  `${path}:${line}: ${problem}`;
+
+/** A page that names several clusters runs once in each. */
+export const forEachCluster = (page: Page): readonly Page[] =>
+  page.cluster?.split(', ').map((cluster) => ({ ...page, cluster })) ?? [page];
+
 const markdown = new MarkdownIt({ html: true });
 
 export function parsePage(path: string, text: string): Page {

@@ -7,12 +7,12 @@ import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { isRunnable, runBlock } from './blocks.js';
 import { keepBusy, nodes } from './busy-cluster.js';
 import { npmScript } from './npm.js';
-import { isReadme, type Page } from './page.js';
+import { type Failure, isReadme, type Page } from './page.js';
 import { promtoolFolder } from './promtool.js';
 import { createShell } from './shell.js';
 
 export interface Workspace {
-  /** The checkout. */
+  /** What the pages see as the reader's clone. */
   readonly root: string;
   /** A temporary folder with the installed packages in `store`. */
   readonly scratch: string;
@@ -32,7 +32,7 @@ export const needsBinaries = ({ cluster, blocks }: Page): boolean =>
  * Runs the blocks of a page in order, in a folder and a cluster of its own. Resolves with the
  * failures.
  */
-export async function runPage(page: Page, workspace: Workspace): Promise<string[]> {
+export async function runPage(page: Page, workspace: Workspace): Promise<Failure[]> {
   const folder = createFolder(page, workspace);
   const shell = createShell(folder, environment(page, folder, workspace), workspace.signal);
   const cluster = page.cluster === undefined ? undefined : await startCluster(page.cluster);
@@ -42,10 +42,10 @@ export async function runPage(page: Page, workspace: Workspace): Promise<string[
       page.cluster === 'real'
         ? [{ line: 1, language: 'sh', attributes: {}, code: installCrds }]
         : [];
-    const failures: string[] = [];
+    const failures: Failure[] = [];
     for (const block of [...setup, ...page.blocks.filter(isRunnable)]) {
-      const failure = await runBlock(block, folder, shell);
-      if (failure !== undefined) failures.push(`${page.path}:${block.line}: ${failure}`);
+      const problem = await runBlock(block, folder, shell);
+      if (problem !== undefined) failures.push({ path: page.path, line: block.line, problem });
     }
     return failures;
   } finally {

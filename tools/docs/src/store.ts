@@ -7,8 +7,15 @@ import { noRegistry } from './npm.js';
 /**
  * Installs every package from its tarball in `store`, outside the checkout, for the pages that have
  * no install line.
+ *
+ * @param others packages to install from the registry, as `NAME@RANGE`
  */
-export async function fillStore(root: string, store: string, signal: AbortSignal): Promise<void> {
+export async function fillStore(
+  root: string,
+  store: string,
+  signal: AbortSignal,
+  others: readonly string[] = [],
+): Promise<void> {
   const run = (cwd: string, program: string, ...args: readonly string[]) =>
     promisify(execFile)(program, args, { cwd, signal });
   const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
@@ -41,5 +48,6 @@ export async function fillStore(root: string, store: string, signal: AbortSignal
     '--ignore-scripts',
     '--prefer-offline',
     ...tarballs,
+    ...others,
   );
 }
