@@ -9,14 +9,24 @@ const attributeNames = ['file', 'add-to', 'exit', 'until', 'covered-by', 'lines'
 type Exists = (path: string) => boolean;
 type Read = (path: string) => string;
 
-/** What is wrong with the pages without running anything, each as `path:line: problem`. */
-export function formProblems(pages: readonly Page[], exists: Exists, read: Read): string[] {
+/**
+ * What is wrong with the pages without running anything, each as `path:line: problem`.
+ *
+ * @param release the full hash of the latest release, the only commit that a page may name
+ */
+export function formProblems(
+  pages: readonly Page[],
+  exists: Exists,
+  read: Read,
+  release: string,
+): string[] {
   return pages.flatMap((page) => {
     const problemsByLine: (readonly [line: number, problem: string | undefined])[] = [
       [1, lengthProblem(page)],
       ...page.lines.map(
         (text, index) => [index + 1, widthProblem(text, page.rows.has(index + 1))] as const,
       ),
+      ...page.lines.map((text, index) => [index + 1, commitProblem(text, release)] as const),
       ...(isManual(page.path) ? page.lines : []).map(
         (text, index) => [index + 1, historyProblem(text)] as const,
       ),
@@ -39,11 +49,18 @@ const widthProblem = ({ length }: string, isRow: boolean): string | undefined =>
     ? `the line is ${length} characters wide; the limit is ${width}`
     : undefined;
 
-const commitHash = /(?:`|commit )(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,8}|[\da-f]{40})\b(?!-)`?/;
+/** Seven, eight or forty hexadecimal digits that are not part of a name or an address. */
+const commitHash = /(?<![\w/#.:=-])(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,8}|[\da-f]{40})\b(?!-)/g;
+
+function commitProblem(text: string, release: string): string | undefined {
+  const other = text.match(commitHash)?.find((hash) => !release.startsWith(hash));
+  return other && `"${other}" is history; a page names no commit but the latest release`;
+}
+
 const pastRelease = /\b(?:earlier releases?|new since)\b/i;
 
 function historyProblem(text: string): string | undefined {
-  const match = commitHash.exec(text) ?? pastRelease.exec(text);
+  const match = pastRelease.exec(text);
   return match === null
     ? undefined
     : `"${match[0]}" is history; describe the product as it is today`;

@@ -2,11 +2,14 @@ import { expect, it } from '@jest/globals';
 import { formProblems } from '../src/form.js';
 import { parsePage } from '../src/page.js';
 
+const release = 'abc1234'.padEnd(40, '0');
+
 const problemsOf = (text: string, path = 'docs/a.md') =>
   formProblems(
     [parsePage(path, text), parsePage('docs/b.md', '# The `roll` command')],
     (file) => [path, 'docs/b.md'].includes(file),
     () => 'stage npm test',
+    release,
   );
 
 it.each([
@@ -17,6 +20,8 @@ it.each([
   ],
   ['a wide row of a table', `| a | b |\n| - | - |\n| a | ${'x'.repeat(120)} |`],
   ['a number and a word that look like hashes', '`1048576` is `defaced`'],
+  ['the latest release', `\`abc1234\`, abc12340 or commit ${release}`],
+  ['a hash in a name or an address', 'pool-def5678 https://example.org/commit/def5678'],
   ['a link in code', '`[a](gone.md)`'],
   [
     'a command that the covering file has',
@@ -30,7 +35,6 @@ it.each([
 it.each([
   [':2: the line is 121', `\n${'x'.repeat(121)}`],
   [':1: the line is 121', `| ${'x'.repeat(117)} |`],
-  ['"`19d03a0`" is history', 'An agent from `19d03a0` ignores it.'],
   ['"Earlier releases" is history', 'Earlier releases ignored them.'],
   ['docs/gone.png does not exist', '![a](gone.png)'],
   ['docs/gone.md does not exist', '[a]\n\n[a]: ../docs/gone.md'],
@@ -47,12 +51,13 @@ it.each([
   expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]);
 });
 
-it('lets only the pages for maintainers name a commit', () => {
-  const text = 'From `19d03a0`';
-  expect(problemsOf(text, 'docs/upgrading.md')).toEqual([
-    expect.stringContaining(':1: "`19d03a0`" is history'),
-  ]);
-  expect(problemsOf(text, 'docs/maintainers/builds-from-source.md')).toEqual([]);
+it.each([
+  ['docs/upgrading.md', 'From `def5678`'],
+  ['docs/upgrading.md', 'From `abc1234`, or from `def5678`'],
+  ['docs/maintainers/releasing.md', 'From commit def5678'],
+  ['tests/README.md', 'The chart of def5678.'],
+])('refuses another commit than the release in %s: %s', (path, text) => {
+  expect(problemsOf(text, path)).toEqual([expect.stringContaining(':1: "def5678" is history')]);
 });
 
 it('holds READMEs to 20 to 60 lines', () => {
