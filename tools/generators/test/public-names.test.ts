@@ -44,3 +44,23 @@ it('lists the values and types of every entry but internal', () => {
     '',
   ]);
 });
+
+it('refuses the functions that would always hold in an if', () => {
+  const index = `type Result<T> = { ok: true; value: T } | { ok: false };
+    export declare function isSame(a: string): Result<boolean>;
+    export declare const needsDrain: (node: object) => { reason: string };
+    export declare function crossesMinor(a: string): Result<boolean>;
+    export declare function isReady(node: object): boolean;
+    export declare function isText(value: unknown): value is string;
+    export declare function minorSkipResult(a: string): Result<boolean>;
+    export declare function issuesOf(node: object): string[];
+    /** @deprecated Use minorSkipResult. */
+    export declare function skipsMinor(a: string): Result<boolean>;`;
+  const { problems = [] } = listNames(readSample({ index }));
+  expect(problems.map((problem) => problem.split(' ')[1]).sort()).toEqual([
+    'crossesMinor',
+    'isSame',
+    'needsDrain',
+    'skipsMinor',
+  ]);
+});

@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 import ts from 'typescript';
 import { blocks } from '../markdown.js';
 import { type Generated, root } from '../output.js';
+import { findMisleadingNames } from './misleading-names.js';
 
 const sourceCondition = '@gardener-inplace/source';
 
@@ -23,6 +24,7 @@ interface EntryNames {
   /** What exists at run time. A class is a value. */
   readonly values: readonly string[];
   readonly types: readonly string[];
+  readonly problems: readonly string[];
 }
 
 function findEntries(packages: string, folder: string): Entry[] {
@@ -42,7 +44,8 @@ function readNames(program: ts.Program, { name, file }: Entry): EntryNames {
   if (module === undefined) throw new Error(`${file} is not a module`);
   const values = checker.getPropertiesOfType(checker.getTypeOfSymbol(module));
   const types = checker.getExportsOfModule(module).filter((symbol) => !values.includes(symbol));
-  return { entry: name, values: sortedNames(values), types: sortedNames(types) };
+  const problems = findMisleadingNames(checker, values).map((problem) => `${name}: ${problem}`);
+  return { entry: name, values: sortedNames(values), types: sortedNames(types), problems };
 }
 
 const sortedNames = (symbols: readonly ts.Symbol[]): string[] =>
@@ -83,7 +86,7 @@ export function listNames(entries: readonly EntryNames[]): Generated {
     ...entries.map(renderEntry),
   );
   const list = { path: 'tools/public-api/names.generated.txt', text: `${lines.join('\n')}\n` };
-  return { outputs: [list] };
+  return { outputs: [list], problems: entries.flatMap(({ problems }) => problems) };
 }
 
 export const publicNames = (): Generated => listNames(readEntries(join(root, 'packages')));
