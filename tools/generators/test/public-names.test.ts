@@ -64,3 +64,15 @@ it('refuses the functions that would always hold in an if', () => {
     'skipsMinor',
   ]);
 });
+
+it.each([
+  [150, []],
+  [151, [expect.stringContaining('301 values, and the limit is 300')]],
+])('counts the same names in two entries twice: 150 and %d', (length, problems) => {
+  const names = Array.from({ length }, (_, index) => `name${index}`);
+  const entries = [
+    { entry: 'api', values: names.slice(0, 150), types: ['Shoot'], problems: [] },
+    { entry: 'api/helpers', values: names, types: [], problems: [] },
+  ];
+  expect(listNames(entries).problems).toEqual(problems);
+});

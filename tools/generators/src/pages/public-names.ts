@@ -6,6 +6,9 @@ import { blocks } from '../markdown.js';
 import { type Generated, root } from '../output.js';
 import { findMisleadingNames } from './misleading-names.js';
 
+/** The most values that all public entries may have together. */
+const valueLimit = 300;
+
 const sourceCondition = '@gardener-inplace/source';
 
 interface Manifest {
@@ -86,7 +89,13 @@ export function listNames(entries: readonly EntryNames[]): Generated {
     ...entries.map(renderEntry),
   );
   const list = { path: 'tools/public-api/names.generated.txt', text: `${lines.join('\n')}\n` };
-  return { outputs: [list], problems: entries.flatMap(({ problems }) => problems) };
+  const problems = entries.flatMap((entry) => entry.problems);
+  if (total > valueLimit) {
+    problems.push(
+      `The public entries have ${total} values, and the limit is ${valueLimit}. Move what only our packages need to an \`internal\` entry.`,
+    );
+  }
+  return { outputs: [list], problems };
 }
 
 export const publicNames = (): Generated => listNames(readEntries(join(root, 'packages')));
