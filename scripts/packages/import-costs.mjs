@@ -17,7 +17,7 @@ const imports = [
   { from: 'declared-features', names: 'matchNode', ceiling: 1500 },
   { from: 'rollout', names: 'holdOf', ceiling: 2000 },
   { from: 'validation', names: 'toStatus', ceiling: 1000 },
-  { from: 'worker-pool', names: 'advanceRotations', ceiling: 2500 },
+  { from: 'worker-pool', names: 'manualConstraint', ceiling: 2500 },
 ];
 
 const measureImport = async ({ from, names }, folder) => {
