@@ -195,6 +195,14 @@ it.each([
   });
 });
 
+it('a CA file may have comments in any encoding', async () => {
+  const { tlsUrl, callers } = await startServer();
+  const bundle = Buffer.from(`# Müller GmbH\n${certificates.authority}`, 'latin1');
+  const cluster = `certificate-authority: ${await write('bundle', bundle)}`;
+  await readNode(await open({ kubeconfig: form({ cluster }).replace('SERVER', tlsUrl) }));
+  expect(callers).toEqual(['Bearer t']);
+});
+
 it('a token file may be UTF-16', async () => {
   const { tlsUrl, callers } = await startServer();
   const tokenFile = await write('token', utf16('t\r\n'));

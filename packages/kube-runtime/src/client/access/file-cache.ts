@@ -9,8 +9,12 @@ import { type Clock, systemClock } from '../../clock/clock.js';
 const freshMilliseconds = 10_000;
 
 export interface FileCache {
-  /** The file's content, at most ten seconds old. */
-  read(path: string): Promise<string>;
+  /**
+   * The file's content, at most ten seconds old.
+   *
+   * @param load Default: reads the file as text.
+   */
+  read(path: string, load?: (path: string) => Promise<string>): Promise<string>;
   forget(): void;
 }
 
@@ -18,12 +22,12 @@ export interface FileCache {
 export const createFileCache = (clock: Clock = systemClock): FileCache => {
   const cached = new Map<string, { readonly at: number; readonly content: Promise<string> }>();
   return {
-    read: (path) => {
+    read: (path, load = readTextFile) => {
       const known = cached.get(path);
       if (known !== undefined && clock.monotonic() - known.at < freshMilliseconds) {
         return known.content;
       }
-      const content = readTextFile(path).catch((failure: unknown) => {
+      const content = load(path).catch((failure: unknown) => {
         throw new KubeError({
           code: 0,
           reason: 'ClientCredentials',

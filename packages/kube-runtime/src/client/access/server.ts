@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
 import { KubeError } from '../error.js';
@@ -130,9 +131,12 @@ const expecting = (name: string): TlsFacts =>
         checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
       };
 
+/** TLS ignores what is outside the PEM markers, so a bundle's comments may have any encoding. */
+const readPem = (path: string): Promise<string> => readFile(path, 'utf8');
+
 const tls = async (server: ServerOptions, files: FileCache): Promise<TlsFacts> => {
   const either = async (data: string | undefined, file: string | undefined) =>
-    data ?? (file === undefined ? undefined : await files.read(file));
+    data ?? (file === undefined ? undefined : await files.read(file, readPem));
   const ca =
     (await either(server.caData, server.caFile)) ??
     (server.insecure === true ? undefined : await systemRoots());
