@@ -40,7 +40,9 @@ export function zoneAdvice(name: string): string {
     return `name a city, or write ${fixedZone} (the sign is inverted) for an offset that ignores daylight saving time`;
   }
 
-  const suggestion = nearestName(name, Intl.supportedValuesOf('timeZone'));
+  const zones = Intl.supportedValuesOf('timeZone');
+  const city = name.replace(/.*\//, '').trim().replaceAll(' ', '_');
+  const suggestion = zones.find((zone) => zone.endsWith(`/${city}`)) ?? nearestName(name, zones);
   if (suggestion !== undefined) return `did you mean ${suggestion}?`;
   return 'name a region and a city of the tz database, such as Europe/London';
 }
