@@ -66,6 +66,7 @@ describe('a typo', () => {
     ['roll workers --canry 1', '--canary'],
     ['roll workers -canary=1', '--canary'],
     ['--namspace foo status', '--namespace'],
+    ['status --ALL', '--all-namespaces'],
     ['status -o jsno', 'json'],
     ['simulate --order zone-by-zoen', 'zone-by-zone'],
     ['drain-check --fail-on block', 'blocks'],

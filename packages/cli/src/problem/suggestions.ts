@@ -27,5 +27,5 @@ function findSimilarWords(typed: string, known: readonly string[]): readonly str
   const candidates = [...new Set(known)];
   const nearest = nearestNames(typed, candidates);
   if (nearest.length > 0) return nearest;
-  return candidates.filter((candidate) => candidate.startsWith(typed));
+  return candidates.filter((candidate) => candidate.toLowerCase().startsWith(typed.toLowerCase()));
 }
