@@ -29,6 +29,7 @@ if (scratch === undefined) throw new Error('Run `npm run check -- samples`.');
 const root = join(import.meta.dirname, '../../../..');
 const release = join(scratch, 'release');
 const examples = findExamples(release);
+if (examples.length === 0) throw new Error('The release has no example.');
 const prefixes = wanted.map(normalize);
 const isChosen = (path: string): boolean =>
   prefixes.length === 0 || prefixes.some((prefix) => path.startsWith(prefix));
