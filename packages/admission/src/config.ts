@@ -1,6 +1,10 @@
 import { parseVersion } from '@gardener-inplace/api';
-import type { ConfigProblem, ConfigSchema } from '@gardener-inplace/kube-runtime';
-import { configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime/internal';
+import {
+  type ConfigProblem,
+  type ConfigSchema,
+  readConfigFile,
+} from '@gardener-inplace/kube-runtime';
+import { configTypes, defineConfig } from '@gardener-inplace/kube-runtime/internal';
 import { allQuestions, type WebhookQuestion } from './questions.js';
 
 /** The configuration file of `gardener-inplace-admission`. */

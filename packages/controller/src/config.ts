@@ -1,8 +1,12 @@
 // The configuration file of `gardener-inplace-controller`: its fields, parsing and validation.
 import { parseVersion } from '@gardener-inplace/api';
 import { isRecord } from '@gardener-inplace/api/internal';
-import type { ConfigProblem, ConfigSchema } from '@gardener-inplace/kube-runtime';
-import { configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime/internal';
+import {
+  type ConfigProblem,
+  type ConfigSchema,
+  readConfigFile,
+} from '@gardener-inplace/kube-runtime';
+import { configTypes, defineConfig } from '@gardener-inplace/kube-runtime/internal';
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import { policySchema } from '@gardener-inplace/rollout/policy';
 import { commandProblems } from './calls/policy.js';

@@ -51,6 +51,7 @@ export { informerCheck, waitForSync } from './informer/informer-check.js';
 export { createInformer, type Informer, type InformerOptions } from './informer/informer.js';
 export { type Indexers, keyOf } from './informer/store.js';
 export { ConfigError, type ConfigErrorFacts, type ConfigProblem } from './program/config-error.js';
+export { readConfigFile } from './program/config-file.js';
 export type { ConfigSchema } from './program/config-schema.js';
 export { type Program, type ProgramContext, runProgram } from './program/program.js';
 export type { Manifest } from './manifests/access-manifests.js';

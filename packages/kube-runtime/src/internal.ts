@@ -16,7 +16,6 @@ export { createOwnWrites } from './informer/own-writes.js';
 export { type AccessManifestOptions, accessManifests } from './manifests/access-manifests.js';
 export { programManifests } from './manifests/program-manifests.js';
 export { describeStartFailure } from './process/start-failure.js';
-export { readConfigFile } from './program/config-file.js';
 export { configTypes } from './program/config-schema.js';
 export { type ConfigFormat, defineConfig } from './program/define-config.js';
 export { lineFinder } from './yaml/parse.js';

@@ -214,8 +214,6 @@ function toFieldError<Context>(
 /**
  * Runs built-in or custom rules against a context and returns their errors.
  *
- * To run only some of the built-in rules, import them from `@gardener-inplace/validation/rules`.
- *
  * ```ts
  * runRules([noMinorVersionSkip], shootUpdate(old, shoot, {}));
  * ```

@@ -17,8 +17,8 @@ export interface Version {
 
 /**
  * Reads a version loosely: an optional `v`, one to three numbers (leading zeros are fine),
- * `-prerelease`, `+build`. A Debian suffix (`~`) is not part of this grammar. Numbers above 2^53 -
- * 1 are refused, and so are strings of more than 256 characters.
+ * `-prerelease`, `+build`. A Debian suffix (`~`) is not part of this grammar. Numbers above
+ * 2^53 - 1 are refused, and so are strings of more than 256 characters.
  *
  * ```ts
  * parseVersion('v1.31');

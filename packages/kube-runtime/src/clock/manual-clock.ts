@@ -27,9 +27,8 @@ const settle = async (): Promise<void> => {
  *
  * @example
  * const clock = createManualClock({ now: Date.parse('2026-01-01T00:00:00Z') });
- * const woke = sleep(clock, 1000);
+ * const client = await createKubeClient({ userAgent: 'test', clock });
  * await clock.advance(1000);
- * await woke;
  */
 export const createManualClock = (
   options: {

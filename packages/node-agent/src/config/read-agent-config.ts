@@ -2,8 +2,8 @@
 import { hostname } from 'node:os';
 import { isRecord } from '@gardener-inplace/api/internal';
 import { readDuration } from '@gardener-inplace/api/helpers';
-import type { ConfigProblem } from '@gardener-inplace/kube-runtime';
-import { defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime/internal';
+import { type ConfigProblem, readConfigFile } from '@gardener-inplace/kube-runtime';
+import { defineConfig } from '@gardener-inplace/kube-runtime/internal';
 import { defaultTimeouts, longestTimer } from '@gardener-inplace/node-update/internal';
 import { createHostInfo } from '../adapters/host-info.js';
 import { createRootedFiles } from '../adapters/rooted-files.js';

@@ -22,7 +22,7 @@ export interface TakeoverFacts {
 }
 
 /**
- * Beside a journal without `sharesConfig`, the shared file may be stale. The Node's checksum then
+ * If the journal lacks `sharesConfig`, the shared file may be stale. The Node's checksum then
  * decides.
  */
 export function isSharedConfigNewer(

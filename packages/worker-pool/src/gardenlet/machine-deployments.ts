@@ -60,11 +60,11 @@ export interface MachineDeployments {
 }
 
 /**
- * Builds a MachineDeployment `<technicalID>-<pool>-z<n>` and its MachineClass `<deployment>-<pool
- * hash>` for each zone of a pool, as a provider extension does. A pool without zones gets one
- * deployment. Bounds and budgets are distributed over the zones. Errors: those of `desiredHashOf`;
- * a missing name of the agent's Secret; additional hash data that is not a list of strings; a size
- * or a budget that can't be distributed (`COUNT_EXPECTED`, `BUDGET_EXPECTED`).
+ * Builds a MachineDeployment `<technicalID>-<pool>-z<n>` and its MachineClass
+ * `<deployment>-<pool hash>` for each zone of a pool, as a provider extension does. A pool without
+ * zones gets one deployment. Bounds and budgets are distributed over the zones. Errors: those of
+ * `desiredHashOf`; a missing name of the agent's Secret; additional hash data that is not a list of
+ * strings; a size or a budget that can't be distributed (`COUNT_EXPECTED`, `BUDGET_EXPECTED`).
  *
  * ```ts
  * const built = worker.spec.pools.map((pool) =>

@@ -89,7 +89,7 @@ export interface ConductorRecord {
    * The conductor whose plan last changed the record drains nodes before it selects them.
    *
    * Written by `drivers/conductor/next-record.ts`. Removed when the plan of a conductor that only
-   * selects changes the record. `runningPolicyWrites` leaves it as it is.
+   * selects changes the record. A change of the running policy leaves it as it is.
    */
   readonly drainsFirst?: boolean | undefined;
   /**
