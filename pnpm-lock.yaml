@@ -645,9 +645,6 @@ importers:
       '@gardener-inplace/node-state':
         specifier: workspace:^
         version: link:../../packages/node-state
-      '@gardener-inplace/node-update':
-        specifier: workspace:^
-        version: link:../../packages/node-update
       '@gardener-inplace/rollout':
         specifier: workspace:^
         version: link:../../packages/rollout
@@ -778,9 +775,6 @@ importers:
       '@gardener-inplace/node-state':
         specifier: workspace:^
         version: link:../../packages/node-state
-      '@gardener-inplace/node-update':
-        specifier: workspace:^
-        version: link:../../packages/node-update
       '@gardener-inplace/rollout':
         specifier: workspace:^
         version: link:../../packages/rollout

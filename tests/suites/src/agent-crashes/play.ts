@@ -1,5 +1,5 @@
 import type { Journal } from '@gardener-inplace/node-agent';
-import { paths } from '@gardener-inplace/node-update/internal';
+import { paths } from '@gardener-inplace/node-agent/internal';
 import { type Crash, createPointNamer, Recorder } from './crash-points.js';
 import { createMachine, type Image, type Machine } from './machine/machine.js';
 import {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
 import { annotationsOf, mergePatch } from '@gardener-inplace/api/helpers';
-import { paths } from '@gardener-inplace/node-update/internal';
+import { paths } from '@gardener-inplace/node-agent/internal';
 import { transitionNode } from '@gardener-inplace/node-state';
 import {
   assignmentOf,

@@ -1,6 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import type { Journal } from '@gardener-inplace/node-agent';
-import { paths } from '@gardener-inplace/node-update/internal';
+import { paths } from '@gardener-inplace/node-agent/internal';
 import type { Ending } from './crash-points.js';
 import { resultOf } from './machine/cluster.js';
 import { firstSystem } from './machine/host.js';

@@ -1,6 +1,6 @@
 import { createPublicKey } from 'node:crypto';
 import type { Journal } from '@gardener-inplace/node-agent';
-import { paths } from '@gardener-inplace/node-update/internal';
+import { paths } from '@gardener-inplace/node-agent/internal';
 import type { RecordedCrash } from './crash-points.js';
 import { signedPrefix } from './machine/cluster.js';
 import type { Disk, Tree } from './machine/disk.js';

@@ -8,7 +8,7 @@ import {
   type Plan,
   type PlanProblem,
 } from '@gardener-inplace/node-agent';
-import { paths } from '@gardener-inplace/node-update/internal';
+import { paths } from '@gardener-inplace/node-agent/internal';
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import type { Area } from '../../area.js';
 import { compareKeys } from '../../compare.js';

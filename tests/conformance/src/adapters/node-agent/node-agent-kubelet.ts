@@ -1,6 +1,6 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
 import type { MemoryNode, MemoryNodeOptions, Plan } from '@gardener-inplace/node-agent';
-import { createTokenSync } from '@gardener-inplace/node-update/internal';
+import { createTokenSync } from '@gardener-inplace/node-agent/internal';
 import type { Area } from '../../area.js';
 import { compareAnswer, errorOf, marksOf, remainingFlags } from './agent/answers.js';
 import {

@@ -1,4 +1,4 @@
-import { paths } from '@gardener-inplace/node-update/internal';
+import { paths } from '@gardener-inplace/node-agent/internal';
 import type { Reply } from '../protocol.js';
 import type { Disk } from './disk.js';
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Node } from '@gardener-inplace/api';
-import { paths } from '@gardener-inplace/node-update/internal';
+import { paths } from '@gardener-inplace/node-agent/internal';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { ownChannel } from '../protocol.js';
 import { Cluster, newNode, nodeName, tokenSecret } from './cluster.js';

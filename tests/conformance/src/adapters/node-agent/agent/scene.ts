@@ -16,7 +16,7 @@ import {
   type Ports,
   type Run,
 } from '@gardener-inplace/node-agent';
-import { defaultTimeouts, paths } from '@gardener-inplace/node-update/internal';
+import { defaultTimeouts, paths } from '@gardener-inplace/node-agent/internal';
 import { nodeAgentSecretOf, type InPlaceFlags } from '@gardener-inplace/worker-pool';
 import { noFlags } from '@gardener-inplace/worker-pool/internal';
 
