@@ -91,7 +91,6 @@ export {
   parseRequestTarget,
   requestOn,
 } from './protocol/requests.js';
-
 export { formatAttempt } from './node/attempt.js';
 export { conditionReasonOf, inPlaceConditionFor, mergeCondition } from './node/condition.js';
 export { holdsSlot } from './node/phase.js';

@@ -38,6 +38,5 @@ export {
   unitProblem,
 } from './problems/problem.js';
 export { defaultSettings, defaultTimeouts, longestTimer } from './settings.js';
-
 export { createTokenSync } from './credentials/secret-tokens.js';
 export { paths } from './paths.js';

@@ -1,6 +1,7 @@
-// Unsupported: any release may change these names. They are decisions of the controller and the
-// plugin, which depend on the exact version of this package. Their arguments are not checked.
+// Unsupported: any release may change these names. They are for this project's other packages and
+// tests. A package that imports them depends on the exact version of this one.
 
+// Decisions of the controller and the plugin. Their arguments are not checked.
 export {
   doesGardenerSelect,
   drainPolicyForMachine,
@@ -56,6 +57,7 @@ export {
   type UpdateStart,
 } from './replicas/update-start.js';
 
+// Parts of the planners, for the controller, the plugin and the conformance cases.
 export { evictionIntervalMilliseconds } from './drain/force.js';
 export { forecastConductor } from './drivers/conductor/forecast.js';
 export { readConductorRecord } from './drivers/conductor/record.js';

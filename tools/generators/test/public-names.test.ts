@@ -54,7 +54,6 @@ it('refuses the functions that would always hold in an if', () => {
     export declare function isText(value: unknown): value is string;
     export declare function minorSkipResult(a: string): Result<boolean>;
     export declare function issuesOf(node: object): string[];
-    /** @deprecated Use minorSkipResult. */
     export declare function skipsMinor(a: string): Result<boolean>;`;
   const { problems = [] } = listNames(readSample({ index }));
   expect(problems.map((problem) => problem.split(' ')[1]).sort()).toEqual([

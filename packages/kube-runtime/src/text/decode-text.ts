@@ -1,5 +1,4 @@
-// Turns the bytes of a user's file into text. It uses nothing of Node.js, because its entry also
-// runs in browsers.
+// Turns the bytes of a user's file into text.
 
 /** A file cannot be read as text. The message gives the cause, and never quotes the file. */
 export class TextError extends Error {

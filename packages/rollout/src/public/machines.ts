@@ -1,4 +1,4 @@
-// The public forms of the functions in `drivers/machines/`. Each one checks the caller's objects
+// The exported forms of the functions in `drivers/machines/`. Each one checks the caller's objects
 // and then calls the function of the same name, which the planner uses without that check.
 import type {
   Input,
