@@ -28,7 +28,7 @@ export function nearMisses(
 
 /**
  * Suggests the known name for one that is certainly wrong: the same but for letter case, separators
- * and up to two letters. This is plumbing for the messages of our own packages.
+ * and up to two letters, or one in a short name.
  */
 export function nearestName(name: string, known: readonly string[]): string | undefined {
   return nearestNames(name, known)[0];
@@ -37,7 +37,7 @@ export function nearestName(name: string, known: readonly string[]): string | un
 /** Works like {@link nearestName}, but returns all names that are equally near. */
 export function nearestNames(name: string, known: readonly string[]): readonly string[] {
   const written = simplify(name);
-  const maxDistance = written.length < 4 ? 1 : 2;
+  const maxDistance = written.length < 5 ? 1 : 2;
   const distances = known.map(simplify).map((candidate) => {
     // The distance is at least the difference in length, which is much cheaper to compute.
     const isTooDifferent = Math.abs(candidate.length - written.length) > maxDistance;

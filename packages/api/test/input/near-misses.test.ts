@@ -46,6 +46,8 @@ describe('nearestName', () => {
     ['string', 'strict'],
     ['new', 'now'],
     ['logger', undefined],
+    ['know', 'now'],
+    ['snob', undefined],
   ])('suggests for %s: %s', (given, meant) => {
     expect(nearestName(given, known)).toBe(meant);
   });
