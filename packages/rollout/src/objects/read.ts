@@ -14,12 +14,7 @@ import {
 } from '@gardener-inplace/api';
 import { warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/internal';
 import type { CheckedObject, ObjectInput } from '@gardener-inplace/node-state';
-import {
-  checkedAs,
-  readableMetadata,
-  readAs,
-  readingOf,
-} from '@gardener-inplace/node-state/internal';
+import { checkedAs, readableMetadata, readingOf } from '@gardener-inplace/node-state/internal';
 import { compareStrings } from './helpers.js';
 import { shapes } from './shapes.js';
 

@@ -1,13 +1,6 @@
 // The exported forms of the functions in `drivers/machines/`. Each one checks the caller's objects
 // and then calls the function of the same name, which the planner uses without that check.
-import type {
-  Input,
-  Machine,
-  MachineDeployment,
-  MachineSet,
-  MachineTemplate,
-  Node,
-} from '@gardener-inplace/api';
+import type { Input, Machine, MachineDeployment, Node } from '@gardener-inplace/api';
 import { requireTimestamp } from '@gardener-inplace/api/internal';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';

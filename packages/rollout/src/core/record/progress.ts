@@ -353,8 +353,9 @@ export interface RolloutProgress {
   /**
    * A workload that had failed on an updated node, and had moved away from it.
    *
-   * A stored progress may have it in place of `failedWorkloads`. `observe/failed-workloads.ts`
-   * reads it as one of those, if the workload still has a pod. Removed by the next plan.
+   * Written by no planner, but a stored progress may have it in place of `failedWorkloads`.
+   * `observe/failed-workloads.ts` reads it as one of those, if the workload still has a pod.
+   * Removed by the next plan.
    */
   readonly unproven?:
     | {
