@@ -229,8 +229,9 @@ const checkChart = async ({ folder, env }, version, results) => {
 export const publishImageAndChart = async ({ folder: home, repository }) => {
   const { installPrograms } = await fromSuites('real-node/parts/requirements');
   await installPrograms({ buildah: 'buildah', 'docker-registry': 'docker-registry' }, console.log);
+  const { findHelm } = await fromSuites('conda-forge');
+  const helm = await findHelm();
   const folder = join(home, 'oci');
-  const helm = await (await fromSuites('kubeadm/cluster/supplies')).findHelm();
   const { host, stop } = await startOciRegistry(join(folder, 'registry'));
   const env = environmentIn(folder, host, helm);
   const place = {
