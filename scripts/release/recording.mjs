@@ -26,8 +26,9 @@ export const openRelease = async (script) => {
     cwd: checkout,
     encoding: 'utf8',
   }).trim();
-  const load = (name) => import(pathToFileURL(join(packages, name, 'dist/index.js')).href);
-  const { mergePatchOf } = await load('kube-runtime');
+  const load = (name, entry = 'index') =>
+    import(pathToFileURL(join(packages, name, `dist/${entry}.js`)).href);
+  const { mergePatchOf } = await load('kube-runtime', 'internal');
 
   /**
    * Collects states as lines of merge patches, and skips those that differ from the one before only
