@@ -322,7 +322,7 @@ spec:
                       description: "Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Default: `false`. Has no effect if `orchestrationType` is `Manual`."
                       type: boolean
                     podHoldTimeout:
-                      description: "How long to wait for pods with a do-not-disturb annotation, including those of the cluster autoscaler and Karpenter. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. `0s` ignores the annotations. Default: `1h`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
+                      description: "The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. With `0s`, no pod is waited for. Default: no limit, but one hour for an annotated service that has a controller. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$

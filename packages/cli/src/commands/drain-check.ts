@@ -129,9 +129,11 @@ function checkDrains(
   targets: readonly DrainTarget[],
 ): DrainCheck {
   const notes = new Set<string>();
-  const targetsByPolicy = grouped(targets, ({ policy }) => JSON.stringify(policy ?? null));
+  const targetsByPolicy = grouped(targets, ({ policy, podHolds }) =>
+    JSON.stringify([policy, podHolds]),
+  );
   const allRisks = targetsByPolicy.flatMap((group) =>
-    findDrainRisks(call, objects, nodeNamesOf(group), group[0].policy, (note) => notes.add(note)),
+    findDrainRisks(call, objects, nodeNamesOf(group), group[0], (note) => notes.add(note)),
   );
   // A job that spans nodes with different policies is found once for each policy.
   const risks = grouped(allRisks, riskKey).map(([first]) => first);

@@ -258,7 +258,10 @@ async function confirmRollout(
   if (end.isReached(plan)) return;
 
   const names = plan.nodes.filter(willBeDrained).map(({ name }) => name);
-  const risks = findDrainRisks(call, objectsOf(names), names, effectiveDrainPolicy(plan, policy));
+  const risks = findDrainRisks(call, objectsOf(names), names, {
+    policy: effectiveDrainPolicy(plan, policy),
+    podHolds: 'all',
+  });
   writeBlocks(call.stderr, formatDrainRisks(risks));
 
   const nodes =

@@ -218,7 +218,10 @@ export class Reporter {
     // The notes of the drain check go through the view, so that they appear above the summary.
     const stderr = { write: (text: string) => this.view.log(text.trimEnd(), this.call.stderr) };
     const policy = effectiveDrainPolicy(plan, this.policy);
-    const risks = findDrainRisks({ ...this.call, stderr }, objects, nodes, policy);
+    const risks = findDrainRisks({ ...this.call, stderr }, objects, nodes, {
+      policy,
+      podHolds: 'all',
+    });
 
     const lines = risks.map(({ pod, node, detail }) => `pod ${pod} on ${node} ${detail}`);
     const command = commandsFor(this.call).drainCheck(this.pool);

@@ -3,9 +3,9 @@ import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
 import {
   checkDrain,
+  type DrainCheckOptions,
   type DrainRisk,
   type NodeObjects,
-  type PoolPolicy,
 } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
@@ -13,6 +13,17 @@ import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nowOf } from '../run-options.js';
+import type { Pool } from './pool.js';
+
+/** How the nodes are drained. Without a `policy`, it is unknown how a drain ends. */
+export type DrainRules = Pick<DrainCheckOptions, 'policy' | 'podHolds'>;
+
+/** Returns the pods for which the nodes of a pool wait before their drain. */
+export function podHoldsOf(pool: Pool, isConducted: boolean): DrainRules['podHolds'] {
+  if (isConducted) return 'all';
+  if (pool.isAuto !== true || pool.gardenerSelects !== undefined) return 'none';
+  return pool.kind === 'machinedeployment' ? 'marked' : 'all';
+}
 
 /**
  * Runs the drain check for some nodes. It judges declared features as the cluster's scheduler does,
@@ -22,7 +33,7 @@ export function findDrainRisks(
   call: Pick<Call, 'flags' | 'stderr' | 'now'>,
   { nodes, pods = [], budgets = [], volumes = [] }: NodeObjects,
   nodeNames: readonly string[],
-  policy: PoolPolicy | undefined,
+  { policy, podHolds }: DrainRules,
   onNote?: (note: string) => void,
 ): readonly DrainRisk[] {
   const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
@@ -46,6 +57,7 @@ export function findDrainRisks(
     {
       nodeNames: nodeNames.filter((name) => existingNames.has(name)),
       policy,
+      podHolds,
       onNote,
       now: nowOf(call),
       ...(usesDeclaredFeatures && { requiredFeatures }),

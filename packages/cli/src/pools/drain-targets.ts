@@ -8,17 +8,17 @@ import { counted } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
 import { helpWithSuggestion } from '../problem/suggestions.js';
 import type { LoadedPools } from './cluster-objects.js';
+import { isBeingRolled } from './conductor-state.js';
+import { type DrainRules, podHoldsOf } from './drain-risks.js';
 import { isNodeArgument } from './find-node.js';
 import { availablePoolsHelp } from './find-pool.js';
 import type { Pool, PoolMember } from './pool.js';
 
-export interface DrainTarget {
+export interface DrainTarget extends DrainRules {
   readonly node: string;
   /** Undefined for a node that is in no in-place pool. */
   readonly pool: string | undefined;
   readonly needsUpdate: boolean;
-  /** Undefined if it is unknown how the node's drain ends. */
-  readonly policy: PoolPolicy | undefined;
 }
 
 export const howToSaveObjects = 'save them with kubectl get nodes,pods,pdb,pv -A -o json';
@@ -36,7 +36,7 @@ export function selectDrainTargets(
 ): readonly DrainTarget[] {
   const [subject] = call.positionals;
   const isWanted = (name: string | undefined): boolean => subject === undefined || name === subject;
-  const byPool = loaded.pools.map((pool) => targetsInPool(pool, policy));
+  const byPool = loaded.pools.map((pool) => targetsInPool(loaded, pool, policy));
   const inPools = byPool.flat();
   const outsidePools = targetsOutsidePools(loaded, inPools, policy);
 
@@ -57,12 +57,18 @@ export function selectDrainTargets(
   return wantedNodes;
 }
 
-function targetsInPool(pool: Pool, policy: PoolPolicy): readonly DrainTarget[] {
+function targetsInPool(
+  { objects }: LoadedPools,
+  pool: Pool,
+  policy: PoolPolicy,
+): readonly DrainTarget[] {
+  const isConducted = pool.mayBeConducted && isBeingRolled(objects, pool.name);
   return pool.members().map((member) => ({
     node: member.name,
     pool: pool.name,
     needsUpdate: needsUpdate(member),
     policy: member.drainPolicy(policy),
+    podHolds: member.marks.selected ? 'none' : podHoldsOf(pool, isConducted),
   }));
 }
 

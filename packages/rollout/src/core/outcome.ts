@@ -40,6 +40,8 @@ export interface Starts {
   readonly alert?: Blocker | undefined;
   /** What may still end that stop without a user. Set only with an `alert`, during a rollout. */
   readonly recovery?: Recovery | undefined;
+  /** A pod that has held its node for hours, so that a user should look at it. */
+  readonly overdueHold?: (Blocker & { readonly node: string }) | undefined;
   /** How a user can move failing applications back to old nodes. */
   readonly wayBack?: WayBackSteps | undefined;
   /**

@@ -5,6 +5,7 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Disruptions } from '../drain/disruptions.js';
 import type { PersistentVolume } from '../drain/local-volumes.js';
 import type { EvictionAnswer } from '../drain/plan-types.js';
+import type { PodHoldScope } from '../drain/pod-holds.js';
 import type { Heartbeats } from '../node/heartbeats.js';
 import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
 import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
@@ -106,6 +107,7 @@ export interface NodeGroup {
 export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   StartInput,
   | 'staging'
+  | 'podHoldScope'
   | 'restartsHoldOfOpenNodes'
   | 'missingCount'
   | 'isRecurring'
@@ -324,6 +326,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly hasConfiguredTarget?: boolean | undefined;
   /** The label selector of the pods that drains evict. Default: all pods. */
   readonly podSelector?: string | undefined;
+  /** The pods for which a node waits before its drain. Default: `all`. */
+  readonly podHoldScope?: PodHoldScope | undefined;
   /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */
   readonly pods?: readonly Pod[] | undefined;
   /** The policy as the gates apply it to this pool. */

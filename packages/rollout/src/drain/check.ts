@@ -10,6 +10,7 @@ import { type NodeObjects, readNodeObjects } from './cluster.js';
 import { gatherDrainFacts, noFeatures, podNodeName } from './facts.js';
 import { findJobRisks } from './jobs.js';
 import { readVolumes } from './local-volumes.js';
+import { isAwaitedToItsEnd } from './pod-holds.js';
 import { podsToDrain } from './pods.js';
 import { assessPod, type DrainFacts, type DrainRisk } from './risks.js';
 import { replaceOversizedPods } from './room/oversized.js';
@@ -29,6 +30,12 @@ export interface DrainCheckOptions {
    * on the node is reported only if it belongs to a running job. Default: unknown.
    */
   readonly policy?: PoolPolicy | undefined;
+  /**
+   * The pods for which the nodes wait before their drain. `all`: those with a do-not-disturb
+   * annotation or without a controller, as in an InPlacePool, under `runNodeRollout` and under
+   * `roll`. `marked`: as in a Shoot's automatic pool. Default: `none`, as when you select the nodes.
+   */
+  readonly podHolds?: 'all' | 'marked' | 'none' | undefined;
   /**
    * The current time. Default: unknown. A do-not-disturb annotation with a duration then never
    * expires, and even a job that has just started is reported with the effect `disrupts`.
@@ -85,12 +92,21 @@ export function checkDrain(
   const nodeNames = new Set(options.nodeNames);
   const drains = listLeavingPodsByNode(nodeNames, cluster.pods, policy?.drainPodSelector);
 
+  const isInterrupted = (pod: Pod): boolean => {
+    if (!nodeNames.has(podNodeName(pod))) return false;
+
+    // A node does not wait for a pod that stays on it, although a reboot stops that pod.
+    const [leaving] = selectedPods([pod], policy?.drainPodSelector);
+    const hold = leaving && facts.holdOf(leaving);
+    return hold === undefined || !isAwaitedToItsEnd(hold);
+  };
+
   return [
     ...[...drains.values()].flatMap((pods) => findPodRisks(pods, facts)),
     ...findRoomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
     // Jobs are checked on the original pods. `replaceOversizedPods` removes the containers of a
     // large pod, and those name the devices that a job uses.
-    ...findJobRisks(checkedObjects.pods, nodeNames, facts.now),
+    ...findJobRisks(checkedObjects.pods, isInterrupted, facts.now),
   ];
 }
 

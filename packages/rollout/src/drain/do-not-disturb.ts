@@ -3,20 +3,20 @@
 import { durationMilliseconds, type Pod } from '@gardener-inplace/api';
 
 /**
- * Pod annotation, set by you. `true` delays the drain of the pod's node, for at most the policy's
- * `podHoldTimeout`.
+ * Pod annotation, set by you. `true` makes the pod's node wait before its drain: until a job has
+ * ended, or an hour for a service. The policy's `podHoldTimeout` sets another limit.
  */
 const doNotDisturbAnnotation = 'inplace.gardener.cloud/do-not-disturb';
 
 /**
  * Pod annotation, set by you. `true`, or a duration from the pod's start, works like
- * `do-not-disturb`. The policy's `podHoldTimeout` says in which pools.
+ * `do-not-disturb`. In a Shoot's automatic pool, it counts only with a `podHoldTimeout`.
  */
 const karpenterAnnotation = 'karpenter.sh/do-not-disrupt';
 
 /**
- * Pod annotation, set by you. `false` works like `do-not-disturb`. The policy's `podHoldTimeout`
- * says in which pools.
+ * Pod annotation, set by you. With `true`, no node waits for the pod. `false` works like
+ * `karpenter.sh/do-not-disrupt`.
  */
 export const safeToEvictAnnotation = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 
@@ -67,6 +67,11 @@ function readKarpenterDuration({ metadata, status }: Pod): DoNotDisturbAnnotatio
   // The sum is NaN for a pod that has not started. Its duration has not begun, so it cannot expire.
   const end = Date.parse(status?.startTime ?? '') + duration.value;
   return { key: karpenterAnnotation, value, end: end || Infinity };
+}
+
+/** Whether the pod's owner accepts its eviction, whatever else the pod says. */
+export function isSafeToEvict({ metadata }: Pod): boolean {
+  return metadata?.annotations?.[safeToEvictAnnotation] === 'true';
 }
 
 /** Whether the pod has our `do-not-disturb` annotation. Those of the autoscalers do not count. */

@@ -4,6 +4,7 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { requireTimestamp } from '@gardener-inplace/api/internal';
 import { controllerOf, groupByNonEmptyKey, isReady } from '../objects/helpers.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
+import { resolvePodHoldTimeout } from '../policy/rules.js';
 import { indexBudgets } from './budget-coverage.js';
 import { isHealthyForBudget } from './budget-status.js';
 import { areAllNodesKnown, type NodeObjects } from './cluster.js';
@@ -17,6 +18,7 @@ import {
   permanentDrainBlocker,
 } from './override.js';
 import { declaresAll } from './placement.js';
+import { type PodHoldScope, readPodHold } from './pod-holds.js';
 import type { DrainFacts, ReadyReplicas } from './risks.js';
 
 /** The objects of a cluster, after `readNodeObjects` has checked them. */
@@ -29,6 +31,7 @@ interface ClusterObjects extends NodeObjects {
 interface FactOptions {
   readonly drainTimeoutMilliseconds?: number | undefined;
   readonly policy?: PoolPolicy | undefined;
+  readonly podHolds?: PodHoldScope | undefined;
   readonly now?: string | Date | undefined;
   readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
 }
@@ -52,11 +55,18 @@ export function gatherDrainFacts(
   });
   const evictionOf = (pod: Pod) => evictions.on(podNodeName(pod)).find((each) => each.pod === pod);
   const override = { budgets: overriddenBudgets(policy ?? {}) };
+  const checkedNow = now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now');
+  const holdRules = {
+    scope: options.podHolds ?? 'none',
+    timeout: resolvePodHoldTimeout(policy ?? {}),
+    time: checkedNow === undefined ? undefined : Date.parse(checkedNow),
+  };
 
   return {
     drainTimeoutMilliseconds:
       drainTimeoutMilliseconds ?? (policy && longestGraceMilliseconds(resolvePolicy(policy))),
-    now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
+    now: checkedNow,
+    holdOf: (pod) => readPodHold(pod, holdRules),
     budgetsOf: indexBudgets(budgets),
     deadlockOf: (pod) => evictionOf(pod)?.deadlock,
     isOverridden: (pod) => isBlockerOverridden(evictionOf(pod), override),

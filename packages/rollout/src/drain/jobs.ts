@@ -31,21 +31,21 @@ interface JobPod {
 }
 
 /**
- * Reports one risk for each job that runs on one of these nodes. The risk names the job's first pod
- * there, and describes the whole job.
+ * Reports one risk for each job that the drains interrupt. The risk names the job's first such pod,
+ * and describes the whole job.
  *
  * @param pods the pods of all nodes, because a job may also run on nodes that are not drained
  * @param now RFC 3339. Without it, the age of the jobs is unknown.
  */
 export function findJobRisks(
   pods: readonly Pod[],
-  nodeNames: ReadonlySet<string>,
+  isInterrupted: (pod: Pod) => boolean,
   now: string | undefined,
 ): readonly DrainRisk[] {
   const risks: DrainRisk[] = [];
   for (const jobPods of groupByNonEmptyKey(findJobPods(pods), jobKeyOf).values()) {
     const sortedPods = jobPods.toSorted((a, b) => (podName(a.pod) < podName(b.pod) ? -1 : 1));
-    const evictedPod = sortedPods.find(({ nodeName }) => nodeNames.has(nodeName));
+    const evictedPod = sortedPods.find(({ pod }) => isInterrupted(pod));
     if (evictedPod === undefined) continue;
 
     const job = observeJob(evictedPod.job, sortedPods, now);
@@ -253,7 +253,7 @@ function helpForJob({ pods, nodeNames }: RunningJob): string {
     return 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
   }
   if (pods.every(hasOurDoNotDisturbAnnotation)) {
-    return 'an eviction loses its unsaved work; set podHoldTimeout to the time that it still needs';
+    return 'an eviction loses its unsaved work; hold the node until it has finished';
   }
-  return 'an eviction loses its unsaved work; the annotation inplace.gardener.cloud/do-not-disturb=true on its pods gives it podHoldTimeout to finish';
+  return 'an eviction loses its unsaved work; the annotation inplace.gardener.cloud/do-not-disturb=true on its pods lets it finish';
 }

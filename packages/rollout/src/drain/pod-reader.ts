@@ -140,11 +140,7 @@ function buildMetadata(
 }
 
 /** These annotations tell `checkDrain` which volumes may be lost, and which pods form one job. */
-const drainCheckAnnotations = [
-  safeToEvictAnnotations.allVolumes,
-  safeToEvictAnnotations.listedVolumes,
-  volcanoGroupAnnotation,
-];
+const drainCheckAnnotations = [safeToEvictAnnotations.listedVolumes, volcanoGroupAnnotation];
 
 function withDrainCheckAnnotations(trimmed: Annotations, all: Annotations): Annotations {
   let annotations = trimmed;

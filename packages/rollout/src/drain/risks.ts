@@ -6,8 +6,19 @@ import { controllerOf, isTerminating } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
 import { relaxBudgetHelp } from './budget-help.js';
 import { describePermanentRefusal, type DrainBlocker, evictionBlocker } from './budgets.js';
-import { findDoNotDisturbAnnotation, safeToEvictAnnotation } from './do-not-disturb.js';
+import {
+  findDoNotDisturbAnnotation,
+  isSafeToEvict,
+  safeToEvictAnnotation,
+} from './do-not-disturb.js';
 import { graceMillisecondsOf } from './grace.js';
+import {
+  describeHold,
+  endHoldHelp,
+  isAwaitedToItsEnd,
+  isUnlimited,
+  type PodHold,
+} from './pod-holds.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
 export interface DrainRisk {
@@ -41,8 +52,8 @@ export interface DrainRisk {
      */
     | 'NO_ROOM'
     /**
-     * Disrupts: the pod has a do-not-disturb annotation, which protects it for a limited time only.
-     * Fix: Hold the node, or set `podHoldTimeout`.
+     * Delays: the pod has a do-not-disturb annotation, and its node waits until it has ended.
+     * Disrupts if that wait has a limit, or if the node does not wait. Fix: Let the pod finish.
      */
     | 'DO_NOT_DISTURB'
     /**
@@ -57,8 +68,9 @@ export interface DrainRisk {
      */
     | 'LONG_GRACE_PERIOD'
     /**
-     * Disrupts: the pod has no controller, so it is not recreated. Fix: Save its work, or run it
-     * from a Deployment, StatefulSet or Job.
+     * Blocks: the pod has no controller, so its node waits until it is gone. Only delays if the pod
+     * runs to completion. Disrupts if that wait has a limit, or if the node does not wait. Fix: Save
+     * its work and delete it, or run it from a Deployment, StatefulSet or Job.
      */
     | 'BARE_POD'
     /**
@@ -106,6 +118,8 @@ export interface DrainFacts {
   readonly drainTimeoutMilliseconds: number | undefined;
   /** The current time in RFC 3339. Undefined if it is unknown. */
   readonly now: string | undefined;
+  /** Returns how the pod's node waits for it before the drain, if it does. */
+  readonly holdOf: (pod: Pod) => PodHold | undefined;
   /** Returns the PodDisruptionBudgets that cover the pod. */
   readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
   /** Returns a blocker if the pod's budget needs replacement pods that no other node could take. */
@@ -155,6 +169,10 @@ const terminatingPodChecks: readonly RiskCheck[] = [checkFinalizers, checkGraceP
 
 /** Lists the risks of a pod that has to leave its node. */
 export function assessPod(pod: Pod, facts: DrainFacts): readonly PodRisk[] {
+  // Such a pod is never evicted, so nothing else can happen to it.
+  const hold = facts.holdOf(pod);
+  if (hold !== undefined && isAwaitedToItsEnd(hold)) return [describeWait(hold)];
+
   const checks = isTerminating(pod) ? terminatingPodChecks : allChecks;
   return checks.map((check) => check(pod, facts)).filter((risk) => risk !== undefined);
 }
@@ -241,17 +259,40 @@ function canOperatorMove(pod: Pod, facts: DrainFacts): boolean {
 
 // Pods that need time to leave
 
-function checkDoNotDisturb(pod: Pod, { now }: DrainFacts): PodRisk | undefined {
+function describeWait(hold: PodHold): PodRisk {
+  return {
+    kind: hold.mark === undefined ? 'BARE_POD' : 'DO_NOT_DISTURB',
+    effect: hold.isJob ? 'delays' : 'blocks',
+    detail: `${describeHold(hold)}, so its node waits until it ${hold.isJob ? 'has ended' : 'is gone'}`,
+    help: endHoldHelp,
+  };
+}
+
+/** Reports a pod that is evicted in spite of its annotation, or once that has expired. */
+function checkDoNotDisturb(pod: Pod, { now, holdOf }: DrainFacts): PodRisk | undefined {
   // Without a current time, an annotation with a duration counts as not yet expired.
   const time = Date.parse(now ?? '') || undefined;
   const mark = findDoNotDisturbAnnotation(pod, time);
-  if (mark === undefined) return undefined;
+  if (mark === undefined || isSafeToEvict(pod)) return undefined;
 
+  const request = `asks not to be evicted (${mark.key}=${mark.value})`;
+  const hold = holdOf(pod);
+  if (hold !== undefined && isUnlimited(hold)) {
+    return {
+      kind: 'DO_NOT_DISTURB',
+      effect: 'delays',
+      detail: `${request}, so its node waits until the annotation expires`,
+      help: endHoldHelp,
+    };
+  }
   return {
     kind: 'DO_NOT_DISTURB',
     effect: 'disrupts',
-    detail: `asks not to be evicted (${mark.key}=${mark.value}), but is evicted after podHoldTimeout at the latest`,
-    help: 'to let it finish, hold the node or set podHoldTimeout',
+    detail:
+      hold === undefined
+        ? `${request}, but this drain does not wait for it`
+        : `${request}, but is evicted after a wait of ${durationText(hold.timeout)}`,
+    help: `to let it finish, hold the node${hold === undefined ? '' : ' or raise podHoldTimeout'}`,
   };
 }
 

@@ -14,7 +14,7 @@ import {
 } from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
 import { podPriority } from './critical-pods.js';
-import { findDoNotDisturbAnnotation } from './do-not-disturb.js';
+import { findDoNotDisturbAnnotation, safeToEvictAnnotation } from './do-not-disturb.js';
 import { kueueAnnotations } from './kueue.js';
 import { requiredAffinity } from './placement.js';
 import { evictionInProgressAnnotation, mirrorAnnotation, staysBecause } from './pods.js';
@@ -109,6 +109,7 @@ function filterCompactly<T>(
 const annotationsReadByPlans = new Set([
   mirrorAnnotation,
   evictionInProgressAnnotation,
+  safeToEvictAnnotation,
   ...kueueAnnotations,
 ]);
 

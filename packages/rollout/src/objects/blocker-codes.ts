@@ -263,8 +263,8 @@ export const blockerCodes = {
   HELD_BY_POD: is(
     ['planned'],
     wait(
-      'a pod on the node has a do-not-disturb annotation',
-      'remove the annotation to let the node start',
+      'a pod on the node has a do-not-disturb annotation, or no controller',
+      'to let the node start, annotate the pod with cluster-autoscaler.kubernetes.io/safe-to-evict=true',
     ),
   ),
   STAGING: is(

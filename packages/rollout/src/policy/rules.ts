@@ -15,7 +15,8 @@ export interface Rules {
   readonly canary: number;
   readonly soak: number;
   readonly pauseBetweenWaves: number;
-  readonly podHoldTimeout: number;
+  /** Undefined if the policy sets no limit. */
+  readonly podHoldTimeout: number | undefined;
   /** Unlike the key of the policy, this includes `loadBalancerDelay`. */
   readonly expectedNodeDuration: number;
   readonly loadBalancerDelay: number;
@@ -61,7 +62,7 @@ export function resolveRules(written: PoolPolicy): Rules {
     canary: policy.canary ?? (soak > 0 ? 1 : 0),
     soak,
     pauseBetweenWaves,
-    podHoldTimeout: Math.ceil(millisecondsOf(policy, 'podHoldTimeout')),
+    podHoldTimeout: resolvePodHoldTimeout(policy),
     expectedNodeDuration:
       Math.ceil(millisecondsOf(policy, 'expectedNodeDuration')) + loadBalancerDelay,
     loadBalancerDelay,
@@ -88,17 +89,14 @@ function resolveSoak(policy: CanonicalPolicy): number {
   return Math.ceil(millisecondsOf(policy, 'soak'));
 }
 
-function createNameMatcher(entries: readonly string[]): (name: string | undefined) => boolean {
-  return (name = '') => entries.some((entry) => matchesEntry(entry, name));
+/** Returns milliseconds, or undefined if the policy sets no limit. */
+export function resolvePodHoldTimeout(policy: PoolPolicy): number | undefined {
+  if (policy.podHoldTimeout === undefined) return undefined;
+  return Math.ceil(millisecondsOf(policy, 'podHoldTimeout'));
 }
 
-/**
- * Sets `podHoldTimeout` to its default if it is absent, which makes a pool respect the
- * do-not-disturb annotations of the autoscalers: they count only if that key is set. Conductors and
- * InPlacePools call this. For the other kinds of pool, users have to set the key themselves.
- */
-export function withPodHold(policy: PoolPolicy): PoolPolicy {
-  return { ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') };
+function createNameMatcher(entries: readonly string[]): (name: string | undefined) => boolean {
+  return (name = '') => entries.some((entry) => matchesEntry(entry, name));
 }
 
 /** Returns whether the policy depends on what happened earlier in the rollout. */

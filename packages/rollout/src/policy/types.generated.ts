@@ -55,11 +55,12 @@ export interface RolloutSchedule {
    */
   readonly waitForPods?: boolean;
   /**
-   * How long to wait for pods with a do-not-disturb annotation. For jobs, the time counts from when
-   * their node is tainted. For other pods, it counts from when no other node can be updated. `0s`
-   * ignores the annotations. The annotations of the cluster autoscaler and Karpenter count in an
-   * InPlacePool and under `roll`, and elsewhere only if this field is set. Default: not set, and
-   * the wait is one hour. No effect for nodes that you select.
+   * The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs,
+   * the time counts from when their node is tainted. For other pods, it counts from when no other
+   * node can be updated. With `0s`, no pod is waited for. A Shoot's automatic pool never waits for
+   * a pod only because it has no controller, and respects the annotations of the cluster autoscaler
+   * and Karpenter only if this field is set. Default: no limit, but one hour for an annotated
+   * service that has a controller. No effect for nodes that you select.
    */
   readonly podHoldTimeout?: string;
   /**

@@ -2,7 +2,7 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { indexBudgets } from '../drain/budget-coverage.js';
 import { evictionBlocker } from '../drain/budgets.js';
-import { findDoNotDisturbAnnotation } from '../drain/do-not-disturb.js';
+import { readPodHold } from '../drain/pod-holds.js';
 import { indexPods } from '../drain/pods.js';
 import { holdBlocker } from '../node/hold.js';
 import type { PoolNode } from '../node/pool-node.js';
@@ -57,6 +57,8 @@ function isPeer({ zone, phase, away, node }: PoolNode, subject: PoolNode, now: s
 }
 
 function delaysDrain(pod: Pod, budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[]): boolean {
-  if (findDoNotDisturbAnnotation(pod) !== undefined) return true;
+  // These rules find every pod that any pool may wait for.
+  const hold = readPodHold(pod, { scope: 'all', timeout: undefined, time: undefined });
+  if (hold !== undefined) return true;
   return evictionBlocker(pod, budgetsOf(pod)) !== undefined;
 }

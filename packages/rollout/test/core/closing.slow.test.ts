@@ -16,6 +16,7 @@ const timed = {
   metadata: { annotations: { 'karpenter.sh/do-not-disrupt': '2h' } },
   status: { startTime: '2026-11-30T11:00:00Z' },
 };
+const oneHour = { podHoldTimeout: '1h' };
 const owners = {
   machines: 'gardener-inplace',
   nodes: 'gardener-inplace',
@@ -97,7 +98,7 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
   });
 
   it('is named with its owner, and so is the reason why the others wait', () => {
-    const pool = poolWith(driver, 2, [job(1), job(2)]);
+    const pool = poolWith(driver, 2, [job(1), job(2)], oneHour);
     pool.stateAfter(0);
     expect(pool.node(first).spec?.taints).toContainEqual({
       key: marks.closed,
@@ -117,7 +118,7 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
       },
       {
         code: 'HELD_BY_POD',
-        cause: 'it is the turn of node-01, where do-not-disturb pods may finish first',
+        cause: 'it is the turn of node-01, where jobs may finish first',
       },
     ]);
   });
@@ -280,7 +281,7 @@ describe('with Machines', () => {
 
 describe('a conductor', () => {
   it('goes on if it may not close nodes', () => {
-    const pool = poolWith('manual', 2, [job(1)], { maxUnavailable: 2 });
+    const pool = poolWith('manual', 2, [job(1)], { ...oneHour, maxUnavailable: 2 });
     pool.admits = (write) => !closesNode(write);
     expect([pool.stateAfter(0), pool.stateAfter(59), pool.stateAfter(1)]).toEqual([
       'away 2',
@@ -299,7 +300,7 @@ describe('a conductor', () => {
   });
 
   it('that stops opens its node, which then gets a new timeout', () => {
-    const pool = poolWith('manual', 1, [job(1)]);
+    const pool = poolWith('manual', 1, [job(1)], oneHour);
     pool.stateAfter(0);
     pool.send(withdrawalWrites(pool.snapshot()));
     expect([pool.state(), withdrawalWrites(pool.snapshot())]).toEqual(['', []]);
@@ -314,7 +315,7 @@ describe('a conductor', () => {
 it.each(['machines', 'manual'] as const)(
   'the forecast (%s) gives each closed node the rest of its own timeout',
   (driver) => {
-    const pool = poolWith(driver, 3, [job(1), job(2), job(3)], { maxUnavailable: 2 });
+    const pool = poolWith(driver, 3, [job(1), job(2), job(3)], { ...oneHour, maxUnavailable: 2 });
     pool.change(first, holdPatch({})).stateAfter(0);
     pool.change(first, holdPatch(undefined)).stateAfter(20);
     expect(wavesOf(pool)).toEqual([

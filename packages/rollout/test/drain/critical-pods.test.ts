@@ -5,13 +5,21 @@ import { planNodeDrain } from '../../src/drivers/machines/plan.js';
 import { trimPod } from '../../src/drain/trim-pod.js';
 import { Pool } from '../drivers/nodes/pool.js';
 import { begun, budget } from '../core/budgets/workloads.js';
+import { ownedBy } from '../support/builders.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 import { askedUntil, drive } from '../support/pool-driver.js';
 
 const at = (minutes: number): string =>
   new Date(Date.parse(begun) + minutes * 60_000).toISOString();
 const named = (name: string, { metadata, spec, status }: Pod = {}): Pod => ({
-  metadata: { name, namespace: 'db', uid: name, labels: { app: name }, ...metadata },
+  metadata: {
+    name,
+    namespace: 'db',
+    uid: name,
+    labels: { app: name },
+    ...ownedBy('ReplicaSet', name),
+    ...metadata,
+  },
   spec: { nodeName: 'node-01', ...spec },
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }], ...status },
 });

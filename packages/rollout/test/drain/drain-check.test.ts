@@ -339,6 +339,7 @@ const risksOf = (traits: Pod, facts: Partial<DrainFacts>) =>
   findPodRisks([pod('a', traits)], {
     drainTimeoutMilliseconds: undefined,
     now: undefined,
+    holdOf: () => undefined,
     budgetsOf: () => [],
     deadlockOf: () => undefined,
     isOverridden: () => false,

@@ -39,7 +39,7 @@ describe.each<[string, (pod: Pod) => Pod]>([
 
   it.each([
     [{}, 'the annotation inplace.gardener.cloud/do-not-disturb=true'],
-    [{ 'inplace.gardener.cloud/do-not-disturb': 'true' }, 'set podHoldTimeout'],
+    [{ 'inplace.gardener.cloud/do-not-disturb': 'true' }, 'hold the node'],
   ])('advises a job with the annotations %j: %s', (annotations, advice) => {
     expect(
       check('RUNNING_JOB', [worker('a', 'Job', 'etl', { metadata: { annotations } })])[0]?.help,
@@ -254,6 +254,6 @@ describe('the risk of a running job', () => {
       risk: { help: expect.stringContaining('hold its nodes') },
     },
   ])('$rule', ({ pods, risk }) => {
-    expect(findJobRisks(pods, new Set(['a']), now)).toMatchObject([risk]);
+    expect(findJobRisks(pods, ({ spec }) => spec?.nodeName === 'a', now)).toMatchObject([risk]);
   });
 });

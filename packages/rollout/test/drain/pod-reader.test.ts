@@ -75,10 +75,12 @@ describe('a pod reader', () => {
       },
     },
     {
-      rule: "drops the drain check's annotations by default",
+      rule: "drops the drain check's annotations by default, but not the one that frees a pod",
       options: {},
       pod: annotated,
-      kept: {},
+      kept: {
+        metadata: { annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' } },
+      },
     },
     {
       rule: "keeps the drain check's annotations on request",

@@ -24,6 +24,17 @@ const markedPod = (mark: string, spec: Pod['spec'] = {}) => {
   };
 };
 
+const barePod =
+  (annotations: Record<string, string> = {}) =>
+  (pool: Rollout) => {
+    const pod = podOf('ReplicaSet', 'notebook', first);
+    pool.pods = [{ ...pod, metadata: { ...pod.metadata, annotations, ownerReferences: [] } }];
+  };
+
+const podsEnd = (pool: Rollout) => {
+  pool.pods = [];
+};
+
 /** Of two replicas, one is on the first node, and one must stay. */
 export const healthyReplicas = (currentHealthy: number) => (pool: Rollout) => {
   const status = {
@@ -284,13 +295,55 @@ export const starts: readonly Story[] = [
         { markedPods: '1 2 3 → done' },
       ],
       [minutesPass(179), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
+      [podsEnd, '1 → done', { markedPods: '→ done' }],
+    ],
+  },
+  {
+    title: 'a marked job is waited for until it ends, and is reported after six hours',
+    steps: [
       [
-        (pool) => {
-          pool.pods = [];
-        },
-        '1 → done',
-        { markedPods: '→ done' },
+        markedPod('inplace.gardener.cloud/do-not-disturb', { restartPolicy: 'Never' }),
+        '2 3 → waiting: 1 HELD_BY_POD',
+        { markedPods: '1 2 3 → done' },
       ],
+      [minutesPass(359), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
+      [minutesPass(1), '→ stopped by HELD_BY_POD', { markedPods: '→ done' }],
+      [minutesPass(6000), '→ stopped by HELD_BY_POD', { markedPods: '→ done' }],
+      [podsEnd, '1 → done', { markedPods: '→ done' }],
+    ],
+  },
+  {
+    title: 'so is a pod without a controller',
+    steps: [
+      [
+        barePod(),
+        '2 3 → waiting: 1 HELD_BY_POD',
+        { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
+      ],
+      [
+        minutesPass(360),
+        '→ stopped by HELD_BY_POD',
+        { markedPods: '→ done', foreignMarks: '→ done' },
+      ],
+      [podsEnd, '1 → done', { markedPods: '→ done', foreignMarks: '→ done' }],
+    ],
+  },
+  {
+    title: 'podHoldTimeout limits the wait for a pod without a controller',
+    policy: { podHoldTimeout: '2h' },
+    steps: [
+      [
+        barePod(),
+        '2 3 → waiting: 1 HELD_BY_POD',
+        { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
+      ],
+      [minutesPass(120), '1 → done', { markedPods: '→ done', foreignMarks: '→ done' }],
+    ],
+  },
+  {
+    title: 'no node waits for a pod that is safe to evict',
+    steps: [
+      [barePod({ 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' }), '1 2 3 → done'],
     ],
   },
   {

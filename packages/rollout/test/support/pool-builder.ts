@@ -135,7 +135,21 @@ const node = (nodeName: string, zone: number): Node => ({
 export const pod = (podName: string, nodeName: string, more: Partial<Pod> = {}): Pod => ({
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: podName, namespace: 'default', uid: `uid-${podName}`, ...more.metadata },
+  metadata: {
+    name: podName,
+    namespace: 'default',
+    uid: `uid-${podName}`,
+    ownerReferences: [
+      {
+        apiVersion: 'apps/v1',
+        kind: 'ReplicaSet',
+        name: podName,
+        uid: `owner-${podName}`,
+        controller: true,
+      },
+    ],
+    ...more.metadata,
+  },
   spec: { nodeName, ...more.spec },
   status: { phase: 'Running', ...more.status },
 });

@@ -49,7 +49,7 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor ignores the window',
     breaks: 'window',
     file: 'rollout/drivers/conductor/driver.ts',
-    find: 'resolvePolicy(withPodHold(configuredPolicy))',
+    find: 'resolvePolicy(configuredPolicy)',
     replace: 'resolvePolicy({ ...configuredPolicy, window: undefined })',
     shownBy: conducted({}, 'window'),
   },

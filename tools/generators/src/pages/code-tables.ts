@@ -39,7 +39,8 @@ const fixes: Readonly<Record<string, string>> = {
   EVICTION_ERROR:
     'The eviction is retried. If this lasts, see the cause with `kubectl inplace explain NODE`.',
   HELD: 'Wait for the hold to expire, or run `kubectl inplace release NODE`.',
-  HELD_BY_POD: 'Wait for the pod, or remove its annotation.',
+  HELD_BY_POD:
+    'Wait for the pod, delete it, or annotate it with `cluster-autoscaler.kubernetes.io/safe-to-evict=true`.',
   IMPOSSIBLE_BUDGET:
     "Wait if the workload's operator moves the pod. Otherwise relax the PodDisruptionBudget. More replicas help only with a `minAvailable` below 100%.",
   LIMIT_PER_LABEL: 'Wait until one of those nodes is back in service.',

@@ -24,7 +24,7 @@ const descriptions: Readonly<Record<string, string>> = {
   window:
     'When nodes may be updated. An update starts only if it is expected to finish before the window closes. An InPlacePool has no Shoot, so with `shoot` no update ever starts. Default: always.',
   podHoldTimeout:
-    'How long to wait for pods with a do-not-disturb annotation, including those of the cluster autoscaler and Karpenter. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. `0s` ignores the annotations. Default: `1h`.',
+    'The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. With `0s`, no pod is waited for. Default: no limit, but one hour for an annotated service that has a controller.',
   checks:
     'Requests or Prometheus queries that must pass before the update of a node, after it, or both. They are repeated, so they must not change anything. Default: none.',
   ...ofAction('checks', '2m'),

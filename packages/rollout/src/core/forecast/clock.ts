@@ -3,6 +3,7 @@
 // milliseconds.
 import { isReady } from '../../objects/helpers.js';
 import { listClosingTimes } from '../gates/closing.js';
+import { listLongWaitTimes } from '../gates/long-waits.js';
 import type { Starts } from '../outcome.js';
 import { decideAutomaticStarts } from './automatic-starts.js';
 import { decideManualStarts } from './manual-starts.js';
@@ -121,6 +122,7 @@ function findNextEvent(
   return Math.min(
     findNextPolicyChange(step, withHolds),
     ...listClosingTimes(progress, time),
+    ...listLongWaitTimes(pool.context, progress),
     ...pool.updateEnds.values(),
     ...pool.minReadyEnds.values(),
     pool.capacity.hasJoiningNodes() ? pool.joinTime : never,

@@ -17,6 +17,9 @@ import type { UpdateContext } from '../steps/driver.js';
 import { hasOutdatedClaim } from '../steps/update.js';
 import type { RolloutContext, StartInput } from '../types.js';
 import { recoveredBudget } from './assumptions.js';
+import { isAwaitedToItsEnd } from '../../drain/pod-holds.js';
+import { listHoldsInRollout } from '../gates/holding-pods.js';
+import { longWaitBlocker } from '../gates/long-waits.js';
 import { type ForecastGates, forecastGates, permanentGateBlocker } from './gates.js';
 
 /** What a driver tells the forecast about its pool. */
@@ -227,7 +230,11 @@ export function permanentObstacle(
   // A paused node does not become a candidate, whatever its gates say.
   if (member.isPaused && member.phase === 'Idle') return reasons.paused;
   if (gateBlocker !== undefined) return gateBlocker;
-  return hasManualSelection(member) ? manualNodeObstacle(rollout, member) : undefined;
+  if (hasManualSelection(member)) return manualNodeObstacle(rollout, member);
+
+  // A forecast cannot know when a pod will end.
+  const hold = listHoldsInRollout(rollout, member).find(isAwaitedToItsEnd);
+  return hold && longWaitBlocker(hold);
 }
 
 function manualNodeObstacle(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {

@@ -4,8 +4,8 @@
 import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { holdBlocker } from '../../node/hold.js';
 import { groupByNonEmptyKey, zoneOf } from '../../objects/helpers.js';
+import { listHolds } from '../gates/holding-pods.js';
 import { orderCandidates } from '../gates/order.js';
-import { hasOnlyJobs, lastPodMarkEnd } from '../gates/pod-marks.js';
 import { computeGraceTime } from '../gates/window.js';
 import type { StartContext } from '../types.js';
 import type { BudgetModel } from './budgets.js';
@@ -94,15 +94,15 @@ function queueKey(
 ): string {
   const { name, node } = member;
   const hold = holdBlocker(node, context.now);
+  const podHolds = listHolds(context, node).map(({ isJob, expiresAt }) => `${isJob}:${expiresAt}`);
   const limitedLabels = Object.keys(context.policy.maxUnavailablePer ?? {});
   return [
     groups.indexOf(member.group),
     zoneOf(node),
     hold?.code,
     hold?.until,
-    lastPodMarkEnd(context, node),
+    [...new Set(podHolds)].sort().join(' '),
     computeGraceTime(context, member)?.time,
-    hasOnlyJobs(context, node),
     member.isBlocked,
     isControlPlaneNode(node),
     context.controlPlane?.get(name)?.onlyEtcdPeer,

@@ -69,6 +69,8 @@ export function deriveStartingPoint(input: ForecastInput, now: string): Starting
   const simulated = startContext({
     nodes,
     pods: input.pods?.map(healthyPod),
+    podSelector: input.podSelector,
+    podHoldScope: input.podHoldScope,
     rules: resolveSimulatedRules(policy, nodes),
     progress: assumeProgress(actual, observation),
     controlPlane: assumeControlPlane(input.controlPlane, nodes, restartTimes),

@@ -1,5 +1,5 @@
-// Follows the turns that closing.ts has given to nodes with do-not-disturb ("marked") jobs: whether
-// a node keeps its turn, when it is closed to new pods, and until when it waits for its jobs.
+// Follows the turns that closing.ts has given to nodes with jobs: whether a node
+// keeps its turn, when it is closed to new pods, and until when it waits for its jobs.
 //
 // A turn's `since` is when the node is closed. While that time is in the future, the node is open.
 import type { Node } from '@gardener-inplace/api';
@@ -10,7 +10,8 @@ import { timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { ClosedNode, RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { hasOnlyJobs, podHoldEnd } from './pod-marks.js';
+import { endOfHolds, hasJobs, listJobs } from './holding-pods.js';
+import { turnLengthOf } from './long-waits.js';
 import { readWindows, windowWait } from './window.js';
 
 /** The nodes whose turn has come, by name. */
@@ -67,7 +68,7 @@ function rescheduleTurn(
   { turn, member }: { readonly turn: ClosedNode; readonly member: RolloutNode },
   poolBlocker: Blocker | undefined,
 ): ClosedNode {
-  const { rules, time, now } = context;
+  const { time, now } = context;
   const { name } = turn;
   const isOpen = !isDueToClose(turn, time);
   if (isOpen && isScheduled(poolBlocker)) return turn;
@@ -80,7 +81,7 @@ function rescheduleTurn(
   // During a long wait, the node takes pods. It is closed again early enough for them to finish,
   // because a window may be shorter than a job.
   if (isScheduled(wait)) {
-    const closesAt = Date.parse(wait.until) - rules.podHoldTimeout;
+    const closesAt = Date.parse(wait.until) - turnLengthOf(context, progress);
     if (closesAt > time) return { name, since: timestamp(closesAt) };
   }
 
@@ -110,15 +111,18 @@ function isTurnRunning(context: StartContext, turn: ClosedNode): boolean {
   return isDueToClose(turn, context.time) && hasTimeLeft(context, turn);
 }
 
-/** Whether the node's marked pods may still take time to finish. */
+/** Whether the node's jobs may still take time to finish. */
 export function hasTimeLeft(context: StartContext, turn: ClosedNode): boolean {
   return context.time < jobDeadline(context, turn);
 }
 
-/** Returns until when a node waits for its jobs. That wait begins when the node is closed. */
+/**
+ * Returns until when a node waits for its jobs. That wait begins when the node is closed.
+ * `Infinity` means that it has no limit.
+ */
 export function jobDeadline(context: StartContext, { name, since }: ClosedNode): number {
   const { node } = context.nodeNamed(name)!;
-  return podHoldEnd(context, node, since);
+  return endOfHolds(listJobs(context, node), since);
 }
 
 /** What the windows say about the waiting nodes, and how many nodes may start. */
@@ -151,10 +155,7 @@ export function yieldTurns(
   );
 }
 
-/**
- * Whether the node waits for its marked pods in a turn of its own, and not under the timeout that
- * the other marked nodes share.
- */
+/** Whether the node has a turn, or needs one before it starts. */
 export function waitsForJobs(context: StartContext, turns: Turns, node: Node): boolean {
-  return turns.has(nameOf(node)) || hasOnlyJobs(context, node);
+  return turns.has(nameOf(node)) || hasJobs(context, node);
 }

@@ -2,10 +2,11 @@
 // of such a node comes, it is closed to new pods instead of started. It stays a waiting node: no
 // deadline of an update runs, and it has to pass every gate again to be drained.
 //
-// To close a node is to taint it `NoSchedule`. A job is a do-not-disturb pod that ends by itself,
-// or whose annotation expires. A turn is the node's entry in the record's `closed`. It uses a slot,
-// unless the node is to be removed, and lasts until the node starts or loses it.
+// To close a node is to taint it `NoSchedule`. A job is a pod that the node waits for, and whose
+// hold ends by itself. A turn is the node's entry in the record's `closed`. It uses a slot, unless
+// the node is to be removed, and lasts until the node starts or loses it.
 import type { Node } from '@gardener-inplace/api';
+import { isUnlimited } from '../../drain/pod-holds.js';
 import { closedBy } from '../../node/closed.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
@@ -22,7 +23,7 @@ import {
   type Turns,
   waitsForJobs,
 } from './closing-turns.js';
-import { describePodMark, hasOnlyJobs } from './pod-marks.js';
+import { describeHoldingPod, hasJobs, listJobs } from './holding-pods.js';
 
 /**
  * How long a node stays closed while something else keeps it from starting. That may be a pod which
@@ -65,7 +66,7 @@ interface Allotment {
   readonly unchosenWithTurn: readonly string[];
 }
 
-/** Closes the chosen nodes that run marked jobs, and lets the others through. */
+/** Closes the chosen nodes that run jobs, and lets the others through. */
 export function closeForJobs(context: StartContext, turns: Turns, choice: Choice): Closing {
   const { candidates, chosen, room } = choice;
   const withJobs = candidates
@@ -123,7 +124,13 @@ function allotTurns(
   const { nodeNamed, now } = context;
   const chosen = choice.chosen.map(({ name }) => name);
   const mayGoNow = new Set([...chosen, ...surplus]);
-  const kept = keepTurns(context, turns, choice, mayGoNow);
+  const jobsOf = (name: string) => listJobs(context, nodeNamed(name)!.node);
+
+  // A node that waits without a limit gives up its turn for one that can start at once.
+  const canAnyStart = chosen.some((name) => jobsOf(name).length === 0);
+  const givesWay = ({ name }: ClosedNode): boolean =>
+    canAnyStart && !mayGoNow.has(name) && jobsOf(name).some(isUnlimited);
+  const kept = keepTurns(context, turns, choice, mayGoNow).filter((turn) => !givesWay(turn));
 
   // A node that is not `isWorking`, such as a cordoned one, counts against the limit already.
   const unchosenWithTurn = kept
@@ -134,7 +141,7 @@ function allotTurns(
   const newcomers = chosen.filter((name) => !turns.has(name)).slice(0, roomLeft);
 
   const begun = [...newcomers, ...surplus]
-    .filter((name) => !turns.has(name) && hasOnlyJobs(context, nodeNamed(name)!.node))
+    .filter((name) => !turns.has(name) && hasJobs(context, nodeNamed(name)!.node))
     .map((name) => ({ name, since: now }));
 
   return {
@@ -208,8 +215,9 @@ function explainWaits(
 }
 
 function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): Blocker {
-  const cause = describePodMark(context, node);
-  const until = timestamp(jobDeadline(context, turn));
+  const cause = describeFirstJob(context, node);
+  const deadline = jobDeadline(context, turn);
+  const until = deadline === Infinity ? undefined : timestamp(deadline);
 
   if (!isDueToClose(turn, context.time)) {
     const closesAt = formatTime(turn.since);
@@ -218,18 +226,22 @@ function jobBlocker(context: StartContext, node: Node, turn: ClosedNode): Blocke
   }
 
   const state = closedBy(node) === undefined ? 'is next' : 'is tainted NoSchedule';
-  const wait = `waits for its do-not-disturb pods until ${formatTime(until)} at most`;
-  const help = `the node ${state}, and ${wait}`;
+  const end = until === undefined ? 'they have ended' : `${formatTime(until)} at most`;
+  const help = `the node ${state}, and waits for its jobs until ${end}`;
   return blocked('HELD_BY_POD', cause, { help, until });
 }
 
 function notYetClosedBlocker(context: StartContext, node: Node): Blocker {
   const help = 'when its turn comes, the node is tainted NoSchedule so that its jobs can finish';
-  return blocked('HELD_BY_POD', describePodMark(context, node), { help });
+  return blocked('HELD_BY_POD', describeFirstJob(context, node), { help });
 }
 
+/** The node must have a job. */
+const describeFirstJob = (context: StartContext, node: Node): string =>
+  describeHoldingPod(listJobs(context, node)[0]!);
+
 function turnBlocker(names: readonly string[]): Blocker {
-  const cause = `it is the turn of ${listed(names, 3)}, where do-not-disturb pods may finish first`;
+  const cause = `it is the turn of ${listed(names, 3)}, where jobs may finish first`;
   return blocked('HELD_BY_POD', cause, { help: 'no action needed' });
 }
 

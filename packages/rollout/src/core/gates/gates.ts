@@ -13,7 +13,6 @@ import { findStartupTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker, type Cause, createBlocker } from '../../objects/blocker.js';
 import { isReady, nameOf, zoneOf } from '../../objects/helpers.js';
 import { reasons, writeFailureBlocker } from '../../objects/reasons.js';
-import { formatTime, timestamp } from '../../objects/time.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import { hasManualSelection, type RolloutNode, type SelectedBy } from '../node.js';
 import { isTracked, wasUnhealthy } from '../observe/nodes.js';
@@ -22,7 +21,6 @@ import type { RolloutContext, StartContext } from '../types.js';
 import { findFirstBlocker, type Gate, type GateFacts } from '../gate.js';
 import { noFreeSlotBlocker } from './limit.js';
 import { neighbourBlocker } from './neighbours.js';
-import { describePodMark, findMarkedPod, podHoldEnd } from './pod-marks.js';
 import { failureBudgetSpent } from './policy.js';
 import { stagingFailure } from './staging.js';
 
@@ -273,35 +271,4 @@ export function zoneGate(node: Node, zone: string | undefined): Blocker | undefi
 
   const place = zone === '' ? 'without a zone' : `in zone ${zone}`;
   return blocked('OTHER_ZONE_FIRST', `the nodes ${place} are updated first`);
-}
-
-/**
- * Blocks a node that has a do-not-disturb pod. Such a node goes last, and then waits for a limited
- * time.
- *
- * @param podHoldSince when that wait began. Undefined until such nodes are all that delays the
- *   rollout: see `podHoldStart`.
- */
-export function podMarkGate(
-  context: StartContext,
-  node: Node,
-  podHoldSince: string | undefined,
-): Blocker | undefined {
-  if (findMarkedPod(context, node) === undefined) return undefined;
-
-  const cause = describePodMark(context, node);
-  if (podHoldSince === undefined) {
-    return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, {
-      help: 'remove the annotation to change that',
-    });
-  }
-
-  const end = podHoldEnd(context, node, podHoldSince);
-  if (context.time >= end) return undefined;
-
-  const until = timestamp(end);
-  return blocked('HELD_BY_POD', cause, {
-    help: `the node waits for the pod to finish or lose the annotation, until ${formatTime(until)} at most`,
-    until,
-  });
 }

@@ -1,6 +1,7 @@
 // The order in which waiting nodes get their slots. `orderCandidates` applies the policy's `order`,
 // `sortByTurn` adds the exceptions to it, and `currentZone` chooses the zone for `zone-by-zone`.
 import { marks, type Node } from '@gardener-inplace/api';
+import { isUnlimited } from '../../drain/pod-holds.js';
 import { compareStrings, nameOf, zoneOf } from '../../objects/helpers.js';
 import { minute, parseTime } from '../../objects/time.js';
 import { type CandidateView, type PoolPolicy, settingOf } from '../../policy/policy.js';
@@ -10,7 +11,7 @@ import type { Observation } from '../observation.js';
 import { isCanaryNext } from '../proof/canaries.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { findMarkedPod } from './pod-marks.js';
+import { listHolds } from './holding-pods.js';
 
 /** Hosts that ask for an update within this time have asked together. */
 export const askedTogetherMilliseconds = 2 * minute;
@@ -26,10 +27,12 @@ const ranks = {
   // Its drain would be the trial of the canaries.
   triesCanary: 3,
   ordinary: 4,
-  // It has a do-not-disturb pod.
-  hasMarkedPod: 5,
+  // It is closed, but waits for its jobs without a limit. So it lets the nodes pass that can start.
+  closedWithoutLimit: 5,
+  // It would have to wait for a pod.
+  hasHoldingPod: 6,
   // Someone else's cordon stays after the update, and a canary has to take pods.
-  cordonedCanary: 6,
+  cordonedCanary: 7,
 };
 
 /** What earlier stages have found out about the nodes. */
@@ -55,12 +58,14 @@ export function sortByTurn(
   const rankNode = (node: Node): number => {
     const name = nameOf(node);
     if (isAnnounced(context, name)) return ranks.announced;
-    if (turns.has(name)) return ranks.closed;
+
+    const holds = listHolds(context, node);
+    if (turns.has(name)) return holds.some(isUnlimited) ? ranks.closedWithoutLimit : ranks.closed;
 
     const isTracked = tracks.has(name);
     const isCordoned = node.spec?.unschedulable === true;
     if (picksCanary && isCordoned && !isTracked) return ranks.cordonedCanary;
-    if (findMarkedPod(context, node) !== undefined) return ranks.hasMarkedPod;
+    if (holds.length > 0) return ranks.hasHoldingPod;
     if (isTracked) return ranks.tracked;
     return trialNodes?.has(node) ? ranks.triesCanary : ranks.ordinary;
   };

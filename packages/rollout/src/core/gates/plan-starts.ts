@@ -126,6 +126,7 @@ export function sharedStartInput(rollout: RolloutContext) {
     configuredVersion: driver.configuredVersion,
     hasConfiguredTarget: driver.hasConfiguredTarget,
     podSelector: rollout.disruptions.facts.podSelector,
+    podHoldScope: driver.podHoldScope,
     isNewRollout,
     isNewRound,
     isTargetKnown,
@@ -206,16 +207,19 @@ function decideStoredProgress(
 
 /**
  * Under the default policy the record stays small. It holds the tracked nodes, the health of their
- * workloads and the waits for marked pods, and nothing while there are none of these.
+ * workloads and the waits for pods, and nothing while there are none of these.
  */
 function withoutHistory(
   rollout: RolloutContext,
   progress: RolloutProgress,
 ): RolloutProgress | undefined {
-  const { tracked, baselines, podHoldSince, closed, unplacedSince } = progress;
+  const { tracked, baselines, podHoldSince, closed, longWaits, turnLength, unplacedSince } =
+    progress;
   const memory = extractMemory({ isRecurring: false }, progress);
 
-  const followsNodes = tracked !== undefined || podHoldSince !== undefined || closed !== undefined;
+  const followsNodes = [tracked, podHoldSince, closed, longWaits, turnLength].some(
+    (field) => field !== undefined,
+  );
   // `memory` is the part of the progress that is about health. A recurring pool, whose hosts ask
   // for updates again and again, stores it outside the progress until its first node starts.
   const storesMemoryApart =
@@ -230,6 +234,8 @@ function withoutHistory(
     baselines,
     podHoldSince,
     closed,
+    longWaits,
+    turnLength,
     unplacedSince,
   };
 }

@@ -41,7 +41,7 @@ export interface Queue {
   readonly isWorkloadTrial?: boolean;
   /** How many more nodes may stage an operating system before the soak has ended. */
   readonly stagingPlaces: number;
-  /** The nodes whose turn has come, and whose do-not-disturb pods may finish first. */
+  /** The nodes whose turn has come, and whose jobs may finish first. */
   readonly turns: Turns;
   /** The nodes that wait for a later window, by name. */
   readonly late: ReadonlyMap<string, Blocker>;
@@ -66,7 +66,10 @@ export interface Queue {
   /** The one of those three that the pool shows if it has no other blocker. */
   readonly nodeWaitBlocker?: Blocker | undefined;
   /** What the stages want to store in the progress. They add to it with `store`. */
-  readonly stored: Pick<RolloutProgress, 'zone' | 'podHoldSince' | 'closed'>;
+  readonly stored: Pick<
+    RolloutProgress,
+    'zone' | 'podHoldSince' | 'closed' | 'longWaits' | 'turnLength'
+  >;
   /** Returns the `lateSince` to store, given how many of the picked nodes do start. */
   readonly decideLateSince: (started: number) => string | undefined;
 }

@@ -1,6 +1,7 @@
 // The two stages that name the nodes to start. Lost nodes that have registered again come first.
 // If there are none, nodes are picked from the queue until its room is used up.
 import type { Node } from '@gardener-inplace/api';
+import { isUnlimited } from '../../drain/pod-holds.js';
 import { holdBlocker } from '../../node/hold.js';
 import { nameOf } from '../../objects/helpers.js';
 import { hasManualSelection, hasRunningUpdate, type RolloutNode } from '../node.js';
@@ -11,6 +12,7 @@ import type { StartContext } from '../types.js';
 import { waitsForJobs } from './closing-turns.js';
 import { keepOneControlPlaneNode } from './control-plane.js';
 import { takesFix } from './fixes.js';
+import { listHolds } from './holding-pods.js';
 import { neighbourBlocker } from './neighbours.js';
 import {
   collectTracks,
@@ -137,6 +139,7 @@ function mayRestart(
   return (
     blockerFor(purpose, observation) === undefined &&
     holdBlocker(member.node, driverView.now) === undefined &&
+    !listHolds(driverView, member.node).some(isUnlimited) &&
     !missesWindow(driverView, observation.progress, member)
   );
 }

@@ -1,24 +1,25 @@
 // The stages that decide which waiting nodes start next. Each stage reads the queue and returns
 // the fields that it replaces. Only checks and hooks come after them. queue.ts explains the fields.
 //
-// A job is a do-not-disturb ("marked") pod that ends by itself, or whose annotation expires. A node
-// with jobs gets a turn before it starts: it is closed to new pods, so that the jobs can finish.
-import type { Node } from '@gardener-inplace/api';
+// A node with jobs gets a turn before it starts: it is closed to new pods, so that the jobs can
+// finish. holding-pods.ts says for which pods a node waits.
 import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
 import { countMissingCanaries } from '../proof/canaries.js';
 import type { StartContext } from '../types.js';
 import { closeForJobs } from './closing.js';
-import { followTurns, waitsForJobs, yieldTurns } from './closing-turns.js';
-import { podMarkGate, userRequestGate, zoneGate } from './gates.js';
+import { followTurns, yieldTurns } from './closing-turns.js';
+import { userRequestGate, zoneGate } from './gates.js';
+import { serviceHoldGate, serviceHoldStart } from './holding-pods.js';
+import { followLongWaits } from './long-waits.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone } from './order.js';
-import { podHoldStart } from './pod-marks.js';
 import {
   applyGate,
   collectUnavailable,
   createQueueSorter,
   eligibleNodes,
+  type NodeGate,
   type Queue,
   store,
 } from './queue.js';
@@ -74,9 +75,10 @@ export const stages: readonly Stage[] = [
 
   // Whose turn is it?
   restoreTurns, // Sets `turns`.
+  skipLongWaits, // Changes `turns`. Comes early, so that such a node keeps no zone waiting.
   applyZonesAndCanaryPlaces, // Sets `stored.zone`, `stagingPlaces`.
   applyNeighbourRules,
-  applyPodMarks, // Reads `stored.zone`, `turns`.
+  awaitServices, // Reads `stored.zone`. Changes `turns`.
   findLateNodes, // Changes `turns`. Sets `late`, `firstInWindow`, `windowBlocker`.
   putWorkersFirst, // Reads `turns`, `late`.
   restartLostNodes, // Reads `turns`. Sets `reregistered`.
@@ -116,6 +118,23 @@ function applyUserRequests(queue: Queue, { context }: Observation): Partial<Queu
 /** Reads from the record which nodes were closed to new pods, and still have their turn. */
 function restoreTurns(queue: Queue, { context, progress }: Observation): Partial<Queue> {
   return { turns: followTurns(context, progress, queue.nodes, queue.selectionBlocker) };
+}
+
+/** Skips the nodes that wait, without a limit, for a pod that shows no sign of ending. */
+function skipLongWaits(queue: Queue, { context, progress }: Observation): Partial<Queue> {
+  const { blockers, stored } = followLongWaits(context, progress, queue);
+  return {
+    ...applyGateAndEndTurns(queue, (node) => blockers.get(nameOf(node))),
+    ...store(queue, stored),
+  };
+}
+
+/** A node that the gate refuses also loses its turn, because its jobs are not what it waits for. */
+function applyGateAndEndTurns(queue: Queue, gate: NodeGate): Partial<Queue> {
+  const { nodes, skipped } = applyGate(queue, gate);
+  const isRefused = (name: string): boolean => skipped.get(name) !== queue.skipped.get(name);
+  const turns = new Map([...queue.turns].filter(([name]) => !isRefused(name)));
+  return { nodes, skipped, turns };
 }
 
 /**
@@ -165,19 +184,17 @@ function applyNeighbourRules(
   });
 }
 
-/**
- * Skips the nodes with do-not-disturb pods until the timeout that they share has passed. A node
- * whose marked pods are all jobs stays in the queue: `awaitJobs` gives it a timeout of its own.
- */
-function applyPodMarks(queue: Queue, { context, progress }: Observation): Partial<Queue> {
+/** Skips the nodes that wait for services, until the timeout that they share has passed. */
+function awaitServices(queue: Queue, { context, progress }: Observation): Partial<Queue> {
   // Each zone gets a new timeout.
   const { zone } = queue.stored;
   const storedSince = zone === progress.zone ? progress.podHoldSince : undefined;
-  const podHoldSince = podHoldStart(context, eligibleNodes(queue), storedSince, queue.room);
+  const podHoldSince = serviceHoldStart(context, eligibleNodes(queue), storedSince, queue.room);
 
-  const gate = (node: Node) =>
-    waitsForJobs(context, queue.turns, node) ? undefined : podMarkGate(context, node, podHoldSince);
-  return { ...applyGate(queue, gate), ...store(queue, { podHoldSince }) };
+  return {
+    ...applyGateAndEndTurns(queue, (node) => serviceHoldGate(context, node, podHoldSince)),
+    ...store(queue, { podHoldSince }),
+  };
 }
 
 /**
@@ -246,7 +263,7 @@ function awaitStaging(queue: Queue, observation: Observation): Partial<Queue> {
   };
 }
 
-/** Closes the picked nodes that run marked jobs to new pods, instead of starting them. */
+/** Closes the picked nodes that run jobs to new pods, instead of starting them. */
 function awaitJobs(queue: Queue, { context }: Observation): Partial<Queue> {
   const closing = closeForJobs(context, queue.turns, {
     candidates: queue.nodes,

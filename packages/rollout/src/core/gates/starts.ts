@@ -20,6 +20,7 @@ import type { StartContext, StartInput } from '../types.js';
 import { type CallGate, decideCalls } from './calls.js';
 import { listClosingTimes } from './closing.js';
 import { decideDrainOrders } from './drain-orders.js';
+import { findOverdueHold, listLongWaitTimes } from './long-waits.js';
 import { nextNodes } from './next-nodes.js';
 import { firstUnreleasedSlotBlocker } from './policy.js';
 import { decidePoolMemory } from './pool-memory.js';
@@ -212,6 +213,7 @@ function continueRollout(
     unreleasedSlots: observation.unreleasedSlots,
     calls: [...callGate.calls, ...notifications],
     alert,
+    overdueHold: findOverdueHold(observation.context, progress, queue.selectionBlocker),
     recovery: alert === undefined ? undefined : findRecovery(observation),
     wayBack: wayBackSteps(observation),
     soaking: areCanariesProven ? [] : progress.canaries,
@@ -246,7 +248,11 @@ function findNextChange(
 
   const waits = [queue.selectionBlocker, ...queue.skipped.values(), ...unreleasedSlots.values()];
   const endsOfWaits = waits.map((wait) => wait?.until).filter((until) => until !== undefined);
-  const deadlines = [...listClosingTimes(progress, context.time), ...stopChangeTimes(observation)];
+  const deadlines = [
+    ...listClosingTimes(progress, context.time),
+    ...listLongWaitTimes(context, progress),
+    ...stopChangeTimes(observation),
+  ];
 
   const times = [...endsOfWaits, ...deadlines.map(timestamp)];
   return times.sort((a, b) => Date.parse(a) - Date.parse(b))[0];

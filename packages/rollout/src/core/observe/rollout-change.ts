@@ -37,7 +37,10 @@ function resetProgress(context: StartContext, stored: RolloutProgress): RolloutP
   // ignore a failure.
   const { workloads, workloadFacts, unseenSince } = stored;
   const memory = extractMemory(context, stored);
-  return { ...noProgress, ...memory, workloads, workloadFacts, unseenSince };
+
+  // The pods that nodes wait for are the same for any version.
+  const { longWaits, turnLength } = stored;
+  return { ...noProgress, ...memory, workloads, workloadFacts, unseenSince, longWaits, turnLength };
 }
 
 /**

@@ -66,6 +66,10 @@ const progressFields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   zone: text,
   podHoldSince: recent,
   closed: list(object({ name: text, since: recent, stuckSince: recent }, ['name', 'since'])),
+  longWaits: list(
+    object({ name: text, pod: text, since: recent, turnLength: amount }, ['name', 'pod', 'since']),
+  ),
+  turnLength: amount,
   workloads: list(
     scalar(
       'a UID and a count',

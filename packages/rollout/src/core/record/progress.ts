@@ -109,16 +109,15 @@ export interface RolloutProgress {
    */
   readonly lateSince?: string | undefined;
   /**
-   * Since when only nodes with do-not-disturb pods have been left to start. It begins anew in each
-   * zone.
+   * Since when only nodes that wait for pods have been left to start. It begins anew in each zone.
    *
-   * Written by `gates/stages.ts`, as `gates/pod-marks.ts` decides. Removed when no node in line has
-   * such a pod.
+   * Written by `gates/stages.ts`, as `gates/holding-pods.ts` decides. Removed when no node in line
+   * waits for a service.
    */
   readonly podHoldSince?: string | undefined;
   /**
-   * The nodes that have their turn, but may finish their do-not-disturb jobs first. Each uses a
-   * slot, unless the node is to be removed instead of updated.
+   * The nodes that have their turn, but may finish their jobs first. Each uses a slot,
+   * unless the node is to be removed instead of updated.
    *
    * Written by `gates/closing.ts` and `gates/closing-turns.ts`. An entry is removed when its node
    * has started or loses its turn. `drivers/nodes/departed-nodes.ts` keeps that of a node which has
@@ -126,6 +125,20 @@ export interface RolloutProgress {
    * (`drivers/conductor/withdrawal.ts`).
    */
   readonly closed?: readonly ClosedNode[] | undefined;
+  /**
+   * The nodes that have left the line, because they wait for a pod that shows no sign of ending. It
+   * outlasts a new target.
+   *
+   * Written by `gates/long-waits.ts`. An entry is removed when its node no longer waits for the pod.
+   */
+  readonly longWaits?: readonly LongWait[] | undefined;
+  /**
+   * How long a turn lasts without a `podHoldTimeout`, in milliseconds. It outlasts a new target.
+   *
+   * Written by `gates/long-waits.ts` once a job has outlasted a turn, and has then ended. Removed
+   * when the rollout ends.
+   */
+  readonly turnLength?: number | undefined;
 
   // The pods that drains have moved.
 
@@ -407,6 +420,17 @@ export interface ClosedNode {
    * for its jobs, for another update or for a known time. After an hour, the node loses its turn.
    */
   readonly stuckSince?: string | undefined;
+}
+
+/** An entry of `longWaits`. */
+export interface LongWait {
+  readonly name: string;
+  /** The UID of the pod that the node waits for. */
+  readonly pod: string;
+  /** Since when the node has been waiting. */
+  readonly since: string;
+  /** The length of the turn that the pod has outlasted, in milliseconds. Absent if it had none. */
+  readonly turnLength?: number | undefined;
 }
 
 /** An entry of `workloadFacts`. Its fields are written once, before the drain. */

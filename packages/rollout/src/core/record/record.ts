@@ -173,7 +173,15 @@ export function collectSlots(
 
 /** Returns the nodes that a plan looks at because the progress names them. Names may repeat. */
 export function followedNodes(progress: RolloutProgress): readonly string[] {
-  const { tracked = [], closed = [], running, canaries, lastWave, ill = {} } = progress;
-  const entries = [...tracked, ...closed, ...running];
+  const {
+    tracked = [],
+    closed = [],
+    longWaits = [],
+    running,
+    canaries,
+    lastWave,
+    ill = {},
+  } = progress;
+  const entries = [...tracked, ...closed, ...longWaits, ...running];
   return [...entries.map(({ name }) => name), ...canaries, ...lastWave, ...Object.keys(ill)];
 }

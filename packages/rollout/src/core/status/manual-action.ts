@@ -1,6 +1,6 @@
 // Decides what a pool needs a user for, which the status reports as `needsPerson`. A failure, an
 // invalid pool or an alert is reported at once. An unplanned wait is reported once the pool is
-// stuck.
+// stuck, and a wait for a pod after some hours.
 import { type Blocker, createBlocker, hasTrait } from '../../objects/blocker.js';
 import { findEtcdOutageBlocker } from '../gates/control-plane.js';
 import type { RolloutContext } from '../types.js';
@@ -27,12 +27,17 @@ export function findManualAction(
 ): Problem | undefined {
   const urgentProblem = findUrgentProblem(rollout, facts);
   const stuckProblem = describeStuckPool(facts);
-  const problem = urgentProblem ?? stuckProblem;
+  const problem = urgentProblem ?? stuckProblem ?? findOverdueHold(rollout, facts);
   if (problem === undefined) return undefined;
 
   // `shownAs` would present the problem as an ordinary wait.
   const { shownAs: _, ...withoutShownAs } = problem;
   return withNodeField(withoutShownAs, problem.action?.node);
+}
+
+/** In a paused pool, a pod delays nothing. */
+function findOverdueHold(rollout: RolloutContext, { input }: ManualActionFacts) {
+  return rollout.isPaused ? undefined : input.starts?.overdueHold;
 }
 
 /** Finds a problem that is reported at once, even while other nodes go on. */

@@ -12,6 +12,7 @@ import { closedBy } from '../../node/closed.js';
 import { type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
 import { countWhere, nameOf, podName, zoneOf } from '../../objects/helpers.js';
 import { selectedPods } from '../../policy/pod-selector.js';
+import { listHoldsInRollout } from '../gates/holding-pods.js';
 import type { RolloutNode } from '../node.js';
 import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
@@ -152,17 +153,23 @@ const withoutClusterRisks = {
  *   remaining pods at the timeout, whatever the policy says.
  */
 export function listDrainNotes(
-  { podsOn, policy, now }: RolloutContext,
-  { name, marks: { claim }, isUpdated, settings }: RolloutNode,
+  rollout: RolloutContext,
+  member: RolloutNode,
   isDrainedByManager = false,
 ): readonly string[] {
+  const { podsOn, policy, now } = rollout;
+  const { name, isUpdated, settings } = member;
+  const { claim } = member.marks;
   if (isUpdated && claim === undefined) return [];
 
+  const waitsForPods = claim === undefined && !isDrainedByManager;
+  const holds = waitsForPods ? listHoldsInRollout(rollout, member) : [];
   const pods = selectedPods(podsOn(name), policy.drainPodSelector);
   const drainPolicy = isDrainedByManager ? { ...policy, onDrainTimeout: 'force' as const } : policy;
   const risks = findPodRisks(podsToDrain(pods, claim?.since), {
     drainTimeoutMilliseconds: longestGraceMilliseconds(drainPolicy, settings),
     now,
+    holdOf: (pod) => holds.find((hold) => hold.pod === pod),
     ...withoutClusterRisks,
   });
 

@@ -29,8 +29,9 @@ export interface PoolStatus {
   readonly blocker: Blocker | undefined;
   /**
    * What needs manual action: a failure or an invalid pool at once, a workload that fails on
-   * updated nodes after ten minutes, and an unplanned wait once the pool has made no progress for
-   * an hour. No decision depends on it. It has a `node` if it is about one.
+   * updated nodes after ten minutes, an unplanned wait once the pool has made no progress for an
+   * hour, and a pod that has held its node for six hours. No decision depends on it. It has a `node`
+   * if it is about one.
    */
   readonly needsPerson: (Blocker & { readonly node?: string }) | undefined;
   /** Only while an application fails on updated nodes, or a cordon of its way back is left. */

@@ -1,5 +1,5 @@
-// Sets and removes the `NoSchedule` taint that closes a node to new pods while its do-not-disturb
-// jobs finish. gates/closing.ts decides which nodes are closed.
+// Sets and removes the `NoSchedule` taint that closes a node to new pods while its jobs finish.
+// gates/closing.ts decides which nodes are closed.
 import type { Node } from '@gardener-inplace/api';
 import { nodePatch } from '@gardener-inplace/node-state/internal';
 import { closingPatch, isClosedBy, openingPatch } from '../../node/closed.js';

@@ -5,12 +5,13 @@
 // Only some of their rules are repeated here. A rule that the slot itself sets off, such as "no
 // slot is free", would make the planner grant and withdraw the slot without end.
 import { holdsSlot } from '@gardener-inplace/node-state/internal';
+import { isUnlimited } from '../../drain/pod-holds.js';
 import { closedBy } from '../../node/closed.js';
 import { refusesWrites } from '../../objects/reasons.js';
 import { checkResultLifetimeMilliseconds } from '../calls/checks.js';
 import { silenceBlocker, userRequestGate } from '../gates/gates.js';
+import { listHoldsInRollout } from '../gates/holding-pods.js';
 import { neighbourBlocker } from '../gates/neighbours.js';
-import { hasOnlyJobs } from '../gates/pod-marks.js';
 import { outsideWindow } from '../gates/policy.js';
 import { stagingFailure } from '../gates/staging.js';
 import { missesWindow } from '../gates/window.js';
@@ -21,7 +22,7 @@ import type { Slot } from '../record/record.js';
 import type { StartContext } from '../types.js';
 import type { UpdateContext } from './driver.js';
 
-/** What the gates about jobs and windows read. */
+/** What the gates about windows read. */
 type TimingContext = Pick<StartContext, 'rules' | 'shootInfo' | 'podsOn' | 'now' | 'time'>;
 
 /** Whether it is too late to claim a node for its slot, so that the slot has to be withdrawn. */
@@ -37,10 +38,9 @@ export function isTooLate(rollout: UpdateContext, member: RolloutNode, slot: Slo
   // A user who selects a node has chosen the time too, so the remaining rules do not apply.
   if (hasManualSelection(member)) return false;
 
-  const timing = createTimingContext(rollout);
-  if (hasJobsToWaitFor(timing, member)) return true;
+  if (hasPodsToWaitFor(rollout, member)) return true;
   if (hasCanaryProblem(starts)) return !mayStartDespiteCanaryProblem(starts, member);
-  return hasMissedWindow(timing, starts, member, slot);
+  return hasMissedWindow(createTimingContext(rollout), starts, member, slot);
 }
 
 /** Whether a gate for single nodes now keeps the node from starting. */
@@ -111,12 +111,15 @@ const createTimingContext = ({ rules, cluster, podsOn, now }: UpdateContext): Ti
 });
 
 /**
- * Whether the drain would evict do-not-disturb jobs that have had no time to finish. A node is
- * closed to new pods while it waits for its jobs, so jobs on an open node may have landed there
- * since the slot was stored.
+ * Whether pods that have to be waited for have landed since the slot was stored. That is so for any
+ * pod that is waited for without a limit, and for a job on a node that was not closed to new pods.
  */
-const hasJobsToWaitFor = (timing: TimingContext, { node }: RolloutNode): boolean =>
-  closedBy(node) === undefined && hasOnlyJobs(timing, node);
+function hasPodsToWaitFor(rollout: UpdateContext, member: RolloutNode): boolean {
+  const isOpen = closedBy(member.node) === undefined;
+  return listHoldsInRollout(rollout, member).some(
+    (hold) => isUnlimited(hold) || (hold.isJob && isOpen),
+  );
+}
 
 const hasCanaryProblem = ({ blocker }: Starts): boolean =>
   blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED';

@@ -24,7 +24,6 @@ import { recordUnreadable } from '../../objects/reasons.js';
 import { factShapes } from '../../objects/shapes.js';
 import { parsePodSelector } from '../../policy/pod-selector.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { withPodHold } from '../../policy/rules.js';
 import { type ConductedNode, deriveConductedNodes } from './conducted-nodes.js';
 import { isSameNode, isWaiting, type ObservedNode, observeNode } from './observe.js';
 import {
@@ -63,7 +62,7 @@ export function createConductorRollout(
 ): ConductorRollout {
   const { record, stored } = view;
   const { stages = false, drains = stored.ok && stored.value?.drainsFirst === true } = abilities;
-  const policy = resolvePolicy(withPodHold(configuredPolicy));
+  const policy = resolvePolicy(configuredPolicy);
 
   // Drains in other pools use the same disruption budgets, if there are any.
   const nodesOfOtherPools = view.budgets.length === 0 ? [] : view.otherNodes.map(observeNode);

@@ -1,5 +1,6 @@
 // Collects the facts about a conducted pool that the reasons of its nodes depend on.
 import type { Pod } from '@gardener-inplace/api';
+import { listHoldsInRollout } from '../../core/gates/holding-pods.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
 import type { SetAsideNodes } from '../../core/record/set-aside.js';
 import { unwritableNodes } from '../../core/status/activity.js';
@@ -36,7 +37,7 @@ export function createReasonContext(
   poolBlocker: Blocker | undefined,
 ): ReasonContext {
   return {
-    drainFacts: lazy(() => gatherFacts(rollout)),
+    drainFacts: lazy(() => ({ ...gatherFacts(rollout), holdOf: indexHolds(rollout) })),
     unscheduledPods: rollout.unscheduledPods,
     explainDrain: (name) => explainDrain(rollout, name),
     poolBlocker,
@@ -57,6 +58,16 @@ function gatherFacts({ cluster, policy, now }: ConductorRollout): DrainFacts {
     { nodes, pods, budgets, volumes },
     { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) },
   );
+}
+
+/** Only the nodes that wait for their turn in a recorded rollout wait for their pods. */
+function indexHolds(rollout: ConductorRollout): DrainFacts['holdOf'] {
+  const members = rollout.record === undefined ? [] : rollout.nodes;
+  const holds = members
+    .filter(({ state }) => state === 'waiting')
+    .flatMap((member) => listHoldsInRollout(rollout, member));
+  const holdsByPod = new Map(holds.map((hold) => [hold.pod, hold]));
+  return (pod) => holdsByPod.get(pod);
 }
 
 function explainDrain(rollout: ConductorRollout, name: string): Blocker {

@@ -138,6 +138,8 @@ function createMachinesDriver(
     prerequisite: () => surgeBlocker(view),
     nodeBlocker: ({ member }) => findMachineBlocker(facts, member),
     gates: [(node) => findCallerBlocker(snapshot, node)],
+    // Gardener waits for no pod, so a Shoot's update does only if its owner has asked for that.
+    podHoldScope: 'marked',
     groupOf: ({ member }) => groups().get(member.deployment)!,
     describeOutages: () => describeOutages(view),
 

@@ -2,6 +2,7 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { explain, planConductor, type PoolPolicy } from '../../../src/index.js';
 import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
 import { planRollout } from '../../../src/drivers/machines/forecast.js';
+import { ownedBy } from '../../support/builders.js';
 import { candidate, ManualPool, selections } from '../../support/manual-pool.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { askedUntil, drive } from '../../support/pool-driver.js';
@@ -26,6 +27,7 @@ export const member = (
     namespace: 'db',
     uid: `store-${index}`,
     labels: { app: 'store' },
+    ...ownedBy('StatefulSet', 'store'),
     ...metadata,
   },
   spec: {

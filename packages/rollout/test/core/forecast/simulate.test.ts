@@ -72,6 +72,7 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
           ...snapshot,
           nodes: snapshot.nodes.map((node) => nodeInState(node, 'waiting')),
           rules: resolveRules(policy),
+          podHoldScope: 'marked',
           maxUnavailable: 2,
           simulatedGates,
         },

@@ -1,56 +1,20 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
-import { hasOnlyJobs } from '../../../src/core/gates/pod-marks.js';
 import { decideStarts } from '../../../src/core/gates/starts.js';
 import type { ClosedNode } from '../../../src/core/record/progress.js';
-import { node, pod } from '../../support/builders.js';
+import { pod } from '../../support/builders.js';
 import { member, minutesAgo, now, poolContext, type PoolTraits } from '../start-builders.js';
 
 const doNotDisturb = { 'inplace.gardener.cloud/do-not-disturb': 'true' };
 const server = (nodeName: string): Pod =>
   pod(nodeName, { metadata: { annotations: doNotDisturb } });
-const job = (nodeName: string, metadata: Pod['metadata'] = {}): Pod =>
+const job = (nodeName: string): Pod =>
   pod(nodeName, {
-    metadata: { annotations: doNotDisturb, ...metadata },
+    metadata: { annotations: doNotDisturb },
     spec: { restartPolicy: 'Never' },
   });
 
-describe('a node has only jobs', () => {
-  const protectedFor = (duration: string): Pod =>
-    pod('a', {
-      metadata: { annotations: { 'karpenter.sh/do-not-disrupt': duration } },
-      status: { startTime: minutesAgo(10) },
-    });
-  const policy = { podHoldTimeout: '1h' };
-
-  it.each<PoolTraits & { rule: string; expected: boolean }>([
-    { rule: 'if its marked pod is never restarted', pods: [job('a'), pod('a')], expected: true },
-    { rule: 'not without a marked pod', pods: [pod('a')], expected: false },
-    { rule: 'not if one marked pod runs for ever', pods: [job('a'), server('a')], expected: false },
-    {
-      rule: 'not if the job is terminating',
-      pods: [job('a', { deletionTimestamp: now })],
-      expected: false,
-    },
-    {
-      rule: 'not if marks are off',
-      pods: [job('a')],
-      policy: { podHoldTimeout: '0s' },
-      expected: false,
-    },
-    { rule: 'if a mark will expire', pods: [protectedFor('20m')], policy, expected: true },
-    { rule: 'not once it has expired', pods: [protectedFor('10m')], policy, expected: false },
-    {
-      rule: "not by an autoscaler's mark by default",
-      pods: [protectedFor('20m')],
-      expected: false,
-    },
-  ])('$rule', ({ expected, ...pool }) => {
-    expect(hasOnlyJobs(poolContext(pool), node('a'))).toBe(expected);
-  });
-});
-
-describe('a node with a marked job', () => {
+describe('a node with a marked job, under a podHoldTimeout', () => {
   interface Row extends PoolTraits {
     readonly rule: string;
     readonly start?: readonly string[];
@@ -139,7 +103,8 @@ describe('a node with a marked job', () => {
       closed: closedNow,
     },
   ])('$rule', ({ start = [], closed, ...pool }) => {
-    const starts = decideStarts(poolContext({ nodes: [a], pods: [job('a')], ...pool }));
+    const policy = { podHoldTimeout: '1h', ...pool.policy };
+    const starts = decideStarts(poolContext({ nodes: [a], pods: [job('a')], ...pool, policy }));
     expect({ start: starts.start, closed: starts.progress?.closed }).toEqual({ start, closed });
   });
 });

@@ -326,6 +326,12 @@ describe('an unused slot', () => {
 
     { rule: 'is withdrawn if a job has landed on the node', ...withJob, outcome: 'closed' },
     {
+      rule: 'is withdrawn if a job without a limit has landed on a closed node',
+      pods: [job],
+      member: { taints: [{ key: marks.closed, effect: 'NoSchedule' }] },
+      outcome: 'closed',
+    },
+    {
       rule: 'is used if the node was closed for its jobs',
       ...withJob,
       member: { taints: [{ key: marks.closed, effect: 'NoSchedule' }] },

@@ -110,6 +110,7 @@ export function pool(traits: PoolTraits = {}): UpdateContext {
     now,
     driver: { gates: [], ...traits.driver } as UpdateDriver,
     podsOn: () => traits.pods ?? [],
+    disruptions: { facts: {} } as UpdateContext['disruptions'],
     rules: () => resolveRules(policy),
     starts: () => starts,
     unavailableNodes: () => new Map(),

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { type ConductorSnapshot, planConductor } from '../../../src/index.js';
 import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
 import { resolvePolicy } from '../../../src/policy.js';
+import { ownedBy } from '../../support/builders.js';
 import {
   at,
   candidate,
@@ -105,7 +106,7 @@ describe('disruption budgets', () => {
     currentHealthy: number,
   ): ManualPool['workloads'] => ({
     pods: ['a', 'b'].map((nodeName) => ({
-      metadata: { namespace: 'shop', name: `db-${nodeName}` },
+      metadata: { namespace: 'shop', name: `db-${nodeName}`, ...ownedBy('StatefulSet', 'db') },
       spec: { nodeName },
       status: { phase: 'Running' },
     })),

@@ -5,7 +5,6 @@ import { blocked, type Blocker } from '../../../objects/blocker.js';
 import { nameOf } from '../../../objects/helpers.js';
 import { checkPolicy } from '../../../policy/check.js';
 import type { CanonicalPolicy, PoolPolicy } from '../../../policy/policy.js';
-import { withPodHold } from '../../../policy/rules.js';
 import type { InPlacePoolSnapshot } from '../types.js';
 import { findWaitForEarlierPool, type WaitForPool } from './after.js';
 import { listAgentNeeds, oldAgentBlocker } from './agent-levels.js';
@@ -18,10 +17,9 @@ import { observeRound, type Round } from './rounds.js';
 
 /**
  * What applies where `spec.policy` does not say otherwise. In the vocabulary `gep`, the ready mark
- * and the results are labels, so an update leaves no condition behind. `withPodHold` makes the pool
- * respect the do-not-disturb annotations of pods.
+ * and the results are labels, so an update leaves no condition behind.
  */
-export const defaultPoolPolicy: Omit<PoolPolicy, 'window'> = withPodHold({ vocabulary: 'gep' });
+export const defaultPoolPolicy: Omit<PoolPolicy, 'window'> = { vocabulary: 'gep' };
 
 interface CheckedPool {
   /** Names the pool's first error, if it has any. */

@@ -198,7 +198,7 @@ describe('what an update does to pods is noted before', () => {
   it.each<[string, Pod, readonly string[]]>([
     [
       'nothing makes it anew',
-      named('notebook', 0),
+      named('notebook', 0, { ownerReferences: [] }),
       [
         'pod default/notebook has no controller, so it is not recreated after eviction; save its work, or run it from a Deployment, StatefulSet or Job',
       ],
@@ -210,7 +210,7 @@ describe('what an update does to pods is noted before', () => {
         annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' },
       }),
       [
-        'pod default/train asks not to be evicted (cluster-autoscaler.kubernetes.io/safe-to-evict=false), but is evicted after podHoldTimeout at the latest; to let it finish, hold the node or set podHoldTimeout',
+        'pod default/train asks not to be evicted (cluster-autoscaler.kubernetes.io/safe-to-evict=false), but this drain does not wait for it; to let it finish, hold the node',
       ],
     ],
     [

@@ -1,0 +1,180 @@
+// A node that waits for a pod without a limit must not hold up its pool, nor refuse new pods for
+// ever. So it leaves the line and stays open while it has a pod that shows no sign of ending: one
+// that does not run to completion, or a job that has outlasted the node's turn. Closing the node
+// would be of no use until that pod is gone. After some hours, the pool asks for a user.
+import {
+  endHoldHelp,
+  isAwaitedToItsEnd,
+  isUnlimited,
+  type PodHold,
+} from '../../drain/pod-holds.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { byName, compareStrings, podName } from '../../objects/helpers.js';
+import { formatTime, minute, timestamp } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
+import type { LongWait, RolloutProgress } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { describeHoldingPod, listHolds } from './holding-pods.js';
+
+/** How long a node waits for a pod before the pool needs manual action. The first turn is as long. */
+const patience = 6 * 60 * minute;
+
+/** This keeps the record small. */
+const maxStoredWaits = 200;
+
+/** How long a node stays closed to new pods while it waits for its jobs, in milliseconds. */
+export function turnLengthOf({ rules }: StartContext, progress: RolloutProgress): number {
+  return rules.podHoldTimeout ?? progress.turnLength ?? patience;
+}
+
+/** The part of the queue that decides who leaves the line. */
+interface Line {
+  readonly nodes: readonly RolloutNode[];
+  /** When each node that has a turn is closed, by name. */
+  readonly turns: ReadonlyMap<string, { readonly since: string }>;
+  /** How many nodes may start now. */
+  readonly room: number;
+}
+
+interface LongWaits {
+  /** Why nodes are out of the line, by name. */
+  readonly blockers: ReadonlyMap<string, Blocker>;
+  readonly stored: Pick<RolloutProgress, 'longWaits' | 'turnLength'>;
+}
+
+/** Decides which nodes are out of the line, and learns how long the pool's jobs take. */
+export function followLongWaits(
+  context: StartContext,
+  progress: RolloutProgress,
+  line: Line,
+): LongWaits {
+  const earlier = new Map(progress.longWaits?.map((wait) => [wait.name, wait]));
+  const turnLength = turnLengthOf(context, progress);
+  const blockers = new Map<string, Blocker>();
+  const waits: LongWait[] = [];
+
+  for (const { name, node } of line.nodes) {
+    const holds = listHolds(context, node).filter(isUnlimited);
+    const found =
+      continueWait(holds, earlier.get(name)) ??
+      waitForEndlessPod(context, holds, name, line) ??
+      waitAfterTurn(context, holds, name, line, turnLength);
+    if (found === undefined) continue;
+
+    blockers.set(name, longWaitBlocker(found.hold));
+    if (found.wait !== undefined) waits.push(found.wait);
+  }
+
+  // A job has outlasted its turn and is gone. The pool's other jobs may take as long, and the next
+  // turns have to outlast them, or a pool that is never idle would never finish.
+  const ended = [...earlier.values()].filter((wait) => !waits.includes(wait));
+  const learned = ended.map((wait) => 2 * (wait.turnLength ?? 0));
+  const longestTurn = Math.max(progress.turnLength ?? 0, ...learned);
+
+  return {
+    blockers,
+    stored: {
+      longWaits: waits.length === 0 ? undefined : limitWaits(waits),
+      turnLength: longestTurn === 0 ? undefined : longestTurn,
+    },
+  };
+}
+
+/** The pod that keeps a node out of the line, and what the record stores about that. */
+interface Found {
+  readonly hold: PodHold;
+  readonly wait: LongWait | undefined;
+}
+
+function continueWait(holds: readonly PodHold[], wait: LongWait | undefined): Found | undefined {
+  const hold = holds.find((each) => podKeyOf(each) === wait?.pod);
+  return hold && { hold, wait };
+}
+
+/** The wait counts from when a node could start. Otherwise a closed window would raise an alert. */
+function waitForEndlessPod(
+  { now }: StartContext,
+  holds: readonly PodHold[],
+  name: string,
+  { room }: Line,
+): Found | undefined {
+  const hold = findOldest(holds.filter(({ isJob }) => !isJob));
+  if (hold === undefined) return undefined;
+  return { hold, wait: room > 0 ? { name, pod: podKeyOf(hold), since: now } : undefined };
+}
+
+function waitAfterTurn(
+  { time }: StartContext,
+  holds: readonly PodHold[],
+  name: string,
+  { turns }: Line,
+  turnLength: number,
+): Found | undefined {
+  const since = turns.get(name)?.since;
+  if (since === undefined || time < Date.parse(since) + turnLength) return undefined;
+
+  const hold = findOldest(holds);
+  return hold && { hold, wait: { name, pod: podKeyOf(hold), since, turnLength } };
+}
+
+/** The oldest pod is the most likely to have been forgotten. */
+function findOldest(holds: readonly PodHold[]): PodHold | undefined {
+  const createdAt = ({ pod }: PodHold): string => pod.metadata?.creationTimestamp ?? '';
+  return holds.toSorted((a, b) => compareStrings(createdAt(a), createdAt(b)))[0];
+}
+
+const podKeyOf = ({ pod }: PodHold): string => pod.metadata?.uid ?? podName(pod);
+
+/** A node that has had its turn comes first: without its entry, it would be closed again. */
+function limitWaits(waits: readonly LongWait[]): readonly LongWait[] {
+  const hadTurn = (wait: LongWait): number => Number(wait.turnLength !== undefined);
+  const ranked = waits.toSorted((a, b) => hadTurn(b) - hadTurn(a) || byName(a, b));
+  return ranked.slice(0, maxStoredWaits);
+}
+
+/** Says that a node waits for a pod without a limit. */
+export function longWaitBlocker(hold: PodHold): Blocker {
+  const cause = describeHoldingPod(hold);
+  if (hold.expiresAt === Infinity) return blocked('HELD_BY_POD', cause, { help: endHoldHelp });
+
+  const until = timestamp(hold.expiresAt);
+  const help = `the node waits for the pod until ${formatTime(until)} at most`;
+  return blocked('HELD_BY_POD', cause, { help, until });
+}
+
+/** Names a pod that has held its node for hours, and whose hold has no known end. */
+export function findOverdueHold(
+  context: StartContext,
+  progress: RolloutProgress,
+  poolBlocker: Blocker | undefined,
+): (Blocker & { readonly node: string }) | undefined {
+  // A node is also closed ahead of a window, and its jobs delay nothing until that opens.
+  const turns = poolBlocker === undefined ? (progress.closed ?? []) : [];
+
+  for (const wait of [...(progress.longWaits ?? []), ...turns]) {
+    const member = context.nodeNamed(wait.name);
+    if (member === undefined || context.time < Date.parse(wait.since) + patience) continue;
+
+    const holds = listHolds(context, member.node);
+    const hold = findOldest(holds.filter(isAwaitedToItsEnd));
+    if (hold === undefined) continue;
+
+    const waiting = `${wait.name} has been waiting since ${formatTime(wait.since)}`;
+    const cause = `${waiting}, because ${describeHoldingPod(hold)}`;
+    return { ...blocked('HELD_BY_POD', cause, { help: endHoldHelp }), node: wait.name };
+  }
+  return undefined;
+}
+
+/** Lists when a wait becomes overdue or a turn runs out, in milliseconds. */
+export function listLongWaitTimes(
+  context: StartContext,
+  progress: RolloutProgress | undefined,
+): readonly number[] {
+  if (progress === undefined || context.rules.podHoldTimeout !== undefined) return [];
+
+  const { longWaits = [], closed = [] } = progress;
+  const overdueAt = [...longWaits, ...closed].map(({ since }) => Date.parse(since) + patience);
+  const turnEnds = closed.map(({ since }) => Date.parse(since) + turnLengthOf(context, progress));
+  return [...overdueAt, ...turnEnds].filter((time) => time > context.time);
+}
