@@ -4,9 +4,9 @@ import { playYear } from './year/play.js';
 const usage = `Usage: npm run check -- years [SEED...]
 
 Plays a year of weekly kernels for each seed, and accepts no failure. From seed 2000 on, some kernels are bad.
-Default: seeds 1 to 10, and 2000 to 2002.`;
+Default: seeds 1 to 10, 2000 to 2002, and 3000 to 3002.`;
 
-const defaultSeeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 2000, 2001, 2002];
+const defaultSeeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 2000, 2001, 2002, 3000, 3001, 3002];
 
 const words = process.argv.slice(2);
 if (!words.every((word) => /^\d{1,9}$/.test(word))) {

@@ -14,3 +14,10 @@ test('a bad kernel stops the pool, a user deletes the updated nodes, and the oth
   expect(tested).toContain('a stop outlasts the loss of the canary');
   expect(events.at(-1)).toContain('complete');
 });
+
+test('jobs and a forgotten notebook lose no work, and every node gets its kernels', () => {
+  const { breaches, events } = playYear(3014, 2);
+  expect(breaches).toEqual([]);
+  expect(events.join()).toContain('has no controller');
+  expect(events.at(-1)).toContain('complete');
+});

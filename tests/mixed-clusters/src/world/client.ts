@@ -67,6 +67,13 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
   const phase = isPending ? 'Pending' : 'Running';
   const readyStatus = isReady ? 'True' : 'False';
   const owner = ownerOf(pod);
+  const controller = {
+    apiVersion: apiVersions[kind] ?? 'operator.example/v1',
+    kind,
+    name: owner,
+    uid: owner,
+    controller: true,
+  };
   return {
     metadata: {
       name,
@@ -74,19 +81,12 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
       uid,
       creationTimestamp: time(createdAt),
       labels: { app, role, home, ...(revision !== undefined && { 'pod-template-hash': revision }) },
-      ownerReferences: [
-        {
-          apiVersion: apiVersions[kind] ?? 'operator.example/v1',
-          kind,
-          name: owner,
-          uid: owner,
-          controller: true,
-        },
-      ],
+      ownerReferences: pod.isBare ? [] : [controller],
       ...(goneAt !== undefined && {
         deletionTimestamp: time(goneAt),
         deletionGracePeriodSeconds: grace * 60,
       }),
+      ...(pod.isMarked && { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } }),
       ...(pod.isMoving && {
         annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': 'true' },
       }),

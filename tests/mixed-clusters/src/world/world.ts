@@ -17,6 +17,10 @@ export interface PodTemplate {
   readonly isCritical?: boolean;
   /** Its restart policy is Never. */
   readonly runsOnce?: boolean;
+  /** It has the annotation `do-not-disturb`. */
+  readonly isMarked?: boolean;
+  /** It has no controller. */
+  readonly isBare?: boolean;
   /** It counts against the room of its node. */
   readonly isLarge?: boolean;
   /** What ties it to its first node. Default: nothing. */
@@ -104,6 +108,8 @@ export class World {
   readonly dead = new Set<string>();
   /** Pods that were deleted, or were on a node when it rebooted. */
   readonly killed: string[] = [];
+  /** The marked pods and the pods without a controller that were evicted. */
+  readonly lostWork: string[] = [];
   /** By node: its version, as far as the cluster can tell. */
   readonly versions = new Map<string, number>();
   /**
@@ -218,6 +224,7 @@ export class World {
     if (status && status.currentHealthy - Number(this.isHealthy(pod)) < status.desiredHealthy) {
       return refusal(429, "Cannot evict pod as it would violate the pod's disruption budget.");
     }
+    if (pod.isMarked || pod.isBare) this.lostWork.push(`${pod.name} at minute ${this.minute}`);
     this.stop(pod);
     return { outcome: 'accepted' };
   }

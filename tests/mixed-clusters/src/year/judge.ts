@@ -50,6 +50,7 @@ export class YearJudge {
     const { world } = this;
     this.followWaits();
     if (world.killed.length > 0) this.breach('no pod is deleted', world.killed.join());
+    if (world.lostWork.length > 0) this.breach('no work is lost', world.lostWork.join());
     if (world.circles.firstCircle !== undefined) this.breach(noCircle, world.circles.firstCircle);
     for (const { record = '' } of plans.map(({ status }) => status)) {
       if (record.length > longestAllowedRecord) this.breach('the record does not grow', record);

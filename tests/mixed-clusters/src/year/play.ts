@@ -7,6 +7,7 @@ import { Hosts } from './hosts.js';
 import { YearJudge } from './judge.js';
 import { Life } from './life.js';
 import { hasSecondPool, Stops } from './stops.js';
+import { firstSeedWithWork, planYearOfWork } from './work.js';
 
 const policies: readonly Policy[] = [
   { maxUnavailable: 2, pauseBetweenWaves: '5m', window: 'Mon-Fri 07:00-10:00' },
@@ -32,8 +33,10 @@ export interface Year {
   readonly events: readonly string[];
 }
 
-const isAtRest = ({ poolStatus: { state, needsPerson, blocker } }: Plan): boolean =>
-  state === 'done' || needsPerson !== undefined || blocker?.code === 'WINDOW_CLOSED';
+function isAtRest({ poolStatus: { state, needsPerson, blocker } }: Plan): boolean {
+  const waitsForHours = blocker?.code === 'WINDOW_CLOSED' || blocker?.code === 'HELD_BY_POD';
+  return state === 'done' || needsPerson !== undefined || waitsForHours;
+}
 
 /** Plans take nearly all the processor time, so a pool at rest gets fewer. */
 function minutesBetweenPlans(world: World, plans: readonly Plan[], eventAt: number): number {
@@ -43,7 +46,7 @@ function minutesBetweenPlans(world: World, plans: readonly Plan[], eventAt: numb
 }
 
 function clusterOf(seed: number, weeks: number, policy: Policy) {
-  const hasBadKernels = seed >= firstSeedWithStop;
+  const hasBadKernels = seed >= firstSeedWithStop && seed < firstSeedWithWork;
   const world = new World(8);
   world.target = 1;
   world.rebootMinutes = () => 3;
@@ -51,6 +54,7 @@ function clusterOf(seed: number, weeks: number, policy: Policy) {
   const hosts = new Hosts(world, policy, hasBadKernels && hasSecondPool(seed));
   const stops = hasBadKernels ? new Stops(world, hosts, calendar, seed, weeks) : undefined;
   const life = new Life(world, hosts, calendar, seed, weeks);
+  if (seed >= firstSeedWithWork) planYearOfWork(world, calendar, seed, weeks);
   if (stops !== undefined) {
     life.afflict(stops.app.name, (pod) => stops.app.findProblem(pod));
     for (let at = 5 * day; at < weeks * week; at += week) {

@@ -1,0 +1,19 @@
+import { expect, test } from '@jest/globals';
+import { playWork, workStoryOf } from '../src/work/play.js';
+
+const { WORK_SEED: first, WORK_SEEDS: count } = process.env;
+const isShort = first === undefined && count === undefined && !process.env['FULL_MATRIX'];
+const length = isShort ? 8 : Number(count ?? (first === undefined ? 32 : 1));
+const seeds = Array.from({ length }, (_, index) => Number(first ?? 1) + index);
+
+function titleOf(seed: number): string {
+  const { story, jobs, forgotten = 'nothing' } = workStoryOf(seed);
+  return `${story.kind}, each ${jobs.type} takes ${jobs.last} minutes, forgotten: ${forgotten}`;
+}
+
+test.each(seeds.map((seed) => [seed, titleOf(seed)] as const))(
+  'seed %i loses no work, and finishes: %s',
+  (seed) => {
+    expect(playWork(workStoryOf(seed)).breaches).toEqual([]);
+  },
+);
