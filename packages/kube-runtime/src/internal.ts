@@ -4,6 +4,7 @@
 export { missingAccess } from './access-review/missing-access.js';
 export { inClusterNamespace } from './client/access/in-cluster.js';
 export { readKubeconfigContexts } from './client/access/kubeconfig-files.js';
+export { hasCertificate } from './client/connection-options.js';
 export { isExpired } from './client/list-all.js';
 export { mergePatchOf } from './client/patch-if-changed.js';
 export { createHttpAgent } from './client/proxy/agent.js';

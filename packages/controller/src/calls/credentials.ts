@@ -4,7 +4,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { decodeText, TextError } from '@gardener-inplace/kube-runtime/internal';
+import { decodeText, hasCertificate, TextError } from '@gardener-inplace/kube-runtime/internal';
 import type { Call } from '@gardener-inplace/rollout';
 import { CallFailure, formatErrorCode } from './failure.js';
 
@@ -142,6 +142,9 @@ function findProblem(values: Values): string | undefined {
   if (has('token') && has('username')) return 'both a token and a username';
   if (values.token !== undefined && !visibleAscii.test(values.token.trim())) {
     return 'a token with white space or other than ASCII';
+  }
+  if (values['ca.crt'] !== undefined && !hasCertificate(values['ca.crt'])) {
+    return 'a ca.crt without a PEM certificate';
   }
   return undefined;
 }

@@ -111,8 +111,6 @@ function startRequest(
     agent,
     signal,
     ...tls,
-    // Without this, an environment variable could turn the check of certificates off.
-    rejectUnauthorized: true,
   };
   const transport = url.protocol === 'https:' ? https : http;
 

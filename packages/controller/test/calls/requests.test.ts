@@ -257,6 +257,10 @@ describe('credentials', () => {
     ],
     [{ token: '\n' }, 'found an empty token in its Secret'],
     [{ token: 'a\nb' }, 'found a token with white space or other than ASCII in its Secret'],
+    [
+      { 'ca.crt': btoa(certificates.authority) },
+      'found a ca.crt without a PEM certificate in its Secret',
+    ],
     [{ password: 'abc' }, 'found only one of username and password in its Secret'],
     [{ 'tls.key': 'abc' }, 'found only one of tls.crt and tls.key in its Secret'],
     [
@@ -344,6 +348,7 @@ describe('credentials', () => {
       { 'ca.crt': authority, 'tls.crt': client, 'tls.key': 'abc' },
       /^fails: could not connect \(\w+\)$/,
     ],
+    ['an authority without its root', { 'ca.crt': server, token: 'abc' }, /^passes: answered 200$/],
     [
       'both',
       { 'ca.crt': authority, 'tls.crt': client, 'tls.key': clientKey },

@@ -2,9 +2,11 @@ import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { onAbort } from '../clock/on-abort.js';
 import type { Access, Credentials } from './access/access.js';
+import { createPemCheck } from './access/check-pem.js';
 import { decompressed, type WireAnswer } from './answer.js';
+import { keepAliveProbeMilliseconds } from './connection-options.js';
 import { KubeError } from './error.js';
-import { agentFor, keepAliveProbeMilliseconds } from './proxy/agent.js';
+import { agentFor } from './proxy/agent.js';
 import { type Environment, hostOf, portOf, proxyFor } from './proxy/choose-proxy.js';
 
 export interface WireRequest {
@@ -63,6 +65,7 @@ export const createTransport = (
   const turns = createTurns(options.maximumRequestsInFlight || Infinity);
   const prefix = server.pathname.replace(/\/+$/, '');
   const running = new Set<(failure: Error) => void>();
+  const checkPem = createPemCheck();
   let isClosed = false;
 
   const attempt = (wire: WireRequest, credentials: Credentials): Promise<IncomingMessage> =>
@@ -102,15 +105,12 @@ export const createTransport = (
     resolve: (response: IncomingMessage) => void,
     reject: (failure: Error) => void,
   ): http.ClientRequest => {
+    if (isSecure) checkPem(credentials.tls);
+
     // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and
     // leaves running ones alone.
     const request = (isSecure ? https : http).request({
-      // As in Go, an intermediate authority is trusted without its root.
-      ...(isSecure && {
-        allowPartialTrustChain: true,
-        ...credentials.tls,
-        ca: oneByOne(credentials.tls.ca),
-      }),
+      ...(isSecure && credentials.tls),
       host: hostOf(server),
       port: portOf(server),
       method: wire.method,
@@ -193,10 +193,6 @@ export const createTransport = (
     },
   };
 };
-
-/** Node stops reading a bundle at a damaged certificate, and Go skips it. */
-const oneByOne = (bundle: string | Buffer | undefined): string[] | undefined =>
-  bundle ? [bundle].flat().flatMap((pem) => String(pem).split(/(?=-----BEGIN )/)) : undefined;
 
 /**
  * Go sends names such as that of an impersonated user as UTF-8, and Node writes every character of

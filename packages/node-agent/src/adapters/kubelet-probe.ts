@@ -1,5 +1,6 @@
 // Checks whether the kubelet is healthy.
 import { get } from 'node:http';
+import { createHttpAgent } from '@gardener-inplace/kube-runtime/internal';
 import type { KubeletProbe } from '@gardener-inplace/node-update';
 
 const requestMilliseconds = 10_000;
@@ -9,17 +10,15 @@ export const createKubeletProbe = (url = 'http://127.0.0.1:10248/healthz'): Kube
   check: (signal) =>
     new Promise((resolve, reject) => {
       signal.throwIfAborted();
-      const request = get(
-        url,
-        { signal, timeout: requestMilliseconds, agent: false },
-        (response) => {
-          response.resume();
-          resolve({
-            healthy: response.statusCode === 200,
-            detail: `${url} answered ${response.statusCode ?? 'nothing'}`,
-          });
-        },
-      );
+      // The kubelet is on this host, so the proxy variables are left out.
+      const agent = createHttpAgent(url, {});
+      const request = get(url, { signal, timeout: requestMilliseconds, agent }, (response) => {
+        response.resume();
+        resolve({
+          healthy: response.statusCode === 200,
+          detail: `${url} answered ${response.statusCode ?? 'nothing'}`,
+        });
+      });
       request.once('timeout', () =>
         request.destroy(new Error(`no answer within ${requestMilliseconds / 1000} s`)),
       );

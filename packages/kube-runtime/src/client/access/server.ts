@@ -25,8 +25,8 @@ export interface ServerOptions {
   /** Password for `username`. Default: empty. */
   readonly password?: string | undefined;
   /**
-   * Authorities that may sign the server's certificate. Default: those that Node and the operating
-   * system trust.
+   * Authorities that may sign the server's certificate, as PEM and not in base64. Default: those
+   * that Node and the operating system trust.
    */
   readonly caData?: string | undefined;
   /** File that contains the certificate authorities. Ignored if `caData` is set. */

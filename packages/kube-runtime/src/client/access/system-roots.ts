@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import tls from 'node:tls';
@@ -48,6 +49,22 @@ export const readRoots = async (
   const extra = await readFirstFile(env['NODE_EXTRA_CA_CERTS'] ? [env['NODE_EXTRA_CA_CERTS']] : []);
   return [...tls.rootCertificates, ...extra, ...ofSystem].join('\n');
 };
+
+/**
+ * The authorities that Node.js trusts by default, if NODE_EXTRA_CA_CERTS adds some to its own.
+ * Otherwise undefined.
+ */
+export function rootsOfNode(): readonly string[] | undefined {
+  const extraFile = process.env['NODE_EXTRA_CA_CERTS'];
+  if (!extraFile) return undefined;
+  const ownRoots = getCACertificates?.('default') ?? tls.rootCertificates;
+  try {
+    return [...ownRoots, readFileSync(extraFile, 'utf8')];
+  } catch {
+    // Node.js warns about such a file when it starts, and goes on without it too.
+    return undefined;
+  }
+}
 
 const tryReadFile = (path: string): Promise<string | undefined> =>
   readFile(path, 'utf8').catch(() => undefined);

@@ -3,11 +3,15 @@ import https from 'node:https';
 import type { Duplex } from 'node:stream';
 import { callbackify } from 'node:util';
 import type { TlsFacts } from '../access/access.js';
+import {
+  buildTlsOptions,
+  keepAliveProbeMilliseconds,
+  socketOptions,
+} from '../connection-options.js';
 import { type Environment, loginHeaders, type Proxy, proxyFor } from './choose-proxy.js';
 
 /** The time that client-go gives a new connection. */
 const connectMilliseconds = 30_000;
-export const keepAliveProbeMilliseconds = 30_000;
 
 /** The proxy is unreachable or has refused the connection. The message names the proxy. */
 export class ProxyError extends Error {}
@@ -16,8 +20,8 @@ export class ProxyError extends Error {}
 type Pool = http.Agent & { addRequest(request: http.ClientRequest, options: object): void };
 
 /**
- * Node's own pool of connections to one server. A proxy changes only where the sockets come from,
- * so TLS and credentials work alike.
+ * Node's own pool of connections to one server, with our TLS and socket options. A proxy changes
+ * only where the sockets come from, so TLS and credentials work alike.
  */
 export const agentFor = (
   server: URL,
@@ -26,8 +30,16 @@ export const agentFor = (
 ): http.Agent => {
   const isSecure = server.protocol === 'https:';
   const agent = new (isSecure ? https : http).Agent(options) as Pool;
-  if (proxy === undefined) return agent;
-  const secure = agent.createConnection.bind(agent);
+  const create = agent.createConnection.bind(agent);
+  const withOptions = (target: https.RequestOptions): https.RequestOptions => ({
+    ...target,
+    ...(isSecure ? buildTlsOptions(target) : socketOptions),
+  });
+  if (proxy === undefined) {
+    agent.createConnection = (target, callback) => create(withOptions(target), callback);
+    return agent;
+  }
+
   const add = agent.addRequest.bind(agent);
   const destroy = agent.destroy.bind(agent);
   const connecting = new Set<AbortController>();
@@ -41,7 +53,7 @@ export const agentFor = (
       const socket = await connectThrough(proxy, server, target as TlsFacts, attempt.signal);
       socket.setNoDelay().setKeepAlive(true, keepAliveProbeMilliseconds);
       return isSecure
-        ? (secure({ ...target, socket } as http.ClientRequestArgs) as Duplex)
+        ? (create({ ...withOptions(target), socket } as http.ClientRequestArgs) as Duplex)
         : socket;
     } catch (failure) {
       // Only words are passed on: the libraries' errors carry the password.
@@ -77,8 +89,8 @@ export const agentFor = (
 
 /**
  * An agent for `node:http` or `node:https` that reaches the server of `url` as a `KubeClient`
- * would: directly, or through the proxy that `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` name.
- * Destroy it when you are done.
+ * would: with the same TLS and socket options, and through the proxy that `HTTPS_PROXY`,
+ * `HTTP_PROXY` and `NO_PROXY` name. Destroy it when you are done.
  *
  * @param env Default: `process.env`.
  * @throws KubeError of reason `ClientConfiguration` if the proxy's address cannot be read.

@@ -5,7 +5,8 @@ import tls from 'node:tls';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import { SocksClient } from 'socks';
 import type { TlsFacts } from '../access/access.js';
-import { systemRoots } from '../access/system-roots.js';
+import { rootsOfNode, systemRoots } from '../access/system-roots.js';
+import { buildTlsOptions, socketOptions } from '../connection-options.js';
 import { hostOf, loginHeaders, portOf, type Proxy } from './choose-proxy.js';
 
 /**
@@ -24,7 +25,7 @@ export const connectThrough = async (
   const host = hostOf(address);
   const port = portOf(address);
   const options = {
-    ...(isSecure && (await buildProxyTlsOptions(host, facts))),
+    ...(isSecure ? await buildProxyTlsOptions(host, facts) : socketOptions),
     host,
     port,
     signal,
@@ -32,7 +33,7 @@ export const connectThrough = async (
   // Node dials even if the signal has aborted, and that socket then keeps the process alive.
   signal.throwIfAborted();
   const connect = async (): Promise<net.Socket> => {
-    const socket = isSecure ? tls.connect(options) : net.connect({ host, port, signal });
+    const socket = isSecure ? tls.connect(options) : net.connect(options);
     await once(socket, isSecure ? 'secureConnect' : 'connect');
     return socket;
   };
@@ -82,10 +83,12 @@ const buildProxyTlsOptions = async (
   host: string,
   { ca, cert, key, servername, rejectUnauthorized }: TlsFacts,
 ): Promise<tls.ConnectionOptions> => ({
-  ca: [(await systemRoots()) ?? tls.rootCertificates, ca ?? []].flat(),
+  ...buildTlsOptions({
+    ca: [(await systemRoots()) ?? rootsOfNode() ?? tls.rootCertificates, ca ?? []].flat(),
+    rejectUnauthorized,
+  }),
   cert,
   key,
-  ...(rejectUnauthorized !== undefined && { rejectUnauthorized }),
   ...(net.isIP(host) === 0 && { servername: host }),
   checkServerIdentity: (_, certificate) => {
     const mismatch = tls.checkServerIdentity(host, certificate);
