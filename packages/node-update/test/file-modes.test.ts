@@ -1,10 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { type File, marks } from '@gardener-inplace/api';
-import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
+import { buildNodeAgentSecret } from '@gardener-inplace/worker-pool/internal';
 import { annotationsOf, config, runUntilIdle, settledNode, textFile } from './fixture.js';
 
-const secretWith = (...files: readonly File[]) =>
-  nodeAgentSecretOf(config({ files }), { onWarning: () => undefined });
+const secretWith = (...files: readonly File[]) => buildNodeAgentSecret(config({ files }));
 const warningsIn = (log: readonly string[]) =>
   log.filter((line) => line.startsWith('a file mode was probably meant as octal'));
 

@@ -29,7 +29,8 @@ export {
 export { lastInitiationTime } from './hash/rotation-time.js';
 export { workerPoolHash, type WorkerPoolHashInput } from './hash/worker-pool-hash.js';
 export { checkNodeConfig } from './node-config/check-config.js';
+export { findLostOctals } from './node-config/file-modes.js';
 export { kubeletConfigPath } from './node-config/kubelet-files.js';
-export { secretChecksum } from './node-config/node-agent-secret.js';
+export { buildNodeAgentSecret, secretChecksum } from './node-config/node-agent-secret.js';
 export { operationsIn } from './operations.js';
 export { shareOf } from './zones.js';

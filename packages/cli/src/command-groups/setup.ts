@@ -53,7 +53,7 @@ export const installCommands: CommandGroup = {
       summary: 'check a node config and print the Secret that node agents read',
       about: [
         'In a Shoot, gardenlet writes this Secret. Use this command in a cluster without gardenlet, and pipe the output to kubectl apply. It reads only the file.',
-        'The file contains one OperatingSystemConfig, and the Secret gets its name. As in Gardener, the file mode 0755 is octal and 755 is decimal.',
+        'The file contains one OperatingSystemConfig, and the Secret gets its name. As in Gardener, the file mode 0755 is octal and 755 is decimal. A mode such as 755 is refused.',
       ],
       flags: ['filename', 'recursive', 'pool', 'output'],
       flagHelp: {

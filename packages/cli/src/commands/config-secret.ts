@@ -92,11 +92,10 @@ function readPoolLabel(file: FileObject): string | undefined {
 function buildSecret(call: Call, file: FileObject, pool: string | undefined): Secret {
   const usualName = pool === undefined ? undefined : `gardener-node-agent-${pool}`;
   const hasName = stringAt(file.value, 'metadata', 'name') !== '';
-  // `reviewConfigFile` has checked the value, and its warnings have been printed.
+  // `reviewConfigFile` has checked the value.
   const secret = nodeAgentSecretOf(file.value as unknown as OperatingSystemConfig, {
     name: hasName ? undefined : usualName,
     pool,
-    onWarning: () => undefined,
   });
 
   const name = requireSecretName(file, secret);

@@ -33,6 +33,7 @@ import {
   missingProfileHelp,
 } from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
+import { checkFileModes } from './node-config.js';
 
 /** The result of checking one object. */
 export interface ObjectCheck {
@@ -72,14 +73,14 @@ const rulesByKind: Partial<Readonly<Record<CheckedKind, Rules>>> = {
     validateMachineDeployment(object as MachineDeployment, options),
   Worker: ({ object, old, options }) =>
     validateWorkerResource({ worker: object as Worker, ...oldIfAny(old as Worker) }, options),
-  OperatingSystemConfig: ({ object, old, options }) =>
-    validateOperatingSystemConfig(
-      {
-        operatingSystemConfig: object as OperatingSystemConfig,
-        ...oldIfAny(old as OperatingSystemConfig),
-      },
-      options,
-    ),
+  OperatingSystemConfig: ({ object, old, options }) => {
+    const operatingSystemConfig = object as OperatingSystemConfig;
+    const change = { operatingSystemConfig, ...oldIfAny(old as OperatingSystemConfig) };
+    return [
+      ...validateOperatingSystemConfig(change, options),
+      ...checkFileModes(operatingSystemConfig),
+    ];
+  },
 };
 
 /** Checks the creation of an object, or its update if `old` is given. Unknown fields are errors. */

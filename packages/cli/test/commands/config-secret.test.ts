@@ -97,6 +97,7 @@ describe('config-secret', () => {
       withFile({ mode: '"0755"' }),
       /\(STRUCTURE\)\n.*stdin:7 .*\n.*without quotes/,
     ],
+    ['a mode without its zero', withFile({ mode: '700' }), /\(FILE_MODE_DECIMAL\)/],
     ['a repeated key', `${head}  units: [{ name: a, name: b }]`, /the key name is given twice/],
     [
       'a repeated key after an empty one',
@@ -141,7 +142,6 @@ describe('config-secret', () => {
   });
 
   it.each([
-    ['FILE_MODE_DECIMAL', withFile({ mode: '644' }), []],
     ['SECRET_NAME_UNUSUAL', withFile(), ['--pool', 'gpu']],
     ['SECRET_LARGE', withFile({ data: 'a'.repeat(200_000) }), []],
   ])('prints the Secret and the one warning %s', async (code, text, flags) => {
@@ -173,9 +173,19 @@ describe('config-secret', () => {
 
 describe('validate', () => {
   it.each([
+    ['644', 'FILE_MODE_DECIMAL'],
+    ['755', 'FILE_MODE_UNSAFE'],
+  ])('refuses the mode %s with %s', async (mode, rule) => {
+    const stdin = withFile({ mode });
+    const { code, stdout } = await runCommand(['validate', '-', '-o', 'json'], { stdin });
+    expect(code).toBe(1);
+    expect(JSON.parse(stdout)).toMatchObject({
+      objects: [{ errors: [{ rule, field: 'spec.files[0].permissions', line: 7 }] }],
+    });
+  });
+
+  it.each([
     [{ mode: '0755' }, /^$/],
-    [{ mode: '644' }, /^warning: stdin:7: spec.files\[0\].permissions: .*\(FILE_MODE_DECIMAL\)\n$/],
-    [{ mode: '755' }, /^warning: .*\(FILE_MODE_UNSAFE\)\n$/],
     [{ path: 'opt/a' }, /^warning: .*\(CONFIG_INVALID\)\n$/],
   ])('accepts a node config with %j and prints %s', async (file, warning) => {
     expect(await runCommand(['validate', '-'], { stdin: withFile(file) })).toEqual({

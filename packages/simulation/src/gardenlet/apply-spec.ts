@@ -10,10 +10,10 @@ import {
   buildMachineDeployments,
   buildOperatingSystemConfig,
   buildWorker,
-  nodeAgentSecretOf,
   prunePendingPools,
 } from '@gardener-inplace/worker-pool';
 import { addPendingPools } from '@gardener-inplace/worker-pool/gardenlet';
+import { buildNodeAgentSecret } from '@gardener-inplace/worker-pool/internal';
 import { unlessGone } from '../actor/actor.js';
 import { apply, find } from './apply.js';
 import { markForForcedDeletion, wantsHibernation } from './hibernation.js';
@@ -83,7 +83,7 @@ async function applyOperatingSystem(
       { signal, subresource: 'status' },
     );
   }
-  await apply(target, resources.secrets, nodeAgentSecretOf({ ...osc, status }), signal);
+  await apply(target, resources.secrets, buildNodeAgentSecret({ ...osc, status }), signal);
 }
 
 async function applyMachines(

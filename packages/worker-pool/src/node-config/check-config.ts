@@ -1,7 +1,7 @@
 import { type OperatingSystemConfig, toPlain } from '@gardener-inplace/api';
 import { isRecord } from '@gardener-inplace/api/internal';
 import { isAbsent } from '../values.js';
-import { fileModeWarnings, modeHelp } from './file-modes.js';
+import { findLostOctals, modeHelp } from './file-modes.js';
 import {
   type Check,
   fits,
@@ -239,6 +239,6 @@ export function checkNodeConfig(config: unknown): NodeConfigFindings {
   const osc = toPlain<OperatingSystemConfig>(config as OperatingSystemConfig);
   return {
     errors: record({ spec: needed(spec), status: optional(status) })(osc, ''),
-    warnings: fileModeWarnings(osc),
+    warnings: findLostOctals(osc),
   };
 }

@@ -68,8 +68,8 @@ export const filesOf = (
     Array.isArray(files) ? files.map((file: File, at) => [`${field}[${at}]`, file] as const) : [],
   );
 
-/** Finds the file modes that were probably meant as octal, in a config of any shape. @internal */
-export const fileModeWarnings = (config: OperatingSystemConfig): readonly NodeConfigProblem[] =>
+/** Finds the file modes that were probably meant as octal, in a config of any shape. */
+export const findLostOctals = (config: OperatingSystemConfig): readonly NodeConfigProblem[] =>
   filesOf(config).flatMap(([field, file]) => {
     const mode = file?.permissions;
     return typeof mode === 'number' && looksOctal(mode)

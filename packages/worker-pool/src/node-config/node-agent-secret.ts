@@ -11,11 +11,7 @@ import { writeInPlaceSpec } from '@gardener-inplace/api/internal';
 import { base64, stableJson } from '../encoding.js';
 import { sha256Hex } from '../hash/sha256.js';
 import { given, shown } from '../values.js';
-import { fileModeWarnings } from './file-modes.js';
-import type { NodeConfigProblem } from './shape.js';
-
-/** Node.js and browsers both have it, but this package is compiled without the types of either. */
-declare const console: { warn(message: string): void };
+import { findLostOctals } from './file-modes.js';
 
 /** Options of `nodeAgentSecretOf`: the Secret's name, place and text. All have defaults. */
 export interface NodeAgentSecret {
@@ -32,15 +28,7 @@ export interface NodeAgentSecret {
   readonly text?: string | undefined;
   /** Default `shipped`. */
   readonly vocabulary?: Vocabulary | undefined;
-  /**
-   * Called for each file mode that was probably meant as octal, such as 755. The mode is kept as
-   * given. Default: `console.warn`.
-   */
-  readonly onWarning?: ((warning: NodeConfigProblem) => void) | undefined;
 }
-
-const printWarning = ({ code, field, detail, help }: NodeConfigProblem): void =>
-  console.warn(`nodeAgentSecretOf: ${field}: ${detail}; ${help} (${code})`);
 
 /**
  * The part of an OperatingSystemConfig that a node agent sees: the desired units, files, container
@@ -75,23 +63,33 @@ export function reducedOperatingSystemConfig(
  * The Secret from which a pool's node agents read their config. The checksum annotation is the
  * SHA-256 of the bytes under `osc.yaml`; a node reports it once it has applied them.
  *
- * It warns about file modes, and checks nothing else: see `reviewNodeConfig`. Most YAML parsers
- * read `0755` as decimal, unlike Gardener.
+ * It checks only file modes; see `reviewNodeConfig` for the rest.
  *
  * ```ts
  * const secret = nodeAgentSecretOf(osc);
  * secret.metadata?.annotations?.['checksum/data-script']; // 64 hexadecimal digits
  * ```
+ * @throws TypeError for a file mode that was probably meant as octal, such as 755. Most YAML
+ *   parsers read `0755` as decimal, unlike Gardener.
  * @source Gardener, `OperatingSystemConfigSecret`
  */
 export function nodeAgentSecretOf(
   osc: Input<OperatingSystemConfig>,
   options: NodeAgentSecret = {},
 ): Secret {
-  const { name, pool, namespace, text, vocabulary, onWarning }: NodeAgentSecret = options ?? {};
-  for (const warning of fileModeWarnings(toPlain<OperatingSystemConfig>(osc))) {
-    (onWarning ?? printWarning)(warning);
+  const [problem] = findLostOctals(toPlain<OperatingSystemConfig>(osc));
+  if (problem !== undefined) {
+    const { code, field, detail, help } = problem;
+    throw new TypeError(`nodeAgentSecretOf: ${field}: ${detail}; ${help} (${code})`);
   }
+  return buildNodeAgentSecret(osc, options ?? {});
+}
+
+/** Builds the Secret as gardenlet does, with any file mode. */
+export function buildNodeAgentSecret(
+  osc: Input<OperatingSystemConfig>,
+  { name, pool, namespace, text, vocabulary }: NodeAgentSecret = {},
+): Secret {
   const written = text ?? stableJson(reducedOperatingSystemConfig(osc, vocabulary));
   return {
     apiVersion: 'v1',

@@ -15,7 +15,7 @@ import { invalid, type NodeConfigProblem } from './shape.js';
 
 /**
  * Checks a node config that a user wrote. Beyond the node agent's own check on arrival, it refuses
- * unknown fields, unsafe file modes that were probably meant as octal, and what an agent would
+ * unknown fields, file modes that were probably meant as octal, and what an agent would
  * apply once but hold back at the next change, such as a missing kubelet config.
  *
  * ```ts
@@ -32,19 +32,16 @@ export function reviewNodeConfig(
 ): NodeConfigFindings {
   const structure = checkStructure('OperatingSystemConfig', withoutEmptyPurpose(config));
   if (structure.length > 0) return { errors: structure.map(structureProblem), warnings: [] };
-  const { errors, warnings } = checkNodeConfig(config);
-  const isUnsafe = ({ code }: NodeConfigProblem): boolean => code === 'FILE_MODE_UNSAFE';
+  const { errors, warnings: lostOctals } = checkNodeConfig(config);
   const osc = toPlain<OperatingSystemConfig>(config as OperatingSystemConfig);
   return {
     errors: [
       ...errors,
-      ...warnings.filter(
-        (warning) => isUnsafe(warning) && !errors.some(({ field }) => field === warning.field),
-      ),
+      ...lostOctals.filter((mode) => !errors.some(({ field }) => field === mode.field)),
       ...ignoredParts(osc),
       ...(errors.length === 0 ? laterRefusals(osc, parse) : []),
     ],
-    warnings: [...warnings.filter((warning) => !isUnsafe(warning)), ...missingCommand(osc)],
+    warnings: missingCommand(osc),
   };
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { nodeAgentSecretOf, type NodeConfigProblem } from '@gardener-inplace/worker-pool';
+import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 import { checkNodeConfig } from '../../src/node-config/check-config.js';
 
 const fileWith = (permissions: number) => ({
@@ -51,38 +51,23 @@ describe('a file mode', () => {
 });
 
 describe('nodeAgentSecretOf', () => {
-  function printedBy(action: () => void): readonly unknown[] {
-    const { warn } = console;
-    const printed: unknown[] = [];
-    console.warn = (message) => {
-      printed.push(message);
-    };
-    try {
-      action();
-    } finally {
-      console.warn = warn;
-    }
-    return printed;
-  }
-
-  it('prints a warning by default', () => {
-    expect(printedBy(() => nodeAgentSecretOf(configWith(644)))).toEqual([
-      'nodeAgentSecretOf: spec.files[0].permissions: 644 is read as decimal and gives mode 01204; for mode 0644, write 0o644, or 420 in JSON (FILE_MODE_DECIMAL)',
-    ]);
+  it.each([
+    [
+      644,
+      '644 is read as decimal and gives mode 01204; for mode 0644, write 0o644, or 420 in JSON (FILE_MODE_DECIMAL)',
+    ],
+    [
+      755,
+      '755 is read as decimal and gives mode 01363, which makes the file world-writable; for mode 0755, write 0o755, or 493 in JSON (FILE_MODE_UNSAFE)',
+    ],
+  ])('refuses the mode %i', (mode, message) => {
+    expect(() => nodeAgentSecretOf(configWith(mode))).toThrow(
+      new TypeError(`nodeAgentSecretOf: spec.files[0].permissions: ${message}`),
+    );
   });
 
-  it('passes it to onWarning instead, and keeps the mode', () => {
-    const warnings: NodeConfigProblem[] = [];
-    let data = '';
-    const onWarning = (warning: NodeConfigProblem) => {
-      warnings.push(warning);
-    };
-    expect(
-      printedBy(() => {
-        data = nodeAgentSecretOf(configWith(755), { onWarning }).data?.['osc.yaml'] ?? '';
-      }),
-    ).toEqual([]);
-    expect(warnings).toMatchObject([{ code: 'FILE_MODE_UNSAFE' }]);
-    expect(Buffer.from(data, 'base64').toString()).toContain('"permissions":755');
+  it.each([0o644, 0o755, 0o777, 0o4755])('keeps the mode %i', (mode) => {
+    const data = nodeAgentSecretOf(configWith(mode)).data?.['osc.yaml'] ?? '';
+    expect(Buffer.from(data, 'base64').toString()).toContain(`"permissions":${mode}`);
   });
 });

@@ -67,6 +67,7 @@ describe('a config that a user wrote', () => {
     ['CONFIG_INVALID', 'spec.files[0].path', withFiles(file({ path: 'etc/a' }))],
     ['CONFIG_INVALID', 'spec.files[1].path', withFiles(file(), file({ hostName: null }))],
     ['CONFIG_INVALID', 'spec.files[0].permissions', withFiles(file({ permissions: 4755 }))],
+    ['FILE_MODE_DECIMAL', 'spec.files[0].permissions', withFiles(file({ permissions: 600 }))],
     ['FILE_MODE_UNSAFE', 'spec.files[0].permissions', withFiles(file({ permissions: 755 }))],
     ['CONFIG_INVALID', 'spec.criConfig.name', { spec: { criConfig: { name: 'containred' } } }],
     ['CONFIG_INVALID', 'spec.osVersion', inPlace({ osVersion: '2.0.0' })],
@@ -96,12 +97,12 @@ describe('a config that a user wrote', () => {
     expect(reviewNodeConfig(config).errors).toMatchObject([{ code, field }]);
   });
 
-  it.each([
-    ['FILE_MODE_DECIMAL', withFiles(file({ permissions: 600 }))],
-    ['OS_COMMAND_MISSING', { spec: inPlace().spec }],
-  ])('is accepted with the warning %s', (code, config) => {
-    expect(reviewNodeConfig(config)).toMatchObject({ errors: [], warnings: [{ code }] });
-  });
+  it.each([['OS_COMMAND_MISSING', { spec: inPlace().spec }]])(
+    'is accepted with the warning %s',
+    (code, config) => {
+      expect(reviewNodeConfig(config)).toMatchObject({ errors: [], warnings: [{ code }] });
+    },
+  );
 
   it('does not get the content of a file into an error, although JSON.parse quotes it', () => {
     const { errors } = reviewNodeConfig(inPlace({ files: [kubelet('hunter2')] }));
