@@ -1,5 +1,5 @@
 // Pulls container images with containerd's `ctr`, and copies files such as the kubelet out of them.
-import { createHash } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import type { ImageExtractor, ImageFile } from '@gardener-inplace/node-update';
@@ -80,10 +80,10 @@ async function extract(
   await removeImageMounts(options).catch(() => undefined);
   await pullImage(file.image, options, signal);
 
-  // Each image gets its own mount point, because ctr reuses a snapshot of the same name, whichever
-  // image it was made from.
-  const imageHash = createHash('sha256').update(file.image).digest('hex').slice(0, 16);
-  const mountPoint = join(await locateStateDirectory(options), mountPrefix + imageHash);
+  // No name is used twice. ctr reuses a snapshot of the same name, whichever image it was made
+  // from. And since containerd 2.2, a name stays taken after the unmount, until garbage collection.
+  const mountName = mountPrefix + randomBytes(8).toString('hex');
+  const mountPoint = join(await locateStateDirectory(options), mountName);
   await makeDirectory(mountPoint);
   try {
     await runCtr(['mount', file.image, mountPoint], options, signal);

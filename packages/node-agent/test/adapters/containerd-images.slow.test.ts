@@ -78,6 +78,15 @@ describe('a file out of a container image', () => {
     expect(readFileSync(join(root, 'opt/bin/kubelet'), 'utf8')).toBe('binary\n');
   });
 
+  it('arrives twice although containerd 2.2 still knows the first mount point', async () => {
+    const refuseKnownName =
+      '[ "$4" = mount ] && [ "$(grep -c " mount .*$6" "$INPLACE_ROOT/calls")" != 1 ] && exit 1';
+    const images = createContainerdImages({ root, program: ctr(refuseKnownName) });
+    await images.extract(file, signal);
+    await images.extract({ ...file, destination: '/opt/bin/copy' }, signal);
+    expect(readdirSync(join(root, 'opt/bin'))).toEqual(['copy', 'kubelet']);
+  });
+
   it('unmounts what an earlier extraction left mounted', async () => {
     const state = join(root, 'var/lib/gardener-inplace-node-agent');
     const program = ctr('[ "$4" = unmount ] && echo busy && exit 1');
