@@ -73,8 +73,9 @@ export function createSystemctl({
     daemonReload: async () => {
       await systemctl.run(['daemon-reload']);
     },
-    enable: (unit) => setEnablement(systemctl, 'enable', unit),
-    disable: (unit) => setEnablement(systemctl, 'disable', unit),
+    // With `--force`, a renamed unit takes over its `Alias=`, as under gardener-node-agent.
+    enable: (unit) => setEnablement(systemctl, ['enable', '--force'], unit),
+    disable: (unit) => setEnablement(systemctl, ['disable'], unit),
     stop: (unit) => runJob(systemctl, 'stop', unit),
     restart: (unit) => runJob(systemctl, 'restart', unit),
     process: async (unit) => unitProcessFrom(await systemctl.run(['show', '--', unit])),
@@ -84,11 +85,11 @@ export function createSystemctl({
 
 async function setEnablement(
   systemctl: Systemctl,
-  verb: 'enable' | 'disable',
+  command: readonly string[],
   unit: string,
 ): Promise<void> {
   try {
-    await systemctl.run([verb, '--', unit]);
+    await systemctl.run([...command, '--', unit]);
   } catch (error) {
     if (systemctl.signal.aborted) throw systemctl.signal.reason;
     throw unitProblem('UNIT_FAILED', unit, messageOf(error));

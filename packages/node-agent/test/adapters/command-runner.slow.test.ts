@@ -352,7 +352,7 @@ describe('systemctl', () => {
     await services.disable('a.service');
     expect(readFileSync(join(root, 'jobs'), 'utf8').split('\n')).toEqual([
       'daemon-reload',
-      'enable -- a.service',
+      'enable --force -- a.service',
       'restart -- a.service',
       'stop -- a.service',
       'disable -- a.service',

@@ -37,7 +37,7 @@ describe('gardener-inplace-node-agent', () => {
     await until(() => nodeIn(cluster).metadata?.annotations?.[marks.appliedChecksum] !== undefined);
     expect(machine.read('opt/bin/kubelet')).toBe('kubelet of an image');
     expect(machine.read('jobs.log')).toBe(
-      'enable -- kubelet.service\ndaemon-reload\nrestart -- kubelet.service\n',
+      'enable --force -- kubelet.service\ndaemon-reload\nrestart -- kubelet.service\n',
     );
 
     const desired = config({ os: '1.1.0', kubelet: '1.32.0' });

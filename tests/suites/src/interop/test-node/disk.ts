@@ -51,7 +51,11 @@ export function diskAt(root: string): Disk {
       writeFileSync(file, text);
       chmodSync(file, mode);
     },
-    jobs: () => read('/run/systemctl.log').replaceAll(' -- ', ' ').split('\n').slice(0, -1),
+    jobs: () =>
+      read('/run/systemctl.log')
+        .replaceAll(/( --force)? -- /g, ' ')
+        .split('\n')
+        .slice(0, -1),
     agentLog: () => read('/var/log/node-agent.log'),
   };
 }
