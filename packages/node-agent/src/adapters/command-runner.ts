@@ -9,9 +9,10 @@ import type {
   CommandTrace,
   CommandRunner,
 } from '@gardener-inplace/node-update';
-import { longestTimer, paths } from '@gardener-inplace/node-update/internal';
+import { longestTimer, messageOf, paths } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
 import { createRelay, cutBack, type OutputRelay, readEndOfOutput } from './command-output.js';
+import { buildQuestionPrefix, restoreAnswer, turnOffExpansion } from './command-prefix.js';
 import { findCommandProcesses, stopProcesses } from './command-processes.js';
 import {
   canSupervise,
@@ -36,7 +37,7 @@ export interface CommandRunnerOptions {
   readonly root?: string;
   /**
    * Put before the command, such as `systemd-run --scope --quiet`: it then outlives the agent's own
-   * unit.
+   * unit. systemd-run is told to leave `${NAME}` in the command alone.
    */
   readonly prefix?: readonly string[];
   /**
@@ -79,6 +80,7 @@ interface Runner extends RunnerOptions {
 interface Invocation {
   readonly request: CommandRequest;
   readonly signal: AbortSignal;
+  readonly prefix: readonly string[];
   readonly commandPath: string;
   readonly outputFile: string;
   readonly output: FileHandle;
@@ -112,6 +114,24 @@ export function createRunnerWith(files: RunnerFiles, options: RunnerOptions): Co
   };
 }
 
+/** Creates a runner for commands that change nothing, and answer with the exit code 0 or 1. */
+export function createQuestionRunner(
+  files: RunnerFiles,
+  options: Pick<RunnerOptions, 'root' | 'prefix'>,
+): CommandRunner {
+  const prefix = buildQuestionPrefix(options.prefix);
+  const runner = createRunnerWith(files, {
+    ...options,
+    prefix,
+    supervise: false,
+    isQuestion: true,
+  });
+  return {
+    ...runner,
+    run: async (request, signal) => restoreAnswer(await runner.run(request, signal), prefix),
+  };
+}
+
 async function runCommand(
   runner: Runner,
   request: CommandRequest,
@@ -120,6 +140,16 @@ async function runCommand(
   const { files, relay } = runner;
   const { attempt } = request;
   signal.throwIfAborted();
+
+  let prefix: readonly string[];
+  try {
+    const deadlineMilliseconds = Math.min(request.deadlineMilliseconds, longestTimer);
+    const environment = { ...request.environment, INPLACE_ROOT: runner.root };
+    prefix = await turnOffExpansion(runner.prefix, { deadlineMilliseconds, environment, signal });
+  } catch (error) {
+    signal.throwIfAborted();
+    return { exitCode: undefined, problem: messageOf(error), output: '' };
+  }
 
   const outputFile = await locateFile(runner, files.commandOutput);
   const traceFile = await locateFile(runner, files.commandTrace);
@@ -135,7 +165,7 @@ async function runCommand(
   ];
 
   try {
-    const invocation = { request, signal, commandPath, outputFile, output, timers };
+    const invocation = { request, signal, prefix, commandPath, outputFile, output, timers };
     const end = await runWithTrace(runner, invocation, traceFile);
 
     // The trace knows how the command itself ended, whereas `end` may describe its supervisor.
@@ -180,10 +210,10 @@ async function runWithTrace(
  */
 async function spawnAndWait(
   runner: Runner,
-  { request, signal, commandPath, outputFile, output, timers }: Invocation,
+  { request, signal, prefix, commandPath, outputFile, output, timers }: Invocation,
   supervisor: readonly string[] = [],
 ): Promise<CommandEnd> {
-  const { root, prefix, isQuestion } = runner;
+  const { root, isQuestion } = runner;
   const { args, deadlineMilliseconds, attempt, environment } = request;
   const isSupervised = supervisor.length > 0;
   if (!isSupervised) {

@@ -104,7 +104,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     'Downloads an OS version before the drain. The agent adds the version as the last argument. The command must not change what the next boot runs. Default: none.',
   ),
   commandPrefix: commandSchema(
-    "A command that wraps the OS update command, or the commands of an InPlacePool. `[systemd-run, --scope, --quiet]` lets the update outlive the agent's unit.",
+    "A command that wraps the OS update command, or the commands of an InPlacePool. `[systemd-run, --scope, --quiet]` lets the update outlive the agent's unit, and is left out for `upToDate`.",
   ),
   tokens: {
     type: 'array',

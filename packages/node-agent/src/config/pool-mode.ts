@@ -18,7 +18,7 @@ import {
 } from '@gardener-inplace/node-update/internal';
 import { acquireAgentLock } from '../adapters/agent-lock.js';
 import { belowRoot } from '../adapters/below-root.js';
-import { createRunnerWith } from '../adapters/command-runner.js';
+import { createQuestionRunner, createRunnerWith } from '../adapters/command-runner.js';
 import { canSupervise } from '../adapters/command-trace.js';
 import { checkDisk } from '../adapters/disk-check.js';
 import { execute } from '../adapters/execute.js';
@@ -125,12 +125,7 @@ function createPoolPorts({ config, client, ports, signal }: RunningProgram): Poo
     }),
     // Below another root, this machine's kubelet is not the node's.
     kubelet: root === '/' || kubeletHealthURL !== undefined ? ports.kubelet : undefined,
-    questions: createRunnerWith(upToDateFiles, {
-      root,
-      prefix: commandPrefix,
-      supervise: false,
-      isQuestion: true,
-    }),
+    questions: createQuestionRunner(upToDateFiles, { root, prefix: commandPrefix }),
     listPools: createPoolList(client, signal),
     reboot: async () => {
       await runSystemctl('reboot');
