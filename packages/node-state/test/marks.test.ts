@@ -80,6 +80,11 @@ describe('a single mark', () => {
       { failureMessage: 'shipped' },
     ],
     [
+      'a message loses the secrets that its agent has left in it',
+      [has.annotation(marks.updateFailedReason, '+ flash hunter2\nGET https://a/hunter2: 403')],
+      { failureMessage: '[trace: flash]\nGET https://a: 403' },
+    ],
+    [
       'rejected results are counted',
       [has.annotation(marks.rejectedResults, '12')],
       { rejectedResults: 12 },

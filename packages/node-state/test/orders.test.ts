@@ -391,6 +391,13 @@ describe("an agent's patch", () => {
     },
   );
 
+  it('writes no secret', () => {
+    const message = 'Error: Command failed: flash hunter2';
+    expect(resultPatch({}, 'shipped', { result: 'failed', attempt, message })).toMatchObject({
+      metadata: { annotations: { [marks.updateFailedReason]: 'Error: flash failed' } },
+    });
+  });
+
   it('needs a result', () => {
     expect(() => resultPatch({}, 'gep', { attempt } as never)).toThrow(
       'resultPatch: the option "result" is required',

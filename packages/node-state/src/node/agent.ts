@@ -1,6 +1,6 @@
 // What a node agent reads from its Node, and the patches with which it reports its attempt.
 import { type Input, marks, type Node } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import { redact, requireOptions } from '@gardener-inplace/api/internal';
 import { readableMetadata } from '../objects/read.js';
 import { type Attempt, formatAttempt } from './attempt.js';
 import { decodeNode, isReadyMarkCurrent } from './decode.js';
@@ -76,7 +76,7 @@ export const attemptPatch = (node: Input<Node>, attempt: Attempt): object => ({
 
 /**
  * The end of an agent's run, for `resultPatch`. A failure has the message that is written to the
- * node.
+ * node, without secrets.
  */
 export type Outcome =
   | { readonly result: 'successful'; readonly attempt: Attempt }
@@ -97,7 +97,8 @@ export function resultPatch(
 ): object {
   requireOptions('resultPatch', outcome, ['result', 'attempt']);
 
-  const message = outcome.result === 'failed' ? outcome.message.slice(0, messageLimit) : null;
+  const message =
+    outcome.result === 'failed' ? redact(outcome.message).slice(0, messageLimit) : null;
   const messageKey =
     vocabulary === 'shipped' ? marks.updateFailedReason : marks.updateFailureMessage;
 

@@ -1,6 +1,6 @@
 // The annotation in which a node agent reports whether its host is up to date for an InPlacePool.
 import { type Input, marks, type Node } from '@gardener-inplace/api';
-import { parseJson, warnOfKind } from '@gardener-inplace/api/internal';
+import { parseJson, redact, warnOfKind } from '@gardener-inplace/api/internal';
 import { flag, integer, object, oneOf, text, timestamp } from '../objects/shape.js';
 
 const hostStates = ['up-to-date', 'outdated', 'error'] as const;
@@ -63,7 +63,7 @@ export function hostReportOf(node: Input<Node>): HostReport | undefined {
     revision: revision.slice(0, longestText),
     state,
     at,
-    ...(detail && { detail: detail.slice(0, longestText) }),
+    ...(detail && { detail: redact(detail).slice(0, longestText) }),
     ...(isOutdatedOnRequest && { onRequest }),
     ...(agentLevel && { agentLevel }),
     ...(typeof heard === 'string' && { heard: heard.slice(0, longestText) }),

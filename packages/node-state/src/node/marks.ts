@@ -1,7 +1,7 @@
 // Reads the labels, annotations and condition of an update from a Node, in either vocabulary.
 import { type Condition, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { isMoment, own } from '@gardener-inplace/api/internal';
+import { isMoment, own, redact } from '@gardener-inplace/api/internal';
 import { type Attempt, parseAttempt } from './attempt.js';
 
 /** How an update ended, as the agent's label on the node reports it. */
@@ -80,11 +80,20 @@ export function readMarks(node: Node): NodeMarks {
     reasonSince: readTimestamp(condition?.lastTransitionTime),
     attempt: parseAttempt(own(annotations, marks.attempt)),
     results: readResults(labels),
-    failureMessage:
-      own(annotations, marks.updateFailedReason) ?? own(annotations, marks.updateFailureMessage),
+    failureMessage: readFailureMessage(annotations),
     lastUpdate: own(annotations, marks.lastUpdate),
     rejectedResults: parseCount(own(annotations, marks.rejectedResults)),
   };
+}
+
+/**
+ * Any agent may have written the message, and it is copied to conditions, Events and notifications.
+ * So it is cleaned on arrival.
+ */
+function readFailureMessage(annotations: Readonly<Record<string, string>>): string | undefined {
+  const message =
+    own(annotations, marks.updateFailedReason) ?? own(annotations, marks.updateFailureMessage);
+  return message && redact(message);
 }
 
 /**

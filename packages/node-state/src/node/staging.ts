@@ -1,7 +1,7 @@
 // The two annotations about staging: the agent's report of what it has downloaded before the drain,
 // and a rollout's request to download it now.
 import { marks, type Node } from '@gardener-inplace/api';
-import { parseJson } from '@gardener-inplace/api/internal';
+import { parseJson, redact } from '@gardener-inplace/api/internal';
 import { object, oneOf, scalar, text, timestamp } from '../objects/shape.js';
 
 const stagingStates = ['waiting', 'staging', 'staged', 'skipped', 'failed'] as const;
@@ -111,7 +111,7 @@ function readReport(
     state,
     checksum,
     ...(applied && { applied }),
-    ...(detail && { detail: detail.slice(0, longestText) }),
+    ...(detail && { detail: redact(detail).slice(0, longestText) }),
     ...(os && { os }),
   };
 }

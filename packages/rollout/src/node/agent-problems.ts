@@ -1,5 +1,6 @@
 // Reads the problems that a node's agent reports on the Node.
 import { marks, type Node } from '@gardener-inplace/api';
+import { redact } from '@gardener-inplace/api/internal';
 import { list, object, readAs, text } from '@gardener-inplace/node-state/internal';
 
 /** Something that a node's agent reports as wrong, during an update or outside one. */
@@ -69,7 +70,7 @@ function truncateProblem({ code, place, detail, help, since }: AgentProblem): Ag
   return {
     code: code.slice(0, maxTextLength),
     place: place?.slice(0, maxTextLength),
-    detail: detail.slice(0, maxTextLength),
+    detail: redact(detail).slice(0, maxTextLength),
     help: (help || defaultHelp).slice(0, maxTextLength),
     since: since?.slice(0, maxTextLength),
   };
