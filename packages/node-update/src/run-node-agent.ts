@@ -7,7 +7,8 @@ import { withIdleReads } from './idle-reads.js';
 import { linkedSignal } from './linked-signal.js';
 import { type ClientApi, withPlainObjects } from './plain-api.js';
 import type { Ports } from './ports.js';
-import { messageOf, missingSecret } from './problems/problem.js';
+import { errorDetail } from './problems/error-detail.js';
+import { missingSecret } from './problems/problem.js';
 import { defaultSettings, defaultTimeouts, type Settings, type Timeouts } from './settings.js';
 
 /** The node that `runNodeAgent` manages, the ports to reach it, and settings that have defaults. */
@@ -134,7 +135,7 @@ async function tryReconcile(agent: Agent): Promise<Reconciliation | ReconcileFai
   } catch (error) {
     agent.signal.throwIfAborted();
     problems?.report('reconcile', error);
-    logger.error({ detail: messageOf(error) }, 'reconcile failed; will retry');
+    logger.error({ detail: errorDetail(error) }, 'reconcile failed; will retry');
     return { then: 'retry', isRefused: isKubeError(error) && error.code === 401 };
   } finally {
     problems?.clear('step');

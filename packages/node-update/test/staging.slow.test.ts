@@ -343,7 +343,7 @@ describe('a download that fails', () => {
     await runUntil(() => world.downloads.length === 8);
     expect(report()).toMatchObject({
       state: 'failed',
-      detail: 'https://example.com/kubelet not found',
+      detail: 'https://example.com: not found',
     });
     const times = world.downloads.map(({ at }) => at / 1000);
     expect(times.slice(1).map((at, index) => at - times[index]!)).toEqual([

@@ -1,5 +1,6 @@
 // Reads the file with a command's output, keeps it small, and passes its lines on to the log.
 import { type FileHandle, open } from 'node:fs/promises';
+import { dropCutOffLine, redact } from '@gardener-inplace/api/internal';
 import { outputBytes } from './command-trace.js';
 
 interface OutputTail {
@@ -39,8 +40,8 @@ export async function cutBack(path: string, file: FileHandle): Promise<void> {
 const maximumLinesPerCall = 2000;
 
 /**
- * Passes on the lines of the file that are new since the last call for this attempt. An unfinished
- * last line is kept back until the command `hasEnded`. Never rejects.
+ * Passes on the lines of the file that are new since the last call for this attempt, without
+ * secrets. An unfinished last line is kept back until the command `hasEnded`. Never rejects.
  */
 export type OutputRelay = (
   path: string,
@@ -59,8 +60,10 @@ export function createRelay(onLine: (line: string) => void): OutputRelay {
     const length = hasEnded ? bytes.length : bytes.lastIndexOf('\n') + 1;
     position = { attempt, offset: end - bytes.length + length };
 
-    const lines = bytes.toString('utf8', 0, length).split(/[\r\n]+/);
+    const text = bytes.toString('utf8', 0, length);
     const hasSkippedBytes = end - bytes.length > offset;
+    // The lines are cleaned together, because a key or a trace may span several.
+    const lines = redact(hasSkippedBytes ? dropCutOffLine(text) : text).split(/[\r\n]+/);
     if (hasSkippedBytes || lines.length > maximumLinesPerCall) {
       onLine('[some output is left out]');
     }

@@ -1,6 +1,6 @@
 // Runs short-lived programs such as systemctl and ctr. command-runner.ts runs the long ones.
 import { execFile, type ExecFileException } from 'node:child_process';
-import { errorDetail } from '@gardener-inplace/node-update/internal';
+import { redact } from '@gardener-inplace/api/internal';
 
 export interface ExecuteOptions {
   readonly deadlineMilliseconds: number;
@@ -42,7 +42,7 @@ export const execute = (
       settings,
       (error, output, errorOutput) => {
         if (error === null) return resolve(output);
-        const commandLine = [command, ...prefix, ...args].join(' ');
+        const commandLine = redact([command, ...prefix, ...args].join(' '));
         const allOutput = `${output}${errorOutput || discardedOutput}`;
         reject(new Error(`${commandLine}: ${describeFailure(error, allOutput)}`));
       },
@@ -58,7 +58,6 @@ export const execute = (
 /** Says how the program ended, followed by the end of its output. */
 function describeFailure(error: ExecFileException, output: string): string {
   const ending = error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`;
-  // The output is redacted before it is cut, because a URL without its beginning is not recognized.
-  const quotedOutput = errorDetail(output).trim().slice(-maximumQuotedLength);
+  const quotedOutput = redact(output).trim().slice(-maximumQuotedLength);
   return quotedOutput === '' ? ending : `${ending}: ${quotedOutput}`;
 }

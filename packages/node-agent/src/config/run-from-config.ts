@@ -15,8 +15,8 @@ import {
   defaultSettings,
   defaultTimeouts,
   diskProblem,
+  errorDetail,
   linkedSignal,
-  messageOf,
   paths,
   ProblemError,
   writeFirstKubeconfig,
@@ -83,7 +83,7 @@ async function runConnected(
     // Failing to remove the lock, as on a read-only disk, is harmless. The lock then names a dead
     // process, so the next agent can take it.
     await release?.().catch((error: unknown) =>
-      log.error({ detail: messageOf(error) }, 'cannot remove the lock'),
+      log.error({ detail: errorDetail(error) }, 'cannot remove the lock'),
     );
   }
 }
@@ -92,7 +92,7 @@ async function applyConfigs({ config, ports, signal }: RunningProgram): Promise<
   const imageOptions = { root: config.root, ...(config.ctr && { program: config.ctr }) };
   await removeImageMounts(imageOptions).catch((error: unknown) =>
     ports.logger.error(
-      { detail: messageOf(error) },
+      { detail: errorDetail(error) },
       'cannot remove the image mounts of an earlier process',
     ),
   );
@@ -120,7 +120,7 @@ async function bootstrap({
 }: ProgramContext<AgentConfig>): Promise<AgentConfig> {
   const gardenerConfig = await readGardenerConfig(agentConfig.root).catch(
     (error: unknown): undefined => {
-      log.error({ detail: messageOf(error) }, "cannot read Gardener's config file");
+      log.error({ detail: errorDetail(error) }, "cannot read Gardener's config file");
     },
   );
   const config = {

@@ -11,6 +11,6 @@ it.each(['log', 'error'])(
     const script = `console.${stream}(process.env.TEXT); process.exitCode = 1`;
     const options = { deadlineMilliseconds: 600_000, environment, discardsOutput: true };
     const detail = await execute([process.execPath], ['-e', script], options).catch(errorDetail);
-    expect(detail).toContain('"https://images.example/blob": timeout');
+    expect(detail).toContain('"https://images.example": timeout');
   },
 );

@@ -1,6 +1,7 @@
 import type { Logger } from '@gardener-inplace/kube-runtime';
 import { paths } from '../paths.js';
 import type { Clock } from '../ports.js';
+import { errorDetail } from '../problems/error-detail.js';
 import type { CredentialContext } from './api-access.js';
 import { parseKubeconfigTarget } from './kubeconfig.js';
 import { newAgentKubeconfig, requestByAnyMeans } from './renewal.js';
@@ -60,7 +61,7 @@ export async function insist<T>(
       return await ask();
     } catch (error) {
       if (signal.aborted) return undefined;
-      const detail = error instanceof Error ? error.message : String(error);
+      const detail = errorDetail(error);
       logger.error({ detail, seconds: pause / 1000 }, 'no certificate was issued yet; retrying');
       await clock.sleep(pause, signal).catch(() => undefined);
     }

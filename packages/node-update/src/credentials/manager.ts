@@ -1,3 +1,4 @@
+import { errorDetail } from '../problems/error-detail.js';
 import { type CredentialContext, presentAuthorities } from './api-access.js';
 import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
@@ -54,7 +55,7 @@ export function createCredentialManager(
       if (signal.aborted) return;
       nextTry = monotonic(clock) + Math.min(firstRenewalPause * 2 ** failures, longestRenewalPause);
       failures += 1;
-      const detail = error instanceof Error ? error.message : String(error);
+      const detail = errorDetail(error);
       const code = isOver ? 'CERTIFICATE_EXPIRED' : 'CERTIFICATE_NOT_RENEWED';
       logger.error({ code, detail, help }, 'the agent needs another certificate');
       ports.problems?.report(
@@ -121,10 +122,7 @@ export function createCredentialManager(
     } catch (error) {
       signal.throwIfAborted();
       ports.problems?.report('credentials', error);
-      logger.error(
-        { detail: error instanceof Error ? error.message : String(error) },
-        'cannot check the credentials; will retry',
-      );
+      logger.error({ detail: errorDetail(error) }, 'cannot check the credentials; will retry');
       return false;
     }
   };

@@ -1,6 +1,7 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { paths } from '../paths.js';
 import type { CertificateSubject, ClientCertificate } from '../ports.js';
+import { errorDetail } from '../problems/error-detail.js';
 import {
   agentSubject,
   type CredentialContext,
@@ -69,7 +70,7 @@ export async function requestByAnyMeans(
       return await request();
     } catch (error) {
       agent.signal.throwIfAborted();
-      failures.push(`${name}: ${error instanceof Error ? error.message : String(error)}`);
+      failures.push(`${name}: ${errorDetail(error)}`);
       if (name === own && !isExpired && !(isKubeError(error) && error.code === 401)) throw error;
       return undefined;
     }

@@ -1,7 +1,8 @@
 import type { Logger } from '@gardener-inplace/kube-runtime';
 import type { ClientApi } from '../plain-api.js';
 import type { FileSystem, TokenSync } from '../ports.js';
-import { isForbidden, messageOf, missingSecret } from '../problems/problem.js';
+import { errorDetail } from '../problems/error-detail.js';
+import { isForbidden, missingSecret } from '../problems/problem.js';
 
 /** A token to copy from a key of a Secret to a file on the node. */
 export interface TokenFile {
@@ -29,7 +30,7 @@ export const createTokenSync = (
       const failures = await inTurn(() => writeTokens(tokens, api, files));
       for (const { token, error } of failures.filter((failure) => isForbidden(failure.error))) {
         logger?.error(
-          { secret: token.secretName, path: token.path, detail: messageOf(error) },
+          { secret: token.secretName, path: token.path, detail: errorDetail(error) },
           'the agent may not read a token',
         );
       }

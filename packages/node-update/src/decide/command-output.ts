@@ -1,3 +1,4 @@
+import { redact } from '@gardener-inplace/api/internal';
 import type { CommandResult } from '../ports.js';
 
 /**
@@ -23,15 +24,19 @@ export function classifyCommand({ exitCode, output }: CommandResult): CommandVer
  */
 const shownOutput = 2000;
 
-export const describeOutput = (output: string): string =>
-  output.trim() === '' ? 'without output' : `output: ${output.trim().slice(-shownOutput)}`;
+/** Only os-update.log on the host keeps the output as it was. */
+export function describeOutput(output: string, maxLength = shownOutput): string {
+  const text = redact(output).trim();
+  return text === '' ? 'without output' : `output: ${text.slice(-maxLength)}`;
+}
 
 /** The failure message for the Node. */
 export function describeCommandFailure(
   { exitCode, output, problem }: CommandResult,
   name = 'the OS update command',
+  maxOutputLength = shownOutput,
 ): string {
-  const end = problem ?? `exit status ${exitCode ?? 'unknown'}`;
+  const end = redact(problem ?? `exit status ${exitCode ?? 'unknown'}`);
   const fatal = /invalid arguments|system failure/iu.exec(output)?.[0];
-  return `${name} failed${fatal === undefined ? '' : ` (${fatal.toLowerCase()})`}: ${end}, ${describeOutput(output)}`;
+  return `${name} failed${fatal === undefined ? '' : ` (${fatal.toLowerCase()})`}: ${end}, ${describeOutput(output, maxOutputLength)}`;
 }

@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import type { Notifier } from '../agent/notifier.js';
+import { errorDetail } from '../problems/error-detail.js';
 import type { ProblemList } from '../problems/problem-list.js';
-import { messageOf } from '../problems/problem.js';
 import { currentNode, type PeriodicTaskContext } from './task.js';
 
 const checkEvery = 5000;
@@ -42,13 +42,13 @@ export async function publishProblems(
       logged = undefined;
     } catch (error) {
       if (signal.aborted) return;
-      if (messageOf(error) !== logged) {
+      if (errorDetail(error) !== logged) {
         ports.logger.error(
-          { detail: messageOf(error) },
+          { detail: errorDetail(error) },
           "cannot update the Node's list of problems",
         );
       }
-      logged = messageOf(error);
+      logged = errorDetail(error);
     }
   }
 }

@@ -1,4 +1,5 @@
-import { messageOf, UnitBusy } from '../problems/problem.js';
+import { errorDetail } from '../problems/error-detail.js';
+import { UnitBusy } from '../problems/problem.js';
 import { currentNode, type PeriodicTask, type PeriodicTaskContext } from './task.js';
 import type { NodeState } from './node-state.js';
 
@@ -49,7 +50,7 @@ export const requestedRestarts =
           ports.logger.info({ unit }, 'a unit that was restarted on request is still starting');
         } else {
           ports.logger.error(
-            { unit, detail: messageOf(error) },
+            { unit, detail: errorDetail(error) },
             'cannot restart a unit on request',
           );
         }

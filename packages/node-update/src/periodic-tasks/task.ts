@@ -1,6 +1,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { Ports } from '../ports.js';
-import { messageOf, ProblemError } from '../problems/problem.js';
+import { errorDetail } from '../problems/error-detail.js';
+import { ProblemError } from '../problems/problem.js';
 
 /**
  * What the agent needs for its periodic tasks: the recurring work that it does besides applying
@@ -37,10 +38,10 @@ export async function repeat(
       }
     } catch (error) {
       if (signal.aborted) return;
-      if (messageOf(error) !== logged) {
-        ports.logger.error({ check: name, detail: messageOf(error) }, 'found a problem');
+      if (errorDetail(error) !== logged) {
+        ports.logger.error({ check: name, detail: errorDetail(error) }, 'found a problem');
       }
-      logged = messageOf(error);
+      logged = errorDetail(error);
       ports.problems?.report(name, error);
     }
     await ports.clock.sleep(pause, signal).catch(() => undefined);
@@ -49,7 +50,7 @@ export async function repeat(
 
 export function throwAll(errors: readonly unknown[]): void {
   const messages = errors.map((error) =>
-    error instanceof ProblemError ? `${error.problem.place}: ${error.message}` : messageOf(error),
+    error instanceof ProblemError ? `${error.problem.place}: ${error.message}` : errorDetail(error),
   );
   if (errors.length > 0) throw new AggregateError(errors, messages.join('; '));
 }

@@ -6,7 +6,7 @@ import { linkedSignal } from '../linked-signal.js';
 import { monotonic } from '../monotonic.js';
 import type { CommandRequest, CommandResult, CommandRunner } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
-import { isForbidden, messageOf, ProblemError } from '../problems/problem.js';
+import { isForbidden, ProblemError } from '../problems/problem.js';
 import type { PoolAction, PoolFacts } from './facts.js';
 import { type Command, type OpenJournal, openPoolJournal, type PoolJournal } from './journal.js';
 import { decidePoolAction } from './next.js';
@@ -89,7 +89,7 @@ function upToDateCommandId({ nodeName }: PoolAgent): string {
 function reportError(error: unknown, failures: number, { problems, logger }: PoolPorts): void {
   const isTolerated = isForbidden(error) && failures <= toleratedRefusals;
   if (!isTolerated) problems?.report('reconcile', error);
-  logger.error({ detail: messageOf(error) }, 'reconcile failed; will retry');
+  logger.error({ detail: errorDetail(error) }, 'reconcile failed; will retry');
 }
 
 /** Returns a pause in milliseconds that doubles with each failure, plus up to 50 % at random. */
@@ -222,7 +222,7 @@ function runPoolCommand(
 ): Promise<CommandResult> {
   return runner.run(request, signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    return { exitCode: undefined, output: '', problem: messageOf(error) };
+    return { exitCode: undefined, output: '', problem: errorDetail(error) };
   });
 }
 

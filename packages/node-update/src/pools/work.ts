@@ -1,11 +1,15 @@
 import type { InPlacePool } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
-import { replaceVariables, scriptIndex, withOlderNames } from '@gardener-inplace/api/internal';
+import {
+  redact,
+  replaceVariables,
+  scriptIndex,
+  withOlderNames,
+} from '@gardener-inplace/api/internal';
 import type { HostReport } from '@gardener-inplace/node-state/agent';
 import { checkPolicy } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { CommandRequest, CommandResult } from '../ports.js';
-import { errorDetail } from '../problems/error-detail.js';
 
 /**
  * What a pool asks of a host. A run keeps a copy, so it finishes even if the pool changes or
@@ -120,16 +124,18 @@ export function buildHostReport(
 const longestOutput = 700;
 
 const toSingleLine = (text: string): string =>
-  errorDetail(text)
+  redact(text)
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
     .trim();
 
 /**
- * Formats the end of a command's output as the last part of a message. URLs are redacted before the
- * output is cut. Events leave out everything after `, output:`.
+ * Formats the end of a command's output as the last part of a message. Events leave out everything
+ * after `, output:`.
  */
-export const describeOutput = ({ output }: CommandResult): string =>
-  toSingleLine(output) === '' ? '' : `, output: ${toSingleLine(output).slice(-longestOutput)}`;
+export function describeOutput({ output }: CommandResult): string {
+  const line = toSingleLine(output);
+  return line === '' ? '' : `, output: ${line.slice(-longestOutput)}`;
+}
 
 /** One bounded line for the Node. */
 export const describeEnd = (name: string, result: CommandResult): string =>

@@ -1,10 +1,5 @@
+import { redact } from '@gardener-inplace/api/internal';
 import { messageOf } from './problem.js';
 
-/**
- * An error's message for the log and the Node. URLs lose their password and query, since registries
- * redirect to signed URLs.
- */
-export const errorDetail = (error: unknown): string =>
-  messageOf(error).replaceAll(/\bhttps?:\/\/[^\s"']+/gu, (url) =>
-    url.replace(/\?.*/u, '').replace(/\/\/[^/]*@/u, '//'),
-  );
+/** An error's message for the log and the Node, without secrets. */
+export const errorDetail = (error: unknown): string => redact(messageOf(error));

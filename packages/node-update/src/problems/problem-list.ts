@@ -1,6 +1,6 @@
+import { redact } from '@gardener-inplace/api/internal';
 import { monotonic } from '../monotonic.js';
 import type { Clock, ProblemReporter } from '../ports.js';
-import { errorDetail } from './error-detail.js';
 import { type Problem, classifyError } from './problem.js';
 
 export interface ListedProblem extends Problem {
@@ -68,7 +68,7 @@ const isSameProblem = (a: Problem, b: Problem): boolean =>
 
 /** Keeps both ends: the command comes first and its reason last. */
 function shorten(text: string): string {
-  const line = errorDetail(text).replaceAll(/[\p{Cc}\s]+/gu, ' ');
+  const line = redact(text).replaceAll(/[\p{Cc}\s]+/gu, ' ');
   return line.length <= maximumLength
     ? line
     : `${line.slice(0, maximumLength / 2 - 1)}…${line.slice(-maximumLength / 2)}`;

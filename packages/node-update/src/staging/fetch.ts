@@ -91,10 +91,7 @@ export async function stageOs(
   throw new ProblemError({
     code: 'OS_STAGING_FAILED',
     place: command,
-    detail: describeCommandFailure(
-      { ...result, output: errorDetail(result.output).slice(-500) },
-      'osStageCommand',
-    ),
+    detail: describeCommandFailure(result, 'osStageCommand', 500),
     help: 'read os-update.log on the node',
   });
 }

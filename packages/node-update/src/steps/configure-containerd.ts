@@ -1,4 +1,5 @@
 import type { RegistryConfig } from '@gardener-inplace/api';
+import { redact } from '@gardener-inplace/api/internal';
 import { collectFiles } from '@gardener-inplace/worker-pool/internal';
 import { listCniFolders, forwardCniPlugins } from '../containerd/cni-plugins.js';
 import { minimalConfig, patchConfigToml } from '../containerd/config-toml.js';
@@ -198,6 +199,6 @@ const unreachable = (upstream: string, url: string, reason: string): ProblemErro
   new ProblemError({
     code: 'MIRROR_UNREACHABLE',
     place: upstream,
-    detail: `the mirror ${url.replace(/\/\/[^/]*@/, '//')} is not ready: ${reason}`,
+    detail: redact(`the mirror ${url} is not ready: ${reason}`),
     help: 'start the mirror, or remove it from spec.criConfig.containerd.registries',
   });

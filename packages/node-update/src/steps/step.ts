@@ -1,4 +1,5 @@
 import type { OperatingSystemConfig } from '@gardener-inplace/api';
+import { redact } from '@gardener-inplace/api/internal';
 import type { Failure, Run } from '../journal/journal.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
@@ -54,5 +55,5 @@ export async function recordFailure(
 export const done: StepOutcome = { is: 'done' };
 export const failed = (code: Failure['code'], detail: string): StepOutcome => ({
   is: 'failed',
-  failure: { code, detail },
+  failure: { code, detail: redact(detail) },
 });

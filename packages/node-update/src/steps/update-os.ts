@@ -1,4 +1,5 @@
 import { osUpdateOf } from '@gardener-inplace/api';
+import { redact } from '@gardener-inplace/api/internal';
 import { readRunningOs } from '../agent/running-system.js';
 import {
   classifyCommand,
@@ -11,7 +12,6 @@ import type { Failure, OsUpdateRecord } from '../journal/journal.js';
 import { monotonic } from '../monotonic.js';
 import { osVersionOf } from '../plan/os-version.js';
 import type { CommandResult } from '../ports.js';
-import { errorDetail } from '../problems/error-detail.js';
 import { noteBoot } from './rewrite-config.js';
 import { done, failed, type Step, type StepContext, type StepOutcome } from './step.js';
 
@@ -133,7 +133,7 @@ async function runCommand(
     },
     signal,
   );
-  ports.logger.info({ ...redacted(result) }, 'the OS update command ended');
+  ports.logger.info({ ...result, output: redact(result.output) }, 'the OS update command ended');
   // The boot stays that of the start: one that the command itself brought about is another.
   await note(context, bootID, interpretCommandResult(result));
   return undefined;
@@ -167,7 +167,7 @@ function interpretCommandResult(result: CommandResult): OsUpdateProgress {
   if (verdict === 'installed') return { state: verdict };
   const failure: Failure = {
     code: 'OS_UPDATE_FAILED',
-    detail: describeCommandFailure(redacted(result)),
+    detail: describeCommandFailure(result),
   };
   return { state: verdict === 'retriable' ? 'retriable' : 'interrupted', failure };
 }
@@ -178,18 +178,9 @@ async function withOutput(failure: Failure, context: StepContext): Promise<Failu
   if (trace?.result === undefined) return failure;
   return {
     ...failure,
-    detail: `${failure.detail}, ${describeOutput(redacted(trace.result).output)}`,
+    detail: `${failure.detail}, ${describeOutput(trace.result.output)}`,
   };
 }
-
-/**
- * The command may download its image from a signed URL. Only os-update.log keeps the output as it
- * was.
- */
-const redacted = (result: CommandResult): CommandResult => ({
-  ...result,
-  output: errorDetail(result.output),
-});
 
 async function note(
   { ports, run, record }: StepContext,

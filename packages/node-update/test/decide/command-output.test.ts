@@ -35,6 +35,11 @@ describe('the end of an OS update command', () => {
       'the OS update command failed: stopped after 600 s, without output',
     ],
     [
+      'the cause, but no secret of a trace that is longer than what is shown',
+      { exitCode: 1, output: `+ flash ${'x'.repeat(3000)} hunter2\ndisk full` },
+      'the OS update command failed: exit status 1, output: [trace: flash]\ndisk full',
+    ],
+    [
       'the end of a long output',
       { exitCode: 1, output: `${'x'.repeat(3000)}reason` },
       `the OS update command failed: exit status 1, output: ${'x'.repeat(1994)}reason`,

@@ -133,7 +133,7 @@ describe('a step of an update', () => {
       );
     await recover(withPorts(memory, { images: { extract } }));
     expect(annotationsOf(memory)[marks.updateFailedReason]).toBe(
-      'STEP_FAILED: write-files: GET https://images.example/blob failed',
+      'STEP_FAILED: write-files: GET https://images.example failed',
     );
     expect(memory.log.join()).not.toContain('hunter2');
   });
@@ -145,7 +145,7 @@ describe('a step of an update', () => {
     makeReady(memory);
     await recover(memory);
     expect(annotationsOf(memory)[marks.updateFailedReason]).toMatch(
-      /output: GET https:\/\/os\.example\/image failed$/u,
+      /output: GET https:\/\/os\.example failed$/u,
     );
     expect(memory.log.join()).not.toContain('hunter2');
   });

@@ -27,7 +27,7 @@ it('a detail is one line, without the credentials of URLs', () => {
   expect(
     listed(new Error('GET\n"https://me:secret@mirror.example/blob?signature=secret": 403')),
   ).toMatchObject([
-    { code: 'AGENT_ERROR', place: 'source', detail: 'GET "https://mirror.example/blob": 403' },
+    { code: 'AGENT_ERROR', place: 'source', detail: 'GET "https://mirror.example": 403' },
   ]);
 });
 

@@ -11,7 +11,12 @@ describe('the host report', () => {
     [
       { exitCode: 2, output: 'see https://u:p@host/a?token=1\n' },
       'error',
-      'upToDate: exit status 2, output: see https://host/a',
+      'upToDate: exit status 2, output: see https://host',
+    ],
+    [
+      { exitCode: 2, output: `+ a=hunter2\n+ ask ${'x'.repeat(5000)} hunter2\nask: no space\n` },
+      'error',
+      'upToDate: exit status 2, output: [trace] [trace: ask] ask: no space',
     ],
     [{ exitCode: undefined, problem: 'spawn ask ENOENT' }, 'error', 'upToDate: spawn ask ENOENT'],
     [

@@ -280,7 +280,7 @@ describe('a run', () => {
     host.drain();
     await host.pass(120);
     expect(host.result()).toMatch(
-      /^APPLY_FAILED: apply: stopped after \d+ s, output: waiting for https:\/\/mirror.test\/kernel$/,
+      /^APPLY_FAILED: apply: stopped after \d+ s, output: waiting for https:\/\/mirror.test$/,
     );
   });
 

@@ -53,7 +53,7 @@ describe('the output of a failed command', () => {
   const output = `${'progress\n'.repeat(5_000)}cannot pull https://user:secret@registry.test/os?token=secret`;
   const expectEndOfOutput = (memory: MemoryNode): void => {
     const reason = annotationsOf(memory)[marks.updateFailedReason];
-    expect(reason).toContain('cannot pull https://registry.test/os');
+    expect(reason).toContain('cannot pull https://registry.test');
     expect(reason).not.toContain('secret');
   };
 
