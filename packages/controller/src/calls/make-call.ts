@@ -3,6 +3,7 @@
 import { durationText, unreplacedVariables } from '@gardener-inplace/api/internal';
 import { type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import type { CallAnswer } from '@gardener-inplace/rollout';
+import { CommandOutput } from './command-output.js';
 import { runCommand } from './command.js';
 import { readCredentials } from './credentials.js';
 import { CallFailure, formatErrorCode } from './failure.js';
@@ -28,16 +29,12 @@ export interface Caller {
 }
 
 export interface CallResult extends Omit<CallAnswer, 'at'> {
-  /**
-   * The end of what a failed command has printed. It may hold secrets, so it is neither stored nor
-   * logged.
-   */
+  /** The end of what a failed command has printed, without secrets. It is not stored. */
   readonly output?: string;
   /** Set if the server throttles us: how long it asks us to wait, or 0 if it does not say. */
   readonly retryAfterMilliseconds?: number;
 }
 
-const maxOutputCharacters = 2000;
 /** A busy process may notice a response a little after the timeout. */
 const timeoutSlackMilliseconds = 2000;
 
@@ -59,10 +56,8 @@ export async function makeCall(
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();
 
-  let output = '';
-  const onOutput = (text: string): void => {
-    output = (output + text).slice(-maxOutputCharacters);
-  };
+  const commandOutput = new CommandOutput();
+  const onOutput = (text: string): void => commandOutput.append(text);
 
   function describeFailure(error: unknown): string {
     if (signal.aborted) return 'was cancelled';
@@ -80,6 +75,7 @@ export async function makeCall(
   } catch (error) {
     const retryAfterMilliseconds =
       error instanceof CallFailure ? error.retryAfterMilliseconds : undefined;
+    const output = commandOutput.readEnd();
     return {
       isOk: false,
       detail: describeFailure(error),

@@ -1,5 +1,6 @@
 // Remembers how the API server has answered recent evictions, so that plans know when to retry an
 // eviction and how often it was tried.
+import { redact } from '@gardener-inplace/api/internal';
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
 import { isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import type { EvictionAnswer } from '@gardener-inplace/rollout';
@@ -83,7 +84,8 @@ function nextAnswer(
 
 /** Translates the result of `evictPod` into the planner's terms, and chooses when to retry. */
 export function interpretEvictionOutcome(result: EvictionOutcome): EvictionResponse {
-  const message = messageOf(result);
+  // An admission webhook may have written the message.
+  const message = redact(messageOf(result));
   if (isAdmissionDenial(message)) return interpretDenial(result, message);
 
   switch (result.outcome) {
@@ -114,7 +116,7 @@ export function interpretEvictionOutcome(result: EvictionOutcome): EvictionRespo
     case 'severalBudgets':
       return {
         outcome: 'several-budgets',
-        detail: result.message,
+        detail: message,
         retryAfterSeconds: slowRetrySeconds,
       };
     case 'namespaceTerminating':
@@ -126,13 +128,13 @@ export function interpretEvictionOutcome(result: EvictionOutcome): EvictionRespo
     case 'forbidden':
       return {
         outcome: 'forbidden',
-        detail: `the controller may not create pods/eviction: ${result.message}`,
+        detail: `the controller may not create pods/eviction: ${message}`,
         retryAfterSeconds: slowRetrySeconds,
       };
     case 'failed':
       return {
         outcome: 'error',
-        detail: result.error.message,
+        detail: message,
         retryAfterSeconds: quickRetrySeconds,
       };
   }

@@ -1,5 +1,6 @@
 // Decides when the failing reads of a pool are reported. Such a pool gets no plan, and so no new
 // status. Without this report, it would go on showing its last one.
+import { redact } from '@gardener-inplace/api/internal';
 import { type Clock, isKubeError, type KubeError } from '@gardener-inplace/kube-runtime';
 import { type Blocker, blockerCodes } from '@gardener-inplace/rollout';
 import { createOutage, outageMilliseconds } from './outage.js';
@@ -46,7 +47,7 @@ export function createFailingReads(clock: Clock): FailingReads {
 function buildBlocker(error: KubeError, attemptedRead: string): Blocker {
   // The code is 0 if there was no response.
   const status = error.code === 0 ? error.reason : error.code;
-  const message = error.message.slice(0, maximumMessageLength);
+  const message = redact(error.message).slice(0, maximumMessageLength);
   const cause = `the rollout is stalled because it cannot ${attemptedRead} (${status}): ${message}`;
   return { code: 'READ_FAILED', cause, help: blockerCodes.READ_FAILED.help, detail: cause };
 }

@@ -1,6 +1,7 @@
 // The loop that rolls out pools of every kind. Like a manager of controller-runtime, it owns the
 // caches and the work queue, and runs the reconcilers. A driver adds what is special to its pools.
 import { resources } from '@gardener-inplace/api';
+import { redactingLogger } from '@gardener-inplace/api/internal';
 import {
   type Clock,
   createWorkQueue,
@@ -104,7 +105,8 @@ const longestReconcileBackoffMilliseconds = 10_000;
 const brokenWatchRequeueMilliseconds = 1000;
 
 export function createLoop(options: LoopOptions): Loop {
-  const { target, control = target, readPod, log, clock, metrics, recorder } = options;
+  const { target, control = target, readPod, clock, metrics, recorder } = options;
+  const log = options.log === silentLogger ? silentLogger : redactingLogger(options.log);
   const { settleMilliseconds = 0, onRefused = warnOfMissingPermission } = options;
   /** Undefined until `run` is called. */
   let runningDriver: LoopDriver | undefined;

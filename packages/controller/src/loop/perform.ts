@@ -1,6 +1,7 @@
 // Turns the planner's writes into requests to the API server, each with its precondition. An API
 // error is returned as a refusal, which ends only its own decision; the pool is then planned again.
 import { type Condition, type Pod, resources } from '@gardener-inplace/api';
+import { redact } from '@gardener-inplace/api/internal';
 import {
   evictPod,
   isKubeError,
@@ -192,7 +193,7 @@ function buildRefusal(write: Write, error: KubeError): Refusal {
   const isGone = code === 404 && write.verb !== 'create';
   return {
     done: false,
-    why: `${reason}: ${message}`,
+    why: `${reason}: ${redact(message)}`,
     isConflictOrGone: code === 409 || isGone,
     retryAfterSeconds,
     error,

@@ -2,7 +2,7 @@
 // `planPool`, and turns the decisions into the loop's steps.
 import { type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { isControlPlaneNode } from '@gardener-inplace/api/internal';
+import { isControlPlaneNode, redactMessage } from '@gardener-inplace/api/internal';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import {
   type Decision,
@@ -312,7 +312,7 @@ function buildPoolView(
  * So the plan writes nothing, shows the pool as stopped, and fails the reconcile.
  */
 function planWithoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): LoopPlan {
-  const cause = error instanceof Error ? error.message : String(error);
+  const cause = redactMessage(error instanceof Error ? error.message : String(error));
   const help = 'correct what the policy function returns';
   const blocker = { code: 'POOL_INVALID', cause, help, detail: `${cause}; ${help}` } as const;
 

@@ -1,25 +1,38 @@
-// Turns a thrown value into text: in full for the log, and without the messages of its causes for a
-// Node, which many users may read.
+// Turns a thrown value into text without secrets: with its causes for the log, and with only their
+// codes for a Node.
+import { programOf, redact, redactMessage } from '@gardener-inplace/api/internal';
 
 const maxCauses = 8;
 const maxObjectLength = 500;
-/** Matches the names of fields that may hold credentials. */
-const credentialKey = /pass|secret|token|key|auth|cookie|credential/i;
+/** Matches the names of fields that may hold credentials, a command or what that has printed. */
+const privateField =
+  /pass|secret|token|key|auth|cookie|credential|header|command|^(?:cause|cmd|env|output|std.*|.*arg[sv])$/i;
+
+/** What the errors of Node.js and execa say about a command. */
+interface CommandFields {
+  readonly cmd?: unknown;
+  readonly command?: unknown;
+  readonly escapedCommand?: unknown;
+  /** `exec` and `execFile` put the exit code here, and their synchronous forms into `status`. */
+  readonly code?: unknown;
+  readonly status?: unknown;
+  readonly signal?: unknown;
+}
 
 /**
  * Describes a thrown value by its message, followed by those of its causes:
- * `fetch failed: connect ECONNREFUSED 127.0.0.1:443`. A cause may reveal a secret, so do not store
- * this text in the cluster.
+ * `fetch failed: connect ECONNREFUSED 127.0.0.1:443`.
  */
-export const describeErrorForLog = (thrown: unknown): string =>
-  joinMessages(listCauseChain(thrown).map(formatMessage));
+export function describeErrorForLog(thrown: unknown): string {
+  const chain = listCauseChain(thrown);
+  return joinMessages(chain.map((error) => formatMessage(error, chain)));
+}
 
-/**
- * Describes a thrown value for a Node, which many users may read. A cause may quote a command line,
- * so only its code is kept: `fetch failed: ECONNREFUSED`.
- */
-export const describeErrorForNode = (thrown: unknown): string =>
-  joinMessages([formatMessage(thrown), ...listCauseChain(thrown).map(codeOf)]);
+/** Describes a thrown value by its message and its causes' codes: `fetch failed: ECONNREFUSED`. */
+export function describeErrorForNode(thrown: unknown): string {
+  const chain = listCauseChain(thrown);
+  return joinMessages([formatMessage(thrown, chain), ...chain.map(codeOf)]);
+}
 
 /** Lists a thrown value and its causes, nearest first. Causes may form a cycle, so none repeats. */
 function listCauseChain(thrown: unknown): readonly unknown[] {
@@ -44,7 +57,7 @@ function joinMessages(messages: readonly string[]): string {
 
 function codeOf(thrown: unknown): string {
   const { code } = Object(thrown) as { readonly code?: unknown };
-  return typeof code === 'string' ? code : '';
+  return typeof code === 'string' ? redact(code) : '';
 }
 
 /**
@@ -56,27 +69,51 @@ function causesOf(thrown: unknown): readonly unknown[] {
   return [...(thrown instanceof AggregateError ? (thrown.errors as unknown[]) : []), cause];
 }
 
-function formatMessage(thrown: unknown): string {
+function formatMessage(thrown: unknown, chain: readonly unknown[]): string {
   if (thrown === undefined || thrown === null) return '';
-  if (typeof thrown !== 'object') return String(thrown as string);
-  const { message, code } = thrown as { readonly message?: unknown; readonly code?: unknown };
+  if (typeof thrown !== 'object') return redactMessage(String(thrown as string));
+  const { message } = thrown as { readonly message?: unknown };
   if (typeof message !== 'string') return formatFields(thrown);
-  return typeof code === 'string' && !message.includes(code)
-    ? `${message} (${code})`.trim()
-    : message;
+
+  const text = redactMessage(withoutCommands(message, chain));
+  const code = codeOf(thrown);
+  if (!text.includes(code)) return `${text} (${code})`.trim();
+  // The message of Node.js does not say how the command ended.
+  return message.startsWith('Command failed: ') ? text + formatEnding(thrown) : text;
 }
 
-/**
- * Describes an object that has no message. The text is stored on the Node, so it leaves out the
- * fields that may be credentials.
- */
+/** Reduces the commands of the errors to their program, wherever a message repeats them. */
+function withoutCommands(message: string, errors: readonly unknown[]): string {
+  let text = message;
+  for (const error of errors) {
+    const { cmd, command, escapedCommand } = Object(error) as CommandFields;
+    for (const line of [cmd, command, escapedCommand]) {
+      if (typeof line !== 'string' || !line.includes(' ')) continue;
+      text = text.replaceAll(line, programOf(line) ?? '(a command)');
+    }
+  }
+  return text;
+}
+
+function formatEnding({ code, status, signal }: CommandFields): string {
+  const exitCode = code ?? status;
+  if (typeof exitCode === 'number') return ` with exit code ${exitCode}`;
+  return typeof signal === 'string' ? ` with ${signal}` : '';
+}
+
+/** Describes an object that has no message. */
 function formatFields(thrown: object): string {
-  if (thrown instanceof Response) return `HTTP ${thrown.status} ${thrown.statusText}`.trim();
+  if (thrown instanceof Response) {
+    return redact(`HTTP ${thrown.status} ${thrown.statusText}`.trim());
+  }
   try {
-    const withoutSecrets = (key: string, value: unknown): unknown =>
-      key === 'cause' || credentialKey.test(key) ? undefined : value;
-    return JSON.stringify(thrown, withoutSecrets).slice(0, maxObjectLength);
+    return JSON.stringify(thrown, cleanField).slice(0, maxObjectLength);
   } catch {
     return 'an object that cannot be printed';
   }
+}
+
+function cleanField(key: string, value: unknown): unknown {
+  if (privateField.test(key)) return undefined;
+  return typeof value === 'string' ? redactMessage(value) : value;
 }

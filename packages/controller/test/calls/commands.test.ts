@@ -36,6 +36,16 @@ it.each<[string, Parameters<typeof checkOf>[0], object]>([
     { isOk: false, detail: 'could not be started (ERR_INVALID_ARG_VALUE)' },
   ],
   [
+    'traces a secret at the end of a long line',
+    script('console.log("+ flash", "x".repeat(5e3), "hunter2\\nbusy"); process.exitCode = 1'),
+    { isOk: false, detail: 'exited with 1', output: '[trace: flash]\nbusy\n' },
+  ],
+  [
+    'traces more than is kept',
+    script('console.log("+ flash", "x".repeat(1e5), "hunter2\\nbusy"); process.exitCode = 1'),
+    { isOk: false, detail: 'exited with 1', output: 'busy\n' },
+  ],
+  [
     'prints much',
     script('process.stdout.write("x".repeat(5e6)); process.exitCode = 1'),
     { isOk: false, detail: 'exited with 1', output: 'x'.repeat(2000) },

@@ -1,0 +1,83 @@
+import { exec, execFile, execFileSync } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, it } from '@jest/globals';
+import { describeErrorForLog, describeErrorForNode } from '../src/node-pools/error-text.js';
+
+const secret = 'swordfish';
+const run = promisify(execFile);
+const failingCommand = () => run('sh', ['-c', `true\necho ${secret} >&2; exit 3`]);
+
+async function catchFrom(update: () => unknown): Promise<unknown> {
+  try {
+    return await update();
+  } catch (error) {
+    return error;
+  }
+}
+
+const wrap = (describe: (cause: Error & { cmd: string }) => string) => () =>
+  failingCommand().catch((cause: Error & { cmd: string }) => new Error(describe(cause), { cause }));
+
+it.each<[string, () => unknown, forNode: string, forLog?: string]>([
+  ['execFile', failingCommand, 'sh failed with exit code 3'],
+  ['exec', () => promisify(exec)(`A=${secret} false`), 'a command failed with exit code 1'],
+  [
+    'execFileSync',
+    () => execFileSync('sh', ['-c', `true\nexit 3 # ${secret}`], { stdio: 'pipe' }),
+    'sh failed with exit code 3',
+  ],
+  ['a signal', () => run('sh', ['-c', 'kill $$', secret]), 'sh failed with SIGTERM'],
+  ['a missing program', () => run('./missing', [secret]), 'spawn ./missing ENOENT'],
+  [
+    "execa's error",
+    () =>
+      Object.assign(new Error(`Command failed with exit code 3: flash ${secret}\n\n${secret}`), {
+        command: `flash ${secret}`,
+      }),
+    'flash failed with exit code 3',
+  ],
+  [
+    'a command as the cause',
+    wrap(() => 'cannot flash'),
+    'cannot flash',
+    'cannot flash: sh failed with exit code 3',
+  ],
+  [
+    "a message that repeats its cause's message",
+    wrap(({ message }) => `step 2: ${message}`),
+    'step 2: sh failed',
+    'step 2: sh failed: sh failed with exit code 3',
+  ],
+  [
+    "a message that repeats its cause's command",
+    wrap(({ cmd }) => `cannot run ${cmd}`),
+    'cannot run sh',
+    'cannot run sh: sh failed with exit code 3',
+  ],
+  [
+    'several failed commands',
+    () => Promise.any([failingCommand(), run('false', [secret])]),
+    'All promises were rejected',
+    'All promises were rejected: sh failed with exit code 3: false failed with exit code 1',
+  ],
+  [
+    'an address with a login',
+    () => new Request(`http://admin:${secret}@bmc.invalid/${secret}`),
+    'Request cannot be constructed from a URL that includes credentials: http://bmc.invalid',
+  ],
+  [
+    'a header with a line break',
+    () => new Headers({ 'x-id': `a\n${secret}` }),
+    'Headers.append: [redacted] is an invalid header value.',
+  ],
+  ['a string', () => `https://bmc.invalid/${secret} is busy`, 'https://bmc.invalid is busy'],
+  [
+    'an object without a message',
+    () => ({ status: 3, args: [secret], stderr: secret, url: `https://bmc.invalid/${secret}` }),
+    '{"status":3,"url":"https://bmc.invalid"}',
+  ],
+  ['a plain message', () => new Error('the BMC is busy'), 'the BMC is busy'],
+])('%s is described without its secret', async (...[, update, forNode, forLog = forNode]) => {
+  const thrown = await catchFrom(update);
+  expect([describeErrorForNode(thrown), describeErrorForLog(thrown)]).toEqual([forNode, forLog]);
+});
