@@ -25,6 +25,7 @@ spec:
       newest=$({ echo "$running"; ls /boot/ 2>/dev/null | sed -n 's/^vmlinuz-//p'; } | while read -r each; do
         test "$(flavour "$each")" = "$(flavour "$running")" && echo "${each%%-[a-z]*} $each"
       done | sed 's/\.el/~el/' | sort -V -k 1,1 | tail -n 1 | cut -d ' ' -f 2)
+      test -n "$newest" || exit 2
       test "$newest" = "$running" || { echo "runs $running instead of $newest"; exit 1; }
   # With --best, an update that cannot be installed fails before the drain.
   prepare: [dnf, --assumeyes, --best, upgrade, --downloadonly]

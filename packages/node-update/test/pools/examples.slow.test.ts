@@ -91,6 +91,11 @@ describe.each(['reboot', 'apt', 'dnf', 'zypper'])('%s.yaml, without pending pack
     const programs = { uname: `echo ${running}`, 'apt-get': '', dnf: '', zypper: '' };
     expect(createHost(poolsIn(name)[0]!, programs, files).run('upToDate')).toBe(status);
   });
+
+  it('asks for no update if a program of the comparison is missing', () => {
+    const programs = { sort: 'exit 127', 'apt-get': '', dnf: '', zypper: '' };
+    expect(createHost(poolsIn(name)[0]!, programs).run('upToDate')).toBe(2);
+  });
 });
 
 const booted = (image: string | null): string =>
