@@ -208,8 +208,10 @@ async function runPods(
       await client.delete(resources.pods, object, { gracePeriodSeconds: 0 });
     }
     if (pod !== undefined || spec?.unschedulable) continue;
+    // The pod has no controller in the cluster, so its node would otherwise wait for it.
+    const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' };
     const body = {
-      metadata: { ...object, labels: { app: 'store' } },
+      metadata: { ...object, labels: { app: 'store' }, annotations },
       spec: {
         nodeName: metadata?.name,
         serviceAccountName: 'controller',
