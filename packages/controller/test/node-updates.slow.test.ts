@@ -285,3 +285,12 @@ it('obeys a pause and a node that is set aside in its Lease', async () => {
   await until(() => plan?.poolStatus.counts.updated === 1);
   expect(calls).toEqual(['b@v2']);
 });
+
+it('fails a node whose call resolves with a failed Response, and updates one with a good one', async () => {
+  await start((member) => new Response('{}', { status: nameOf(member) === 'a' ? 200 : 500 }));
+  await failure('b');
+  expect([decodeNode(node('a')).phase, decodeNode(node('b')).marks.failureMessage]).toEqual([
+    'Idle',
+    'the server answered with status 500',
+  ]);
+});

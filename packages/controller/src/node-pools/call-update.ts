@@ -2,6 +2,7 @@
 import { orderView } from '@gardener-inplace/node-state/agent';
 import type { UpdateOrder } from '@gardener-inplace/rollout/internal';
 import { describeErrorForLog, describeErrorForNode } from './error-text.js';
+import { throwIfFailedResponse } from './failed-response.js';
 import type { NodeRequests } from './node-requests.js';
 import type { UpdateContext } from './update-context.js';
 
@@ -25,7 +26,8 @@ export async function callUpdate(
 
   const deadline = startDeadline(context, requests, order);
   try {
-    await update(order.node, order.target, AbortSignal.any([stop, deadline.signal]));
+    const result = await update(order.node, order.target, AbortSignal.any([stop, deadline.signal]));
+    throwIfFailedResponse(result);
     return {};
   } catch (error) {
     if (stop.aborted) return 'stopped';
