@@ -14,6 +14,7 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { type DryRunMode, formatOutcome } from './dry-run.js';
+import { retryOnConflict } from './retry-on-conflict.js';
 
 /**
  * Releases the nodes, and resolves to whether any was changed. All nodes are checked before the
@@ -82,40 +83,41 @@ function planNextPatch(call: Call, node: Node): PatchWrite | undefined {
   return decisions.flatMap(({ writes }) => writes).find((write) => write.verb === 'patch');
 }
 
-/**
- * Releases a node in several patches, because the ready mark is removed before the cordon. After a
- * conflict, it plans again from the node as it is then. The number of such attempts has no limit.
- */
+/** Releases a node in several patches, because the ready mark is removed before the cordon. */
 async function release(
   call: Call,
   cluster: Cluster,
   node: Node,
   dryRun: Exclude<DryRunMode, 'client'>,
 ): Promise<void> {
-  let patch = planNextPatch(call, node);
-  while (patch !== undefined) {
-    const current = await patchOrReread(cluster, nameOf(node), patch, dryRun);
+  let current: Node | undefined = node;
+  while (current !== undefined) {
+    current = await sendNextPatch(call, cluster, current, dryRun);
     // A dry run stores nothing for the next patch to build on.
     if (dryRun === 'server') return;
-    patch = planNextPatch(call, current);
   }
 }
 
-/** Resolves to the patched node, or after a conflict to the node as it is now. */
-async function patchOrReread(
+/** Resolves to the patched node, or to undefined if nothing is left to do. */
+function sendNextPatch(
+  call: Call,
   cluster: Cluster,
-  name: string,
-  patch: PatchWrite,
+  node: Node,
   dryRun: Exclude<DryRunMode, 'client'>,
-): Promise<Node> {
-  try {
-    return await cluster.target.patch<Node>(resources.nodes, { name }, patch, {
-      ...cluster.options,
-      subresource: patch.subresource,
-      dryRun: dryRun === 'server',
-    });
-  } catch (error) {
-    if (!isKubeError(error, 'Conflict')) throw error;
-    return getNode(cluster, name);
-  }
+): Promise<Node | undefined> {
+  const name = nameOf(node);
+  return retryOnConflict({
+    initial: node,
+    async write(current) {
+      const patch = planNextPatch(call, current);
+      if (patch === undefined) return undefined;
+
+      return cluster.target.patch<Node>(resources.nodes, { name }, patch, {
+        ...cluster.options,
+        subresource: patch.subresource,
+        dryRun: dryRun === 'server',
+      });
+    },
+    reread: () => getNode(cluster, name),
+  });
 }

@@ -1,9 +1,12 @@
 // Repeats a conditional write when the object has changed since it was read, as
 // `retry.RetryOnConflict` of client-go does.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 
 /** Conflicts are normal, because kubelets write to their nodes every few seconds. */
 const maxAttempts = 5;
+/** The pause after a conflict lets the other writer finish. It grows with each attempt. */
+const pauseMilliseconds = 20;
 
 interface ConditionalWrite<State, Result> {
   /** What the command has already read. The first attempt uses it. */
@@ -30,6 +33,7 @@ export async function retryOnConflict<State, Result>({
       return await write(state);
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === maxAttempts) throw error;
+      await sleep(attempt * pauseMilliseconds);
       state = await reread();
     }
   }

@@ -114,3 +114,16 @@ it('releases a failed node only once no pool selects it', async () => {
     stdout: 'node/w2 unchanged\n',
   });
 });
+
+it.each([
+  [4, 0],
+  [5, 1],
+])('after %i conflicts in a row, release --failed exits with %i', async (times, code) => {
+  landscape.cluster.store.remove(resources.inPlacePools, { name: 'workers' });
+  landscape.cluster.faults.add({
+    match: { verb: 'patch', resource: 'nodes' },
+    times,
+    effect: { type: 'error', code: 409, reason: 'Conflict' },
+  });
+  expect((await run('release w2 --failed')).code).toBe(code);
+});
