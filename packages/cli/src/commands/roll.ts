@@ -8,7 +8,7 @@ import { type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplac
 import { type Cluster, refuseGarden, withCluster } from '../cluster/cluster.js';
 import { describeTarget } from '../cluster/configured-versions.js';
 import type { Call } from '../command-line/command.js';
-import { refuseCommands, withoutCalls } from '../conductor/calls.js';
+import { refuseCommands, refuseToDropChecksAndHooks, withoutCalls } from '../conductor/calls.js';
 import {
   type Probes,
   warnOfMissingLease,
@@ -42,6 +42,8 @@ const onlyHeldNodesLeftExitCode = 3;
 interface Rollout {
   readonly pool: string;
   readonly policy: PoolPolicy;
+  /** The policy of the last rollout, if that is complete and no `--policy` takes its place. */
+  readonly lastPolicy?: PoolPolicy | undefined;
   readonly dryRun: DryRunMode;
   readonly end: EndOfRoll;
   readonly probes: Probes;
@@ -125,13 +127,14 @@ async function prepareAndRoll(
       await despiteRestart(() => warnOfMissingLease(call, cluster, pool));
     }
 
-    policy = await despiteRestart(() => choosePolicy(call, cluster, pool, policy));
+    const chosen = await despiteRestart(() => choosePolicy(call, cluster, pool, policy));
+    policy = chosen.policy;
     // Only ignored keys are reported here. The conductor itself warns of deletions.
     warnOfPolicy(call, requireGardenerPolicy(policy), 'KEY_IGNORED');
     if (dryRun !== 'client') await despiteRestart(() => requireRights(cluster, pool, policy));
     if (dryRun !== 'none') policy = withoutCalls(call, policy);
 
-    return await roll(call, cluster, { ...rollout, policy });
+    return await roll(call, cluster, { ...rollout, policy, lastPolicy: chosen.lastPolicy });
   } catch (error) {
     return throwWithAdvice(call, error, cluster, pool, policy);
   }
@@ -149,7 +152,7 @@ function createRetryWarner({ stderr }: Call): (error: unknown) => void {
 
 /** Runs the conductor until the rollout ends or the user interrupts it. */
 async function roll(call: Call, cluster: Cluster, rollout: Rollout): Promise<number> {
-  const { pool, policy, dryRun, end, probes } = rollout;
+  const { pool, policy, lastPolicy = {}, dryRun, end, probes } = rollout;
   const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, pool, policy);
   let objectsAtStart: ObjectsOf | undefined;
   let isRolling = false;
@@ -172,6 +175,9 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout): Promise<num
     async onStart(plan, objectsOf) {
       objectsAtStart = objectsOf;
       await requireRollable(call, cluster, pool, plan, objectsOf);
+      end.observe(plan);
+      if (!end.isReached(plan)) refuseToDropChecksAndHooks(pool, lastPolicy);
+
       // This is not an error, because a pool that is scaled to zero may get nodes later.
       if (plan.nodes.length === 0) reporter.warn(`pool ${pool} has no nodes`);
       reporter.warnAbout(plan);
@@ -254,7 +260,6 @@ async function confirmRollout(
   plan: ConductorPlan,
   objectsOf: ObjectsOf,
 ): Promise<void> {
-  end.observe(plan);
   if (end.isReached(plan)) return;
 
   const names = plan.nodes.filter(willBeDrained).map(({ name }) => name);

@@ -52,6 +52,23 @@ export function warnOfUnknownChecksAndHooks({ stderr }: Stderr, running: PoolPol
   );
 }
 
+/**
+ * Refuses to begin a rollout without the checks and hooks that the last one had. The Lease stores
+ * only their names, so they cannot be carried over.
+ *
+ * @throws Problem `USAGE`
+ */
+export function refuseToDropChecksAndHooks(pool: string, last: PoolPolicy): void {
+  const titles = joinTitles(listActions(last));
+  if (titles === '') return;
+
+  throw new Problem('USAGE', {
+    where: `pool ${pool}`,
+    detail: `the last rollout had checks or hooks (${titles}), and this one would run without them`,
+    help: 'pass the file that defines them with --policy; to drop them, pass a policy file without them',
+  });
+}
+
 /** Warns of the checks and hooks that the running rollout has and the new policy lacks. */
 export function warnOfDroppedChecksAndHooks(
   { stderr }: Stderr,

@@ -10,6 +10,12 @@ import { warnOfDroppedChecksAndHooks, warnOfUnknownChecksAndHooks } from '../con
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 
+interface ChosenPolicy {
+  readonly policy: PoolPolicy;
+  /** The policy of the last rollout, if that is complete and no `--policy` takes its place. */
+  readonly lastPolicy?: PoolPolicy | undefined;
+}
+
 /**
  * Returns the policy with which the rollout starts or continues.
  *
@@ -21,7 +27,7 @@ export async function choosePolicy(
   cluster: Cluster,
   pool: string,
   requested: PoolPolicy,
-): Promise<PoolPolicy> {
+): Promise<ChosenPolicy> {
   const lease = await readConductorLease(cluster, pool);
   const record = readConductorRecord(lease);
   // This is also true if there is no record. There is then no stored policy to warn of or refuse.
@@ -29,7 +35,7 @@ export async function choosePolicy(
 
   if (call.flags.policy !== undefined) {
     if (hasNoRecordedEnd) warnOfDroppedChecksAndHooks(call, record.value?.policy ?? {}, requested);
-    return requested;
+    return { policy: requested };
   }
 
   if (hasNoRecordedEnd && record.value?.policyError !== undefined) {
@@ -50,7 +56,9 @@ export async function choosePolicy(
     );
   }
   warnOfUnknownChecksAndHooks(call, policy);
-  return policy;
+
+  const hasEnded = record.ok && !hasNoRecordedEnd;
+  return { policy, lastPolicy: hasEnded ? record.value?.policy : undefined };
 }
 
 /** Refuses a zone such as BST, which a stored policy may have. The window would never open. */

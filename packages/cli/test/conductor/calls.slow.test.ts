@@ -175,6 +175,26 @@ it('waits for a check that only the record names, until a policy replaces it', a
   );
 });
 
+it('begins no rollout without the checks of the last one, unless a policy drops them', async () => {
+  const file = await policyFile({ checks: [{ name: 'ceph', url }] });
+  expect((await shoot.run(['roll', 'gpu', '--yes', '--policy', file])).code).toBe(0);
+  expect((await shoot.run('roll gpu --yes')).stdout).toContain('No node of pool gpu is waiting');
+
+  shoot.put('a', candidate);
+  for (const flags of ['--yes', '--yes --max-unavailable 2', '--dry-run=client']) {
+    expect(await shoot.run(`roll gpu ${flags}`)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('the last rollout had checks or hooks (check ceph)'),
+    });
+  }
+  expect(shoot.selections).toEqual(['a', 'b']);
+
+  await shoot.run(['roll', 'gpu', '--yes', '--policy', await policyFile({})]);
+  shoot.put('b', candidate);
+  expect((await shoot.run('roll gpu --yes')).code).toBe(0);
+  expect(shoot.selections).toEqual(['a', 'b', 'a', 'b']);
+});
+
 it.each([
   'roll gpu --dry-run=client',
   'roll gpu --dry-run=server',
