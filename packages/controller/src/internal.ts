@@ -4,3 +4,4 @@
 export { controlAccess, eventAccess, targetAccess } from './access.js';
 export { callSecretAccess } from './calls/policy.js';
 export { parseControllerConfig } from './config.js';
+export { callKeysOf, noteKeyPrefix, updatesLeaseOf } from './node-pools/updates-lease.js';

@@ -443,6 +443,43 @@ it.each([
   },
 );
 
+it('a clean stop between two deaths keeps their count', async () => {
+  const policy = { updateTimeout: '2m' };
+  await dieInUpdate(2, policy);
+  const stopped = await start('stops', { policy, flashMinutes: 1 });
+  await until(() => flashes.length === 3);
+  void stopped.stop();
+  const third = await start('dies-3', { policy, flashMinutes: 1, onFlash: () => third.kill() });
+  await until(() => flashes.length === 4);
+
+  const last = await start('last', { policy, flashMinutes: 1 });
+  await until(() => last.plan?.isComplete || last.plan?.poolStatus.needsPerson);
+  expect([flashes.length, phase()]).toEqual([4, 'Failed']);
+});
+
+it('a replica reports when it will repeat the update of a silent one, until it has', async () => {
+  const reports = (): { readonly deadAt: number }[] => {
+    const lease = cluster.store.get(resources.leases, {
+      namespace: 'kube-system',
+      name: 'metal-updates',
+    });
+    return Object.entries(lease?.metadata?.annotations ?? {})
+      .filter(([key]) => key.startsWith('inplace.gardener.cloud/silent-'))
+      .map(([, value]) => JSON.parse(value));
+  };
+  const first = await start('one');
+  await flashing();
+  await start('two');
+  await pass(1);
+  expect(reports()).toEqual([]);
+
+  first.kill();
+  await pass(1);
+  const [report] = reports();
+  await until(() => flashes.length === 2);
+  expect([Math.round((flashes[1]!.begun - report!.deadAt) / minute), reports()]).toEqual([0, []]);
+});
+
 it('a node that failed after three deaths is retried without a wait', async () => {
   const policy = { updateTimeout: '10m' };
   await dieInUpdate(3, policy);

@@ -37,13 +37,22 @@ export {
   decideResult,
   type UpdateOrder,
 } from './replicas/attempts.js';
+export {
+  type OpenCall,
+  readOpenCall,
+  reportRenewalMilliseconds,
+  reportSilence,
+  withSilentCalls,
+} from './replicas/open-calls.js';
 export type { Silence } from './replicas/silence.js';
 export {
   isRunningNote,
   judgePreviousCall,
   mustWriteBeforeRead,
   noteRenewalMilliseconds,
+  noteStoppedAttempt,
   type PreviousCall,
+  shortestSilenceMilliseconds,
   type UpdateNote,
 } from './replicas/update-notes.js';
 export {

@@ -1,6 +1,5 @@
 // Writes, renews and reads the notes with which a process shows other replicas that it is updating
 // a node. `judgePreviousCall` of the rollout package says what a note means.
-import { createHash } from 'node:crypto';
 import { resources } from '@gardener-inplace/api';
 import {
   type Clock,
@@ -15,18 +14,18 @@ import {
   mustWriteBeforeRead,
   noteRenewalMilliseconds,
   type PreviousCall,
+  reportRenewalMilliseconds,
+  reportSilence,
   type Silence,
   type UpdateNote,
 } from '@gardener-inplace/rollout/internal';
+import { callKeysOf } from './updates-lease.js';
 
 /** A request that hangs must end well before other replicas take this process for dead. */
 const requestMilliseconds = 8000;
 
-/**
- * Lease annotation, set by `runNodeRollout`. Followed by a hash of a node's name. Tells other
- * replicas about that node's update.
- */
-const keyPrefix = 'inplace.gardener.cloud/update-';
+/** The annotations of a merge patch. Null removes an annotation. */
+type Annotations = Readonly<Record<string, string | null>>;
 
 /** Notes by node name. Null removes a note, once the outcome of its call is on the Node. */
 type Notes = ReadonlyMap<string, UpdateNote | null>;
@@ -52,14 +51,14 @@ export interface SignsOfLife {
   note(node: string, note: UpdateNote | null): void;
   /** Writes the notes every few seconds until the signal aborts, and then once more. */
   renew(signal: AbortSignal, onFailure: (error: unknown) => void): Promise<void>;
-  /** Begins to watch the note of a node that this process wants to update. */
+  /**
+   * Begins to watch the note of a node that this process wants to update. If the note's process is
+   * silent, the watch reports that in the Lease.
+   */
   watch(node: string, timeoutMilliseconds: number, signal: AbortSignal): ReadPreviousCall;
 }
 
-/**
- * @param lease must not be the Lease with the record, whose writes would conflict with every
- *   renewal
- */
+/** @param lease the result of `updatesLeaseOf` */
 export function createSignsOfLife(
   client: KubeClient,
   lease: { readonly namespace: string; readonly name: string },
@@ -72,8 +71,8 @@ export function createSignsOfLife(
   /** The monotonic time of the last write. It is -Infinity at first, and after a failed read. */
   let lastWriteAt = -Infinity;
 
-  async function write(notes: Notes): Promise<void> {
-    const body = buildLeasePatch(notes, clock.now());
+  async function write(annotations: Annotations = {}): Promise<void> {
+    const body = buildLeasePatch(annotations, clock.now());
     const options = { signal: AbortSignal.timeout(requestMilliseconds) };
     const send = () => client.patch(resources.leases, lease, { type: 'merge', body }, options);
     await send().catch((error: unknown) =>
@@ -114,7 +113,7 @@ export function createSignsOfLife(
 
       const notes = new Map(pendingNotes);
       try {
-        if (notes.size > 0) await write(notes);
+        if (notes.size > 0) await write(annotateNotes(notes, clock.now()));
         forgetWrittenNotes(notes);
       } catch (error) {
         onFailure(error);
@@ -123,15 +122,17 @@ export function createSignsOfLife(
   }
 
   function watch(node: string, timeoutMilliseconds: number, signal: AbortSignal): ReadPreviousCall {
+    const keys = callKeysOf(node);
     let silence: Silence | undefined;
+    let lastReportAt = -Infinity;
 
     return async ({ started, isUpdating }) => {
-      if (mustWriteBeforeRead({ silence, lastWriteAt }, clock.monotonic())) await write(new Map());
+      if (mustWriteBeforeRead({ silence, lastWriteAt }, clock.monotonic())) await write();
 
       // The pending note is taken first, because `renew` may write and forget it during the read.
       const ownNote = pendingNotes.get(node);
       const { metadata } = await read(signal);
-      const storedNote = metadata?.annotations?.[noteAnnotationKey(node)];
+      const storedNote = metadata?.annotations?.[keys.note];
 
       const judgment = judgePreviousCall(
         silence,
@@ -139,15 +140,21 @@ export function createSignsOfLife(
         clock.monotonic(),
       );
       silence = judgment.silence;
+
+      const report = reportSilence(judgment, clock.now());
+      if (report !== undefined && clock.monotonic() - lastReportAt >= reportRenewalMilliseconds) {
+        await write({ [keys.report]: JSON.stringify(report) });
+        lastReportAt = clock.monotonic();
+      }
       return judgment.previousCall;
     };
   }
 
   return {
-    prove: () => (lastWriteAt === -Infinity ? write(new Map()) : Promise.resolve()),
+    prove: () => (lastWriteAt === -Infinity ? write() : Promise.resolve()),
     async announce(node, call) {
       const note = { runningAt: clock.now(), ...call };
-      await write(new Map([[node, note]]));
+      await write(annotateNotes(new Map([[node, note]]), clock.now()));
       pendingNotes.set(node, note);
     },
     note(node, note) {
@@ -159,10 +166,18 @@ export function createSignsOfLife(
   };
 }
 
-function buildLeasePatch(notes: Notes, now: number): object {
-  const annotations = Object.fromEntries(
-    [...notes].map(([node, note]) => [noteAnnotationKey(node), serializeNote(note, now)]),
-  );
+/** A note that is written ends the silence, so it also removes the report of one. */
+function annotateNotes(notes: Notes, now: number): Annotations {
+  const annotations: Record<string, string | null> = {};
+  for (const [node, note] of notes) {
+    const keys = callKeysOf(node);
+    annotations[keys.note] = serializeNote(note, now);
+    annotations[keys.report] = null;
+  }
+  return annotations;
+}
+
+function buildLeasePatch(annotations: Annotations, now: number): object {
   // A patch that changes nothing succeeds even if the server's store is full, so every patch sets
   // `renewTime`. That field needs six digits after the second.
   const renewTime = new Date(now).toISOString().replace('Z', '000Z');
@@ -172,10 +187,4 @@ function buildLeasePatch(notes: Notes, now: number): object {
 function serializeNote(note: UpdateNote | null, now: number): string | null {
   if (note === null) return null;
   return JSON.stringify(isRunningNote(note) ? { ...note, runningAt: now } : note);
-}
-
-/** Hashes the node's name, which may be too long for the key of an annotation. */
-function noteAnnotationKey(node: string): string {
-  const hash = createHash('sha256').update(node).digest('hex');
-  return keyPrefix + hash.slice(0, 32);
 }

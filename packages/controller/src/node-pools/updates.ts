@@ -6,6 +6,7 @@ import {
   carryOutcome,
   decideResult,
   isDueForUpdate,
+  noteStoppedAttempt,
   type UpdateOrder,
 } from '@gardener-inplace/rollout/internal';
 import { isRetriable } from '../loop/outage.js';
@@ -15,6 +16,7 @@ import { describeErrorForLog } from './error-text.js';
 import { createNodeRequests, type NodeRequests } from './node-requests.js';
 import { createSignsOfLife } from './signs-of-life.js';
 import type { UpdateContext, UpdateOptions } from './update-context.js';
+import { updatesLeaseOf } from './updates-lease.js';
 
 /** Once the program is stopping, a result is retried this often, which takes about ten seconds. */
 const retriesWhileStopping = 10;
@@ -31,8 +33,7 @@ export interface Updates {
 /** @param stop aborts the running calls of `update` */
 export function startUpdates(options: UpdateOptions, stop: AbortSignal): Updates {
   const { client, lease, clock, onWarning } = options;
-  const notesLease = { namespace: lease.namespace, name: `${lease.name}-updates` };
-  const signsOfLife = createSignsOfLife(client, notesLease, clock);
+  const signsOfLife = createSignsOfLife(client, updatesLeaseOf(lease), clock);
   /** Aborts when `close` is called, so that no further update begins. */
   const closing = new AbortController();
   /** Aborts when the last update has ended, so that the notes are no longer renewed. */
@@ -97,7 +98,7 @@ async function updateNode(
 
   const outcome = order.knownOutcome ?? (await callUpdate(context, requests, order));
   if (outcome === 'stopped') {
-    signsOfLife.note(name, { stopped: order.attempt.started });
+    signsOfLife.note(name, noteStoppedAttempt(order.attempt.started, order.deaths));
     return;
   }
 

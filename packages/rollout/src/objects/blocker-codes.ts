@@ -375,6 +375,10 @@ export const blockerCodes = {
     'the update has not reported a result',
     'if this takes too long, check the log of the program that updates the node',
   ),
+  UPDATE_SILENT: wait(
+    'the process of `runNodeRollout` that updates the node has stopped sending its heartbeat',
+    'keep the program running, which repeats the update; or retry it once the old process is gone',
+  ),
   FAILED: is(['urgent'], needsUser('the update failed or timed out', retry)),
   OVERDUE: is(
     ['urgent'],

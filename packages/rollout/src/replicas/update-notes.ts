@@ -7,16 +7,18 @@ import { measureSilence, type Silence } from './silence.js';
 /** A process renews the notes of its running calls this often. */
 export const noteRenewalMilliseconds = 4000;
 /** Several renewals of a note fit into this, however short the timeout of an update is. */
-const shortestSilenceMilliseconds = 20_000;
+export const shortestSilenceMilliseconds = 20_000;
+/** An update that kills its process must not be repeated for ever. */
+export const maxDeaths = 3;
 
 /**
  * What is known about the last call of `update` for a node. It is stored as JSON, in two forms:
  * - The call is running: `runningAt`, with `timeout` and `deaths`.
  * - The call has ended, and the Node may not show that: `stopped`. It comes with `carried` if the
- *   outcome is known, or with `deaths` if the node is drained again after its process died.
+ *   outcome is known, or with `deaths` if the update is to be repeated.
  */
 export interface UpdateNote {
-  /** Present while the call runs. The value changes with every renewal. */
+  /** Present while the call runs: the time of the last renewal, by the clock of its process. */
   readonly runningAt?: number;
   /** The milliseconds after which the process aborts the call. */
   readonly timeout?: number;
@@ -72,7 +74,7 @@ export interface PreviousCall {
   readonly deaths: number;
 }
 
-interface CallJudgment {
+export interface CallJudgment {
   /** Pass it with the next observation of the node. */
   readonly silence: Silence;
   readonly previousCall: PreviousCall;
@@ -103,7 +105,7 @@ export function judgePreviousCall(
   // The other process may have a longer timeout than this one, so the longer of the two applies.
   const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);
   const limit = Math.max(ownLimit, note?.timeout ?? 0);
-  const signOfLife = { sign: `${runningAttempt} ${storedNote}`, limitMilliseconds: ownLimit };
+  const signOfLife = { sign: signOfCall(runningAttempt, storedNote), limitMilliseconds: ownLimit };
   const silence = measureSilence(previousSilence, signOfLife, now);
   const hasMissedRenewals = !hasEnded && silence.milliseconds >= shortestSilenceMilliseconds;
 
@@ -119,6 +121,21 @@ export function judgePreviousCall(
   };
   return { silence, previousCall };
 }
+
+/** Returns a string that changes whenever the process of a call shows life. */
+export const signOfCall = (
+  runningAttempt: string | undefined,
+  storedNote: string | undefined,
+): string => `${runningAttempt} ${storedNote}`;
+
+/**
+ * Builds the note of an attempt that has ended without an outcome. It hands the count of deaths on
+ * to the next attempt.
+ */
+export const noteStoppedAttempt = (started: string, deaths: number): UpdateNote => ({
+  stopped: started,
+  ...(deaths > 0 && { deaths }),
+});
 
 interface WriteHistory {
   /** The silence of the previous call so far. Undefined before the first read of its note. */
@@ -153,27 +170,24 @@ function countEarlierDeaths(note: UpdateNote | null, lastAttempt: string | undef
   return note.deaths ?? 0;
 }
 
-/** Only the presence of `runningAt` matters in a parsed note, so any value will do. */
-const anyTime = 0;
-
 /**
  * Parses a stored note, and returns null if there is none. A note that cannot be read counts as
  * running, because it may be.
  */
-function parseNote(json: string | undefined): UpdateNote | null {
+export function parseNote(json: string | undefined): UpdateNote | null {
   let parsed: unknown;
   try {
     parsed = JSON.parse(json ?? 'null');
   } catch {
-    return { runningAt: anyTime };
+    return { runningAt: 0 };
   }
   if (parsed === null) return null;
-  if (!isRecord(parsed)) return { runningAt: anyTime };
+  if (!isRecord(parsed)) return { runningAt: 0 };
 
   const hasEnded = 'stopped' in parsed || isRecord(parsed['carried']);
   if (hasEnded) return parsed;
   return {
-    runningAt: anyTime,
+    runningAt: numberOrZero(parsed['runningAt']),
     timeout: numberOrZero(parsed['timeout']),
     deaths: numberOrZero(parsed['deaths']),
   };

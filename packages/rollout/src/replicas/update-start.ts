@@ -22,10 +22,13 @@ import {
   type UpdateOrder,
 } from './attempts.js';
 import { measureSilence, type Silence } from './silence.js';
-import type { CarriedOutcome, PreviousCall, UpdateNote } from './update-notes.js';
-
-/** An update that kills its process must not be repeated for ever. */
-const maxDeaths = 3;
+import {
+  type CarriedOutcome,
+  maxDeaths,
+  noteStoppedAttempt,
+  type PreviousCall,
+  type UpdateNote,
+} from './update-notes.js';
 
 /**
  * How far one process has come with starting the update of one node. It begins as `{}`, and then
@@ -225,7 +228,7 @@ function chooseAttemptStep(
   const knownOutcome = findKnownOutcome(observation, now);
   const runningAttempt = phase === 'Updating' ? marks.attempt : undefined;
   if (runningAttempt !== undefined && knownOutcome === undefined) {
-    const note = deaths > 0 ? { stopped: runningAttempt.started, deaths } : undefined;
+    const note = deaths > 0 ? noteStoppedAttempt(runningAttempt.started, deaths) : undefined;
     return { kind: 'drain-again', patch: buildDrainAgainPatch(node, runningAttempt, now), note };
   }
 
@@ -267,7 +270,7 @@ export function noteUnusedAttempt(
   const mayBeRecorded = wasRecorded || isStopping;
   if (sentOrder === undefined || !mayBeRecorded) return undefined;
 
-  const { attempt, knownOutcome } = sentOrder;
-  if (knownOutcome === undefined) return { stopped: attempt.started };
+  const { attempt, knownOutcome, deaths } = sentOrder;
+  if (knownOutcome === undefined) return noteStoppedAttempt(attempt.started, deaths);
   return { stopped: attempt.started, carried: knownOutcome };
 }
