@@ -56,7 +56,7 @@
       meaning: '`set-aside --because accepted` was given a node that is out of service or still needs an update.'
       fix: Use `--because repair` or `--because gone`.
     UPDATE_RUNNING:
-      meaning: '`set-aside` was given a node whose update is still running, or `hold --cancel-drain` one whose update has been ordered or has begun before.'
+      meaning: '`set-aside` or `retry` was given a node whose update is still running, or `hold --cancel-drain` one whose update has been ordered or has begun before.'
       fix: Wait until the update has finished or failed.
     TOO_MANY_SET_ASIDE:
       meaning: The pool already has the maximum number of nodes set aside.

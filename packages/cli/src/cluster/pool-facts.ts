@@ -23,7 +23,7 @@ import { readConfiguredVersions } from './configured-versions.js';
 import {
   type Leaders,
   readLapsedControllerLease,
-  readLapsedUpdatesLease,
+  readUpdatesLease,
   readLeaders,
 } from './program-leases.js';
 import { ifVisible } from './visible.js';
@@ -55,7 +55,7 @@ export async function buildPoolsWithFacts(
     ifVisible(target.get<ConfigMap>(resources.configMaps, shootInfoName, options)),
     needsServerVersion ? readServerVersion(target, options) : undefined,
     needsControllerLease ? readLapsedControllerLease(cluster, objects) : undefined,
-    needsLapsedLeases ? withLapsedLeases(cluster, kinds.leased) : kinds.leased,
+    needsLapsedLeases ? withUpdatesLeases(cluster, kinds.leased) : kinds.leased,
   ]);
 
   const isReported = createPoolFilter(needed, objects, kinds);
@@ -177,11 +177,11 @@ async function readSecretChecksum(
   return secret?.metadata?.annotations?.[marks.secretChecksum];
 }
 
-function withLapsedLeases(
+function withUpdatesLeases(
   cluster: Cluster,
   pools: readonly LeasedSource[],
 ): Promise<readonly LeasedSource[]> {
   return Promise.all(
-    pools.map(async (pool) => ({ ...pool, lapsed: await readLapsedUpdatesLease(cluster, pool) })),
+    pools.map(async (pool) => ({ ...pool, ...(await readUpdatesLease(cluster, pool)) })),
   );
 }

@@ -1,14 +1,16 @@
 // Finds out from their Leases whether the programs that update pools are running. A Lease that the
 // user may not read leaves that question open, and is never an error.
-import { resources } from '@gardener-inplace/api';
+import { type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
+import { noteKeyPrefix, updatesLeaseOf } from '@gardener-inplace/controller/internal';
 import { type KubeClient, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { leadersOf, type LeaseFacts } from '@gardener-inplace/rollout/machines';
-import { leaderLeases } from '@gardener-inplace/rollout/internal';
+import { leaderLeases, type OpenCall } from '@gardener-inplace/rollout/internal';
 import type { ClusterObjects, LapsedLease } from '../pools/cluster-objects.js';
 import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';
+import { openCallOf } from './open-calls.js';
 import { ifVisible } from './visible.js';
 
 type Lease = KubeObject & LeaseFacts;
@@ -65,23 +67,35 @@ export async function readLapsedControllerLease(
 }
 
 /**
- * Returns the second Lease of a pool under `runNodeRollout` if the program has stopped during an
- * update. The program renews that Lease only while it calls `update`, and notes on it each call
- * whose result is not yet on a node.
+ * Reads what the second Lease of a pool under `runNodeRollout` says about its calls of `update`.
+ * The program renews that Lease only while it makes a call or waits for one, and notes on it each
+ * call whose result is not yet on a node.
  */
-export async function readLapsedUpdatesLease(
+export async function readUpdatesLease(
   cluster: Cluster,
-  { namespace, name, nodes }: LeasedSource,
-): Promise<LapsedLease | undefined> {
-  if (!nodes.some((node) => decodeNode(node).phase === 'Updating')) return undefined;
+  source: LeasedSource,
+): Promise<Pick<LeasedSource, 'lapsed' | 'openCalls'>> {
+  const awaited = (source.nodes as readonly Node[]).filter((node) => {
+    const { phase } = decodeNode(node);
+    return phase === 'Ready' || phase === 'Updating';
+  });
+  if (awaited.length === 0) return {};
 
-  const lease = await getLease(cluster, cluster.target, namespace, `${name}-updates`);
-  if (lease === undefined) return undefined;
+  const { namespace, name } = updatesLeaseOf(source);
+  const lease = await getLease(cluster, cluster.target, namespace, name);
+  if (lease === undefined) return {};
 
-  const hasOpenCalls = Object.keys(lease.metadata?.annotations ?? {}).some((key) =>
-    key.startsWith('inplace.gardener.cloud/update-'),
-  );
-  return hasOpenCalls ? findLapsedLease(cluster, [lease]) : undefined;
+  const openCalls = new Map<string, OpenCall>();
+  for (const node of awaited) {
+    const call = openCallOf(node, lease);
+    if (call !== undefined) openCalls.set(nameOf(node), call);
+  }
+
+  const isUpdating = awaited.some((node) => decodeNode(node).phase === 'Updating');
+  const keys = Object.keys(lease.metadata?.annotations ?? {});
+  const hasNotes = keys.some((key) => key.startsWith(noteKeyPrefix));
+  const lapsed = isUpdating && hasNotes ? findLapsedLease(cluster, [lease]) : undefined;
+  return { lapsed, openCalls };
 }
 
 /**

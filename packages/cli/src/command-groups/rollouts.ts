@@ -95,6 +95,7 @@ export const recoveryCommands: CommandGroup = {
       summary: 'retry the update of failed nodes',
       about: [
         'Drains the node again, then updates it to the current configuration of its pool. Fix the cause first; explain shows why the update failed. All nodes are checked first: if one cannot be retried, none is.',
+        'Under runNodeRollout, it also takes over an update whose process is silent. Confirm that only if the process is gone.',
       ],
       flags: [...clusterFlags, 'yes', 'dry-run'],
       example: 'kubectl inplace retry gpu-2 --yes',

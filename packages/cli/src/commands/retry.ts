@@ -1,7 +1,7 @@
-// `kubectl inplace retry` starts failed updates again. It checks all nodes before it changes the
-// first one.
+// `kubectl inplace retry` starts updates again that have failed, or whose process is gone. It
+// checks all nodes before it changes the first one.
 import type { PatchWrite } from '@gardener-inplace/rollout';
-import { withCluster } from '../cluster/cluster.js';
+import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { formatHelp } from '../output/advice.js';
@@ -15,10 +15,12 @@ import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { planRetry } from '../steering/decisions.js';
-import { dryRunSuffixes, parseDryRunMode } from '../steering/dry-run.js';
+import { type DryRunMode, dryRunSuffixes, parseDryRunMode } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
-import { writeNode } from '../steering/node-write.js';
+import { patchNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
+import { findWaitingRetries, type RetriedNode } from '../steering/retry-outcome.js';
+import { endSilentCall, findSilentCall, requireRightsToEnd } from '../steering/silent-calls.js';
 
 export async function execute(call: Call): Promise<void> {
   const dryRun = parseDryRunMode(call);
@@ -30,11 +32,20 @@ export async function execute(call: Call): Promise<void> {
     const members = names.map(indexMembers(call, loaded));
     const timedOut = findTimedOut(members, nowOf(call));
     const timedOutSteps = new Set(timedOut.map(stepKey));
+    const found = await Promise.all(members.map((member) => findSilentCall(call, cluster, member)));
+    const silentCalls = found.filter((silent) => silent !== undefined);
+    const silentNames = silentCalls.map(({ member }) => member.name);
 
-    const planPatch = (member: PoolMember): PatchWrite | undefined =>
-      planRetry(call, failIfTimedOut(member, timedOutSteps), nowOf(call));
+    function planPatch(member: PoolMember): PatchWrite | undefined {
+      // The program repeats an update that has not failed by itself, once its call has ended.
+      if (member.phase !== 'Failed' && silentNames.includes(member.name)) return undefined;
+      return planRetry(call, failIfTimedOut(member, timedOutSteps), nowOf(call));
+    }
     const patches = members.map(planPatch);
-    if (dryRun !== 'client') await requireNodeRights(cluster, patches);
+    if (dryRun !== 'client') {
+      await requireNodeRights(cluster, patches);
+      await requireRightsToEnd(cluster, silentCalls);
+    }
 
     printVisibilityNotes(call, loaded);
     for (const { name } of timedOut) {
@@ -43,13 +54,51 @@ export async function execute(call: Call): Promise<void> {
         `warning: node/${name} has only timed out; its agent may still be updating it`,
       );
     }
-    if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
+    for (const name of silentNames) {
+      writeLine(
+        call.stderr,
+        `warning: the process that updates node/${name} is silent; if it is only cut off, a retry updates the node twice at once`,
+      );
+    }
+    if (dryRun === 'none') await confirm(call, describeRetry(names, silentNames));
 
-    for (const member of members) {
-      if (dryRun !== 'client') await writeNode(call, cluster, member, planPatch, dryRun);
-      writeLine(call.stdout, `node/${member.name} retried${dryRunSuffixes[dryRun]}`);
+    const retried: RetriedNode[] = [];
+    try {
+      for (const member of members) {
+        const silent = silentCalls.find((each) => each.member === member);
+        if (silent && dryRun !== 'client') await endSilentCall(cluster, silent, dryRun);
+        const patched =
+          dryRun === 'client'
+            ? undefined
+            : await patchNode(call, cluster, member, planPatch, dryRun);
+        retried.push({ member, node: patched ?? member.node });
+      }
+    } finally {
+      // The nodes before a write that fails are retried all the same.
+      if (retried.length > 0) await printOutcomes(call, cluster, retried, dryRun);
     }
   });
+}
+
+/** Words the question. For a silent process, the user has to vouch that it is gone. */
+function describeRetry(names: readonly string[], silentNames: readonly string[]): string {
+  const action = `drain and retry ${names.join(', ')}`;
+  if (silentNames.length === 0) return action;
+  return `take it as certain that the process which updated ${silentNames.join(', ')} is gone, and ${action}`;
+}
+
+async function printOutcomes(
+  call: Call,
+  cluster: Cluster,
+  retried: readonly RetriedNode[],
+  dryRun: DryRunMode,
+): Promise<void> {
+  const waiting = dryRun === 'none' ? await findWaitingRetries(call, cluster, retried) : undefined;
+  for (const { member } of retried) {
+    const reason = waiting?.get(member.name);
+    const outcome = reason === undefined ? 'retried' : `is marked for a retry, but ${reason}`;
+    writeLine(call.stdout, `node/${member.name} ${outcome}${dryRunSuffixes[dryRun]}`);
+  }
 }
 
 /**

@@ -70,6 +70,9 @@ function describePool(pool: ReportedPool): Headline {
   if (failure !== undefined) {
     return { state: isMoving ? 'updating' : 'waiting', cause: shortCause(failure) };
   }
+
+  const silent = pool.report.nodes.find(({ waitsFor }) => waitsFor === 'UPDATE_SILENT');
+  if (silent !== undefined) return { state: 'waiting', cause: silent.blocker.cause };
   if (blocker?.code === 'PAUSED') return { state: 'paused', cause: describeProgress(pool) };
   if (pool.absence !== undefined) return { state: 'waiting', cause: pool.absence.summary };
   if (isMoving) return describeMovingPool(pool);

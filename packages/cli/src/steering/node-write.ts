@@ -10,33 +10,36 @@ import type { PoolMember } from '../pools/pool.js';
 import type { DryRunMode } from './dry-run.js';
 import { retryOnConflict } from './retry-on-conflict.js';
 
+/** Works like `patchNode`, and resolves to whether there was a patch. */
+export const writeNode = async (...args: Parameters<typeof patchNode>): Promise<boolean> =>
+  (await patchNode(...args)) !== undefined;
+
 /**
- * Sends the patch that `planPatch` returns for a node, and resolves to whether there was one. The
- * patch applies only to the version of the node that it was planned for. After a conflict, the
+ * Sends the patch that `planPatch` returns for a node, if any, and resolves to the patched node.
+ * The patch applies only to the version of the node that it was planned for. After a conflict, the
  * pools are read again and a new patch is planned. The old patch is never sent again.
  *
  * @throws Problem from `planPatch`, KubeError from the server.
  */
-export function writeNode(
+export function patchNode(
   call: Call,
   cluster: Cluster,
   member: PoolMember,
   planPatch: (member: PoolMember) => PatchWrite | undefined,
   dryRun: Exclude<DryRunMode, 'client'>,
-): Promise<boolean> {
+): Promise<Node | undefined> {
   return retryOnConflict({
     initial: member,
     async write(current) {
       const patch = planPatch(current);
-      if (patch === undefined) return false;
+      if (patch === undefined) return undefined;
 
-      await cluster.target.patch<Node>(
+      return cluster.target.patch<Node>(
         resources.nodes,
         { name: current.name },
         { type: patch.type, body: patch.body },
         { ...cluster.options, subresource: patch.subresource, dryRun: dryRun === 'server' },
       );
-      return true;
     },
     reread: () => rereadMember(call, cluster, member),
   });

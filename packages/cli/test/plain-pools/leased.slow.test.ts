@@ -90,7 +90,7 @@ describe('a pool under runNodeRollout with a failed node', () => {
       ['hold m2', 0, 'held'],
       ['explain m2', 0, 'HELD: '],
       ['release m2', 0, 'released'],
-      ['retry m1 --yes', 0, 'node/m1 retried'],
+      ['retry m1 --yes', 0, "is marked for a retry, but the pool's program has not reacted"],
       ['simulate', 0, 'the last node is back at'],
     ] as const;
     for (const [line, code, text] of cases) {

@@ -18,6 +18,7 @@ import {
   type Timeline,
   type Write,
 } from '@gardener-inplace/rollout';
+import { type OpenCall, withSilentCalls } from '@gardener-inplace/rollout/internal';
 import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
 import { policyUnlessEmpty } from '../../files/read-policy.js';
 import { summarizePlan } from '../../output/pool-report.js';
@@ -33,6 +34,8 @@ export interface LeasedSource extends LeasedPool {
   readonly lease: Pause['objects'][number];
   /** Set if the program has stopped renewing the Lease that it holds while it calls `update`. */
   readonly lapsed?: LapsedLease | undefined;
+  /** The calls of `update` that have not ended, by node name. */
+  readonly openCalls?: ReadonlyMap<string, OpenCall>;
 }
 
 /** A leased pool in the forms that the rollout library reads. */
@@ -121,11 +124,11 @@ function toMember(pool: Pool, node: Node): PoolMember {
 
 function buildFigures(state: LeasedState, policy: PoolPolicy, now: string): PoolFigures {
   const { source, objects, snapshot, nodePool } = state;
-  const { target, labels, lapsed, options } = source;
+  const { target, labels, lapsed, options, openCalls = new Map() } = source;
   const doubt = findDoubt(source, objects.nodes);
   const absence = lapsed ? describeProgramAbsence(lapsed) : undefined;
   const plan = withHelpForLabels(planNodes(snapshot, policy, now, options), source);
-  const report = summarizePlan(plan, absence ?? doubt);
+  const report = summarizePlan(withSilentCalls(plan, openCalls, Date.parse(now)), absence ?? doubt);
 
   const isAuto = isAutomatic(source);
   const limit = isAuto ? (policy.maxUnavailable ?? 1) : '';
