@@ -48,7 +48,7 @@ export function goesBeforeCritical(
  * soon as its containers stop, but the kubelet removes it only once its volumes are unmounted. A
  * pod that remains after that is kept only by finalizers, and needs nothing from the node.
  */
-function mayBeUnmounting({ metadata }: Pod, now: string): boolean {
+export function mayBeUnmounting({ metadata }: Pod, now: string): boolean {
   const graceEnd = parseTime(metadata?.deletionTimestamp);
   return graceEnd !== undefined && Date.parse(now) < graceEnd + unmountMilliseconds;
 }

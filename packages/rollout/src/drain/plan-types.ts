@@ -15,7 +15,10 @@ export interface DrainInput {
   readonly limits: DrainLimits;
   /** The current time, RFC 3339. */
   readonly now: string;
-  /** How many evictions may be under way at once. */
+  /**
+   * How many evictions may be under way at once. That of a pod with attachable volumes is under way
+   * until the pod is gone or stuck.
+   */
   readonly maximumParallel: number;
   /** Volumes that are still attached after their pods have left: the result of `leftAttached`. */
   readonly volumes?: readonly string[];
@@ -105,9 +108,9 @@ export interface DrainExceptions {
   /** Critical pods do not wait for these pods, which may themselves be waiting for them. */
   readonly podsNotWaitedFor: readonly Pod[];
   /**
-   * The drain has stalled for so long that it holds back fewer evictions: `maximumParallel` does
-   * not apply, critical pods do not wait for volumes, and a protected pod is evicted even while its
-   * controller claims to be moving it.
+   * The drain has stalled for so long that it holds back fewer evictions: `maximumParallel`
+   * applies only to pods with attachable volumes, critical pods do not wait for volumes, and a
+   * protected pod is evicted even while its controller claims to be moving it.
    */
   readonly isStalled: boolean;
   /**

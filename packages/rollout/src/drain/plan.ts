@@ -1,12 +1,11 @@
 // Plans the next step of one node's drain. `pod-step.ts` decides for each pod. This file gathers
-// what those decisions share, and limits how many pods are evicted at once.
+// what those decisions share, and `eviction-limit.ts` says how many pods are evicted at once.
 import type { Pod } from '@gardener-inplace/api';
-import { countWhere, isTerminating } from '../objects/helpers.js';
-import { parseTime } from '../objects/time.js';
 import { goesBeforeCritical, isCritical } from './critical-pods.js';
+import { limitEvictions } from './eviction-limit.js';
 import type { DrainExceptions, DrainInput, DrainPlan, WaitingPod } from './plan-types.js';
-import { decidePodStep, lastEvictionOf, type ObservedDrain } from './pod-step.js';
-import { isMoving, podsToDrain } from './pods.js';
+import { decidePodStep, type ObservedDrain } from './pod-step.js';
+import { podsToDrain } from './pods.js';
 
 /**
  * Plans the next step of a drain. Evicts the pods that are due, waits for those that are
@@ -28,14 +27,15 @@ export function planDrain(
 
   const drain = observeDrain(input, exceptions, remaining);
   const pods = groupPodsByStep(drain);
+  const { evict, finishedPodsWaitedFor } = limitEvictions(pods.evict, input.pods, drain);
   return {
     isDrained: false,
     force,
     limits,
-    evict: limitEvictions(pods.evict, drain),
+    evict,
     end: pods.deleteWithGrace,
     remove: pods.deleteWithoutGrace,
-    waiting: putRetriesFirst(pods.waiting),
+    waiting: [...putRetriesFirst(pods.waiting), ...finishedPodsWaitedFor],
     volumes,
   };
 }
@@ -87,21 +87,6 @@ function groupPodsByStep(drain: ObservedDrain): PodsByStep {
     else pods.waiting.push(step);
   }
   return pods;
-}
-
-/** Chooses as many of the pods that are due for an eviction as `maximumParallel` allows. */
-function limitEvictions(duePods: readonly Pod[], drain: ObservedDrain): readonly Pod[] {
-  // Pods without a response go first, then those that have been due for the longest time. Otherwise
-  // a few pods that are always refused could keep the others from being evicted.
-  const dueAt = (pod: Pod): number => parseTime(lastEvictionOf(pod, drain)?.retryAt) ?? 0;
-  const queue = duePods.toSorted((a, b) => dueAt(a) - dueAt(b));
-  // After a long time without progress, `maximumParallel` no longer applies.
-  if (drain.isStalled) return queue;
-
-  // A pod that is being moved, such as a migrating virtual machine, counts as an eviction that is
-  // under way. A terminating pod does not.
-  const underWay = countWhere(drain.remaining, (pod) => isMoving(pod) && !isTerminating(pod));
-  return queue.slice(0, Math.max(0, drain.maximumParallel - underWay));
 }
 
 /** Puts the pods that wait to retry an eviction before those that wait for something else. */

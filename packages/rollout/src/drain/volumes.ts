@@ -65,6 +65,11 @@ const attachableSources = [
   'vsphereVolume',
 ];
 
+/** Whether the pod has a volume that may have to be detached when the pod leaves. */
+export function hasAttachableVolume({ spec }: Pod): boolean {
+  return (spec?.volumes ?? []).some(isAttachable);
+}
+
 /** Whether a volume of a pod has a source that can appear in a node's `volumesInUse`. */
 export function isAttachable(volume: Readonly<Record<string, unknown>>): boolean {
   return attachableSources.some((source) => volume[source] !== undefined);

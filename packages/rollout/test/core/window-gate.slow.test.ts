@@ -30,6 +30,10 @@ const slow = (
   };
 };
 const critical = { spec: { priority: 2_000_000_000 } };
+const withVolume = {
+  spec: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+};
+const databases = [slow(first, 28, withVolume), slow(first, 29, withVolume)];
 
 describe.each(planners)('under %s', (_, Planner) => {
   const rolling = (policy: PoolPolicy, pods: readonly Pod[], size = 3) =>
@@ -39,6 +43,8 @@ describe.each(planners)('under %s', (_, Planner) => {
     ['49 minutes of grace', [slow(first, 49)], {}, 1],
     ['50 minutes', [slow(first, 50)], {}, 0],
     ['two pods that stop together', [slow(first, 30), slow(first, 31)], {}, 1],
+    ['two pods with volumes that stop together', databases, {}, 1],
+    ['two pods with volumes that take turns', databases, { maximumParallelEvictions: 1 }, 0],
     [
       'a critical pod that stops after the other',
       [slow(first, 30), slow(first, 31, critical)],

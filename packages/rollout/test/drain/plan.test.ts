@@ -424,6 +424,57 @@ describe('the evictions of one plan', () => {
   });
 });
 
+describe('with maximumParallel: 1, the next pod', () => {
+  const volume = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
+  const scratch = { volumes: [{ name: 'tmp', emptyDir: {} }] };
+  const leaving = (graceEnd: number, metadata: Pod['metadata'] = {}): Pod =>
+    pod('db', { ...terminating(graceEnd, metadata), spec: volume });
+  const finished = (given: Pod): Pod => ({ ...given, status: { phase: 'Succeeded' } });
+  const running = pod('db', { spec: volume });
+  const response = (outcome: 'accepted' | 'blocked') => ({
+    evictions: { db: refusal({ outcome, retryAt: at(101) }) },
+  });
+  // It was evicted at second 0.
+  const slow = leaving(7200, { deletionGracePeriodSeconds: 7200 });
+  const owner = { apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'db', uid: 'db' };
+  const daemon = { ownerReferences: [{ ...owner, controller: true }] };
+
+  it.each<[string, Pod, Facts]>([
+    ['a terminating pod with a volume', leaving(130), {}],
+    ['one that has finished, but is not gone', finished(leaving(130)), {}],
+    ['one whose eviction was just accepted', running, response('accepted')],
+    ['one that is almost two minutes late', leaving(30), { second: 149 }],
+    ['a slow one, for half of the timeout', slow, { second: 299 }],
+    ['a slow one, for half an hour', slow, { ...noTime, second: 1799 }],
+    ['one in a stalled drain', leaving(130), { isStalled: true }],
+  ])('waits for %s, which is named', (_, other, facts) => {
+    const result = plan({ maximumParallel: 1, web: { spec: volume }, others: [other], ...facts });
+    expect(result.evict).toEqual([]);
+    expect(result.waiting).toMatchObject([{ pod: 'shop/db' }]);
+  });
+
+  it.each<[string, Pod, Facts]>([
+    ['a pod with only an emptyDir', pod('db', { ...terminating(130), spec: scratch }), {}],
+    ['a pod whose eviction was refused', running, response('blocked')],
+    ['a finished pod that is not being deleted', finished(running), {}],
+    ["a DaemonSet's pod", leaving(130, daemon), {}],
+    ['a pod that only finalizers keep', leaving(100, { deletionGracePeriodSeconds: 0 }), {}],
+    ['a pod that is two minutes late', leaving(30), { second: 150 }],
+    ['a slow pod after half of the timeout', slow, { second: 300 }],
+    ['a slow pod after half an hour', slow, { ...noTime, second: 1800 }],
+    ['any pod after the timeout', leaving(630), { second: 601, ...timedOut, ...withBudget }],
+    [
+      'a moving pod in a stalled drain',
+      pod('db', { ...moving, spec: volume }),
+      { isStalled: true },
+    ],
+    ['a volume in a stalled drain, if it has none', leaving(130), { isStalled: true, web: {} }],
+  ])('does not wait for %s', (_, other, facts) => {
+    const result = plan({ maximumParallel: 1, web: { spec: volume }, others: [other], ...facts });
+    expect(namesOf(result.evict)).toEqual(['web']);
+  });
+});
+
 describe('a plan', () => {
   it('lists refused pods before the others that wait', () => {
     expect(plan({ others: [pod('vm', moving)], ...refused({ retryAt: at(101) }) }).waiting).toEqual(

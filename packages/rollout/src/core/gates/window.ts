@@ -7,6 +7,7 @@ import { isCritical } from '../../drain/critical-pods.js';
 import { longestGraceMilliseconds } from '../../drain/force.js';
 import { defaultGraceMilliseconds, graceMillisecondsOf } from '../../drain/grace.js';
 import { staysBecause } from '../../drain/pods.js';
+import { hasAttachableVolume } from '../../drain/volumes.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { compareStrings, lazy, listed, memoized, nameOf, podName } from '../../objects/helpers.js';
 import { minute, parseTime } from '../../objects/time.js';
@@ -175,13 +176,31 @@ export function computeGraceTime(context: WindowContext, member: WindowSubject):
   const [slowest] = slowPods;
   if (slowest === undefined || member.settings.isDrainForced === true) return undefined;
 
-  const limit = longestGraceMilliseconds(resolvePolicy(policy), member.settings);
+  const resolved = resolvePolicy(policy);
+  const limit = longestGraceMilliseconds(resolved, member.settings);
   if (limit <= 0) return undefined;
 
   // Critical pods begin to stop once the others are gone, so the two times add up.
-  const ordinaryTime = slowPods.find(({ pod }) => !isCritical(pod))?.time ?? 0;
-  const criticalTime = slowPods.find(({ pod }) => isCritical(pod))?.time ?? 0;
+  const ordinaryPods = slowPods.filter(({ pod }) => !isCritical(pod));
+  const criticalPods = slowPods.filter(({ pod }) => isCritical(pod));
+  const ordinaryTime = timeToStopAll(ordinaryPods, resolved.maximumParallelEvictions);
+  const criticalTime = timeToStopAll(criticalPods, resolved.maximumParallelEvictions);
   return { time: Math.min(ordinaryTime + criticalTime, limit), pod: slowest.pod };
+}
+
+/**
+ * Estimates how long the pods take to stop. Those with attachable volumes take turns, and each turn
+ * lasts as long as its slowest pod.
+ *
+ * @param pods the slowest first
+ */
+function timeToStopAll(pods: readonly Grace[], maximumParallel: number): number {
+  const podsPerTurn = Math.max(1, maximumParallel);
+  const timeOfTurns = pods
+    .filter(({ pod }) => hasAttachableVolume(pod))
+    .filter((_, index) => index % podsPerTurn === 0)
+    .reduce((sum, { time }) => sum + time, 0);
+  return Math.max(pods[0]?.time ?? 0, timeOfTurns);
 }
 
 /** Finds the pods to be evicted that may take longer than by default, the slowest first. */
