@@ -67,6 +67,7 @@ export {
 } from './replicas/update-start.js';
 
 // Parts of the planners, for the controller, the plugin and the conformance cases.
+export { selectionQuorumBlocker } from './core/gates/control-plane.js';
 export { evictionIntervalMilliseconds } from './drain/force.js';
 export { forecastConductor } from './drivers/conductor/forecast.js';
 export { readConductorRecord } from './drivers/conductor/record.js';

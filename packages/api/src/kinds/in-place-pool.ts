@@ -77,8 +77,7 @@ export interface InPlacePoolSpec {
    */
   readonly after?: readonly string[];
   /**
-   * When nodes are updated, how many at once, and with which checks. Default: one node at a time,
-   * and no limit in a manual pool.
+   * When nodes are updated, how many at once, and with which checks. Default: one node at a time.
    */
   readonly policy?: Readonly<Record<string, unknown>>;
 }

@@ -166,7 +166,7 @@ export const steeringCommands: CommandGroup = {
       positionals: 'NODE…',
       summary: 'start the update of nodes in a manual pool',
       about: [
-        "In a manual pool, a node that needs an update waits until you select it. All selected nodes are drained and updated at the same time, unless the policy limits that. To update a Shoot's pool a few nodes at a time, use roll. Nodes that are already selected stay unchanged.",
+        'In a manual pool, a node that needs an update waits until you select it. Without Gardener, selected nodes take turns, by default one at a time. In a Shoot, they are all drained and updated at the same time; to update a few at a time, use roll. Nodes that are already selected stay unchanged.',
       ],
       flags: [...clusterFlags, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
       flagHelp: { all: 'select every node that waits for an update in a manual pool' },

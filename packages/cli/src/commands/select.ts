@@ -21,6 +21,7 @@ import { formatOutcome, parseDryRunMode } from '../steering/dry-run.js';
 import { exitCodeFor } from '../steering/exit-code.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
+import { checkQuorum } from '../steering/quorum.js';
 import { requireNodeRights } from '../steering/require-rights.js';
 
 /** A node of a manual pool normally waits for one of these, so they need no note. */
@@ -42,9 +43,9 @@ export async function execute(call: Call): Promise<number> {
     const planPatch = (member: PoolMember): PatchWrite | undefined =>
       planSelection(call, member, { now: nowOf(call), isContested: contested.has(member.name) });
     const patches = members.map(planPatch);
-    const namesToSelect = members
-      .filter((_, index) => patches[index] !== undefined)
-      .map(({ name }) => name);
+    const membersToSelect = members.filter((_, index) => patches[index] !== undefined);
+    const namesToSelect = membersToSelect.map(({ name }) => name);
+    checkQuorum(call, visible.objects, membersToSelect);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
 
     // A selection cannot be taken back, so its consequences are shown before the confirmation.

@@ -76,6 +76,8 @@ export interface PoolMember {
    * marks can show that.
    */
   readonly isDrainedByGardener?: boolean | undefined;
+  /** The same, once a user has selected the node. */
+  readonly wouldGardenerDrain?: boolean | undefined;
   /**
    * The target that a retry claims the node for. Undefined if Gardener's components drain the node,
    * because they use no claims.

@@ -116,6 +116,11 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
 > {
   /** The pool's limit, and how much of it is in use. */
   readonly limit: Budget;
+  /**
+   * How many nodes that users have selected may be updated at once. Default: the policy's
+   * `manualMaximumParallel`, or else no limit.
+   */
+  readonly manualLimit?: number;
   /** How often the hosts of a recurring pool check for an update, in milliseconds. */
   readonly hostCheckInterval?: number | undefined;
   /** Set if the objects of the pool cannot be read or trusted. */

@@ -94,7 +94,7 @@ function readInPlacePoolFacts(snapshot: InPlacePoolSnapshot, now: string): PoolF
     members,
     reports: nodes,
     versions,
-    limit: rollout.isAuto ? budget.maxUnavailable : undefined,
+    limit: rollout.isAuto ? budget.maxUnavailable : rollout.driver.manualLimit,
     progress: record?.progress,
     policy,
   };

@@ -51,13 +51,12 @@ export const controlPlanes: readonly Story[] = [
   ...(['pod', 'role', 'condition'] as const).map((sign): Story => ({
     title: `two nodes that show etcd by a ${sign} wait for a third, and the workers go on`,
     steps: [
-      [members(sign, first, second), `3 ${stopped}`, { twoEtcdMembers: '1 2 3 → done' }],
-      [joins(sign), '1 2 → done', { twoEtcdMembers: '→ done' }],
+      [members(sign, first, second), `3 ${stopped}`],
+      [joins(sign), '1 2 → done'],
     ],
   })),
   {
     title: 'a user agrees to the outage of two etcd members for each node, and for good',
-    notFor: 'twoEtcdMembers',
     size: 2,
     steps: [
       [inTurn(members('pod', first, second), accepts(first, 'false')), stopped],
@@ -69,7 +68,6 @@ export const controlPlanes: readonly Story[] = [
   },
   {
     title: 'a node that has lost its vote and its role is no third etcd member',
-    notFor: 'twoEtcdMembers',
     size: 2,
     steps: [
       [
@@ -92,7 +90,6 @@ export const controlPlanes: readonly Story[] = [
     'loses its role': joins('pod', { ...notReady, ...labelled({ [marks.controlPlane]: null }) }),
   }).map(([what, happens]): Story => ({
     title: `two etcd members still wait after a dead third ${what}`,
-    notFor: 'twoEtcdMembers',
     size: 2,
     steps: [
       [inTurn(members('pod', first, second), joins('pod', notReady)), '→ waiting: 1 CONTROL_PLANE'],
@@ -103,7 +100,6 @@ export const controlPlanes: readonly Story[] = [
   })),
   {
     title: 'two etcd members keep no zone waiting, and no node that runs only the API server',
-    notFor: 'twoEtcdMembers',
     policy: { order: 'zone-by-zone' },
     steps: [
       [

@@ -99,6 +99,11 @@ const removals = {
   },
 };
 
+function withoutManualLimit(pool: Rollout): void {
+  const { manualMaximumParallel: _, ...policy } = pool.policy;
+  pool.policy = policy;
+}
+
 export const starts: readonly Story[] = [
   { title: 'a good version reaches every node, one at a time', steps: [[nothing, '1 2 3 → done']] },
   {
@@ -126,6 +131,17 @@ export const starts: readonly Story[] = [
     size: 4,
     steps: [[nothing, '1+2 3+4 → done', { limit: '1+2+3 4 → done' }]],
   },
+  ...(
+    [
+      [undefined, '1 2 3 4 → done'],
+      [2, '1+2 3+4 → done'],
+    ] as const
+  ).map(([maxUnavailable, outcome]): Story => ({
+    title: `nodes take turns if the policy has only maxUnavailable: ${maxUnavailable}`,
+    policy: { ...(maxUnavailable && { maxUnavailable }) },
+    size: 4,
+    steps: [[withoutManualLimit, outcome, { defaultLimit: '1+2+3+4 → done' }]],
+  })),
   {
     title: 'a pause lets a running update end, and starts no other',
     notFor: 'pause',

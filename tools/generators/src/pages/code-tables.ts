@@ -54,7 +54,7 @@ const fixes: Readonly<Record<string, string>> = {
   NOTHING_TO_SELECT:
     "If this lasts, check that the controller is running. If the pool has no nodes, check the pool's selector.",
   NO_FREE_SLOT:
-    'Wait for running updates, and repair or retry the nodes that are down or have failed. To update more nodes at once, raise `maxUnavailable`, or `manualMaximumParallel` if you select the nodes.',
+    'Wait for running updates, and repair or retry the nodes that are down or have failed. To update more nodes at once, raise the limit that the message names.',
   NO_REPORT:
     'If this lasts for minutes, run `journalctl -u gardener-inplace-node-agent` on the node.',
   PAUSED: 'Run `kubectl inplace resume POOL`.',

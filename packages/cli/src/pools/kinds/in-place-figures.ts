@@ -40,7 +40,7 @@ export function buildInPlacePoolFigures(
   };
 
   const agentReports = readAgentReports(snapshot, plan);
-  const limit = isAutomatic(pool) ? budget.maxUnavailable + budget.surge : '';
+  const limit = manualMaximumOf(pool) ?? budget.maxUnavailable + budget.surge;
   const isInReport = (warning: string): boolean =>
     report.warnings.some(({ detail }) => warning.includes(detail));
   return {
@@ -61,6 +61,12 @@ export function buildInPlacePoolFigures(
     cells: { AGENT: ({ node }) => formatAgentCell(own(agentReports, node)) },
     nodeLine: ({ node }) => formatAgentLine(own(agentReports, node)),
   };
+}
+
+/** Returns `manualMaximumParallel` if the pool is manual and sets it. */
+function manualMaximumOf(pool: Snapshot['pool']): number | undefined {
+  const limit = pool.spec.policy?.['manualMaximumParallel'];
+  return !isAutomatic(pool) && typeof limit === 'number' ? limit : undefined;
 }
 
 /** Reads what the agents of the plan's nodes have reported for this pool. */

@@ -130,8 +130,8 @@ function buildFigures(state: LeasedState, policy: PoolPolicy, now: string): Pool
   const plan = withHelpForLabels(planNodes(snapshot, policy, now, options), source);
   const report = summarizePlan(withSilentCalls(plan, openCalls, Date.parse(now)), absence ?? doubt);
 
-  const isAuto = isAutomatic(source);
-  const limit = isAuto ? (policy.maxUnavailable ?? 1) : '';
+  const manualMaximum = isAutomatic(source) ? undefined : policy.manualMaximumParallel;
+  const limit = manualMaximum ?? policy.maxUnavailable ?? 1;
   const unavailableCount = nodePool.members.filter(({ away }) => away).length;
   return {
     report: { ...report, isComplete: report.isComplete && doubt === undefined },
@@ -143,7 +143,7 @@ function buildFigures(state: LeasedState, policy: PoolPolicy, now: string): Pool
     total: report.nodes.length,
     away: unavailableCount,
     limit,
-    limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${unavailableCount}`],
+    limitLines: [`limit: ${limit}; unavailable: ${unavailableCount}`],
     cells: {},
   };
 }

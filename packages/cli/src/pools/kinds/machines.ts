@@ -65,6 +65,8 @@ function listMembers(pool: Pool, snapshot: PoolSnapshot, view: PoolView): readon
   const members: PoolMember[] = [];
   for (const { node, state, phase, isUpdated, deployment, machine } of view.members) {
     if (node === undefined || state === undefined) continue;
+
+    const marksIfSelected = { ...state.marks, selected: true };
     members.push({
       name: nameOf(node),
       pool,
@@ -74,6 +76,7 @@ function listMembers(pool: Pool, snapshot: PoolSnapshot, view: PoolView): readon
       isAuto: deployment.isAuto,
       isUpdated,
       isDrainedByGardener: isDrainedByGardener(snapshot, deployment.isAuto, state.marks),
+      wouldGardenerDrain: isDrainedByGardener(snapshot, deployment.isAuto, marksIfSelected),
       target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
       drainPolicy: (policy) =>
         drainPolicyForMachine(snapshot, machine.spec, requireGardenerPolicy(policy)),

@@ -1,6 +1,5 @@
 // Decides which of the nodes that users have selected start in one step of a simulation.
-// `maxUnavailable` does not apply to them: users set their own limit, unless the policy has a
-// `manualMaximumParallel`.
+// They have a limit of their own, against which a node that is merely down does not count.
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { controlPlaneGate, keepOneControlPlaneNode } from '../gates/control-plane.js';
@@ -18,7 +17,7 @@ export function decideManualStarts(pool: SimulatedPool): readonly string[] {
   const reservations = pool.budgets.reservedBy(pool.updateEnds.keys());
   const names = [...reservations.admit(compatible)].map(nameOf);
 
-  const limit = pool.context.policy.manualMaximumParallel ?? Infinity;
+  const limit = pool.input.manualLimit ?? Infinity;
   return names.slice(0, Math.max(0, limit - countTakenSlots(pool)));
 }
 

@@ -122,7 +122,7 @@ function buildForecast({ startingPoint, progress, pool, recorder }: Simulation):
 
   const forecast = recorder.forecast({
     nodes: [...finalNodes, ...pool.lostNodes],
-    limit: pool.input.maxUnavailable,
+    limit: chooseShownLimit(pool.input),
     shootInfo: pool.input.shootInfo,
     // If a node has several reasons, the last one counts.
     failures: new Map([
@@ -135,6 +135,13 @@ function buildForecast({ startingPoint, progress, pool, recorder }: Simulation):
 
   const warnings = windowWarnings(simulated, progress);
   return warnings.length === 0 ? forecast : { ...forecast, warnings };
+}
+
+/** If users select all nodes and have a limit, that is the one that the forecast has obeyed. */
+function chooseShownLimit(input: ForecastInput): number {
+  const { nodes, maxUnavailable, manualLimit = Infinity } = input;
+  const isManual = automaticNodes(nodes).length === 0;
+  return isManual && manualLimit < Infinity ? manualLimit : maxUnavailable;
 }
 
 function findFailedUpdates(nodes: readonly SimulatedNode[]): ReadonlyMap<string, Blocker> {

@@ -9,7 +9,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { isReady, nameOf, parseJson } from '../../objects/helpers.js';
-import { hasManualSelection, type RolloutNode } from '../node.js';
+import type { RolloutNode } from '../node.js';
 import type { Track } from '../record/track.js';
 import { type PoolRecord, readPoolRecord } from '../record/record.js';
 import type { ClusterFacts, ControlPlane, ControlPlaneNode } from '../types.js';
@@ -48,7 +48,6 @@ interface SharedFacts {
   readonly trackProblems: ReadonlyMap<string, ControlPlaneProblem>;
   /** The names of the etcd members if there are exactly two. Otherwise empty. */
   readonly etcdPair: readonly string[];
-  readonly manualNodes: ReadonlySet<string>;
   /** There is only one control plane node, and the workers of its pool go first. */
   readonly goesLast: boolean;
 }
@@ -62,7 +61,7 @@ interface SharedFacts {
  *   go first
  */
 export function observeControlPlane(
-  poolNodes: readonly Pick<RolloutNode, 'node' | 'selection'>[],
+  poolNodes: readonly Pick<RolloutNode, 'node'>[],
   cluster: ClusterFacts,
   slots: Iterable<string>,
   now: string,
@@ -86,7 +85,6 @@ export function observeControlPlane(
     ]),
     trackProblems: findTrackProblems(otherTracks, (name) => nodesByName.has(name)),
     etcdPair: findEtcdPair(members),
-    manualNodes: new Set(poolNodes.filter(hasManualSelection).map(({ node }) => nameOf(node))),
     goesLast: isOrderOpen && members.length === 1,
   };
 
@@ -152,7 +150,7 @@ function describeNode(member: ControlPlaneMember, facts: SharedFacts): ControlPl
     isSelected: phase === 'Selected' && holdBlocker(node, facts.now) === undefined,
     isGranted: facts.slotHolders.has(nameOf(node)) && !holdsSlot(phase),
     isDraining: phase === 'Draining' && isReady(node),
-    onlyEtcdPeer: hasAcceptedOutage(node, facts) ? undefined : findOnlyEtcdPeer(node, facts),
+    onlyEtcdPeer: hasAcceptedOutage(node) ? undefined : findOnlyEtcdPeer(node, facts),
     goesLast: facts.goesLast,
   };
 }
@@ -181,10 +179,11 @@ function findProblem(
   return findMemberProblem(member) ?? facts.trackProblems.get(name);
 }
 
-/** Whether a user has agreed that etcd stops while this node is down. */
-function hasAcceptedOutage(node: Node, { manualNodes }: SharedFacts): boolean {
-  // In a manual pool no node starts until a user has selected it, which counts as agreement.
-  if (manualNodes.has(nameOf(node))) return true;
+/**
+ * Whether a user has agreed that etcd stops while this node is down. Selecting the node does not
+ * say that: a user who approves all nodes may not know which of them run etcd.
+ */
+function hasAcceptedOutage(node: Node): boolean {
   return node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
 }
 

@@ -10,9 +10,14 @@ import { isReady, nameOf, own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Starts } from '../outcome.js';
-import type { ControlPlane, RolloutContext, StartContext } from '../types.js';
+import type { ClusterFacts, ControlPlane, RolloutContext, StartContext } from '../types.js';
 import type { ControlPlaneProblem } from './control-plane-members.js';
-import { findTrackProblems, peerProblems, type Tracks } from './control-plane-state.js';
+import {
+  findTrackProblems,
+  observeControlPlane,
+  peerProblems,
+  type Tracks,
+} from './control-plane-state.js';
 
 type ControlPlaneBlocker = Blocker<'CONTROL_PLANE' | 'TWO_ETCD_MEMBERS'>;
 
@@ -50,6 +55,25 @@ export function controlPlaneBlocker(
   const tracks = rollout.starts().progress?.tracked ?? [];
   const gate = controlPlaneGate({ controlPlane }, tracks);
   return gate(node);
+}
+
+/**
+ * Says why the control plane cannot spare a node that a user is about to select.
+ *
+ * @param selectedWith the names of the other nodes that would start at the same time
+ */
+export function selectionQuorumBlocker(
+  node: Node,
+  cluster: Pick<ClusterFacts, 'nodes' | 'pods'>,
+  selectedWith: readonly string[],
+  now: string,
+): ControlPlaneBlocker | undefined {
+  const isOrderOpen = false;
+  const controlPlane = observeControlPlane([{ node }], cluster, [], now, isOrderOpen);
+  const blocker = controlPlaneGate({ controlPlane }, [])(node);
+
+  const peer = selectedWith.find((name) => controlPlane?.has(name));
+  return blocker ?? (peer === undefined ? undefined : peerGoesFirstBlocker(peer));
 }
 
 /** The observed control plane, and what the pool knows about its own nodes beyond that. */

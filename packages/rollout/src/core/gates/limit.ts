@@ -54,6 +54,19 @@ export function resolvePolicyLimit({ maxUnavailable = 1 }: PoolPolicy, size: num
   return Math.min(limit, maxSlots);
 }
 
+/** Returns how many nodes that users have selected may be updated at once, without Machines. */
+export function resolveManualLimit(policy: PoolPolicy, size: number): number {
+  return policy.manualMaximumParallel ?? resolvePolicyLimit(policy, size);
+}
+
+/**
+ * Returns how many nodes that users have selected may be updated at once. Gardener has no such
+ * limit, so a Shoot's pool has one only if its policy sets it.
+ */
+export function manualLimitOf({ driver, policy }: RolloutContext): number {
+  return driver.manualLimit ?? policy.manualMaximumParallel ?? Infinity;
+}
+
 /** Turns a number or a percentage into nodes, rounded down. An unreadable value counts as 0. */
 export function resolveLimit(value: IntOrString | undefined, total: number): number {
   const resolved = resolveIntOrPercent(value ?? 0, total, 'down');
@@ -101,7 +114,7 @@ export const nodeGroupOf = ({ driver }: RolloutContext, member: RolloutNode): No
 export const isExemptFromLimits = ({ setAside }: RolloutContext, member: RolloutNode): boolean =>
   !member.isBeingDeleted && takesNoSlot(setAside, member.name);
 
-/** Lists the nodes whose slots count against `manualMaximumParallel`. */
+/** Lists the nodes whose slots count against `manualLimitOf`. */
 export const listSlotHolders = ({ slots, setAside }: RolloutContext): readonly string[] =>
   [...slots.keys()].filter((name) => !takesNoSlot(setAside, name));
 

@@ -17,7 +17,7 @@ import type { RolloutContext, StartInput } from '../types.js';
 import { otherHostsBlocker } from './budgets.js';
 import { poolBlocker } from './gates.js';
 import { admitNodes, findSurplusNodes, groupLimitAllows } from './group-limits.js';
-import { isAlreadyCounted, listSlotHolders } from './limit.js';
+import { isAlreadyCounted, listSlotHolders, manualLimitOf } from './limit.js';
 import { minReadyWaits } from './min-ready.js';
 import { isEmptyMemory } from './pool-memory.js';
 import { decideStarts, noNodeMayStart, startContext } from './starts.js';
@@ -178,8 +178,7 @@ function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInpu
 function countFreeSlotsForUsers(rollout: RolloutContext, capacity: Capacity): number | undefined {
   if (capacity.selectedByUser.length === 0) return undefined;
 
-  const limit = rollout.policy.manualMaximumParallel ?? Infinity;
-  return limit - listSlotHolders(rollout).length - capacity.minReadyWaits.length;
+  return manualLimitOf(rollout) - listSlotHolders(rollout).length - capacity.minReadyWaits.length;
 }
 
 /** Returns the wait for `minReadySeconds` that ends first, if such waits may hold up the pool. */

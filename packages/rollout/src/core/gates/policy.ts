@@ -205,7 +205,9 @@ export function countAllowedStarts(observation: Observation): number {
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
 
 /** Says why a node keeps its slot. Of several such nodes, one that has failed comes first. */
-export function firstUnreleasedSlotBlocker({ unreleasedSlots }: Observation): Blocker | undefined {
+export function firstUnreleasedSlotBlocker({
+  unreleasedSlots,
+}: Pick<Observation, 'unreleasedSlots'>): Blocker | undefined {
   const entries = [...unreleasedSlots];
   const first = entries.find(([, slot]) => slot.isFailed) ?? entries[0];
   if (first === undefined) return undefined;

@@ -1,11 +1,18 @@
 // Says why the update of an outdated node has not started. A blocker of the node itself is named
 // before one of its pool.
-import { blocked, type Blocker, hasTrait, needsManualAction } from '../../objects/blocker.js';
+import {
+  blocked,
+  type Blocker,
+  hasTrait,
+  needsManualAction,
+  retryAdvice,
+} from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
 import { whyDrainGoesLast } from '../gates/budgets.js';
 import { nodeBlocker } from '../gates/candidates.js';
 import { poolBlocker } from '../gates/gates.js';
-import { listSlotHolders, nodeGroupOf } from '../gates/limit.js';
+import { listSlotHolders, manualLimitOf, nodeGroupOf } from '../gates/limit.js';
+import { firstUnreleasedSlotBlocker } from '../gates/policy.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import { asReasonOfWaitingNode } from './reasons.js';
@@ -70,23 +77,29 @@ function manualSelectionReason(rollout: RolloutContext, member: RolloutNode): Bl
   return awaitsCall ? starts.blocker : undefined;
 }
 
-/** Names the nodes that use up `manualMaximumParallel`, if it is used up. */
+/** Names the nodes that use up the limit for selected nodes, if it is used up. */
 function manualLimitReason(rollout: RolloutContext): Blocker | undefined {
-  const limit = rollout.policy.manualMaximumParallel;
-  if (limit === undefined) return undefined;
-
+  const limit = manualLimitOf(rollout);
   const { start, unreleasedSlots } = rollout.starts();
   const holders = new Set([...listSlotHolders(rollout), ...unreleasedSlots.keys(), ...start]);
   if (holders.size < limit) return undefined;
 
-  // The node only waits for its turn if updates are running, and none is degraded, lost or failed.
-  const isOrdinaryWait =
-    holders.size > 0 &&
-    unreleasedSlots.size === 0 &&
-    rollout.nodes.every(({ state }) => state !== 'failed');
+  const isDefault = rollout.policy.manualMaximumParallel === undefined;
+  const key = isDefault ? 'maxUnavailable' : 'manualMaximumParallel';
+  if (limit === 0) return blocked('NO_FREE_SLOT', `${key} is 0`, { help: `raise ${key}` });
+
+  // Waiting may not free the slot of a node that has failed, is degraded or is lost.
+  const failed = rollout.nodes.find(({ name, state }) => state === 'failed' && holders.has(name));
+  if (failed !== undefined) {
+    const cause = `${key} is ${limit}, and ${failed.name} keeps its slot because its update failed`;
+    return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.name));
+  }
+  const unreleased = firstUnreleasedSlotBlocker({ unreleasedSlots });
+  if (unreleased !== undefined) return asReasonOfWaitingNode(unreleased);
+
   const names = [...holders].sort().join(', ');
-  const cause = `manualMaximumParallel is ${limit}, and these nodes are being updated: ${names}`;
-  return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinaryWait ? 'QUEUED' : undefined });
+  const cause = `${key} is ${limit}, and these nodes are being updated: ${names}`;
+  return blocked('NO_FREE_SLOT', cause, { shownAs: 'QUEUED' });
 }
 
 function automaticSelectionReason(

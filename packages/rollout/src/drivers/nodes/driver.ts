@@ -9,7 +9,7 @@ import { countWhere, nameOf } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createPoolDisruptions, createRollout } from '../../core/create.js';
-import { computeLimitUse, resolvePolicyLimit } from '../../core/gates/limit.js';
+import { computeLimitUse, resolveManualLimit, resolvePolicyLimit } from '../../core/gates/limit.js';
 import type { NodeFacts, RolloutNode } from '../../core/node.js';
 import { classifyDeparture, hasSlotInPool, withUpdateState } from '../../core/observe/nodes.js';
 import { collectSlots } from '../../core/record/record.js';
@@ -174,6 +174,7 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
 
   return {
     limit: countLimitUse(pool, policy, sources.departed),
+    manualLimit: resolveManualLimit(policy, pool.size),
     unreadable: isRecordDamaged ? recordUnreadable('the stored state in "record"') : undefined,
     gates: options.gates ?? [],
     // The caller of `planNodes` may have agents, or update the nodes itself.

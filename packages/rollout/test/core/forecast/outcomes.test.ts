@@ -227,9 +227,9 @@ describe('the nodes that users have selected', () => {
   it.each<Row>([
     { rule: 'ignore maxUnavailable', nodes, outcomes: { a: 0, b: 0 } },
     {
-      rule: 'obey manualMaximumParallel',
+      rule: 'obey their own limit',
       nodes,
-      policy: { manualMaximumParallel: 1 },
+      manualLimit: 1,
       outcomes: { a: 0, b: 10 },
     },
     {

@@ -143,7 +143,7 @@ describe.each([
     pool.options = manual;
     expect([pool.settle().away(), pool.patch('a', success).settle(1).away()]).toEqual(['a', '']);
     expect([pool.patch('b', selected).patch('d', selected).finish(), pool.state()]).toEqual([
-      ['bd'],
+      ['b', 'd'],
       'complete',
     ]);
   });

@@ -1,7 +1,7 @@
 // Reads what the pools that share nodes have to know about each other.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/internal';
-import { resolvePolicyLimit } from '../../../../core/gates/limit.js';
+import { resolveManualLimit, resolvePolicyLimit } from '../../../../core/gates/limit.js';
 import { activeStops } from '../../../../core/observe/failed-workloads.js';
 import { untriedCanaries } from '../../../../core/proof/state.js';
 import type { FailedWorkload } from '../../../../core/record/failed-workload.js';
@@ -67,7 +67,7 @@ export function readPoolState(
   const policy = checked.ok ? checked.value : {};
   const isManual = pool.spec.orchestrationType === 'Manual';
   const limit = isManual
-    ? (policy.manualMaximumParallel ?? Infinity)
+    ? resolveManualLimit(policy, members.size)
     : resolvePolicyLimit(policy, members.size);
 
   return {
