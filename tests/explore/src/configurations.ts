@@ -64,6 +64,7 @@ const named = (configuration: Omit<Configuration, 'name'>): string => {
     ...(withoutMachines === undefined
       ? [mode, `surge ${maxSurge}`]
       : [`without Machines, updated ${withoutMachines}`]),
+    ...(withoutMachines !== undefined && mode === 'Manual' ? [mode] : []),
     ...(configuration.hasSecondCaller === true ? ['two callers'] : []),
     ...(configuration.decisions === 'in any order' ? ['decisions in any order'] : []),
     ...(configuration.rarities === true ? [rarities] : []),
@@ -167,6 +168,12 @@ const withoutMachines = (isDeep: boolean): readonly Configuration[] =>
     ),
   );
 
+/** Without Machines, the nodes that users select keep to `maxUnavailable` too. */
+const selectedByUsers: readonly Configuration[] = [
+  { ...base, nodes: 2, faults: 1 },
+  { ...base, nodes: 3, faults: 0 },
+].map((size) => configurationOf(size, { ...nodesKinds.at(-1)!, mode: 'Manual' }));
+
 /**
  * A manual pool does not surge, so it has the same states as without. The usual run shows that in
  * the sizes with more events.
@@ -187,4 +194,5 @@ export const configurationsFor = (isDeep: boolean): readonly Configuration[] => 
     ({ mode, maxSurge }) => mode === 'Auto' && maxSurge > 0,
   ),
   ...withoutMachines(isDeep),
+  ...selectedByUsers,
 ];

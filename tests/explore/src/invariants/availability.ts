@@ -18,7 +18,7 @@ export const availability: Invariant = (before, step) => {
   const deleted = writes
     .filter(({ verb, resource }) => verb === 'delete' && resource.kind === 'Machine')
     .map(({ object }) => object.name);
-  // In a manual pool the user decides how many nodes are unavailable.
+  // In a Shoot's manual pool the user decides how many nodes are unavailable.
   if (
     deleted.length === 0 ||
     [...view.control.contents.values()].some(({ object }) => isManual(object))

@@ -164,6 +164,7 @@ const poolIn = once((control: Version): PoolFacts => {
   const record = JSON.parse(holder.annotations?.[`${ours}/pool-record`] ?? '{}') as {
     templateHash?: string;
     progress?: Progress;
+    progressByHand?: Progress;
   };
   const {
     tracked = [],
@@ -171,7 +172,7 @@ const poolIn = once((control: Version): PoolFacts => {
     canaries = [],
     soakingSince,
     soakedAt,
-  } = record.progress ?? {};
+  } = record.progress ?? record.progressByHand ?? {};
   return {
     templateHash: record.templateHash,
     tracked,

@@ -27,7 +27,7 @@ export const budget: Invariant = (before, step) => {
   if (!isOurs(step) || step.write === undefined || step.kind === 'record') return [];
   const pool = poolFacts(next);
   const grants = granted(before, next);
-  // In a manual pool the user decides how many nodes are unavailable.
+  // In a Shoot's manual pool the user decides how many nodes are unavailable.
   if (!grants.some((name) => !isManual(deploymentOfNode(next, name)))) return [];
   const controlViews = [
     before.control,

@@ -15,7 +15,7 @@ const concurrentDeeds = (model: Model, state: State, faultsLeft: number): readon
   ...agentDeeds(model, state, faultsLeft),
   ...environmentDeeds(model, state, faultsLeft),
   ...driverDeeds(model, state, faultsLeft),
-  ...choices(state),
+  ...choices(model, state),
   ...cancellations(model, state, faultsLeft),
   ...(faultsLeft > 0 ? nodeEdits(model, state) : []),
   ...model.world.deeds(model, state, faultsLeft),

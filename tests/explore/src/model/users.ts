@@ -32,12 +32,16 @@ const label = (
 });
 
 /** In a manual pool users choose nodes, as they are expected to. */
-export function choices(state: State): readonly Deed[] {
+export function choices({ configuration }: Model, state: State): readonly Deed[] {
+  const isInManualPool = (name: string): boolean =>
+    configuration.withoutMachines === undefined
+      ? isManual(deploymentOfNode(state, name))
+      : configuration.mode === 'Manual';
   const waiting = ofKind(state.target, 'Node').filter(
     ({ object: { metadata } }) =>
       has(metadata.labels, candidateLabel) &&
       !has(metadata.labels, selectedLabel) &&
-      isManual(deploymentOfNode(state, metadata.name!)),
+      isInManualPool(metadata.name!),
   );
   return asDeeds(
     0,

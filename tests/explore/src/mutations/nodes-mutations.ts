@@ -19,6 +19,13 @@ export const nodesMutations: readonly Mutation[] = [
     pool({ nodes: 2, lag: 1 }),
   ),
   mutation(
+    'planNodes starts all nodes that users select',
+    '1 limit',
+    driver,
+    ['resolveManualLimit(policy, pool.size)', 'Infinity'],
+    pool({ nodes: 2, mode: 'Manual', faults: 0 }),
+  ),
+  mutation(
     'planNodes takes a cordoned node for available',
     '1 limit',
     'rollout/drivers/nodes/node-facts.ts',

@@ -66,6 +66,7 @@ export function planOf(
   };
   const options: NodesOptions = {
     gates: [backup],
+    ...(configuration.mode === 'Manual' && { updateStrategy: 'ManualInPlaceUpdate' }),
     ...(configuration.withoutMachines === 'by kubelet version' && {
       isUpdated: ({ status }) => status?.nodeInfo?.kubeletVersion === versionOfClass(target),
     }),

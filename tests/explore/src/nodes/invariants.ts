@@ -32,7 +32,7 @@ const newlyClaimed = (before: Stores, after: Stores): readonly string[] =>
  * A node that was ever set aside or outside the pool does not count: a user can bring it back at
  * any moment.
  */
-export const limit: Invariant = (before, step, { configuration: { maxUnavailable } }) => {
+export const limit: Invariant = (before, step, { configuration: { maxUnavailable, mode } }) => {
   const { next, seen: view } = step;
   if (!isOurs(step)) return [];
   const counts = (name: string): boolean => next.hosts.byNode[name]?.isIgnored !== true;
@@ -46,11 +46,17 @@ export const limit: Invariant = (before, step, { configuration: { maxUnavailable
     }
   }
   if (view === undefined) return [];
-  const granted = poolFacts(next).recorded.filter(
-    (name) => !poolFacts(before).recorded.includes(name) && !claimed(view).includes(name),
-  );
+  // A user may select a node that registered again and then reported its result. The record only
+  // follows such marks, which grants nothing.
+  const hasEnded = (name: string): boolean =>
+    mode === 'Manual' && nodeNamed(view, name)?.result !== undefined;
+  const granted = poolFacts(next)
+    .recorded.filter((name) => !poolFacts(before).recorded.includes(name))
+    .filter((name) => !claimed(view).includes(name) && !hasEnded(name));
+  // A cordoned node takes no turn from the nodes that users select.
   const unavailable = membersOf(view).filter(
-    ({ name, claim, isCordoned }) => claim !== undefined || isCordoned || granted.includes(name),
+    ({ name, claim, isCordoned }) =>
+      claim !== undefined || (isCordoned && mode === 'Auto') || granted.includes(name),
   );
   return granted.length > 0 && unavailable.length > maxUnavailable
     ? [`1 limit: ${granted.join(', ')} got a slot that was seen to be used`]
