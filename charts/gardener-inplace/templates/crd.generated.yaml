@@ -172,7 +172,7 @@ spec:
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                   maxItems: 50
                 policy:
-                  description: "When nodes are updated, how many at once, and with which checks. Default: one node at a time, and no limit in a manual pool."
+                  description: "When nodes are updated, how many at once, and with which checks. Default: one node at a time."
                   type: object
                   properties:
                     window:
@@ -529,7 +529,7 @@ spec:
                     manualMaximumParallel:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: no limit."
+                      description: "Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: `maxUnavailable`."
                       type: integer
                     vocabulary:
                       enum:

@@ -52,7 +52,7 @@ spec:
          "paused":{"description":"If true, no further update starts. Updates that have begun still finish. Default: false.","type":"boolean"},
          "after":{"description":"Names of the pools that are updated first. This pool starts no update until those pools are complete.","type":"array",
          "items":{"type":"string","maxLength":63,"pattern":"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"},"maxItems":50},
-         "policy":{"description":"When nodes are updated, how many at once, and with which checks. Default: one node at a time, and no limit in a manual pool.","type":"object",
+         "policy":{"description":"When nodes are updated, how many at once, and with which checks. Default: one node at a time.","type":"object",
          "properties":{
          "window":{"required":["start","end"],"minItems":1,"maxItems":50,"description":"When nodes may be updated. An update starts only if it is expected to finish before the window closes. An InPlacePool has no Shoot, so with `shoot` no update ever starts. Default: always. The value is a string such as \"Mon-Thu 22:00-04:00\", an object with start and end, or a list of 1 to 50 of these. Has no effect if `orchestrationType` is `Manual`.","maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
          "not":{"enum":[true,false]},"pattern":"^shoot$|\\d:\\d\\d.+\\d:\\d\\d",
@@ -121,7 +121,7 @@ spec:
          "maxUnavailablePer":{"maxProperties":5,"description":"Maximum number of the pool's nodes that are unavailable at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group. `maxUnavailable` still applies. Default: no limit.","type":"object",
          "additionalProperties":{"minimum":1,"maximum":9007199254740991,"type":"integer"}},
          "failureBudget":{"minimum":0,"maximum":9007199254740991,"description":"No update starts while more than this many nodes have failed. Default: no limit. Deprecated. Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage. The value is a whole number or a percentage such as 25%. Has no effect if `orchestrationType` is `Manual`.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^\\d{1,9}%$"},
-         "manualMaximumParallel":{"minimum":0,"maximum":9007199254740991,"description":"Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: no limit.","type":"integer"},
+         "manualMaximumParallel":{"minimum":0,"maximum":9007199254740991,"description":"Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: `maxUnavailable`.","type":"integer"},
          "vocabulary":{"enum":["gep","shipped"],"description":"Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Default: `gep`.","type":"string"},
          "owner":{"description":"Not allowed in an InPlacePool.","maxLength":5000,"type":"string","pattern":"[\\s\\S]"},
          "skipForeignCordons":{"description":"Whether automatic selection skips nodes that someone else cordoned. Default: `true`. Has no effect if `orchestrationType` is `Manual`.","type":"boolean"},
