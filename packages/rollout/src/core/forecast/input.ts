@@ -8,7 +8,7 @@ import { skippedDelay } from '../../node/load-balancers.js';
 import type { Blocker } from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
 import { day } from '../../objects/time.js';
-import { type Limit, manualLimitOf } from '../gates/limit.js';
+import type { Limit } from '../gates/limit.js';
 import { minReadyWait } from '../gates/min-ready.js';
 import { sharedStartInput } from '../gates/plan-starts.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
@@ -29,8 +29,8 @@ export interface ForecastInput extends Omit<
 > {
   readonly nodes: readonly ForecastNode[];
   readonly maxUnavailable: number;
-  /** How many nodes that users have selected may be updated at once. Default: no limit. */
-  readonly manualLimit?: number;
+  /** The driver's `manualLimit`. */
+  readonly manualLimit?: number | undefined;
   /** Needed only if the nodes have groups. */
   readonly groups?: readonly ForecastGroup[] | undefined;
   /** The gates that the forecast asks as its clock advances. */
@@ -131,7 +131,7 @@ export function forecastInput<N extends RolloutNode>(
         ...driverFacts(member),
       })),
     maxUnavailable: driver.limit.maxUnavailable,
-    manualLimit: manualLimitOf(rollout),
+    manualLimit: driver.manualLimit,
     simulatedGates: forecastGates(rollout, isRetriedForNewTarget),
     gates: driver.gates,
     isNewRollout: isNewRollout ?? isNewTargetDue,

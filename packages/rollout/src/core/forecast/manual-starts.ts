@@ -17,7 +17,7 @@ export function decideManualStarts(pool: SimulatedPool): readonly string[] {
   const reservations = pool.budgets.reservedBy(pool.updateEnds.keys());
   const names = [...reservations.admit(compatible)].map(nameOf);
 
-  const limit = pool.input.manualLimit ?? Infinity;
+  const limit = pool.input.manualLimit ?? pool.context.policy.manualMaximumParallel ?? Infinity;
   return names.slice(0, Math.max(0, limit - countTakenSlots(pool)));
 }
 

@@ -137,11 +137,10 @@ function buildForecast({ startingPoint, progress, pool, recorder }: Simulation):
   return warnings.length === 0 ? forecast : { ...forecast, warnings };
 }
 
-/** If users select all nodes and have a limit, that is the one that the forecast has obeyed. */
-function chooseShownLimit(input: ForecastInput): number {
-  const { nodes, maxUnavailable, manualLimit = Infinity } = input;
+/** If users select all nodes, the forecast has obeyed the limit that the driver gives them. */
+function chooseShownLimit({ nodes, maxUnavailable, manualLimit }: ForecastInput): number {
   const isManual = automaticNodes(nodes).length === 0;
-  return isManual && manualLimit < Infinity ? manualLimit : maxUnavailable;
+  return isManual && manualLimit !== undefined ? manualLimit : maxUnavailable;
 }
 
 function findFailedUpdates(nodes: readonly SimulatedNode[]): ReadonlyMap<string, Blocker> {

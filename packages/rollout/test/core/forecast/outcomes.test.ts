@@ -227,9 +227,9 @@ describe('the nodes that users have selected', () => {
   it.each<Row>([
     { rule: 'ignore maxUnavailable', nodes, outcomes: { a: 0, b: 0 } },
     {
-      rule: 'obey their own limit',
+      rule: 'obey manualMaximumParallel',
       nodes,
-      manualLimit: 1,
+      policy: { manualMaximumParallel: 1 },
       outcomes: { a: 0, b: 10 },
     },
     {
