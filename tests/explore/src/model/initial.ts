@@ -206,7 +206,13 @@ export const nodeOf = (
 
 export const pod = (name: string, nodeName: string): Stored => ({
   kind: 'Pod',
-  metadata: { name, namespace: 'default', uid: `uid-${name}` },
+  metadata: {
+    name,
+    namespace: 'default',
+    uid: `uid-${name}`,
+    // The model has no workloads, and a node would wait for a pod without a controller.
+    annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' },
+  },
   spec: { nodeName },
   status: { phase: 'Running' },
 });
