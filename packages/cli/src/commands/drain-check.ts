@@ -45,7 +45,7 @@ export async function execute(call: Call): Promise<number> {
   if (targets.some((target) => target.policy === undefined)) {
     writeLine(
       call.stderr,
-      'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it',
+      'note: nodes do not show the drain timeout; set drainTimeout and onDrainTimeout: force with --policy to check grace periods against it',
     );
   }
   const check = checkDrains(call, loaded, targets);

@@ -7,6 +7,7 @@ import {
   type DrainRisk,
   type NodeObjects,
 } from '@gardener-inplace/rollout';
+import type { drainPolicyForMachine } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
@@ -15,8 +16,14 @@ import { counted, grouped } from '../output/summarize.js';
 import { nowOf } from '../run-options.js';
 import type { Pool } from './pool.js';
 
-/** How the nodes are drained. Without a `policy`, it is unknown how a drain ends. */
-export type DrainRules = Pick<DrainCheckOptions, 'policy' | 'podHolds'>;
+/** A policy, with what a node's Machine adds to it, if the node has one. */
+export type DrainPolicy = ReturnType<typeof drainPolicyForMachine>;
+
+/** How nodes are drained. */
+export interface DrainRules extends Pick<DrainCheckOptions, 'podHolds'> {
+  /** Undefined if it is unknown how a drain ends. */
+  readonly policy: DrainPolicy | undefined;
+}
 
 /** Returns the pods for which the nodes of a pool wait before their drain. */
 export function podHoldsOf(pool: Pool, isConducted: boolean): DrainRules['podHolds'] {
@@ -58,6 +65,7 @@ export function findDrainRisks(
       nodeNames: nodeNames.filter((name) => existingNames.has(name)),
       policy,
       podHolds,
+      drainTimeoutMilliseconds: policy?.machineLimitMilliseconds,
       onNote,
       now: nowOf(call),
       ...(usesDeclaredFeatures && { requiredFeatures }),

@@ -125,7 +125,8 @@ export function createPoolDisruptions(
     hasLimit: (name) => {
       const member = membersByName.get(name);
       if (member === undefined) return false;
-      return hasDrainLimit(policy, member.settings) || hasForceCondition(member.node);
+      const { node, settings } = member;
+      return hasDrainLimit(policy, settings) || hasForceCondition(node, settings);
     },
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
     override: { budgets: overriddenBudgets(policy, driverFacts.canGiveBack), rolloutStart },

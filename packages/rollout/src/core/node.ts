@@ -138,6 +138,8 @@ interface NodeSettings {
   readonly minReadySeconds?: number | undefined;
   /** A user has asked to delete the node's pods instead of evicting them. */
   readonly isDrainForced?: boolean | undefined;
+  /** Gardener's rule for Machines applies: the pods of a node that stays broken are deleted. */
+  readonly isForcedIfBroken?: boolean | undefined;
   /** The conditions that make the node unhealthy when they are true, separated by commas. */
   readonly problemConditions?: string | undefined;
   /** The taints that the node is meant to have. Their shape has not been checked. */

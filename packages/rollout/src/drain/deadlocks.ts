@@ -27,8 +27,8 @@ export interface DeadlockFacts {
   readonly drainSince?: ((node: string) => string | undefined) | undefined;
   /**
    * Whether the node's drain has a deletion limit: a point at which it deletes pods, even if their
-   * budget is used up. That is a configured timeout or number of attempts without `onDrainTimeout`,
-   * or it comes from the node being broken. `onDrainTimeout: force` does not count.
+   * budget is used up. That is a Machine's timeout or number of attempts without `onDrainTimeout`,
+   * or a state of the node that forces its drain. `onDrainTimeout: force` does not count.
    */
   readonly hasLimit?: (node: string) => boolean;
 }

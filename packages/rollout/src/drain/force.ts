@@ -1,19 +1,23 @@
 // When a drain is forced, so that it deletes pods instead of evicting them, and the limits on time
 // and eviction attempts that lead there.
 import type { Node } from '@gardener-inplace/api';
+import { findCondition, isReady } from '../objects/helpers.js';
 import { isTimeoutConfigured, minute, parseTimeout } from '../objects/time.js';
 import type { ResolvedPolicy } from '../policy/policy.js';
 
 /**
- * Why pods are deleted instead of evicted. `asked`: a user has requested it. `deadline`: the drain
- * has timed out. `not-ready` and `read-only`: the node has had that problem for five minutes.
+ * Why pods are deleted instead of evicted. `asked`: a user has labeled the Machine.
+ * `out-of-service`: the node is not ready and has that taint. `deadline`: the drain has timed out.
+ * `not-ready` and `read-only`: the node of a Machine has had that problem for five minutes.
  */
-export type ForceReason = 'asked' | 'deadline' | 'not-ready' | 'read-only';
+export type ForceReason = 'asked' | 'out-of-service' | 'deadline' | 'not-ready' | 'read-only';
 
 /** What `forceReason` needs to know about a node and its drain. */
 export interface ForceFacts {
   /** A user asked for a forced drain. */
   readonly isRequested: boolean;
+  /** Gardener's rule applies, by which the conditions of a broken node force its drain. */
+  readonly isForcedIfBroken: boolean;
   readonly node: Node;
   /** The start of the current drain, RFC 3339. */
   readonly since: string;
@@ -22,8 +26,8 @@ export interface ForceFacts {
   /** How long after its start the drain is forced. Pass `Infinity` for no timeout. */
   readonly timeoutMilliseconds: number;
   /**
-   * Whether so many nodes are down that the cause must be elsewhere. An unhealthy node is then not
-   * drained by force.
+   * Whether so many nodes are down that the cause must be elsewhere. No condition forces a drain
+   * then.
    */
   readonly isMeltdown: boolean;
 }
@@ -33,7 +37,7 @@ const toleratedProblemMilliseconds = 5 * minute;
 
 /**
  * Decides whether a drain is forced, and why: a user asked for it, the drain timed out, or the node
- * has been unhealthy for five minutes. An unreachable node is forced only on request. Undefined if
+ * has been broken for five minutes. An unreachable node is forced only if a user asks. Undefined if
  * the drain is not forced.
  *
  * @source machine-controller-manager, machine_util.go
@@ -41,9 +45,10 @@ const toleratedProblemMilliseconds = 5 * minute;
 export function forceReason(facts: ForceFacts): ForceReason | undefined {
   const { node, now } = facts;
   if (facts.isRequested) return 'asked';
+  if (isOutOfService(node)) return 'out-of-service';
   if (isUnreachable(node)) return undefined;
   if (millisecondsBetween(facts.since, now) > facts.timeoutMilliseconds) return 'deadline';
-  if (facts.isMeltdown) return undefined;
+  if (!facts.isForcedIfBroken || facts.isMeltdown) return undefined;
 
   const hasLasted = ({ since }: NodeProblem): boolean =>
     since !== undefined && millisecondsBetween(since, now) > toleratedProblemMilliseconds;
@@ -52,16 +57,26 @@ export function forceReason(facts: ForceFacts): ForceReason | undefined {
 
 const millisecondsBetween = (from: string, to: string): number => Date.parse(to) - Date.parse(from);
 
-/** Whether the node has a condition that will force its drain if it lasts. */
-export function hasForceCondition(node: Node): boolean {
-  return !isUnreachable(node) && findNodeProblems(node).length > 0;
+/** Whether the state of the node forces its drain, now or if it lasts. */
+export function hasForceCondition(
+  node: Node,
+  { isForcedIfBroken = false }: { readonly isForcedIfBroken?: boolean | undefined },
+): boolean {
+  if (isOutOfService(node)) return true;
+  return isForcedIfBroken && !isUnreachable(node) && findNodeProblems(node).length > 0;
 }
 
 /**
- * Node taint, set by you or a fencing controller. Confirms that an unreachable node is powered off,
- * so that its pods may be deleted.
+ * Node taint, set by you or a fencing controller. Confirms that a node which is not ready is
+ * powered off, so that its pods may be deleted.
  */
-const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
+export const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
+
+/** A node that is ready is not powered off, so its taint is left over, or was set too early. */
+function isOutOfService(node: Node): boolean {
+  const hasTaint = node.spec?.taints?.some(({ key }) => key === outOfServiceTaint) === true;
+  return hasTaint && !isReady(node);
+}
 
 /**
  * Whether the kubelet has stopped reporting and the node is not marked out of service. Its pods may
@@ -69,30 +84,20 @@ const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
  * volume at the same time as its replacement.
  */
 export function isUnreachable(node: Node): boolean {
-  const isKubeletSilent = node.status?.conditions?.some(
-    ({ type, status }) => type === 'Ready' && status === 'Unknown',
-  );
-  if (!isKubeletSilent) return false;
-  return !node.spec?.taints?.some(({ key }) => key === outOfServiceTaint);
+  return findCondition(node, 'Ready')?.status === 'Unknown' && !isOutOfService(node);
 }
 
-/** A node condition that forces a drain once it has lasted. */
-interface ForceCondition {
-  readonly reason: ForceReason;
-  readonly type: string;
-  readonly statuses: readonly string[];
+/** Whether the kubelet still reports, and says that the node is not ready. */
+export function reportsNotReady(node: Node): boolean {
+  return findCondition(node, 'Ready')?.status === 'False';
 }
 
-/**
- * If a node has both conditions, the first is reported. `Ready=Unknown` takes effect only on a node
- * that is marked out of service, because the node is unreachable otherwise.
- */
-const forceConditions: readonly ForceCondition[] = [
-  { reason: 'not-ready', type: 'Ready', statuses: ['False', 'Unknown'] },
-  { reason: 'read-only', type: 'ReadonlyFilesystem', statuses: ['True'] },
-];
+/** Whether node-problem-detector has seen a read-only file system since the node booted. */
+export function reportsReadOnly(node: Node): boolean {
+  return findCondition(node, 'ReadonlyFilesystem')?.status === 'True';
+}
 
-/** One of the `forceConditions` that a node has now. */
+/** A condition for which Gardener forces a drain once it has lasted. */
 interface NodeProblem {
   readonly reason: ForceReason;
   /** The `lastTransitionTime` of the condition, RFC 3339. */
@@ -100,12 +105,17 @@ interface NodeProblem {
 }
 
 function findNodeProblems(node: Node): readonly NodeProblem[] {
-  const conditions = node.status?.conditions ?? [];
-  return forceConditions.flatMap(({ reason, type, statuses }) =>
-    conditions
-      .filter((each) => each.type === type && statuses.includes(each.status ?? ''))
-      .map(({ lastTransitionTime }) => ({ reason, since: lastTransitionTime })),
-  );
+  // A node that is ready completes evictions. Its `ReadonlyFilesystem` may be days old, because
+  // node-problem-detector keeps that condition until the next boot.
+  if (isReady(node)) return [];
+
+  const startOf = (type: string) => findCondition(node, type)?.lastTransitionTime;
+  const problems: NodeProblem[] = [];
+  if (reportsNotReady(node)) problems.push({ reason: 'not-ready', since: startOf('Ready') });
+  if (reportsReadOnly(node)) {
+    problems.push({ reason: 'read-only', since: startOf('ReadonlyFilesystem') });
+  }
+  return problems;
 }
 
 /** The limits of one drain. */
@@ -154,28 +164,26 @@ export function drainLimits(
 }
 
 /** The drain settings of a node's Machine. */
-interface MachineDrainSettings {
+export interface MachineDrainSettings {
   readonly drainTimeout?: string | undefined;
   readonly maxEvictRetries?: number | undefined;
 }
 
 /**
- * Whether a user has set a timeout or a number of eviction attempts after which pods are deleted.
- * If `onDrainTimeout` is set, it decides about deletions instead, and the result is false.
+ * Whether the node's Machine sets a timeout or a number of eviction attempts after which pods are
+ * deleted. If `onDrainTimeout` is set, it decides about deletions instead, and the result is false.
  */
 export function hasDrainLimit(
   policy: ResolvedPolicy,
   { drainTimeout, maxEvictRetries }: MachineDrainSettings,
 ): boolean {
   if (policy.onDrainTimeout !== undefined) return false;
-
-  const hasTimeout = policy.isDrainTimeoutStated === true || isTimeoutConfigured(drainTimeout);
-  return hasTimeout || maxEvictRetries !== undefined;
+  return isTimeoutConfigured(drainTimeout) || maxEvictRetries !== undefined;
 }
 
 /**
  * Computes the longest grace period that a drain respects, in milliseconds. That is the timeout
- * under `onDrainTimeout: force` or a configured limit, and `Infinity` otherwise.
+ * under `onDrainTimeout: force` or a Machine's limit, and `Infinity` otherwise.
  */
 export function longestGraceMilliseconds(
   policy: ResolvedPolicy,

@@ -53,9 +53,9 @@ export function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
 
 /**
  * Whether the drain is forced without regard to protected pods, grace periods or the turn of
- * critical pods. That is so if a user has asked for it, or if the node is broken. A drain that has
- * timed out (`deadline`) decides for each pod, unless the caller has not said when the timeout
- * began.
+ * critical pods. That is so if a user has asked for it, or if a Machine's node is broken. A drain
+ * that has timed out (`deadline`) decides for each pod, unless the caller has not said when the
+ * timeout began.
  */
 function deletesAllPodsAtOnce({ force, timeout }: ObservedDrain): boolean {
   if (force === 'deadline') return timeout === undefined;

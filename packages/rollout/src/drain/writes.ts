@@ -27,6 +27,7 @@ export function buildDrainWrites(plan: DrainPlan, now: string): DrainWrites {
 
 const forceMessages: Readonly<Record<ForceReason, string>> = {
   asked: 'the machine is labelled for a forced drain',
+  'out-of-service': 'the node is marked out of service',
   deadline: 'the drain deadline has passed',
   'not-ready': 'the node has not been ready for five minutes',
   'read-only': 'the file system of the node has been read-only for five minutes',

@@ -255,7 +255,7 @@ export const policyKeys = {
   },
   drainTimeout: {
     value: duration,
-    help: "How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If this field or the Machine sets a timeout and `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. Setting this field without `onDrainTimeout` is deprecated.",
+    help: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. A timeout on the node's Machine takes precedence.",
     default: '2h',
     otherwise: 'not set, and a drain times out after two hours without progress',
   },
@@ -263,7 +263,7 @@ export const policyKeys = {
     value: enumValue('give-back', 'wait', 'force'),
     help: 'What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them.',
     otherwise:
-      'not set, and the node is uncordoned unless a setting such as `drainTimeout` or `drainDespiteImpossibleBudgets` deletes its pods',
+      'not set, and the node is uncordoned unless `drainDespiteImpossibleBudgets` or a limit on its Machine deletes its pods',
     agentLevel: 2,
   },
   drainPodSelector: {

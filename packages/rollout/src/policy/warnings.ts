@@ -98,32 +98,23 @@ function describeIgnoredKey({ key, why }: IgnoredKey): PolicyWarning {
 }
 
 /**
- * Warns of the keys that make a drain delete pods although their names do not say so. The texts are
+ * Warns that `drainDespiteImpossibleBudgets` deletes pods, which its name does not say. The text is
  * short, because an API server shows only 120 characters of a warning.
  */
 function deletionWarnings(policy: PoolPolicy): readonly PolicyWarning[] {
   if (policy.onDrainTimeout !== undefined || policy.drainPodSelector === 'none') return [];
 
-  const { isDrainTimeoutStated, drainDespiteImpossibleBudgets } = resolvePolicy(policy);
   // The key is a flag or a list of budgets. `false` and an empty list override none.
-  const overridesBudgets = [drainDespiteImpossibleBudgets].flat().some(Boolean);
-  const deletes = 'lets a drain delete protected pods';
+  const overridesBudgets = [policy.drainDespiteImpossibleBudgets].flat().some(Boolean);
+  if (!overridesBudgets) return [];
 
-  const details: string[] = [];
-  if (isDrainTimeoutStated) {
-    details.push(
-      policy.drainTimeout === undefined
-        ? `drainTimeoutMilliseconds ${deletes}`
-        : `drainTimeout ${deletes} (deprecated)`,
-    );
-  }
-  if (overridesBudgets) details.push(`drainDespiteImpossibleBudgets ${deletes}`);
-
-  return details.map((detail) => ({
-    code: 'DELETES_PROTECTED_PODS',
-    detail,
-    help: 'set onDrainTimeout to give-back or force',
-  }));
+  return [
+    {
+      code: 'DELETES_PROTECTED_PODS',
+      detail: 'drainDespiteImpossibleBudgets lets a drain delete protected pods',
+      help: 'set onDrainTimeout to give-back or force',
+    },
+  ];
 }
 
 /** Warns of namespaces without pods, because a mistyped entry would let a bad version pass. */

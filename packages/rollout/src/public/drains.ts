@@ -68,14 +68,15 @@ export const drainBlockers = (
   budgetRules.drainBlockers(pods.map(readablePod), budgets.map(readableBudget));
 
 /** What `forceReason` needs to know about a node and its drain. */
-export interface ForceInput extends Omit<force.ForceFacts, 'isRequested'> {
+export interface ForceInput extends Omit<force.ForceFacts, 'isRequested' | 'isForcedIfBroken'> {
   readonly machine: Machine;
 }
 
 /**
- * Returns why a drain deletes pods instead of evicting them: a user asked for it, the drain timed
- * out, or the node has been unhealthy for five minutes. An unreachable node is forced only on
- * request. The result is undefined if the drain is not forced.
+ * Returns why the drain of a Machine's node deletes pods instead of evicting them: a user asked for
+ * it, the drain timed out, or the node has been broken for five minutes. No condition forces the
+ * drain of a node that is ready, and an unreachable node is forced only if a user asks. The result
+ * is undefined if the drain is not forced.
  */
 export function forceReason(input: Input<ForceInput>): force.ForceReason | undefined {
   requireOptions(
@@ -89,6 +90,7 @@ export function forceReason(input: Input<ForceInput>): force.ForceReason | undef
   return force.forceReason({
     ...input,
     isRequested: isDrainForced(readableMachine(input.machine)),
+    isForcedIfBroken: true,
     node: readableNode(input.node),
     since,
     now,

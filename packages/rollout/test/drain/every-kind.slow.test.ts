@@ -36,7 +36,6 @@ const closed = {
   ...budget(1),
   status: { ...budget(1).status, desiredHealthy: 1, disruptionsAllowed: 0 },
 };
-const readOnly = { status: { conditions: [{ type: 'ReadonlyFilesystem', status: 'True' }] } };
 
 function landed(pool: Rollout, ...given: Parameters<typeof replica>): Pod {
   const pod = replica(...given);
@@ -113,7 +112,7 @@ describe.each(matrix(draining))('%s', (kind, it) => {
     [{ drainTimeout: '119m', onDrainTimeout: 'give-back' }, '', 0],
     [{ onDrainTimeout: 'wait' }, 'away 1', 0],
     [{ onDrainTimeout: 'force' }, 'away 1', 1],
-    [{ drainTimeout: '2h' }, 'away 1', 1],
+    [{ drainTimeout: '2h' }, '', 0],
     [{ drainDespiteImpossibleBudgets: true }, '', 0],
   ])('ends a refused drain as %j says', (policy, state, forced) => {
     const pool = poolOf(kind, [replica('vm')], policy);
@@ -195,7 +194,6 @@ describe.each(matrix(draining))('%s', (kind, it) => {
         pool.otherNodes = [spare({ metadata: { name: 'db' } })];
       },
     ],
-    ['the node turns read-only', (pool) => pool.change(first, readOnly)],
     [
       'a user asks',
       (pool) => pool.change(first, { metadata: { annotations: { [marks.drainRefused]: null } } }),
@@ -288,31 +286,6 @@ describe.each(matrix(draining))('%s', (kind, it) => {
       ['away 1', ''],
       expect.stringContaining(denial),
     ]);
-  });
-
-  it('drains a read-only node although its pods have nowhere to go', () => {
-    const pool = Object.assign(poolOf(kind, [replica('web1'), replica('web2')]), {
-      budgets: [budget(2)],
-      otherNodes: [],
-    });
-    expect([pool.stateAfter(0), pool.change(first, readOnly).stateAfter(0)]).toEqual([
-      '',
-      'away 1',
-    ]);
-  });
-
-  it('deletes no pod because it is unknown whether the file system is read-only', () => {
-    const pool = poolOf(kind, [replica('vm')]);
-    const since = (status: string) => ({
-      status: {
-        conditions: [{ type: 'ReadonlyFilesystem', status, lastTransitionTime: pool.time() }],
-      },
-    });
-    pool.after(0);
-    pool.change(first, since('Unknown')).after(6);
-    expect(pool.drained()).toEqual([]);
-    pool.change(first, since('True')).after(6);
-    expect(pool.drained()).toEqual([first]);
   });
 
   it('overrides no budget whose other node was lost during the drain', () => {

@@ -28,7 +28,9 @@ const readOnly = condition('ReadonlyFilesystem', 'True');
 const healthy = nodeWith(condition('Ready', 'True'), condition('ReadonlyFilesystem', 'False'));
 const notReady = nodeWith(condition('Ready', 'False'));
 const unreachable = nodeWith(condition('Ready', 'Unknown'), readOnly);
-const outOfService = tainted(unreachable, 'node.kubernetes.io/out-of-service');
+const readyButReadOnly = nodeWith(condition('Ready', 'True'), readOnly);
+const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
+const outOfService = tainted(unreachable, outOfServiceTaint);
 
 describe('a drain with a timeout of ten minutes', () => {
   it.each<Partial<ForceFacts> & { rule: string; reason: string | undefined }>([
@@ -58,7 +60,18 @@ describe('a drain with a timeout of ten minutes', () => {
       isMeltdown: true,
       reason: undefined,
     },
-    { rule: 'is forced by a read-only file system', node: nodeWith(readOnly), reason: 'read-only' },
+    {
+      rule: 'is not forced by a problem if the node has no Machine',
+      node: nodeWith(readOnly, condition('Ready', 'False')),
+      isForcedIfBroken: false,
+      reason: undefined,
+    },
+    { rule: 'is not forced by a problem of a ready node', node: readyButReadOnly, reason: undefined },
+    {
+      rule: 'is forced by a read-only file system once the node is not ready',
+      node: nodeWith(readOnly, condition('Ready', 'False', 0)),
+      reason: 'read-only',
+    },
     {
       rule: 'reports not-ready before read-only',
       node: nodeWith(readOnly, condition('Ready', 'False')),
@@ -74,7 +87,19 @@ describe('a drain with a timeout of ten minutes', () => {
     {
       rule: 'is forced there once the node is out of service',
       node: outOfService,
-      reason: 'not-ready',
+      reason: 'out-of-service',
+    },
+    {
+      rule: 'is forced by that taint at once, also in a meltdown and without a Machine',
+      node: tainted(nodeWith(condition('Ready', 'False', 0)), outOfServiceTaint),
+      isMeltdown: true,
+      isForcedIfBroken: false,
+      reason: 'out-of-service',
+    },
+    {
+      rule: 'is not forced by that taint on a ready node',
+      node: tainted(healthy, outOfServiceTaint),
+      reason: undefined,
     },
     {
       rule: 'is not forced there by another taint',
@@ -88,23 +113,28 @@ describe('a drain with a timeout of ten minutes', () => {
       reason: 'deadline',
     },
   ])('$rule', ({ rule: _, reason, ...facts }) => {
-    const usual = { isRequested: false, isMeltdown: false, node: healthy, since: now, now };
+    const usual = { isRequested: false, isForcedIfBroken: true, isMeltdown: false, node: healthy, since: now, now };
     expect(forceReason({ ...usual, timeoutMilliseconds: 600_000, ...facts })).toBe(reason);
   });
 });
 
 describe('a condition that will force a drain', () => {
   it.each([
-    { rule: 'is absent from a healthy node', node: healthy, isPresent: false },
+    { rule: 'is absent from a healthy node', node: healthy, machine: false, plain: false },
+    { rule: 'is absent from any ready node', node: readyButReadOnly, machine: false, plain: false },
     {
-      rule: 'counts from its first second',
+      rule: 'counts from its first second, for a Machine',
       node: nodeWith(condition('Ready', 'False', 0)),
-      isPresent: true,
+      machine: true,
+      plain: false,
     },
-    { rule: 'does not count on an unreachable node', node: unreachable, isPresent: false },
-    { rule: 'counts on a node that is out of service', node: outOfService, isPresent: true },
-  ])('$rule', ({ node, isPresent }) => {
-    expect(hasForceCondition(node)).toBe(isPresent);
+    { rule: 'does not count on an unreachable node', node: unreachable, machine: false, plain: false },
+    { rule: 'counts on a node that is out of service', node: outOfService, machine: true, plain: true },
+  ])('$rule', ({ node, machine, plain }) => {
+    expect({
+      machine: hasForceCondition(node, { isForcedIfBroken: true }),
+      plain: hasForceCondition(node, {}),
+    }).toEqual({ machine, plain });
   });
 });
 
@@ -131,10 +161,10 @@ describe('the settings of a drain', () => {
   it.each<Row>([
     { rule: 'limit nothing by default', hasLimit: false, grace: Infinity },
     {
-      rule: 'make a limit of drainTimeout alone',
+      rule: "make no limit of the policy's timeout",
       policy: { drainTimeout: '1m' },
-      hasLimit: true,
-      grace: 60_000,
+      hasLimit: false,
+      grace: Infinity,
     },
     {
       rule: "make a limit of the Machine's timeout",
@@ -156,7 +186,8 @@ describe('the settings of a drain', () => {
     },
     {
       rule: 'let onDrainTimeout override the limit',
-      policy: { drainTimeout: '1m', onDrainTimeout: 'wait' },
+      policy: { onDrainTimeout: 'wait' },
+      machine: { drainTimeout: '1m' },
       hasLimit: false,
       grace: Infinity,
     },

@@ -10,7 +10,7 @@ import {
 } from '../../drain/budgets.js';
 import type { Disruptions } from '../../drain/disruptions.js';
 import type { Eviction } from '../../drain/evictions.js';
-import { hasDrainLimit } from '../../drain/force.js';
+import { reportsReadOnly } from '../../drain/force.js';
 import type { BudgetShortage } from '../../drain/reservations.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, listed, podName } from '../../objects/helpers.js';
@@ -26,7 +26,9 @@ export function impossibleDrainBlocker(
   member: RolloutNode,
 ): Blocker | undefined {
   const { disruptions } = rollout;
-  const needsOpenBudgets = mayEndInDeletionByManager(rollout, member);
+  // machine-controller-manager deletes the pods that it cannot evict. So its drain begins only while
+  // none of the budgets is used up.
+  const isLeftToManager = !disruptions.facts.canGiveBack;
 
   for (const eviction of disruptions.on(member.name)) {
     const fatalBlocker = findFatalBlocker(disruptions, eviction);
@@ -35,26 +37,31 @@ export function impossibleDrainBlocker(
     }
 
     const { blocker } = eviction;
-    if (needsOpenBudgets && blocker?.code === 'BUDGET_USED_UP') {
+    if (isLeftToManager && blocker?.code === 'BUDGET_USED_UP') {
       const help = mayOutlastUpdates(eviction) ? blocker.help : undefined;
       return blocked('BUDGET_IN_USE', describeDrainBlocker(blocker), { help });
     }
   }
-  return undefined;
+  return isLeftToManager ? forcedByManagerBlocker(rollout, member) : undefined;
 }
 
 /**
- * Whether the drain may be left to machine-controller-manager, which deletes the pods that it
- * cannot evict. That is so if we cannot give the node back, or if a conductor hands it over when
- * its drain reaches a limit, such as a timeout. Such a drain begins only while none of its budgets
- * is used up, so the timeout never overrides a budget that was used up before the drain.
+ * machine-controller-manager deletes all pods of a node with `ReadonlyFilesystem=True` at once,
+ * even if the node is ready. So such a node is left to it only if no budget covers its pods.
  */
-function mayEndInDeletionByManager(
+function forcedByManagerBlocker(
   { disruptions, policy }: RolloutContext,
-  member: RolloutNode,
-): boolean {
-  if (!disruptions.facts.canGiveBack) return true;
-  return member.selection === 'handed-over' && hasDrainLimit(policy, member.settings);
+  { name, node }: RolloutNode,
+): Blocker | undefined {
+  if (!reportsReadOnly(node) || policy.onDrainTimeout === 'force') return undefined;
+
+  const [eviction] = disruptions.on(name);
+  if (eviction === undefined) return undefined;
+
+  const cause =
+    'the node reports ReadonlyFilesystem, so Gardener would delete ' +
+    `pod ${podName(eviction.pod)} despite its disruption budget`;
+  return blocked('DRAIN_IMPOSSIBLE', cause, { help: 'let the conductor evict pods' });
 }
 
 /** Returns a permanent blocker that makes it pointless to try the drain. */

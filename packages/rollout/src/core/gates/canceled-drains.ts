@@ -35,9 +35,9 @@ export function canceledDrainBlocker(
   return undefined;
 }
 
-function isNeverGivenBack({ policy }: RolloutContext, { node }: RolloutNode): boolean {
+function isNeverGivenBack({ policy }: RolloutContext, { node, settings }: RolloutNode): boolean {
   if (policy.onDrainTimeout === 'force' || policy.onDrainTimeout === 'wait') return true;
-  return hasForceCondition(node);
+  return hasForceCondition(node, settings);
 }
 
 /** What a node has to wait for if it would meet the obstacle of a canceled drain. */

@@ -2,7 +2,7 @@
 // update, and the time after that.
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { describeDrainBlocker } from '../../drain/budgets.js';
-import { isUnreachable } from '../../drain/force.js';
+import { hasForceCondition, isUnreachable, outOfServiceTaint, reportsNotReady, reportsReadOnly } from '../../drain/force.js';
 import { permanentDrainBlocker } from '../../drain/override.js';
 import { holdBlocker } from '../../node/hold.js';
 import { readyMarkSince } from '../../node/other-programs.js';
@@ -10,10 +10,12 @@ import {
   advice,
   blocked,
   type Blocker,
+  createBlocker,
   derivedBlocker,
   isDegradedOrLost,
   retryAdvice,
 } from '../../objects/blocker.js';
+import { isTerminating } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { farFuture, formatTime, parseTime, parseTimeout, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
@@ -22,7 +24,7 @@ import type { RolloutNode } from '../node.js';
 import { startupAllowance } from '../observe/pod-problems.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
 import { whyUpdateIsUnwanted } from '../steps/cancel-drain.js';
-import { planDrainStep } from '../steps/drain.js';
+import { type Drain, planDrainStep } from '../steps/drain.js';
 import { drainedNodeBlocker } from '../steps/drained-node.js';
 import type { RolloutContext } from '../types.js';
 import { whyNodeIsNotEmpty } from './pod-reasons.js';
@@ -45,9 +47,31 @@ export function drainReason(rollout: RolloutContext, member: RolloutNode): Block
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
   if (plan.isDrained) return drainedNodeReason(rollout, member);
 
-  const blocker = whyNodeIsNotEmpty(rollout, member, drain);
+  const obstacle = whyNodeIsNotEmpty(rollout, member, drain);
+  const blocker = isHeldUpByBrokenNode(rollout, member, drain)
+    ? createBlocker({ code: obstacle.code, cause: obstacle.cause, help: forceHelp })
+    : obstacle;
   const until = formatIfAhead(deadline, rollout.now);
   return until === undefined ? blocker : { until, ...blocker };
+}
+
+/** The taint forces a drain in every kind of pool, and Kubernetes detaches the volumes for it. */
+const forceHelp =
+  'repair the node; to force its drain, power it off and add the taint ' +
+  `${outOfServiceTaint}=nodeshutdown:NoExecute`;
+
+/** Whether the node itself keeps pods from leaving, and its drain is not forced without a user. */
+function isHeldUpByBrokenNode(
+  { isMeltdown }: RolloutContext,
+  { node, settings }: RolloutNode,
+  { plan, stuck }: Drain,
+): boolean {
+  if (plan.force !== undefined) return false;
+  if (hasForceCondition(node, settings) && !isMeltdown) return false;
+  if (reportsNotReady(node)) return true;
+
+  // On a node that is ready, the condition may be old. It counts only if pods fail to terminate.
+  return reportsReadOnly(node) && stuck.some(({ pod }) => isTerminating(pod));
 }
 
 function loadBalancerReason({ policy }: RolloutContext, until: string | undefined): Blocker {
@@ -63,7 +87,7 @@ function silentKubeletReason(rollout: RolloutContext, { name, node }: RolloutNod
   if (silence !== undefined) return silence;
 
   return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
-    help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
+    help: `repair it, or power it off and add the taint ${outOfServiceTaint}`,
   });
 }
 

@@ -26,9 +26,9 @@ export interface PoolWarning {
      */
     | 'CANARY_IDLE'
     /**
-     * The policy has `drainTimeout` or `drainDespiteImpossibleBudgets` without `onDrainTimeout`, so
-     * a drain deletes pods whose eviction is refused. Fix: Set `onDrainTimeout` to `give-back` or
-     * `wait` to keep the pods, or to `force` to delete them.
+     * The policy has `drainDespiteImpossibleBudgets` without `onDrainTimeout`, so a drain deletes
+     * pods whose eviction is refused. Fix: Set `onDrainTimeout` to `give-back` or `wait` to keep
+     * the pods, or to `force` to delete them.
      */
     | 'DELETES_PROTECTED_PODS'
     /**

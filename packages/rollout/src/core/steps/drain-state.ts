@@ -58,6 +58,7 @@ export function observeDrain(
   const timeoutStart = isoTime(clock.evictionAttempts.skipGaps(clock.startedAt));
   const force = forceReason({
     isRequested: member.settings.isDrainForced === true,
+    isForcedIfBroken: member.settings.isForcedIfBroken === true,
     node: member.node,
     since: timeoutStart,
     now: rollout.now,
@@ -80,7 +81,7 @@ export function observeDrain(
   };
 }
 
-/** Whether a user asked for force or the node is unhealthy. No pod is protected then. */
+/** Whether a user asked for force or a Machine's node is broken. No pod is protected then. */
 export function isForcedUnconditionally({ force }: DrainState): boolean {
   return force !== undefined && force !== 'deadline';
 }

@@ -59,6 +59,7 @@ export function buildMachineNode(view: PoolView, member: Member): MachineNode | 
       maxEvictRetries: machine.spec.maxEvictRetries,
       minReadySeconds: spec.minReadySeconds,
       isDrainForced: isDrainForced(machine),
+      isForcedIfBroken: true,
       problemConditions: machine.spec.nodeConditions,
       wantedTaints: spec.template.spec.nodeTemplate?.spec?.taints,
       isTaintedByManager: member.set.metadata?.annotations?.[marks.preferNoSchedule] !== undefined,

@@ -3,7 +3,8 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { isDrainedByMachineController } from '@gardener-inplace/node-state/internal';
-import type { PoolPolicy } from '../../policy/policy.js';
+import { hasDrainLimit, type MachineDrainSettings } from '../../drain/force.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import type { PoolSnapshot } from './snapshot.js';
 
 type Controllers = Pick<PoolSnapshot, 'leader' | 'isMachineControllerRunning'>;
@@ -37,19 +38,29 @@ export function isDrainedByGardener(
   return isMachineControllerRunning && isDrainedByMachineController(nodeMarks);
 }
 
+/** A policy, with what a node's Machine adds to it. */
+interface DrainPolicy extends PoolPolicy {
+  /** When the Machine's own limits delete the remaining pods. Absent if they do not. */
+  readonly machineLimitMilliseconds?: number;
+}
+
 /**
  * The policy as it applies to the drain of one Machine. The Machine's own timeout comes first, and
  * machine-controller-manager always deletes the remaining pods when the timeout has passed.
  */
 export function drainPolicyForMachine(
   { leader }: Controllers,
-  machineSpec: { readonly drainTimeout?: string | undefined },
-  policy: PoolPolicy,
-): PoolPolicy {
+  machineSpec: MachineDrainSettings,
+  poolPolicy: PoolPolicy,
+): DrainPolicy {
   const timeout = durationMilliseconds(machineSpec.drainTimeout ?? '');
-  return {
-    ...policy,
+  const policy: PoolPolicy = {
+    ...poolPolicy,
     ...(timeout.ok && { drainTimeoutMilliseconds: timeout.value }),
     ...(leader === 'machine-controller-manager' && { onDrainTimeout: 'force' }),
   };
+
+  const resolved = resolvePolicy(policy);
+  if (!hasDrainLimit(resolved, machineSpec)) return policy;
+  return { ...policy, machineLimitMilliseconds: resolved.drainTimeoutMilliseconds };
 }

@@ -71,4 +71,13 @@ describe('drainPolicyForMachine', () => {
       });
     },
   );
+
+  it.each([
+    { machine: {}, limit: undefined },
+    { machine: { drainTimeout: '2m' }, limit: 120_000 },
+    { machine: { maxEvictRetries: 3 }, limit: 60_000 },
+  ])('deletes pods after $limit ms for the Machine $machine', ({ machine, limit }) => {
+    const applied = drainPolicyForMachine({ leader: ours }, machine, { drainTimeout: '1m' });
+    expect(applied.machineLimitMilliseconds).toBe(limit);
+  });
 });
