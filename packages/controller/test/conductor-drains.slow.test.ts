@@ -96,19 +96,19 @@ it.each([
   },
 );
 
-it('does not hand a pod over at a configured timeout if a proxy has answered its evictions', async () => {
+it('does not hand a pod over by force if a proxy has answered its evictions', async () => {
   pool.cluster.faults.add({
     match: { subresource: 'eviction' },
     effect: { type: 'error', code: 404, message: '404 page not found' },
   });
-  await pool.start({ policy: { drainTimeout: '1m' } });
+  await pool.start({ policy: { drainTimeout: '1m', onDrainTimeout: 'force' } });
   await pool.wait(120_000);
   expect([pool.selections, hasPod(), isCordoned()]).toEqual([[], true, true]);
 });
 
-it('hands a pod over at a configured timeout if a webhook has refused its evictions', async () => {
+it('hands a pod over by force if a webhook has refused its evictions', async () => {
   refuseEvictions(429);
-  await pool.start({ policy: { drainTimeout: '4m' } });
+  await pool.start({ policy: { drainTimeout: '3m', onDrainTimeout: 'force' } });
   await pool.wait(150_000);
   expect(pool.selections).toEqual([]);
   await pool.wait(60_000);

@@ -55,8 +55,8 @@ describe.each(programs)('%s', (program) => {
   );
 
   it.each<[PoolPolicy, number]>([
-    [{ drainTimeout: '2h' }, 1],
-    [{ updateTimeout: '2h' }, 0],
+    [{ drainDespiteImpossibleBudgets: true }, 1],
+    [{ drainTimeout: '2h' }, 0],
   ])('says of %j %d times in a rollout that it deletes protected pods', async (policy, times) => {
     pool = await startAnyPool(program, policy);
     await pool.start();

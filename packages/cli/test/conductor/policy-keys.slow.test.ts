@@ -61,11 +61,11 @@ it.each(policyFlags)('the help of --%s agrees with the schema of the policy', (f
 it.each([
   [
     'roll gpu --yes',
-    'drainTimeout: 2h',
+    'drainDespiteImpossibleBudgets: true',
     0,
-    /^warning: drainTimeout lets a drain delete protected pods/,
+    /^warning: drainDespiteImpossibleBudgets lets a drain delete protected pods/,
   ],
-  ['roll gpu --yes', '{ drainTimeout: 2h, onDrainTimeout: wait }', 0, /^$/],
+  ['roll gpu --yes', 'drainTimeout: 2h', 0, /^$/],
   ['roll gpu --yes', 'drainPodSelector: none', 1, /GEP-0031.*POLICY_INVALID/],
   ['status', 'drainPodSelector: none', 1, /GEP-0031.*POLICY_INVALID/],
 ])('%s with the policy %s exits with %d', async (line, stdin, code, stderr) => {
@@ -83,8 +83,10 @@ it.each(['controller', 'conductor --pools gpu'])(
   async (words) => {
     const { stderr } = await runCommand(
       `manifests ${words} --image inplace:1 -n tools --policy -`.split(' '),
-      { stdin: 'drainTimeout: 2h' },
+      { stdin: 'drainDespiteImpossibleBudgets: true' },
     );
-    expect(stderr).toMatch(/^warning: drainTimeout lets a drain delete protected pods/);
+    expect(stderr).toMatch(
+      /^warning: drainDespiteImpossibleBudgets lets a drain delete protected pods/,
+    );
   },
 );

@@ -141,8 +141,6 @@ it.each<Spec>([
 });
 
 it.each<[Spec, string]>([
-  [{ policy: { drainTimeout: '2h' } }, 'delete protected pods (deprecated)'],
-  [{ policy: { drainTimeoutMilliseconds: 1 } }, 'delete protected pods'],
   [{ policy: { drainDespiteImpossibleBudgets: true } }, 'delete protected pods'],
   [{ policy: { drainPodSelector: 'etcd' } }, 'a label named etcd'],
   [{ policy: { replaceUnhealthy: true } }, 'has no effect'],
@@ -167,10 +165,10 @@ it.each<[Spec, string]>([
 });
 
 it.each(['status', 'explain workers', 'plan', 'simulate'])(
-  '%s says once that a bare drainTimeout deletes pods',
+  '%s says once that an override of budgets deletes pods',
   async (command) => {
     const { stdout, stderr } = await inplace(
-      poolWith({ policy: { drainTimeout: '2h' } }),
+      poolWith({ policy: { drainDespiteImpossibleBudgets: true } }),
       ...command.split(' '),
     );
     expect(`${stdout}${stderr}`.match(/delete protected pods/g)).toHaveLength(1);

@@ -25,11 +25,6 @@ it.each<[Partial<InPlacePoolSpec>, number, string]>([
   [{ kubernetesVersion: '1.35.0' }, 1, 'would skip a minor version'],
   [{ policy: { canary: 0, soak: '1h' } }, 1, 'spec.policy.soak: needs a canary'],
   [{ orchestrationType: 'Manual', policy: { canary: 2 } }, 0, 'spec.policy: canary has no effect'],
-  [
-    { policy: { drainTimeout: '2h' } },
-    0,
-    'spec.policy: drainTimeout lets a drain delete protected pods',
-  ],
   [{ policy: { drainDespiteImpossibleBudgets: true } }, 0, 'set onDrainTimeout to give-back'],
   [
     { policy: { drainPodSelector: 'app: web' } },

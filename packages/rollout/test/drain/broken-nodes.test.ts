@@ -13,14 +13,19 @@ const withoutMachines: readonly Kind[] = [
 ];
 
 const longAgo = '2020-01-01T00:00:00Z';
-const readOnly = { type: 'ReadonlyFilesystem', status: 'True', lastTransitionTime: longAgo } as const;
+const readOnly = {
+  type: 'ReadonlyFilesystem',
+  status: 'True',
+  lastTransitionTime: longAgo,
+} as const;
 const notReady = { type: 'Ready', status: 'False', lastTransitionTime: longAgo } as const;
 const unreachable = { ...notReady, status: 'Unknown' } as const;
 const having = (...conditions: Condition[]) => ({ status: { conditions } });
 const outOfService = {
   spec: { taints: [{ key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' }] },
 };
-const forceAdvice = 'to force its drain, power it off and add the taint node.kubernetes.io/out-of-service';
+const forceAdvice =
+  'to force its drain, power it off and add the taint node.kubernetes.io/out-of-service';
 
 const database = podOf('StatefulSet', 'db', first);
 const terminating: Pod = {
@@ -91,7 +96,9 @@ describe.each(withoutMachines)('a node that breaks during its drain in %s', (kin
   });
 
   it('is given back once it has recovered, if its drain has timed out', () => {
-    const pool = blockedDrain(kind, { drainTimeout: '10m' }).change(first, having(notReady)).run(15);
+    const pool = blockedDrain(kind, { drainTimeout: '10m' })
+      .change(first, having(notReady))
+      .run(15);
     expect(pool.change(first, having(ready)).run(2).state()).toBe('');
   });
 });

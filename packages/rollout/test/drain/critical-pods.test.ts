@@ -35,7 +35,7 @@ const refused = (uid: string) => ({
 });
 const closedBefore = [budget({ most: 1, missing: 1, closed: at(-60) })];
 const closedSince = [budget({ most: 1, missing: 1, closed: at(1) })];
-const configuredTimeout = { drainTimeout: '2h' };
+const configuredTimeout = { spec: { drainTimeout: '2h' } };
 
 interface Facts extends Partial<PoolSnapshot> {
   readonly policy?: PoolPolicy;
@@ -147,21 +147,21 @@ describe('a critical pod', () => {
       'keeps its grace period after the deadline',
       121,
       [store],
-      { policy: configuredTimeout },
+      { machine: configuredTimeout },
       'end store',
     ],
     [
       'keeps it if its eviction was refused',
       130,
       [store],
-      { budgets: closedSince, policy: configuredTimeout, ...refused('store') },
+      { budgets: closedSince, machine: configuredTimeout, ...refused('store') },
       'end store',
     ],
     [
       'is removed if the caller never ends it',
       246,
       [store],
-      { budgets: closedSince, policy: configuredTimeout, ...refused('store') },
+      { budgets: closedSince, machine: configuredTimeout, ...refused('store') },
       'remove store',
     ],
     [
@@ -175,7 +175,7 @@ describe('a critical pod', () => {
       'goes last if the timeout overrides that budget',
       0,
       [app, store],
-      { budgets: closedBefore, policy: configuredTimeout },
+      { budgets: closedBefore, machine: configuredTimeout },
       'evict app',
     ],
     [

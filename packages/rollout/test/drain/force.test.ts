@@ -66,7 +66,11 @@ describe('a drain with a timeout of ten minutes', () => {
       isForcedIfBroken: false,
       reason: undefined,
     },
-    { rule: 'is not forced by a problem of a ready node', node: readyButReadOnly, reason: undefined },
+    {
+      rule: 'is not forced by a problem of a ready node',
+      node: readyButReadOnly,
+      reason: undefined,
+    },
     {
       rule: 'is forced by a read-only file system once the node is not ready',
       node: nodeWith(readOnly, condition('Ready', 'False', 0)),
@@ -113,7 +117,14 @@ describe('a drain with a timeout of ten minutes', () => {
       reason: 'deadline',
     },
   ])('$rule', ({ rule: _, reason, ...facts }) => {
-    const usual = { isRequested: false, isForcedIfBroken: true, isMeltdown: false, node: healthy, since: now, now };
+    const usual = {
+      isRequested: false,
+      isForcedIfBroken: true,
+      isMeltdown: false,
+      node: healthy,
+      since: now,
+      now,
+    };
     expect(forceReason({ ...usual, timeoutMilliseconds: 600_000, ...facts })).toBe(reason);
   });
 });
@@ -128,8 +139,18 @@ describe('a condition that will force a drain', () => {
       machine: true,
       plain: false,
     },
-    { rule: 'does not count on an unreachable node', node: unreachable, machine: false, plain: false },
-    { rule: 'counts on a node that is out of service', node: outOfService, machine: true, plain: true },
+    {
+      rule: 'does not count on an unreachable node',
+      node: unreachable,
+      machine: false,
+      plain: false,
+    },
+    {
+      rule: 'counts on a node that is out of service',
+      node: outOfService,
+      machine: true,
+      plain: true,
+    },
   ])('$rule', ({ node, machine, plain }) => {
     expect({
       machine: hasForceCondition(node, { isForcedIfBroken: true }),

@@ -67,7 +67,6 @@ const repeat = (times: number, happens: () => void): void =>
 describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s', (kind, it) => {
   // Without `onDrainTimeout`, the pod is deleted a minute early, for its grace period.
   describe.each<[PoolPolicy, number]>([
-    [{ drainTimeout: '10m' }, 0],
     [{ drainTimeout: '10m', drainDespiteImpossibleBudgets: true }, 0],
     [{ drainTimeout: '10m', onDrainTimeout: 'force' }, 2],
   ])('under %j uses force after ten minutes of eviction attempts', (policy, later) => {
@@ -107,7 +106,7 @@ describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s
   });
 
   it('deletes no pod under the shortest timeout while evictions fail', () => {
-    const pool = cordoned(kind, { drainTimeout: '0s' });
+    const pool = cordoned(kind, { drainTimeout: '0s', onDrainTimeout: 'force' });
     answered(pool, 3, 'throttled', 'slow down');
     expect(pool.drained()).toEqual([]);
     expect(minutesLeft(pool)).toBeLessThanOrEqual(3);
@@ -127,7 +126,7 @@ describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s
   });
 
   it('keeps its note small', () => {
-    const pool = cordoned(kind, { drainTimeout: '2h' });
+    const pool = cordoned(kind, { onDrainTimeout: 'force' });
     repeat(30, () => [up(pool, 0), down(pool, 5)]);
     expect(pool.node(first).metadata?.annotations?.[marks.drain]?.length).toBeLessThan(800);
   });

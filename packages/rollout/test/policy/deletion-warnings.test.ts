@@ -7,11 +7,10 @@ import { kinds } from '../stories/kinds.js';
 
 describe.each<[PoolPolicy, readonly string[]]>([
   [{}, []],
-  [{ drainTimeout: '2h' }, ['drainTimeout']],
-  [{ drainTimeoutMilliseconds: 0 }, ['drainTimeoutMilliseconds']],
+  [{ drainTimeout: '2h' }, []],
   [{ drainDespiteImpossibleBudgets: ['apps/web'] }, ['drainDespiteImpossibleBudgets']],
   [{ drainDespiteImpossibleBudgets: [] }, []],
-  [{ drainTimeout: '2h', onDrainTimeout: 'give-back' }, []],
+  [{ drainDespiteImpossibleBudgets: true, onDrainTimeout: 'give-back' }, []],
 ])('%j deletes protected pods through %j', (policy, keys) => {
   it.each(Object.entries(kinds))('says the report of %s', (_, create) => {
     const pool = create(policy, 2);
@@ -29,7 +28,9 @@ describe.each<[PoolPolicy, readonly string[]]>([
 });
 
 it('a pool that drains no pod deletes none', () => {
-  expect(policyWarnings({ drainTimeout: '2h', drainPodSelector: 'none' }, 'nodes')).toEqual([]);
+  expect(
+    policyWarnings({ drainDespiteImpossibleBudgets: true, drainPodSelector: 'none' }, 'nodes'),
+  ).toEqual([]);
 });
 
 it('a Lease does not turn a resolved default into a configured timeout', () => {

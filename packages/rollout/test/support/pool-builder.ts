@@ -43,6 +43,21 @@ export function poolBeforeUpdate({
   };
 }
 
+/** Gives every machine a timeout of its own, at which its drain deletes the remaining pods. */
+export function withMachineTimeout(pool: PoolSnapshot, drainTimeout = '2h'): PoolSnapshot {
+  const inTemplate = <Owner extends MachineDeployment | MachineSet>(owner: Owner): Owner => {
+    const { template } = owner.spec;
+    const spec = { ...template?.spec, drainTimeout };
+    return { ...owner, spec: { ...owner.spec, template: { ...template, spec } } };
+  };
+  return {
+    ...pool,
+    deployments: pool.deployments.map(inTemplate),
+    machineSets: pool.machineSets.map(inTemplate),
+    machines: pool.machines.map((each) => ({ ...each, spec: { ...each.spec, drainTimeout } })),
+  };
+}
+
 const deployment = (
   deploymentName: string,
   className: string,

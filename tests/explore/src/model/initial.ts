@@ -111,14 +111,14 @@ const deploymentOf = (
     },
     template: {
       metadata: { labels: { name } },
-      spec: { class: { kind: 'MachineClass', name: 'v2' }, ...evictionRetries(evictions) },
+      spec: { class: { kind: 'MachineClass', name: 'v2' }, ...drainLimit(evictions) },
     },
   },
 });
 
 /** Two retries are enough, unless only the deadline is meant to end the eviction attempts. */
-const evictionRetries = (evictions: Configuration['evictions']): object =>
-  evictions === 'are always refused' ? {} : { maxEvictRetries: 2 };
+const drainLimit = (evictions: Configuration['evictions']): object =>
+  evictions === 'are always refused' ? { drainTimeout: '24h' } : { maxEvictRetries: 2 };
 
 function oldSet(subject: Subject, deployment: MachineDeployment): Stored {
   const before = withClass(deployment, 'v1');

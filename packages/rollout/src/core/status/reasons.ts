@@ -2,7 +2,13 @@
 // update, and the time after that.
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { describeDrainBlocker } from '../../drain/budgets.js';
-import { hasForceCondition, isUnreachable, outOfServiceTaint, reportsNotReady, reportsReadOnly } from '../../drain/force.js';
+import {
+  hasForceCondition,
+  isUnreachable,
+  outOfServiceTaint,
+  reportsNotReady,
+  reportsReadOnly,
+} from '../../drain/force.js';
 import { permanentDrainBlocker } from '../../drain/override.js';
 import { holdBlocker } from '../../node/hold.js';
 import { readyMarkSince } from '../../node/other-programs.js';

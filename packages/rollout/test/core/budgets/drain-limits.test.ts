@@ -36,10 +36,7 @@ function stepAfter(seconds: number, { policy = {}, machine = {}, ...facts }: Dra
   return plan.evict.length > 0 ? 'evicted' : 'waits';
 }
 
-describe.each<[string, (drainTimeout: string) => Drain]>([
-  ['the policy', (drainTimeout) => ({ policy: { drainTimeout } })],
-  ['the machine', (drainTimeout) => ({ machine: { spec: { drainTimeout } } })],
-])('a drain timeout in %s', (_, stating) => {
+describe('a drain timeout on the machine', () => {
   it.each<[string, number, Drain, string]>([
     ['48h', 3 * hour, refused(540), 'evicted'],
     ['48h', 47 * hour, refused(8460), 'evicted'],
@@ -54,8 +51,19 @@ describe.each<[string, (drainTimeout: string) => Drain]>([
     ['15s', 25, { evictions: {} }, 'evicted'],
     ['30s', 10, refused(1), 'evicted'],
     ['30s', 15, refused(1), 'deleted'],
-  ])('of %s, after %d s with %j: %s', (timeout, seconds, facts, step) => {
-    expect(stepAfter(seconds, { ...stating(timeout), ...facts })).toBe(step);
+  ])('of %s, after %d s with %j: %s', (drainTimeout, seconds, facts, step) => {
+    expect(stepAfter(seconds, { machine: { spec: { drainTimeout } }, ...facts })).toBe(step);
+  });
+});
+
+describe('a drain timeout in the policy', () => {
+  it.each<[string, number, Drain, string]>([
+    ['48h', 48 * hour, refused(8640), 'evicted'],
+    ['48h', 48 * hour + 1, refused(8640), 'given back'],
+    ['0s', 1, refused(1), 'evicted'],
+    ['0s', 21, refused(1), 'given back'],
+  ])('of %s, after %d s with %j: %s', (drainTimeout, seconds, facts, step) => {
+    expect(stepAfter(seconds, { policy: { drainTimeout }, ...facts })).toBe(step);
   });
 });
 

@@ -21,6 +21,7 @@ function clockOf(facts: DrainFacts): DrainClock {
 }
 
 const limit = { drainTimeout: '10m' } as const;
+const machineLimit = { settings: limit } as const;
 const force = { drainTimeout: '10m', onDrainTimeout: 'force' } as const;
 const gap = (from: number, to: number) => ({ from: at(from), to: at(to) });
 
@@ -286,13 +287,20 @@ describe('whether the drain waits for an operator to restart a pod', () => {
 
 describe('the minutes that do not count toward a deletion', () => {
   it.each<Row<number>>([
-    { rule: 'are none if the timeout deletes no pods', now: 9, policy: {}, expected: 0 },
+    {
+      rule: 'are none if the timeout deletes no pods',
+      now: 9,
+      policy: limit,
+      member: {},
+      expected: 0,
+    },
     { rule: 'are the whole drain if no attempt is known', now: 9, expected: 9 },
-    { rule: 'are measured under force', now: 9, policy: force, expected: 9 },
+    { rule: 'are measured under force', now: 9, policy: force, member: {}, expected: 9 },
     {
       rule: 'are measured under an override',
       now: 9,
       policy: { drainDespiteImpossibleBudgets: true },
+      member: {},
       expected: 9,
     },
     {
@@ -310,7 +318,7 @@ describe('the minutes that do not count toward a deletion', () => {
     {
       rule: 'begin after one minute with a short timeout',
       now: 9,
-      policy: { drainTimeout: '1m' },
+      member: { settings: { drainTimeout: '1m' } },
       note: { askedAt: at(7.5) },
       expected: 1.5 - 1 / 3,
     },
@@ -349,7 +357,7 @@ describe('the minutes that do not count toward a deletion', () => {
       expected: 3,
     },
   ])('$rule', (row) => {
-    const { evictionAttempts, startedAt } = clockOf({ policy: limit, ...row });
+    const { evictionAttempts, startedAt } = clockOf({ member: machineLimit, ...row });
     expect(toMinutes(evictionAttempts.skipGaps(startedAt))).toBeCloseTo(row.expected);
   });
 });
@@ -459,6 +467,8 @@ describe('what is noted about eviction attempts', () => {
       expected: { askedAt: at(30), gaps: [gap(4, 7), ...laterGaps, gap(25 + 1 / 3, 30)] },
     },
   ])('$rule', (row) => {
-    expect(clockOf({ policy: limit, ...row }).evictionAttempts.noteChanges).toEqual(row.expected);
+    expect(clockOf({ member: machineLimit, ...row }).evictionAttempts.noteChanges).toEqual(
+      row.expected,
+    );
   });
 });

@@ -26,10 +26,12 @@ const readyCondition = (status: 'False' | 'Unknown', changedAt: number) => ({
   conditions: [{ type: 'Ready', status, lastTransitionTime: at(changedAt) }],
 });
 
-const limit = { drainTimeout: '10m' } as const;
-const giveBack = { ...limit, onDrainTimeout: 'give-back' } as const;
-const force = { ...limit, onDrainTimeout: 'force' } as const;
-const wait = { ...limit, onDrainTimeout: 'wait' } as const;
+const timeout = { drainTimeout: '10m' } as const;
+/** A Machine whose own timeout deletes pods. */
+const limit = { settings: timeout } as const;
+const giveBack = { ...timeout, onDrainTimeout: 'give-back' } as const;
+const force = { ...timeout, onDrainTimeout: 'force' } as const;
+const wait = { ...timeout, onDrainTimeout: 'wait' } as const;
 const override = { drainDespiteImpossibleBudgets: true } as const;
 
 const usedUp = pod('web', { budget: 'used-up' });
@@ -323,46 +325,46 @@ describe('a drain whose evictions have been refused until now', () => {
     {
       rule: 'deletes nothing while a limit leaves more time than the pod needs',
       now: 8.9,
-      policy: limit,
+      member: limit,
       expected: {},
     },
     {
       rule: 'deletes early enough for the grace period under a limit',
       now: 9,
-      policy: limit,
+      member: limit,
       expected: { withGrace: ['web'] },
     },
     {
       rule: 'deletes at once after a limit',
       now: 10.1,
-      policy: limit,
+      member: limit,
       expected: { force: 'deadline', atOnce: ['web'] },
     },
     {
       rule: 'counts as forced after a limit even if the node is empty',
       now: 10.1,
-      policy: limit,
+      member: limit,
       pods: [],
       expected: { force: 'deadline' },
     },
     {
       rule: 'leaves a gap out of a limit',
       now: 10.1,
-      policy: limit,
+      member: limit,
       note: { askedAt: at(10), gaps: [{ from: at(2), to: at(5) }] },
       expected: {},
     },
     {
       rule: 'deletes nothing after a limit while evictions fail with errors',
       now: 30,
-      policy: limit,
+      member: limit,
       responses: { web: response(30, { outcome: 'error' }) },
       expected: {},
     },
     {
       rule: 'deletes nothing after a limit if one budget is impossible',
       now: 30,
-      policy: limit,
+      member: limit,
       pods: [impossible, pod('db')],
       expected: {},
     },
@@ -430,15 +432,16 @@ describe('a drain whose evictions have been refused until now', () => {
       expected: { force: 'asked', atOnce: ['web'] },
     },
     {
-      rule: 'deletes at once on a node that has been down for five minutes',
+      rule: "deletes at once on a Machine's node that has been down for five minutes",
       now: 6,
+      member: { settings: { isForcedIfBroken: true } },
       nodeStatus: readyCondition('False', 0),
       expected: { force: 'not-ready', atOnce: ['web'] },
     },
     {
       rule: 'deletes nothing on an unreachable node',
       now: 30,
-      policy: limit,
+      member: limit,
       nodeStatus: readyCondition('Unknown', 0),
       expected: {},
     },
@@ -452,7 +455,7 @@ describe('a drain whose evictions have been refused until now', () => {
     {
       rule: "deletes nothing once the kubelet's Lease has expired",
       now: 30,
-      policy: limit,
+      member: limit,
       hasExpiredLease: true,
       expected: { force: 'deadline' },
     },
@@ -472,7 +475,7 @@ describe('a drain whose evictions have been refused until now', () => {
 describe('whether a running pod is protected', () => {
   it.each<Row<boolean>>([
     { rule: 'it is by default', expected: true },
-    { rule: 'it is not under a limit', policy: limit, expected: false },
+    { rule: 'it is not under a limit', member: limit, expected: false },
     { rule: 'it is not if a user forces the drain', member: forcedByUser, expected: false },
     {
       rule: 'it is beside a terminating pod',
@@ -494,8 +497,8 @@ describe('the deadline of a drain that made progress at minute 3', () => {
     { rule: 'counts from the progress under give-back', policy: giveBack, expected: 13 },
     { rule: 'never comes under wait', policy: wait, expected: Infinity },
     { rule: 'counts from the progress under force, plus the gaps', policy: force, expected: 15 },
-    { rule: 'counts from the start under a limit, plus the gaps', policy: limit, expected: 12 },
-    { rule: 'is not known during a gap', now: 12, policy: limit, expected: Infinity },
+    { rule: 'counts from the start under a limit, plus the gaps', member: limit, expected: 12 },
+    { rule: 'is not known during a gap', now: 12, member: limit, expected: Infinity },
     {
       rule: 'ignores gaps on an unreachable node under force',
       now: 12,
@@ -506,13 +509,13 @@ describe('the deadline of a drain that made progress at minute 3', () => {
     {
       rule: 'ignores gaps on an unreachable node under a limit',
       now: 12,
-      policy: limit,
+      member: limit,
       nodeStatus: readyCondition('Unknown', 0),
       expected: 10,
     },
     {
       rule: 'does not run while the node leaves its load balancers',
-      policy: limit,
+      member: limit,
       annotations: { [marks.drainNotBefore]: at(9) },
       expected: Infinity,
     },
@@ -589,11 +592,11 @@ describe('whether a drain that made progress at minute 3 waits for a volume', ()
     },
     { rule: 'it does not after that', now: 15.1, policy: giveBack, expected: false },
     { rule: 'it does not wait for ever under wait', now: 15.1, policy: wait, expected: false },
-    { rule: 'it does until two minutes after a limit', now: 12, policy: limit, expected: true },
+    { rule: 'it does until two minutes after a limit', now: 12, member: limit, expected: true },
     {
       rule: 'it does not after that, despite the progress',
       now: 12.1,
-      policy: limit,
+      member: limit,
       expected: false,
     },
     {
@@ -698,7 +701,7 @@ describe('a pod without a response just after a limit', () => {
       expected: 'deleted',
     },
   ])('$rule', (row) => {
-    const { plan } = planStep({ now: 10.1, policy: limit, note: { askedAt: at(10) }, ...row });
+    const { plan } = planStep({ now: 10.1, member: limit, note: { askedAt: at(10) }, ...row });
     const actions = [...plan.evict.map(() => 'evicted'), ...plan.end.map(() => 'deleted')];
     expect(actions).toEqual([row.expected]);
   });
@@ -808,7 +811,7 @@ describe('the note of a drain', () => {
     {
       rule: 'gets no progress under a limit',
       now: 5,
-      policy: limit,
+      member: limit,
       note: { askedAt: at(5) },
       expected: {},
     },
@@ -874,13 +877,13 @@ describe('the note of a drain', () => {
     {
       rule: 'gets the time of an attempt after the evictions',
       now: 1,
-      policy: limit,
+      member: limit,
       expected: { after: { since, askedAt: at(1) } },
     },
     {
       rule: 'gets that time before the evictions if responses are not kept',
       now: 1,
-      policy: limit,
+      member: limit,
       responses: 'not kept',
       expected: { before: { since, askedAt: at(1) } },
     },

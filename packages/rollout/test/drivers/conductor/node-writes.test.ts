@@ -59,6 +59,8 @@ function cordonedNode(options: NodeOptions = {}): Node {
   };
 }
 
+const outOfService: NodeOptions = { ready: 'Unknown', taint: 'node.kubernetes.io/out-of-service' };
+
 const pod: Pod = {
   metadata: {
     namespace: 'lab',
@@ -169,8 +171,14 @@ describe('a conductor that may evict', () => {
     { rule: 'evicts the pods of its node', pods: [pod], writes: ['evict'] },
     { rule: 'checks an empty node, and then selects it', writes: ['check-drained', 'select'] },
     {
-      rule: 'selects a node that is down without a check, so that Gardener deletes its pods',
+      rule: 'evicts the pods of a node that is not ready',
       node: { ready: 'False' },
+      pods: [pod],
+      writes: ['evict'],
+    },
+    {
+      rule: 'selects a node that is out of service without a check, so that Gardener deletes its pods',
+      node: outOfService,
       pods: [pod],
       writes: ['select'],
     },
@@ -192,8 +200,8 @@ describe('a conductor that may evict', () => {
       writes: [],
     },
     {
-      rule: 'does not select a node that is down while a workload may be failing on an updated one',
-      node: { ready: 'False' },
+      rule: 'does not select that node while a workload may be failing on an updated one',
+      node: outOfService,
       pods: [pod, recoveredPod],
       ...suspectedFailure,
       writes: [],
@@ -238,7 +246,7 @@ describe('a node with a pod that is due to be deleted', () => {
     { rule: 'goes to Gardener if no pod is protected', hasProtectedPod: false, handOver: 'forced' },
     { rule: 'is kept while another pod is protected', hasProtectedPod: true, handOver: 'not-yet' },
   ])('$rule', ({ hasProtectedPod, handOver }) => {
-    const nodes = [cordonedNode({ ready: 'False' })];
+    const nodes = [cordonedNode(outOfService)];
     const snapshot = { pool: 'gpu', lease: undefined, nodes, pods: [pod], budgets: [] };
     const { rollout } = decideConductor({ ...snapshot, evictions: {} }, {}, now, { drains: true });
     const member = rollout.nodes[0]!;

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import { planPool } from '../../../src/index.js';
 import { trimPod } from '../../../src/drain/trim-pod.js';
-import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
+import { pod, poolBeforeUpdate, withMachineTimeout } from '../../support/pool-builder.js';
 import { askedUntil, drive } from '../../support/pool-driver.js';
 
 describe.each(['shipped', 'gep'] as const)(
@@ -71,7 +71,7 @@ it('deletes a pod without setting its DisruptionTarget condition a second time',
     }),
   ];
   const snapshot = askedUntil({ ...pool.world.snapshot(), pods: pods.map(trimPod) }, pool.now());
-  const writes = planPool(snapshot, { drainTimeout: '2h' }, pool.now()).flatMap(
+  const writes = planPool(withMachineTimeout(snapshot), {}, pool.now()).flatMap(
     (decision) => decision.writes,
   );
   expect(

@@ -3,7 +3,7 @@ import { marks } from '@gardener-inplace/api';
 import { attemptPatch, readiness } from '@gardener-inplace/node-state/agent';
 import { formatRecord } from '../../../src/core/record/record.js';
 import { readRecord } from '../../../src/public/machines.js';
-import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
+import { pod, poolBeforeUpdate, withMachineTimeout } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
 const labels = ['candidate-for-update', 'selected-for-update', 'update-result'].map(
@@ -116,10 +116,11 @@ describe('since when a node is emptied', () => {
   const drainedSlowly = (): PoolDriver => {
     const start = poolBeforeUpdate({ nodes: 1 });
     const web = pod('web', 'node-01');
-    return drive(
-      { ...start, pods: [web], evictions: { [web.metadata?.uid ?? '']: held.uid } },
-      { drainTimeout: '2h' },
-    );
+    return drive({
+      ...withMachineTimeout(start),
+      pods: [web],
+      evictions: { [web.metadata?.uid ?? '']: held.uid },
+    });
   };
 
   it.each(['yesterday', '{'])(

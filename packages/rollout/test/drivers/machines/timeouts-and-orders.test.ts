@@ -3,7 +3,7 @@ import { type Machine, type Node, resources } from '@gardener-inplace/api';
 import { attemptPatch, readiness } from '@gardener-inplace/node-state/agent';
 import { explain, planPool, type Write } from '../../../src/index.js';
 import { planNodeDrain } from '../../../src/drivers/machines/plan.js';
-import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
+import { pod, poolBeforeUpdate, withMachineTimeout } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
 const result = 'node.machine.sapcloud.io/update-result';
@@ -24,10 +24,10 @@ describe('timeouts', () => {
       evictions: blocked,
     });
     start.settle();
-    const pool = drive(
-      { ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) },
-      { drainTimeout: '2h' },
-    );
+    const pool = drive({
+      ...withMachineTimeout(start.world.snapshot()),
+      nodes: start.world.snapshot().nodes.map(withoutStatus),
+    });
     pool.settle();
     expect(planNodeDrain(pool.world.snapshot(), {}, pool.now(), 'node-01')?.force).toBeUndefined();
     pool.run(121);

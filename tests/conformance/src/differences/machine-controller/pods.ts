@@ -35,7 +35,20 @@ function evictionsInTime(test: CaseInput): number {
   return maxEvictRetries === undefined ? drainTimeoutSeconds / 20 : 0;
 }
 
+/** The cases list no `Ready` condition for a node that is ready. */
+function isReadyAndReadOnly(test: CaseInput): boolean {
+  if (test.area !== 'drain-plan') return false;
+  const conditions = fieldsOf(test).machines?.[0]?.status?.conditions ?? [];
+  const statusOf = (type: string) => conditions.find((each) => each.type === type)?.status;
+  return statusOf('ReadonlyFilesystem') === 'True' && (statusOf('Ready') ?? 'True') === 'True';
+}
+
 export const podDifferences: readonly Difference[] = [
+  {
+    mark: 'a-ready-node-is-not-forced',
+    when: isReadyAndReadOnly,
+    expected: () => ({ forced: false, error: false, condition: { reason: 'DrainSuccessful' } }),
+  },
   { mark: 'finished-pods-stay', when: (test) => podsIn(test).some(isFinished), expected: asked },
   {
     mark: 'terminating-pods-are-waited-for',

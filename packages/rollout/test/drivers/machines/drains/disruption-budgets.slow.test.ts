@@ -269,18 +269,7 @@ describe('at the drain deadline', () => {
   };
   it.each<[string, object, PoolPolicy, readonly string[]]>([
     ['nobody stated: no budget is overridden', usedUp, {}, []],
-    [
-      'that somebody stated: a budget that is used up is',
-      usedUp,
-      { drainTimeoutMilliseconds: 7_200_000 },
-      ['osd-node-01'],
-    ],
-    [
-      'that somebody stated: one that never allows anything is not',
-      impossible,
-      { drainTimeoutMilliseconds: 7_200_000 },
-      [],
-    ],
+    ['that the policy states: no budget is overridden', usedUp, { drainTimeout: '2h' }, []],
     [
       'where the policy says so: one that never allows anything is',
       impossible,

@@ -3,7 +3,7 @@ import { type Pod } from '@gardener-inplace/api';
 import { drainLimits, planDrain } from '../../../../src/drain.js';
 import { explain, planPool } from '../../../../src/index.js';
 import { planNodeDrain } from '../../../../src/drivers/machines/plan.js';
-import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
+import { pod, poolBeforeUpdate, withMachineTimeout } from '../../../support/pool-builder.js';
 import { drive } from '../../../support/pool-driver.js';
 
 const evicting = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
@@ -56,7 +56,10 @@ describe('workloads that are moved in their own time', () => {
   });
 
   it('nothing is forced before a configured deadline, and the move does not hold the node for ever', () => {
-    const pool = evacuating({ drainTimeout: '2h' });
+    const pool = drive({
+      ...withMachineTimeout(poolBeforeUpdate({ nodes: 2 })),
+      pods: [virtualMachine('vm')],
+    });
     pool.settle();
     pool.run(120);
     expect(pool.writes.filter(({ verb }) => verb === 'delete')).toEqual([]);

@@ -4,7 +4,7 @@ import { drainLimits, planDrain } from '../../../../src/drain.js';
 import { exclusiveClaims } from '../../../../src/public/drains.js';
 import { type EvictionAnswer, explain, planPool } from '../../../../src/index.js';
 import { planNodeDrain } from '../../../../src/drivers/machines/plan.js';
-import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
+import { pod, poolBeforeUpdate, withMachineTimeout } from '../../../support/pool-builder.js';
 import { askedUntil, drive } from '../../../support/pool-driver.js';
 
 const now = '2026-11-30T12:00:00Z';
@@ -60,10 +60,10 @@ describe('drains', () => {
     const leaving = {
       metadata: { name: 'web', namespace: 'default', uid: 'uid-web', deletionTimestamp: now },
     };
-    const pool = drive(
-      { ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01', leaving)] },
-      { drainTimeout: '2h' },
-    );
+    const pool = drive({
+      ...withMachineTimeout(poolBeforeUpdate({ nodes: 1 })),
+      pods: [pod('web', 'node-01', leaving)],
+    });
     pool.settle();
     pool.run(120);
     expect([pool.phases(), pool.writes.filter(({ verb }) => verb === 'delete')]).toEqual([
@@ -129,11 +129,11 @@ describe('drains', () => {
     ['not ready', { type: 'Ready', status: 'False' }, 'not-ready'],
     ['read-only', { type: 'ReadonlyFilesystem', status: 'True' }, 'read-only'],
   ] as const)(
-    'a node that has been %s for five minutes is emptied by force',
+    'a node that is down and has been %s for five minutes is emptied by force',
     (_, condition, reason) => {
       const pool = drive({ ...refusing('blocked', 'budget') });
       pool.settle();
-      const conditions = [{ type: 'Ready', status: 'True' as const }].filter(
+      const conditions = [{ type: 'Ready', status: 'False' as const }].filter(
         ({ type }) => type !== condition.type,
       );
       const age = (minutes: number) => ({
@@ -248,13 +248,13 @@ describe('drains', () => {
     });
     pool.settle();
     pool.pass(121);
-    const asked = askedUntil(pool.world.snapshot(), pool.now());
-    const next = planNodeDrain(asked, { drainTimeout: '2h' }, pool.now(), 'node-01');
+    const asked = askedUntil(withMachineTimeout(pool.world.snapshot()), pool.now());
+    const next = planNodeDrain(asked, {}, pool.now(), 'node-01');
     expect(next).toMatchObject({ isDrained: false, force: 'deadline' });
     expect(next?.remove.map(({ metadata }) => metadata?.name)).toEqual(['web']);
-    expect(
-      planPool(asked, { drainTimeout: '2h' }, pool.now()).map(({ kind, why }) => [kind, why]),
-    ).toEqual([['drain', 'the drain deadline has passed']]);
+    expect(planPool(asked, {}, pool.now()).map(({ kind, why }) => [kind, why])).toEqual([
+      ['drain', 'the drain deadline has passed'],
+    ]);
   });
 
   it('the node is marked ready only when the volumes of pods that left are detached; shared ones are not waited for', () => {

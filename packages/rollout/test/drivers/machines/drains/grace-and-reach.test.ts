@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { explain, type PoolSnapshot } from '../../../../src/index.js';
 import { planNodeDrain } from '../../../../src/drivers/machines/plan.js';
-import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
+import { pod, poolBeforeUpdate, withMachineTimeout } from '../../../support/pool-builder.js';
 import { askedUntil, drive } from '../../../support/pool-driver.js';
 
 const minute = 60;
@@ -34,8 +34,8 @@ function planAt(
   });
   pool.settle();
   const plan = planNodeDrain(
-    askedUntil({ ...pool.world.snapshot(), pods }, at(minutes)),
-    { drainTimeout: '2h' },
+    askedUntil({ ...withMachineTimeout(pool.world.snapshot()), pods }, at(minutes)),
+    {},
     at(minutes),
     'node-01',
   );
@@ -87,8 +87,11 @@ describe('the grace period of a pod', () => {
       ],
     };
     const [node] = explain(
-      { ...poolBeforeUpdate({ nodes: 1 }), pods: [named('runner', 180, owned)] },
-      { drainTimeout: '2h' },
+      {
+        ...withMachineTimeout(poolBeforeUpdate({ nodes: 1 })),
+        pods: [named('runner', 180, owned)],
+      },
+      {},
       at(0),
     ).nodes;
     expect(node?.notes).toEqual([

@@ -25,10 +25,12 @@ export function drainPlan({
   drainTimeoutSeconds,
   maxEvictRetries,
 }: DrainCase): object {
-  const machines = told.map((machine) => ({
-    ...machine,
-    spec: { ...(maxEvictRetries === undefined ? {} : { maxEvictRetries }), ...machine.spec },
-  }));
+  // Upstream's flags delete pods. Here only the limits of a Machine do that.
+  const limits = {
+    ...(drainTimeoutSeconds !== undefined && { drainTimeout: `${drainTimeoutSeconds}s` }),
+    ...(maxEvictRetries !== undefined && { maxEvictRetries }),
+  };
+  const machines = told.map((machine) => ({ ...machine, spec: { ...limits, ...machine.spec } }));
   const copied = machines[0]?.status?.conditions ?? [];
   const own = (form?.status?.conditions ?? []).filter(
     ({ type }) => !copied.some((each) => each.type === type),
@@ -39,16 +41,11 @@ export function drainPlan({
     ...form,
     status: { conditions: [...copied, ...own, ...(isTold ? [] : [selected])] },
   };
-  const policy =
-    drainTimeoutSeconds === undefined
-      ? {}
-      : { drainTimeoutMilliseconds: drainTimeoutSeconds * 1000 };
   const scene = sceneOf({ machines, nodes: [node] });
-  const plan = planNodeDrain(scene, policy, now, node.name);
+  const plan = planNodeDrain(scene, {}, now, node.name);
   const status = decided(scene, {
     kinds: ['repair', 'drain', 'mark-ready', 'acknowledge'],
     rounds: 5,
-    policy,
   }).after.machines[0]?.status;
   return {
     error: false,
