@@ -187,19 +187,16 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly loadBalancerDelay?: string;
   /**
-   * How long a drain may go on without progress, or after its window has closed. A timeout on the
-   * node's Machine takes precedence. If this field or the Machine sets a timeout and
-   * `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that
-   * cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. Setting this
-   * field without `onDrainTimeout` is deprecated. Default: not set, and a drain times out after two
-   * hours without progress.
+   * How long a drain may go on without progress, or after its window has closed, until
+   * `onDrainTimeout` applies. A timeout on the node's Machine takes precedence. Default: not set,
+   * and a drain times out after two hours without progress.
    */
   readonly drainTimeout?: string;
   /**
    * What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait`
    * keeps draining. `force` deletes the remaining pods, whatever protects them. Default: not set,
-   * and the node is uncordoned unless a setting such as `drainTimeout` or
-   * `drainDespiteImpossibleBudgets` deletes its pods.
+   * and the node is uncordoned unless `drainDespiteImpossibleBudgets` or a limit on its Machine
+   * deletes its pods.
    */
   readonly onDrainTimeout?: 'give-back' | 'wait' | 'force';
   /**
