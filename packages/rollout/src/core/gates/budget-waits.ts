@@ -26,8 +26,8 @@ export function impossibleDrainBlocker(
   member: RolloutNode,
 ): Blocker | undefined {
   const { disruptions } = rollout;
-  // machine-controller-manager deletes the pods that it cannot evict. So its drain begins only while
-  // none of the budgets is used up.
+  // machine-controller-manager deletes the pods that it cannot evict. So its drain begins only
+  // while none of the budgets is used up.
   const isLeftToManager = !disruptions.facts.canGiveBack;
 
   for (const eviction of disruptions.on(member.name)) {
