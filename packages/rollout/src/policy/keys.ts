@@ -161,9 +161,8 @@ export const policyKeys = {
   },
   maxUnavailable: {
     value: share,
-    help: "Maximum number of the pool's nodes that are unavailable at once.",
+    help: "Maximum number of the pool's nodes that are unavailable at once. Nodes that you select keep to `manualMaximumParallel` instead.",
     otherwise: 'what each MachineDeployment allows, or 1 under `roll` and without Gardener',
-    ignoredBy: { 'by-hand': 'a manual pool uses manualMaximumParallel instead' },
   },
   maxUnavailablePer: {
     value: byLabel(5, 'numbers of nodes, such as { example.com/rack: 1 }', count(1)),
@@ -182,7 +181,7 @@ export const policyKeys = {
   manualMaximumParallel: {
     value: count(),
     help: "Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers `maxUnavailable`. A provider's machine controller ignores it, and drains every node that you select.",
-    otherwise: 'no limit',
+    otherwise: '`maxUnavailable` without Gardener, and no limit in a Shoot',
     ignoredBy: { nodes: 'the pool is automatic' },
   },
   vocabulary: {
@@ -295,7 +294,7 @@ export const policyKeys = {
   },
   maximumParallelEvictions: {
     value: count(),
-    help: 'Maximum number of evictions in progress on one node.',
+    help: 'Maximum number of evictions in progress on one node. A pod with attachable volumes counts until it is gone or stuck.',
     default: 10,
     isResolved: true,
   },

@@ -86,7 +86,16 @@ function ignoredKeysInManualPool(policy: PoolPolicy, driver: DriverName): readon
   return [
     ...ignoredKeys(policy, driver).filter(({ key }) => key !== 'manualMaximumParallel'),
     ...ignoredKeys(policy, 'by-hand'),
+    ...findIgnoredLimit(policy, driver),
   ];
+}
+
+/** In a manual pool, `maxUnavailable` is only the default of `manualMaximumParallel`. */
+function findIgnoredLimit(policy: PoolPolicy, driver: DriverName): readonly IgnoredKey[] {
+  // A Shoot's pool has no such default, as in Gardener.
+  const isUsedAsDefault = driver === 'nodes' && policy.manualMaximumParallel === undefined;
+  if (policy.maxUnavailable === undefined || isUsedAsDefault) return [];
+  return [{ key: 'maxUnavailable', why: 'a manual pool uses manualMaximumParallel instead' }];
 }
 
 function describeIgnoredKey({ key, why }: IgnoredKey): PolicyWarning {

@@ -114,6 +114,15 @@ describe('keys without effect', () => {
     expect(warnings).toMatchObject([{ detail }]);
   });
 
+  it.each([
+    ['nodes', { maxUnavailable: 2 }, 0],
+    ['nodes', { maxUnavailable: 2, manualMaximumParallel: 3 }, 1],
+    ['machines', { maxUnavailable: 2 }, 1],
+    ['machines', { manualMaximumParallel: 3 }, 0],
+  ] as const)('in a manual pool under %s with %j are %i', (driver, policy, count) => {
+    expect(policyWarnings(policy, driver, 'Manual')).toHaveLength(count);
+  });
+
   it('are not looked up for a misspelt driver', () => {
     expect(() => policyWarnings({}, 'conductor' as never)).toThrow(
       'driver must be one of machines, manual, nodes',
