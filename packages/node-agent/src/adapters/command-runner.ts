@@ -3,6 +3,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { type FileHandle, mkdir, open, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { dropCutOffLine } from '@gardener-inplace/api/internal';
 import type {
   CommandRequest,
   CommandResult,
@@ -93,12 +94,6 @@ type CommandEnd = Omit<CommandResult, 'output'>;
 const relayIntervalMilliseconds = 1000;
 const cutBackIntervalMilliseconds = 20;
 const syncDeadlineMilliseconds = 600_000;
-
-/**
- * Matches the first word of an output whose beginning was cut off. That word is dropped, because it
- * may be the rest of a signed URL, which could not be recognized and redacted.
- */
-const cutOffWord = /^\S{1,8192}\s/;
 
 /**
  * Creates a runner that uses the given files. They hold the output and the trace of one command, so
@@ -294,7 +289,7 @@ async function collectOutput(runner: Runner, attempt: string): Promise<string> {
 
   const { bytes } = await readEndOfOutput(file);
   const isComplete = bytes.length < outputBytes.kept;
-  return isComplete ? bytes.toString() : bytes.toString().replace(cutOffWord, '');
+  return isComplete ? bytes.toString() : dropCutOffLine(bytes.toString());
 }
 
 /** Writes `SESSION ATTEMPT` to a file. The ID of the session is that of its first process. */

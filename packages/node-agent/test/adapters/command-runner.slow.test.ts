@@ -196,8 +196,8 @@ describeOnLinux('the OS update command', () => {
     expect(output.endsWith('xend\n')).toBe(true);
   });
 
-  it('leaves out a word whose start is cut off, because the rest of a signed URL could not be redacted', async () => {
-    const line = `GET https://images.example.com/os?sig=${'s'.repeat(1500)}`;
+  it('leaves out a line whose start is cut off, because the rest of it could not be redacted', async () => {
+    const line = `+ flash ${'s'.repeat(1500)} hunter2`;
     const command = script('loud', `for count in $(seq 60); do echo '${line}'; done`);
     const { output } = await commands.run(request(command), signal);
     expect(new Set(output.trim().split('\n'))).toEqual(new Set([line]));
