@@ -93,7 +93,7 @@ export interface ConductorOptions {
   readonly onApplied?: ((plan: ConductorPlan, snapshot: ConductorSnapshot) => void) | undefined;
   /**
    * Called after each hook, and when a check fails, fails differently or passes again. `output` is
-   * the end of what a failed command has printed, and may hold secrets.
+   * the end of what a failed command has printed, without secrets.
    */
   readonly onAnswer?:
     | ((call: Call, answer: CallAnswer, output: string | undefined) => void)

@@ -1,5 +1,6 @@
 // Handles the failed requests of a pool's loop: it waits out an outage, or ends the run with the
 // error. It also knows why the program is not ready.
+import { redact } from '@gardener-inplace/api/internal';
 import { type Clock, type KubeError, StartError } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import type { Step } from '../loop/driver.js';
@@ -69,7 +70,8 @@ export function createFailureHandler(options: FailureOptions): FailureHandler {
 
     // The loop goes on without a node that refuses every write, so a warning is enough.
     if (!step.isRecord) {
-      if (!isConflictOrGone) onWarning(`${step.subject.toLowerCase()}: ${error.message}; retrying`);
+      const warning = `${step.subject.toLowerCase()}: ${redact(error.message)}; retrying`;
+      if (!isConflictOrGone) onWarning(warning);
       return;
     }
 
@@ -112,7 +114,7 @@ export function createFailureHandler(options: FailureOptions): FailureHandler {
     const mayRetry = !options.stopping.aborted && !isDryRun;
     if (!mayRetry || outage.failed() >= outageMilliseconds) return endWithError(error);
     whyNotReady = why;
-    onWarning(`${warning}; retrying`);
+    onWarning(`${redact(warning)}; retrying`);
   }
 
   return {

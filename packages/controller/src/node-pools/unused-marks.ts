@@ -1,6 +1,7 @@
 // Looks after the marks that a conductor sets ahead of a selection: a taint, a request to stage and
 // a cordon. It remembers which of them the server denies, and takes them back when the run ends.
 import { marks, type Node, resources } from '@gardener-inplace/api';
+import { redact } from '@gardener-inplace/api/internal';
 import {
   type Clock,
   isKubeError,
@@ -126,7 +127,7 @@ export function createUnusedMarks({
     let failure: string | undefined;
     for (let attempt = 0; attempt < maxWithdrawAttempts && !signal.aborted; attempt += 1) {
       failure = await withdrawOnce(signal).catch((error: unknown) => {
-        if (isKubeError(error)) return error.message;
+        if (isKubeError(error)) return redact(error.message);
         if (signal.aborted) return 'the server did not answer in time';
         throw error;
       });
