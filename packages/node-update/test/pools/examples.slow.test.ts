@@ -98,6 +98,14 @@ describe.each(['reboot', 'apt', 'dnf', 'zypper'])('%s.yaml, without pending pack
   });
 });
 
+it("the manual's reboot pool has the upToDate of the example", () => {
+  const path = join(import.meta.dirname, '../../../../docs/without-gardener/reboot.md');
+  const [, sample = ''] =
+    /```yaml file=reboot.yaml\n([^]*?)```/.exec(readFileSync(path, 'utf8')) ?? [];
+  const { upToDate } = poolsIn('reboot')[0]!.spec;
+  expect(parseYamlDocuments(sample)).toMatchObject([{ value: { spec: { upToDate } } }]);
+});
+
 const booted = (image: string | null): string =>
   JSON.stringify({ status: { booted: { image: image && { image: { image } } } } });
 const jq = `exec ${process.execPath} -e 'const found = process.argv[1].split(".").slice(1).reduce((at, key) => at?.[key], JSON.parse(fs.readFileSync(0))); console.log(found); process.exit(found ? 0 : 1)' "$2"`;
