@@ -54,7 +54,7 @@ describe.each(planners)('under %s', (_, Planner) => {
     [
       'a grace period that the drain timeout cuts short',
       [slow(first, 300)],
-      { drainTimeout: '45m' },
+      { drainTimeout: '45m', onDrainTimeout: 'force' },
       1,
     ],
     ["a DaemonSet's pod", [slow(first, 90, {}, 'DaemonSet')], {}, 1],

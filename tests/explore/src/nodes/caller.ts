@@ -73,7 +73,12 @@ export function planOf(
   };
   return subject.planNodes(
     snapshot,
-    { ...policyOf(configuration), maxUnavailable: configuration.maxUnavailable },
+    {
+      ...policyOf(configuration),
+      maxUnavailable: configuration.maxUnavailable,
+      // Without a Machine's limits, only force ends a drain whose evictions are refused.
+      ...(configuration.evictions !== undefined && { onDrainTimeout: 'force' }),
+    },
     timeOf(clock),
     options,
   );
