@@ -507,7 +507,7 @@ spec:
                     maxUnavailable:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no update starts. Default: `1`. The value is a whole number or a percentage such as 25%. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no update starts. Default: `1`. The value is a whole number or a percentage such as 25%."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^\d{1,9}%$
@@ -577,7 +577,7 @@ spec:
                         - rule: type(self) == string || self == 0
                           message: needs a unit, as in 600s or 10m
                     drainTimeout:
-                      description: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. That use is deprecated. Default: not set, and a drain times out after two hours without progress. The value is a duration such as 90s, 1h30m or 2d."
+                      description: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. Default: not set, and a drain times out after two hours without progress. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -635,7 +635,7 @@ spec:
                     maximumParallelEvictions:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of evictions in progress on one node. Default: `10`."
+                      description: "Maximum number of evictions in progress on one node. A pod with attachable volumes counts until it is gone or stuck. Default: `10`."
                       type: integer
                   x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:

@@ -16,6 +16,7 @@ import type {
 } from '@gardener-inplace/rollout';
 import type { Call, PoolKind } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
+import type { DrainPolicy } from './drain-risks.js';
 
 /**
  * A pool of any kind. An empty policy as an argument means that the user gave none. If a kind of
@@ -87,7 +88,7 @@ export interface PoolMember {
    * Returns the policy as it applies to the node's drain. Undefined if it is unknown how that drain
    * ends.
    */
-  drainPolicy(policy: PoolPolicy): PoolPolicy | undefined;
+  drainPolicy(policy: PoolPolicy): DrainPolicy | undefined;
 }
 
 /** The state of a pool, whose messages already name the commands to run. */

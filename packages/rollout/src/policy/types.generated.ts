@@ -109,9 +109,9 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly order?: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
   /**
-   * Maximum number of the pool's nodes that are unavailable at once. Default: what each
-   * MachineDeployment allows, or 1 under `roll` and without Gardener. No effect for nodes that you
-   * select.
+   * Maximum number of the pool's nodes that are unavailable at once. Nodes that you select keep to
+   * `manualMaximumParallel` instead. Default: what each MachineDeployment allows, or 1 under `roll`
+   * and without Gardener.
    */
   readonly maxUnavailable?: IntOrString;
   /**
@@ -131,7 +131,8 @@ export interface PoolPolicy extends RolloutSchedule {
   /**
    * Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers
    * `maxUnavailable`. A provider's machine controller ignores it, and drains every node that you
-   * select. Default: no limit. No effect for automatic pools.
+   * select. Default: `maxUnavailable` without Gardener, and no limit in a Shoot. No effect for
+   * automatic pools.
    */
   readonly manualMaximumParallel?: number;
   /**
@@ -237,7 +238,10 @@ export interface PoolPolicy extends RolloutSchedule {
    * before it fails. Default: `3`. No effect for `roll`.
    */
   readonly maximumRejectedResults?: number;
-  /** Maximum number of evictions in progress on one node. Default: `10`. */
+  /**
+   * Maximum number of evictions in progress on one node. A pod with attachable volumes counts until
+   * it is gone or stuck. Default: `10`.
+   */
   readonly maximumParallelEvictions?: number;
 }
 
@@ -304,7 +308,10 @@ export interface ResolvedPolicy extends CanonicalPolicy {
    * before it fails.
    */
   readonly maximumRejectedResults: number;
-  /** Maximum number of evictions in progress on one node. */
+  /**
+   * Maximum number of evictions in progress on one node. A pod with attachable volumes counts until
+   * it is gone or stuck.
+   */
   readonly maximumParallelEvictions: number;
   /** Whether the drain timeout was configured, or is the default. */
   readonly isDrainTimeoutStated?: boolean;

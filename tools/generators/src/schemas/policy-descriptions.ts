@@ -40,7 +40,7 @@ const descriptions: Readonly<Record<string, string>> = {
   vocabulary:
     'Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Default: `gep`.',
   drainTimeout:
-    'How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. That use is deprecated. Default: not set, and a drain times out after two hours without progress.',
+    'How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. Default: not set, and a drain times out after two hours without progress.',
   drainPodSelector:
     "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: not set, and all pods are drained.",
   updateTimeout:
