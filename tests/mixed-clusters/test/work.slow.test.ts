@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import { playWork, workStoryOf } from '../src/work/play.js';
 
 const { WORK_SEED: first, WORK_SEEDS: count } = process.env;
-const isShort = first === undefined && count === undefined && !process.env['FULL_MATRIX'];
-const length = isShort ? 8 : Number(count ?? (first === undefined ? 32 : 1));
+const usualCount = process.env['FULL_MATRIX'] ? 32 : 8;
+const length = first === undefined ? Number(count ?? usualCount) : Number(count ?? 1);
 const seeds = Array.from({ length }, (_, index) => Number(first ?? 1) + index);
 
 function titleOf(seed: number): string {

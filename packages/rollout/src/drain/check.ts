@@ -33,7 +33,8 @@ export interface DrainCheckOptions {
   /**
    * The pods for which the nodes wait before their drain. `all`: those with a do-not-disturb
    * annotation or without a controller, as in an InPlacePool, under `runNodeRollout` and under
-   * `roll`. `marked`: as in a Shoot's automatic pool. Default: `none`, as when you select the nodes.
+   * `roll`. `marked`: as in a Shoot's automatic pool. Default: `none`, as when you select the
+   * nodes.
    */
   readonly podHolds?: 'all' | 'marked' | 'none' | undefined;
   /**

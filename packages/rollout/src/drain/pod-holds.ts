@@ -70,7 +70,7 @@ export function readPodHold(pod: Pod, rules: PodHoldRules): PodHold | undefined 
   };
 }
 
-/** In a Shoot, an annotation for an autoscaler delays a pool only if its owner has asked for that. */
+/** An annotation for an autoscaler delays a Shoot's pool only if its owner has asked for that. */
 function findCountingAnnotation(pod: Pod, { scope, timeout, time }: PodHoldRules) {
   const countsOnlyOurs = scope === 'marked' && timeout === undefined;
   if (countsOnlyOurs && !hasOurDoNotDisturbAnnotation(pod)) return undefined;

@@ -68,9 +68,9 @@ export interface DrainRisk {
      */
     | 'LONG_GRACE_PERIOD'
     /**
-     * Blocks: the pod has no controller, so its node waits until it is gone. Only delays if the pod
-     * runs to completion. Disrupts if that wait has a limit, or if the node does not wait. Fix: Save
-     * its work and delete it, or run it from a Deployment, StatefulSet or Job.
+     * Blocks: the pod has no controller, so its node waits until it is gone. Only delays if the
+     * pod runs to completion. Disrupts if that wait has a limit, or if the node does not wait.
+     * Fix: Save its work and delete it, or run it from a Deployment, StatefulSet or Job.
      */
     | 'BARE_POD'
     /**

@@ -16,7 +16,7 @@ import type { LongWait, RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { describeHoldingPod, listHolds } from './holding-pods.js';
 
-/** How long a node waits for a pod before the pool needs manual action. The first turn is as long. */
+/** How long a node waits for a pod until the pool needs manual action, and how long turns last. */
 const patience = 6 * 60 * minute;
 
 /** This keeps the record small. */

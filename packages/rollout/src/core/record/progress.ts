@@ -126,10 +126,10 @@ export interface RolloutProgress {
    */
   readonly closed?: readonly ClosedNode[] | undefined;
   /**
-   * The nodes that have left the line, because they wait for a pod that shows no sign of ending. It
-   * outlasts a new target.
+   * The nodes that have left the line, because they wait for a pod that shows no sign of ending.
+   * It outlasts a new target.
    *
-   * Written by `gates/long-waits.ts`. An entry is removed when its node no longer waits for the pod.
+   * Written by `gates/long-waits.ts`. An entry is removed when its pod is no longer waited for.
    */
   readonly longWaits?: readonly LongWait[] | undefined;
   /**

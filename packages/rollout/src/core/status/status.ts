@@ -30,8 +30,8 @@ export interface PoolStatus {
   /**
    * What needs manual action: a failure or an invalid pool at once, a workload that fails on
    * updated nodes after ten minutes, an unplanned wait once the pool has made no progress for an
-   * hour, and a pod that has held its node for six hours. No decision depends on it. It has a `node`
-   * if it is about one.
+   * hour, and a pod that has held its node for six hours. No decision depends on it. It has a
+   * `node` if it is about one.
    */
   readonly needsPerson: (Blocker & { readonly node?: string }) | undefined;
   /** Only while an application fails on updated nodes, or a cordon of its way back is left. */
