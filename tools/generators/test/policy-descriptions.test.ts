@@ -41,9 +41,8 @@ describe('what kubectl explain says about an InPlacePool', () => {
     const ignored = pathsWhere((_, description) =>
       description.includes('no effect if `orchestrationType` is `Manual`'),
     );
-    expect(ignored).toEqual(
-      expect.arrayContaining(['spec.policy.window', 'spec.policy.maxUnavailable']),
-    );
+    expect(ignored).toEqual(expect.arrayContaining(['spec.policy.window', 'spec.policy.canary']));
+    expect(ignored).not.toContain('spec.policy.maxUnavailable');
     expect(ignored).not.toContain('spec.policy.checks');
   });
 });

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { candidate, gpuNode, type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 describe("an agent's failure message of 100 kB", () => {
-  const message = `disk full${'\n\u001B[31mno space left, giving up'.repeat(3300)}`;
+  const message = `disk full${'\n\u001Bcno space left, giving up'.repeat(3300)}`;
   let shoot: ShootCluster;
   beforeEach(async () => {
     shoot = await startShootCluster(['b']);

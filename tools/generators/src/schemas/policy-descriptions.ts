@@ -41,6 +41,8 @@ const descriptions: Readonly<Record<string, string>> = {
     'Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Default: `gep`.',
   drainTimeout:
     'How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. Default: not set, and a drain times out after two hours without progress.',
+  onDrainTimeout:
+    'What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them. Default: not set, and the node is uncordoned unless `drainDespiteImpossibleBudgets` deletes its pods.',
   drainPodSelector:
     "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: not set, and all pods are drained.",
   updateTimeout:
