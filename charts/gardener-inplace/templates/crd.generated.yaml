@@ -589,7 +589,7 @@ spec:
                         - give-back
                         - wait
                         - force
-                      description: "What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them. Default: not set, and the node is uncordoned unless `drainDespiteImpossibleBudgets` or a limit on its Machine deletes its pods."
+                      description: "What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them. Default: not set, and the node is uncordoned unless `drainDespiteImpossibleBudgets` deletes its pods."
                       type: string
                     drainPodSelector:
                       description: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: not set, and all pods are drained."

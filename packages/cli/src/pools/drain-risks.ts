@@ -6,6 +6,7 @@ import {
   type DrainCheckOptions,
   type DrainRisk,
   type NodeObjects,
+  type PoolPolicy,
 } from '@gardener-inplace/rollout';
 import type { drainPolicyForMachine } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
@@ -14,7 +15,7 @@ import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nowOf } from '../run-options.js';
-import type { Pool } from './pool.js';
+import type { Pool, PoolMember } from './pool.js';
 
 /** A policy, with what a node's Machine adds to it, if the node has one. */
 export type DrainPolicy = ReturnType<typeof drainPolicyForMachine>;
@@ -25,11 +26,24 @@ export interface DrainRules extends Pick<DrainCheckOptions, 'podHolds'> {
   readonly policy: DrainPolicy | undefined;
 }
 
-/** Returns the pods for which the nodes of a pool wait before their drain. */
-export function podHoldsOf(pool: Pool, isConducted: boolean): DrainRules['podHolds'] {
-  if (isConducted) return 'all';
-  if (pool.isAuto !== true || pool.gardenerSelects !== undefined) return 'none';
-  return pool.kind === 'machinedeployment' ? 'marked' : 'all';
+/** @param isConducted whether `roll` selects the pool's nodes */
+export function drainRulesOf(
+  member: PoolMember,
+  userPolicy: PoolPolicy,
+  isConducted: boolean,
+): DrainRules {
+  if (!isConducted)
+    return { policy: member.drainPolicy(userPolicy), podHolds: podHoldsOf(member.pool) };
+
+  // The policy of `roll` says how long pods are waited for, even if it says nothing about drains.
+  const policy = member.pool.policy(userPolicy);
+  const holdPolicy = policy.podHoldTimeout === undefined ? undefined : policy;
+  return { policy: member.drainPolicy(policy) ?? holdPolicy, podHolds: 'all' };
+}
+
+function podHoldsOf({ isAuto, gardenerSelects, kind }: Pool): DrainRules['podHolds'] {
+  if (isAuto !== true || gardenerSelects !== undefined) return 'none';
+  return kind === 'machinedeployment' ? 'marked' : 'all';
 }
 
 /**

@@ -9,7 +9,7 @@ import { Problem } from '../problem/problem.js';
 import { helpWithSuggestion } from '../problem/suggestions.js';
 import type { LoadedPools } from './cluster-objects.js';
 import { isBeingRolled } from './conductor-state.js';
-import { type DrainRules, podHoldsOf } from './drain-risks.js';
+import { type DrainRules, drainRulesOf } from './drain-risks.js';
 import { isNodeArgument } from './find-node.js';
 import { availablePoolsHelp } from './find-pool.js';
 import type { Pool, PoolMember } from './pool.js';
@@ -67,8 +67,8 @@ function targetsInPool(
     node: member.name,
     pool: pool.name,
     needsUpdate: needsUpdate(member),
-    policy: member.drainPolicy(policy),
-    podHolds: member.marks.selected ? 'none' : podHoldsOf(pool, isConducted),
+    ...drainRulesOf(member, policy, isConducted),
+    ...(member.marks.selected && { podHolds: 'none' }),
   }));
 }
 

@@ -11,7 +11,7 @@ import type { Call } from '../command-line/command.js';
 import { addAdviceToForecast } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools } from './cluster-objects.js';
-import { findDrainRisks, podHoldsOf } from './drain-risks.js';
+import { drainRulesOf, findDrainRisks } from './drain-risks.js';
 import { adviceFor } from './pool-advice.js';
 import type { Pool } from './pool.js';
 
@@ -95,11 +95,9 @@ function findPendingRisks(
   { policy, rollout, isConducted }: PoolForecast,
 ): readonly DrainRisk[] {
   const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
-  if (pending.length === 0) return [];
-  return findDrainRisks(call, objects, pending, {
-    policy: pool.members()[0]?.drainPolicy(policy),
-    podHolds: podHoldsOf(pool, isConducted),
-  });
+  const [member] = pool.members();
+  if (pending.length === 0 || member === undefined) return [];
+  return findDrainRisks(call, objects, pending, drainRulesOf(member, policy, isConducted));
 }
 
 /**

@@ -351,6 +351,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly isCounted?: ((node: Node) => boolean) | undefined;
   /** Whether a gate for single nodes keeps a waiting node from starting. Default: false. */
   readonly isBlocked?: ((node: Node) => boolean) | undefined;
+  /** Whether an overlapping pool keeps a waiting node back for now. A forecast omits this. */
+  readonly awaitsOtherPool?: ((node: RolloutNode) => boolean) | undefined;
   /** Returns why a waiting node should not become the canary yet. A forecast omits this. */
   readonly notYetCanary?: ((node: RolloutNode) => Blocker | undefined) | undefined;
   /** The `progress` that the previous call returned, if any. */

@@ -66,7 +66,7 @@ export function readPodHold(pod: Pod, rules: PodHoldRules): PodHold | undefined 
     mark: annotation && `${annotation.key}=${annotation.value}`,
     isJob,
     expiresAt,
-    timeout: rules.timeout ?? (isJob || isBare ? Infinity : defaultServiceTimeout),
+    timeout: rules.timeout ?? (runsToCompletion || isBare ? Infinity : defaultServiceTimeout),
   };
 }
 

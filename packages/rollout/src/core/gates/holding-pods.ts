@@ -70,6 +70,9 @@ export function endOfHolds(holds: readonly PodHold[], since: string): number {
 export const describeHoldingPod = (hold: PodHold): string =>
   `pod ${podName(hold.pod)} ${describeHold(hold)}`;
 
+export const othersFirstBlocker = (hold: PodHold): Blocker =>
+  blocked('HELD_BY_POD', `${describeHoldingPod(hold)}, so other nodes go first`);
+
 // Services, which do not end by themselves and are evicted after a timeout
 
 const listServices = (context: HoldContext, node: Node): readonly PodHold[] =>
@@ -81,19 +84,21 @@ const listServices = (context: HoldContext, node: Node): readonly PodHold[] =>
  * The timeout starts when the holds begin to delay the rollout. Counted from the start of the
  * rollout, it could pass before a window opens.
  *
- * @param room how many nodes may start now
+ * @param hasRoom whether a node could leave now if it had no pod to wait for
  */
 export function serviceHoldStart(
   context: StartContext,
   waiting: readonly RolloutNode[],
   storedSince: string | undefined,
-  room: number,
+  hasRoom: boolean,
 ): string | undefined {
   if (!waiting.some(({ node }) => listServices(context, node).length > 0)) return undefined;
   if (storedSince !== undefined) return storedSince;
 
-  const startable = waiting.filter(({ node }) => !context.isBlocked?.(node));
-  if (room <= 0 || startable.length === 0) return undefined;
+  const startable = waiting.filter(
+    ({ node }) => !context.isBlocked?.(node) || context.isSurplus?.(node),
+  );
+  if (!hasRoom || startable.length === 0) return undefined;
 
   // While an update runs, a blocked node may only be waiting for its end, and can still go first.
   const inLine = hasRunningUpdate(context) ? waiting : startable;
@@ -114,13 +119,12 @@ export function serviceHoldGate(
   const [first] = services;
   if (first === undefined) return undefined;
 
-  const cause = describeHoldingPod(first);
-  if (since === undefined) return blocked('HELD_BY_POD', `${cause}, so other nodes go first`);
+  if (since === undefined) return othersFirstBlocker(first);
 
   const end = endOfHolds(services, since);
   if (context.time >= end) return undefined;
 
   const until = timestamp(end);
   const help = `the node waits for the pod until ${formatTime(until)} at most`;
-  return blocked('HELD_BY_POD', cause, { help, until });
+  return blocked('HELD_BY_POD', describeHoldingPod(first), { help, until });
 }

@@ -2,18 +2,14 @@
 // ever. So it leaves the line and stays open while it has a pod that shows no sign of ending: one
 // that does not run to completion, or a job that has outlasted the node's turn. Closing the node
 // would be of no use until that pod is gone. After some hours, the pool asks for a user.
-import {
-  endHoldHelp,
-  isAwaitedToItsEnd,
-  isUnlimited,
-  type PodHold,
-} from '../../drain/pod-holds.js';
+import { endHoldHelp, isUnlimited, type PodHold } from '../../drain/pod-holds.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, compareStrings, podName } from '../../objects/helpers.js';
 import { formatTime, minute, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { LongWait, RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
+import { userRequestGate } from './gates.js';
 import { describeHoldingPod, listHolds } from './holding-pods.js';
 
 /** How long a node waits for a pod until the pool needs manual action, and how long turns last. */
@@ -32,8 +28,8 @@ interface Line {
   readonly nodes: readonly RolloutNode[];
   /** When each node that has a turn is closed, by name. */
   readonly turns: ReadonlyMap<string, { readonly since: string }>;
-  /** How many nodes may start now. */
-  readonly room: number;
+  /** Whether a node could leave now if it had no pod to wait for. */
+  readonly hasRoom: boolean;
 }
 
 interface LongWaits {
@@ -48,15 +44,27 @@ export function followLongWaits(
   progress: RolloutProgress,
   line: Line,
 ): LongWaits {
-  const earlier = new Map(progress.longWaits?.map((wait) => [wait.name, wait]));
   const turnLength = turnLengthOf(context, progress);
   const blockers = new Map<string, Blocker>();
   const waits: LongWait[] = [];
+  const ended: LongWait[] = [];
+
+  // A wait lasts as long as its pod, even while something else keeps the node out of the line.
+  for (const wait of progress.longWaits ?? []) {
+    const hold = findAwaitedHold(context, wait);
+    if (hold === undefined) {
+      ended.push(wait);
+    } else {
+      waits.push(wait);
+      blockers.set(wait.name, longWaitBlocker(hold));
+    }
+  }
 
   for (const { name, node } of line.nodes) {
+    if (blockers.has(name)) continue;
+
     const holds = listHolds(context, node).filter(isUnlimited);
     const found =
-      continueWait(holds, earlier.get(name)) ??
       waitForEndlessPod(context, holds, name, line) ??
       waitAfterTurn(context, holds, name, line, turnLength);
     if (found === undefined) continue;
@@ -67,7 +75,6 @@ export function followLongWaits(
 
   // A job has outlasted its turn and is gone. The pool's other jobs may take as long, and the next
   // turns have to outlast them, or a pool that is never idle would never finish.
-  const ended = [...earlier.values()].filter((wait) => !waits.includes(wait));
   const learned = ended.map((wait) => 2 * (wait.turnLength ?? 0));
   const longestTurn = Math.max(progress.turnLength ?? 0, ...learned);
 
@@ -86,9 +93,13 @@ interface Found {
   readonly wait: LongWait | undefined;
 }
 
-function continueWait(holds: readonly PodHold[], wait: LongWait | undefined): Found | undefined {
-  const hold = holds.find((each) => podKeyOf(each) === wait?.pod);
-  return hold && { hold, wait };
+/** Undefined if the node no longer waits for the pod. */
+function findAwaitedHold(context: StartContext, wait: LongWait): PodHold | undefined {
+  const member = context.nodeNamed(wait.name);
+  if (member?.state !== 'waiting') return undefined;
+
+  const holds = listHolds(context, member.node);
+  return holds.find((hold) => isUnlimited(hold) && podKeyOf(hold) === wait.pod);
 }
 
 /** The wait counts from when a node could start. Otherwise a closed window would raise an alert. */
@@ -96,11 +107,11 @@ function waitForEndlessPod(
   { now }: StartContext,
   holds: readonly PodHold[],
   name: string,
-  { room }: Line,
+  { hasRoom }: Line,
 ): Found | undefined {
   const hold = findOldest(holds.filter(({ isJob }) => !isJob));
   if (hold === undefined) return undefined;
-  return { hold, wait: room > 0 ? { name, pod: podKeyOf(hold), since: now } : undefined };
+  return { hold, wait: hasRoom ? { name, pod: podKeyOf(hold), since: now } : undefined };
 }
 
 function waitAfterTurn(
@@ -115,6 +126,16 @@ function waitAfterTurn(
 
   const hold = findOldest(holds);
   return hold && { hold, wait: { name, pod: podKeyOf(hold), since, turnLength } };
+}
+
+/** Whether the pod has already run for longer than a turn, and so is unlikely to end within one. */
+export function hasOutlivedTurn(
+  context: StartContext,
+  progress: RolloutProgress,
+  hold: PodHold,
+): boolean {
+  const age = context.time - Date.parse(hold.pod.metadata?.creationTimestamp ?? '');
+  return isUnlimited(hold) && age > turnLengthOf(context, progress);
 }
 
 /** The oldest pod is the most likely to have been forgotten. */
@@ -142,7 +163,7 @@ export function longWaitBlocker(hold: PodHold): Blocker {
   return blocked('HELD_BY_POD', cause, { help, until });
 }
 
-/** Names a pod that has held its node for hours, and whose hold has no known end. */
+/** Names a pod that has held its node for hours. */
 export function findOverdueHold(
   context: StartContext,
   progress: RolloutProgress,
@@ -155,8 +176,11 @@ export function findOverdueHold(
     const member = context.nodeNamed(wait.name);
     if (member === undefined || context.time < Date.parse(wait.since) + patience) continue;
 
+    // A user who holds the node or has set it aside is not waiting for its update.
+    if (userRequestGate(member.node, context) !== undefined) continue;
+
     const holds = listHolds(context, member.node);
-    const hold = findOldest(holds.filter(isAwaitedToItsEnd));
+    const hold = findOldest(holds.filter(isUnlimited));
     if (hold === undefined) continue;
 
     const waiting = `${wait.name} has been waiting since ${formatTime(wait.since)}`;

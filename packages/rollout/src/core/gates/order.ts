@@ -12,6 +12,7 @@ import { isCanaryNext } from '../proof/canaries.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { listHolds } from './holding-pods.js';
+import { hasOutlivedTurn } from './long-waits.js';
 
 /** Hosts that ask for an update within this time have asked together. */
 export const askedTogetherMilliseconds = 2 * minute;
@@ -31,8 +32,10 @@ const ranks = {
   closedWithoutLimit: 5,
   // It would have to wait for a pod.
   hasHoldingPod: 6,
+  // Its turn would probably be wasted on a pod that has been forgotten.
+  hasOldPod: 7,
   // Someone else's cordon stays after the update, and a canary has to take pods.
-  cordonedCanary: 7,
+  cordonedCanary: 8,
 };
 
 /** What earlier stages have found out about the nodes. */
@@ -51,7 +54,7 @@ export function sortByTurn(
   nodes: readonly Node[],
   { turns, firstInWindow, trialNodes }: Preferences,
 ): readonly Node[] {
-  const { context, tracks } = observation;
+  const { context, progress, tracks } = observation;
   const inPolicyOrder = orderCandidates(nodes, context);
   const picksCanary = isCanaryNext(observation);
 
@@ -65,6 +68,7 @@ export function sortByTurn(
     const isTracked = tracks.has(name);
     const isCordoned = node.spec?.unschedulable === true;
     if (picksCanary && isCordoned && !isTracked) return ranks.cordonedCanary;
+    if (holds.some((hold) => hasOutlivedTurn(context, progress, hold))) return ranks.hasOldPod;
     if (holds.length > 0) return ranks.hasHoldingPod;
     if (isTracked) return ranks.tracked;
     return trialNodes?.has(node) ? ranks.triesCanary : ranks.ordinary;

@@ -145,6 +145,7 @@ function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInpu
   const selectionBlocker = rollout.selectionBlocker();
   const startable = collectNodes([...capacity.withRoom, ...capacity.selectedByUser]);
   const surplus = lazy(() => findSurplusNodes(rollout, capacity.automatic));
+  const awaitingOtherPools = lazy(() => findNodesAwaitingOtherPools(rollout));
 
   return Object.assign(sharedStartInput(rollout), {
     pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
@@ -152,6 +153,7 @@ function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInpu
     freeForUsers: countFreeSlotsForUsers(rollout, capacity),
     isBlocked: (node: Node) => !startable.has(node),
     isCounted: alreadyCounted.size === 0 ? undefined : (node: Node) => alreadyCounted.has(node),
+    awaitsOtherPool: ({ node }: RolloutNode) => awaitingOtherPools().has(node),
     notYetCanary: (member: RolloutNode) => otherHostsBlocker(rollout, member),
     members: rollout.nodes,
     canGiveBack: rollout.disruptions.facts.canGiveBack !== false,
@@ -179,6 +181,13 @@ function countFreeSlotsForUsers(rollout: RolloutContext, capacity: Capacity): nu
   if (capacity.selectedByUser.length === 0) return undefined;
 
   return manualLimitOf(rollout) - listSlotHolders(rollout).length - capacity.minReadyWaits.length;
+}
+
+function findNodesAwaitingOtherPools(rollout: RolloutContext): ReadonlySet<Node> {
+  const candidates = rollout.nodes.filter(({ phase }) => phase === 'Candidate');
+  return collectNodes(
+    candidates.filter((member) => rollout.obstacleOf(member)?.code === 'OTHER_POOL_BUSY'),
+  );
 }
 
 /** Returns the wait for `minReadySeconds` that ends first, if such waits may hold up the pool. */

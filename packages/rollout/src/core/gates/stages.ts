@@ -3,6 +3,8 @@
 //
 // A node with jobs gets a turn before it starts: it is closed to new pods, so that the jobs can
 // finish. holding-pods.ts says for which pods a node waits.
+import { isUnlimited } from '../../drain/pod-holds.js';
+import type { Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
 import { countMissingCanaries } from '../proof/canaries.js';
@@ -10,7 +12,12 @@ import type { StartContext } from '../types.js';
 import { closeForJobs } from './closing.js';
 import { followTurns, yieldTurns } from './closing-turns.js';
 import { userRequestGate, zoneGate } from './gates.js';
-import { serviceHoldGate, serviceHoldStart } from './holding-pods.js';
+import {
+  listHolds,
+  othersFirstBlocker,
+  serviceHoldGate,
+  serviceHoldStart,
+} from './holding-pods.js';
 import { followLongWaits } from './long-waits.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone } from './order.js';
@@ -76,6 +83,7 @@ export const stages: readonly Stage[] = [
   // Whose turn is it?
   restoreTurns, // Sets `turns`.
   skipLongWaits, // Changes `turns`. Comes early, so that such a node keeps no zone waiting.
+  yieldToOtherPools, // Changes `turns`.
   applyZonesAndCanaryPlaces, // Sets `stored.zone`, `stagingPlaces`.
   applyNeighbourRules,
   awaitServices, // Reads `stored.zone`. Changes `turns`.
@@ -122,14 +130,48 @@ function restoreTurns(queue: Queue, { context, progress }: Observation): Partial
 
 /** Skips the nodes that wait, without a limit, for a pod that shows no sign of ending. */
 function skipLongWaits(queue: Queue, { context, progress }: Observation): Partial<Queue> {
-  const { blockers, stored } = followLongWaits(context, progress, queue);
+  const { blockers, stored } = followLongWaits(context, progress, {
+    nodes: queue.nodes,
+    turns: queue.turns,
+    hasRoom: hasRoom(queue, context),
+  });
   return {
     ...applyGateAndEndTurns(queue, (node) => blockers.get(nameOf(node))),
     ...store(queue, stored),
   };
 }
 
-/** A node that the gate refuses also loses its turn, because its jobs are not what it waits for. */
+/** A node that is removed instead of updated needs no free slot. */
+function hasRoom(
+  { room, freeSlots, selectionBlocker, nodes }: Queue,
+  { isSurplus }: StartContext,
+): boolean {
+  if (room > 0) return true;
+
+  const mayNodesGo = selectionBlocker === undefined && freeSlots >= 0;
+  return mayNodesGo && nodes.some(({ node }) => isSurplus?.(node) === true);
+}
+
+/**
+ * A turn also counts against the limits of overlapping pools. So no node waits for its jobs without
+ * a limit while one without such pods only waits for another pool, which may be waiting for us.
+ */
+function yieldToOtherPools(queue: Queue, { context }: Observation): Partial<Queue> {
+  const { awaitsOtherPool } = context;
+  if (awaitsOtherPool === undefined) return {};
+
+  const hasFreeNode = queue.nodes.some(
+    (member) => awaitsOtherPool(member) && listHolds(context, member.node).length === 0,
+  );
+  if (!hasFreeNode) return {};
+
+  return applyGateAndEndTurns(queue, (node) => {
+    const hold = listHolds(context, node).find(isUnlimited);
+    return hold && othersFirstBlocker(hold);
+  });
+}
+
+/** A node that the gate refuses also loses its turn and is opened. */
 function applyGateAndEndTurns(queue: Queue, gate: NodeGate): Partial<Queue> {
   const { nodes, skipped } = applyGate(queue, gate);
   const isRefused = (name: string): boolean => skipped.get(name) !== queue.skipped.get(name);
@@ -189,7 +231,12 @@ function awaitServices(queue: Queue, { context, progress }: Observation): Partia
   // Each zone gets a new timeout.
   const { zone } = queue.stored;
   const storedSince = zone === progress.zone ? progress.podHoldSince : undefined;
-  const podHoldSince = serviceHoldStart(context, eligibleNodes(queue), storedSince, queue.room);
+  const podHoldSince = serviceHoldStart(
+    context,
+    eligibleNodes(queue),
+    storedSince,
+    hasRoom(queue, context),
+  );
 
   return {
     ...applyGateAndEndTurns(queue, (node) => serviceHoldGate(context, node, podHoldSince)),
@@ -296,6 +343,16 @@ function unpickLateNodes({ picked, late }: Queue): Partial<Queue> {
  * Chooses the one wait of single nodes that the pool shows. A `selectionBlocker` is about the whole
  * pool instead, and starts.ts shows it first.
  */
-function chooseNodeWaitBlocker(queue: Queue): Partial<Queue> {
-  return { nodeWaitBlocker: queue.jobsBlocker ?? queue.windowBlocker ?? queue.stagingBlocker };
+function chooseNodeWaitBlocker(queue: Queue, { context }: Observation): Partial<Queue> {
+  const blocker = queue.jobsBlocker ?? queue.windowBlocker ?? queue.stagingBlocker;
+  return { nodeWaitBlocker: blocker ?? findHeldSurplus(queue, context) };
+}
+
+/** A node that is to be removed keeps the surge in use, so the pool would seem to lack a slot. */
+function findHeldSurplus({ skipped }: Queue, context: StartContext): Blocker | undefined {
+  for (const [name, blocker] of skipped) {
+    if (blocker.code !== 'HELD_BY_POD') continue;
+    if (context.isSurplus?.(context.nodeNamed(name)!.node) === true) return blocker;
+  }
+  return undefined;
 }

@@ -117,6 +117,12 @@ describe('the timeout that marked servers share', () => {
     { rule: 'starts when only marked nodes are left', since: now },
     { rule: 'does not start while another node can go', pods: [server('a')] },
     { rule: 'does not start without a free slot', freeSlots: 0 },
+    {
+      rule: 'starts without one for a surplus node',
+      freeSlots: 0,
+      isSurplus: () => true,
+      since: now,
+    },
     { rule: 'does not start while all nodes are blocked', isBlocked: () => true },
     {
       rule: 'goes on while a mark is left',

@@ -12,6 +12,7 @@ const notebook = pod('a', { metadata: { name: 'notebook', uid: 'notebook', owner
 
 const a = member('a', 'waiting');
 const b = member('b', 'waiting');
+const held = member('a', 'waiting', { annotations: { 'inplace.gardener.cloud/hold': '{}' } });
 const inZone = (name: string, zone: string) =>
   member(name, 'waiting', { labels: { 'topology.kubernetes.io/zone': zone } });
 
@@ -70,6 +71,33 @@ describe('a node that waits for a job without a limit', () => {
       progress: outlasted,
       named: 'job-a',
     },
+    {
+      rule: 'asks for no user while one holds it',
+      nodes: [held],
+      progress: outlasted,
+    },
+    {
+      rule: 'goes after other nodes with jobs if its job is older than a turn',
+      pods: [
+        { ...job('a'), metadata: { ...job('a').metadata, creationTimestamp: minutesAgo(400) } },
+        job('b'),
+      ],
+      closed: ['b'],
+    },
+    {
+      rule: 'gives up its turn while a free node waits for another pool',
+      pods: [job('a')],
+      isBlocked: (node) => node === b.node,
+      awaitsOtherPool: ({ name }) => name === 'b',
+      progress: closedFor(10),
+    },
+    {
+      rule: 'keeps it if that node has jobs too',
+      isBlocked: (node) => node === b.node,
+      awaitsOtherPool: ({ name }) => name === 'b',
+      progress: closedFor(10),
+      closed: ['a'],
+    },
     { rule: 'starts once it has ended', nodes: [a], pods: [], progress: outlasted, start: ['a'] },
     {
       rule: 'is closed again for the jobs that have landed meanwhile',
@@ -92,6 +120,11 @@ describe('a node that waits for a job without a limit', () => {
     },
   ])('$rule', ({ start = [], closed = [], named, ...pool }) => {
     expect(outcomeOf({ pods, ...pool })).toEqual({ start, closed, named });
+  });
+
+  it('remembers its job during a hold, and learns nothing from that', () => {
+    const { progress } = decideStarts(poolContext({ nodes: [held], pods, progress: outlasted }));
+    expect(progress).toMatchObject({ ...outlasted, turnLength: undefined });
   });
 
   it('doubles the turns of the pool once a job has outlasted one and has ended', () => {
@@ -132,6 +165,12 @@ describe('a node with a pod that has no controller and never ends', () => {
   ])('counts its wait from %s', (_, policy, since) => {
     const { progress } = decideStarts(poolContext({ nodes: [a], pods: [notebook], policy }));
     expect(progress?.longWaits?.[0]?.since).toBe(since);
+  });
+
+  it('counts its wait without a free slot if it is to be removed, and shows that wait', () => {
+    const surplus = { nodes: [a], pods: [notebook], freeSlots: 0, isSurplus: () => true };
+    const { progress, blocker } = decideStarts(poolContext(surplus));
+    expect([progress?.longWaits?.[0]?.since, blocker?.code]).toEqual([now, 'HELD_BY_POD']);
   });
 
   it('is planned again when it becomes overdue', () => {
