@@ -2,8 +2,8 @@
 // registry redirects to signed URLs, and a chat's webhook has its token in the path.
 import { hidden } from './credentials.js';
 
-/** A password may contain spaces and quotation marks. A colon with a port begins no password. */
-const login = String.raw`[^\s/:@[]{0,256}:(?!\d{1,5}(?![\w@]))[^@\r\n]{0,256}@`;
+/** A password may contain spaces and quotation marks. It begins with no space and no port. */
+const login = String.raw`[^\s/:@[]{0,256}:(?!\s|\d{1,5}(?![\w@]))[^@\r\n]{0,256}@`;
 /** JSON may escape the slashes. */
 const address = new RegExp(
   String.raw`([a-z][a-z\d]{0,15}):(?:\\?/){2}((?:${login})?[^\s"<>]*)`,

@@ -1,8 +1,9 @@
 // The one function that cleans text from a program, a server or a library, before that text reaches
 // a cluster object, a notification or a log.
 import { reduceAddresses } from './addresses.js';
-import { findEndOfQuotedCommand, reduceQuotedCommands, reduceTraces } from './commands.js';
+import { findEndOfQuotedCommand, reduceQuotedCommands } from './commands.js';
 import { findCredentials, hideCredentials } from './credentials.js';
+import { reduceTraces } from './traces.js';
 
 /** Matches the escape sequences of a terminal. A color could split a pattern. */
 const terminalCodes = /[^\P{Cc}\s]\[[\d;?]{0,32}[A-Za-z]/gu;

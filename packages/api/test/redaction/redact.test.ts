@@ -46,8 +46,33 @@ const leaks: readonly (readonly [text: string, cleaned: string])[] = [
   ['mysql -p$S failed', 'mysql -p[redacted] failed'],
   ["flash --bmc-password 'a $S' now", 'flash --bmc-password [redacted] now'],
   ['flash --token=$S now', 'flash --token=[redacted] now'],
+  ['Command failed: echo it is on; flash $S', 'echo failed'],
+  ['Command failed: timeout 9 flash $S', 'timeout failed'],
+  ['Command failed: systemctl is-active $S', 'systemctl failed'],
+  ['{"code":1,"cmd":"flash \\"a\\" $S","a":1}', '{"code":1,"cmd":"flash","a":1}'],
+  ['{"command":"A=$S b","escapedCommand":"b $S"}', '{"command":"[redacted]","escapedCommand":"b"}'],
+  ['{"spawnargs":["a]","$S"],"a":1}', '{"spawnargs":[redacted],"a":1}'],
+  ["{ cmd: 'flash $S', spawnargs: [\n  '$S'\n] }", "{ cmd: 'flash', spawnargs: [redacted] }"],
+  ['"{\\"cmd\\":\\"flash $S\\"}"', '"{\\"cmd\\":\\"flash\\"}"'],
+  ['{"cmd":"flash $S', '{"cmd":"flash"'],
 
   // Headers, variables and keys
+  ['Cookie: sid="$S"; b="$S"', 'Cookie: [redacted]'],
+  ['Authorization: Digest username="a", response="$S"', 'Authorization: [redacted]'],
+  ['sent Digest nc=1, response="$S"', 'sent Digest nc=1, response=[redacted]'],
+  ['{"cookie":"a=","token":"$S"}', '{"cookie":"[redacted]","token":[redacted]}'],
+  ['token=$S + 1', 'token=[redacted] + 1'],
+  ['X-Auth-Key: $S', 'X-Auth-Key: [redacted]'],
+  ['X-Functions-Key: $S', 'X-Functions-Key: [redacted]'],
+  ['Ocp-Apim-Subscription-Key: $S', 'Ocp-Apim-Subscription-Key: [redacted]'],
+  ['password:  $S', 'password:  [redacted]'],
+  ['password:\t$S', 'password:\t[redacted]'],
+  ['Password   : $S', 'Password   : [redacted]'],
+  ['{"password" : "$S"}', '{"password" : [redacted]}'],
+  ["['x-auth-token', '$S']", "['x-auth-token', [redacted]]"],
+  ['login failed with password: calvin', 'login failed with password: [redacted]'],
+  ['cannot use secret: $S', 'cannot use secret: [redacted]'],
+  ['ipmitool -P 12345 failed', 'ipmitool -P [redacted] failed'],
   ['> Authorization: Basic $S\r\n< HTTP/2 401', '> Authorization: [redacted]\r\n< HTTP/2 401'],
   ['Set-Cookie: a=1; id=$S', 'Set-Cookie: [redacted]'],
   ['sent X-Auth-Token: $S', 'sent X-Auth-Token: [redacted]'],
@@ -67,6 +92,22 @@ const leaks: readonly (readonly [text: string, cleaned: string])[] = [
   ['-----BEGIN PRIVATE KEY-----\n$S', '[redacted]'],
 
   // Traces
+  ['+ A=me\n$S\n+ false\nbusy', '[trace]\n[trace: false]\nbusy'],
+  ['+ export A=me\n$S\n+ false', '[trace: export]\n[trace: false]'],
+  ['+ curl -d {\n "pin": ["$S"]\n} $S\nbusy', '[trace: curl]\nbusy'],
+  ['+ curl -d [\n$S\n]\nbusy\n+ exit 1', '[trace: curl]\nbusy\n[trace: exit]'],
+  ['+ login "a\n$S\n+ false', '[trace: login]\n[trace: false]'],
+  ['+ A=$S apt-get\nbusy', '[trace]\nbusy'],
+  ['+ flash { $S\nbusy', '[trace: flash]\nbusy'],
+  ["+ grep '[' $S\nbusy\n+ exit 1", '[trace: grep]\nbusy\n[trace: exit]'],
+  ['+ apt-get install g++ $S\nE: no make', '[trace: apt-get]\nE: no make'],
+  ['+ dnf $S\nlibstdc++ conflicts with g++ 12', '[trace: dnf]\nlibstdc++ conflicts with g++ 12'],
+  ['+ dnf $S\nneed 5 MB + 20 MB', '[trace: dnf]\nneed 5 MB + 20 MB'],
+  ["+ ls the '$S\nls: no '/a'", "[trace: ls]\nls: no '/a'"],
+  ["+ login 'a\nb'\\''c\n$S'\nbusy", '[trace: login]\nbusy'],
+  ['+ curl\n200++ login $S', '[trace: curl]\n200[trace: login]'],
+  ['+ printf wait \nwait + login $S', '[trace: printf]\nwait [trace: login]'],
+  ['{"stderr":"+ login $S\\n"}', '{"stderr":"[trace: login]'],
   ['+ a=$S\n+ flash $S\nflash: no space', '[trace]\n[trace: flash]\nflash: no space'],
   ['++ echo $S\n+ exit 3', '[trace: echo]\n[trace: exit]'],
   ["+ a='one\n$S'\nno space", '[trace]\nno space'],
@@ -109,9 +150,26 @@ describe('a seeded secret', () => {
     expect(redact(stdout.toString())).not.toMatch(/sword|fish/);
     expect(redact(stdout.toString())).toMatch(/\nno space\n$/);
   });
+
+  it.each(['sh', 'bash'])('is not in the further lines of a value under %s', (shell) => {
+    const script = `a=$S; sh -c 'echo no space' "{\n$S\n}" g++ "the 'quote"`;
+    const env = { PATH: process.env['PATH'], S: 'sword\nfish' };
+    const { stdout } = spawnSync(shell, ['-c', `exec 2>&1; set -x; ${script}`], { env });
+    expect(redact(stdout.toString())).toBe('[trace]\n[trace: sh]\nno space\n');
+  });
 });
 
 it.each([
+  'cannot reach https://bmc-7: connection refused, ask ops@example.com',
+  'Command failed: disk is full',
+  'Command failed: 3 of 4 disks',
+  'Command failed: exit status 100',
+  'Command failed: timeout waiting for the BMC',
+  'rpm -p kernel-6.1.rpm failed: kernel-6.1.rpm is corrupt',
+  'ssh -p 2222 failed',
+  'cannot read secret: kube-system/bmc',
+  'cannot read the password: permission denied',
+  'status=503 response="busy"',
   'the BMC of metal-1 is busy; try again at 10:30',
   'Command failed: No such device',
   'Command failed: no space left on device',
@@ -174,6 +232,16 @@ it.each([
   'token="',
   'token: ',
   'cookie: ',
+  'cookie: a="',
+  'response=',
+  'x-',
+  ' -p a',
+  '"cmd":"',
+  "cmd: ['",
+  'cmd: [ ',
+  '+ {\n',
+  '+ a\nb+ {\n',
+  '+ a\n5 + ',
   'eyJ',
   "Command '",
   'Command failed: ',
