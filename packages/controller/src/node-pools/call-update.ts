@@ -2,7 +2,7 @@
 import { orderView } from '@gardener-inplace/node-state/agent';
 import type { UpdateOrder } from '@gardener-inplace/rollout/internal';
 import { describeErrorForLog, describeErrorForNode } from './error-text.js';
-import { throwIfFailedResponse } from './failed-response.js';
+import { throwIfFailed } from './failed-result.js';
 import type { NodeRequests } from './node-requests.js';
 import type { UpdateContext } from './update-context.js';
 
@@ -27,7 +27,7 @@ export async function callUpdate(
   const deadline = startDeadline(context, requests, order);
   try {
     const result = await update(order.node, order.target, AbortSignal.any([stop, deadline.signal]));
-    throwIfFailedResponse(result);
+    throwIfFailed(result);
     return {};
   } catch (error) {
     if (stop.aborted) return 'stopped';

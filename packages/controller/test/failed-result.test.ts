@@ -1,5 +1,6 @@
+import { spawnSync } from 'node:child_process';
 import { expect, it } from '@jest/globals';
-import { throwIfFailedResponse } from '../src/node-pools/failed-response.js';
+import { throwIfFailed } from '../src/node-pools/failed-result.js';
 
 const url = 'https://admin:hunter2@bmc.example:8443/flash/hunter2?token=hunter2';
 
@@ -27,8 +28,18 @@ it.each([
     [new Response(), new Response('', { status: 409 })],
     'the server answered with status 409',
   ],
+  [
+    'a settled failed response',
+    [{ status: 'fulfilled', value: new Response('', { status: 500 }) }],
+    'the server answered with status 500',
+  ],
+  ['a rejected promise', [{ status: 'rejected', reason: new Error('busy') }], 'busy'],
+  ['a failed process', spawnSync('false'), 'a command failed with exit code 1'],
+  ['a killed process', spawnSync('sh', ['-c', 'kill $$']), 'a command failed with SIGTERM'],
+  ['a missing program', spawnSync('./missing'), 'spawnSync ./missing ENOENT'],
+  ["execa's failure", Object.assign(new Error('busy'), { failed: true, command: 'a' }), 'busy'],
 ])('%s is a failure', (_, result, message) => {
-  expect(() => throwIfFailedResponse(result)).toThrow(new Error(message));
+  expect(() => throwIfFailed(result)).toThrow(expect.objectContaining({ message }));
 });
 
 it.each([
@@ -38,8 +49,11 @@ it.each([
   ['a Response with 200', new Response()],
   ['a response with 204', { statusCode: 204, headers: {} }],
   ['a list of successes', [new Response(), 'done']],
-  ['a finished process', { status: 0, stdout: '' }],
+  ['a finished process', spawnSync('true')],
+  ["execa's success", { failed: false, command: 'a', exitCode: 0 }],
+  ['a settled success', [{ status: 'fulfilled', value: new Response() }]],
+  ['a record with a status', { status: 3 }],
   ['a Kubernetes object', { metadata: {}, status: { phase: 'Succeeded' } }],
 ])('%s is a success', (_, result) => {
-  expect(() => throwIfFailedResponse(result)).not.toThrow();
+  expect(() => throwIfFailed(result)).not.toThrow();
 });

@@ -1,0 +1,49 @@
+// Finds a failure in what `update` has resolved with. `fetch` rejects only if there is no response
+// at all, and `spawnSync` and `Promise.allSettled` do not throw for a failure either.
+import { isRecord } from '@gardener-inplace/api/internal';
+
+/**
+ * Throws if the result is a failed response, a failed process or a rejected promise, or a list with
+ * one. A message has no address, body or output, because those may hold a secret.
+ */
+export function throwIfFailed(result: unknown): void {
+  if (Array.isArray(result)) {
+    for (const each of result) throwIfFailed(each);
+    return;
+  }
+  if (!isRecord(result)) return;
+
+  if (result['status'] === 'rejected' && 'reason' in result) throw result['reason'];
+  if (result['status'] === 'fulfilled') throwIfFailed(result['value']);
+  throwIfFailedProcess(result);
+
+  const status = statusOf(result);
+  if (status === undefined || (status >= 200 && status < 300)) return;
+  throw new Error(`${hostOf(result) ?? 'the server'} answered with status ${status}`);
+}
+
+/** Recognizes the results of `spawnSync`, and those of execa with `reject: false`. */
+function throwIfFailedProcess(result: Readonly<Record<string, unknown>>): void {
+  const { pid, status, signal, error, failed, command } = result;
+  if (failed === true && typeof command === 'string') throw result;
+
+  const hasEnded = typeof pid === 'number' && status !== undefined && signal !== undefined;
+  if (!hasEnded || status === 0) return;
+  const ending = typeof status === 'number' ? `exit code ${status}` : String(signal);
+  throw error ?? new Error(`a command failed with ${ending}`);
+}
+
+/**
+ * Recognizes a response by its shape, because each HTTP library has its own class. Those that
+ * follow `fetch` have `ok` and `status`. The others have `headers`, and `status` or `statusCode`.
+ */
+function statusOf(value: Readonly<Record<string, unknown>>): number | undefined {
+  const isResponse = typeof value['ok'] === 'boolean' || isRecord(value['headers']);
+  if (!isResponse) return undefined;
+  return [value['status'], value['statusCode']].find((status) => typeof status === 'number');
+}
+
+function hostOf({ url }: Readonly<Record<string, unknown>>): string | undefined {
+  if (typeof url !== 'string' || !URL.canParse(url)) return undefined;
+  return new URL(url).host || undefined;
+}
