@@ -33,12 +33,14 @@ export async function execute(call: Call): Promise<void> {
     const timedOut = findTimedOut(members, nowOf(call));
     const timedOutSteps = new Set(timedOut.map(stepKey));
     const found = await Promise.all(members.map((member) => findSilentCall(call, cluster, member)));
-    const silentCalls = found.filter((silent) => silent !== undefined);
+    const openCalls = found.filter((open) => open !== undefined);
+    const silentCalls = openCalls.filter(({ hasStopped }) => !hasStopped);
     const silentNames = silentCalls.map(({ member }) => member.name);
 
     function planPatch(member: PoolMember): PatchWrite | undefined {
       // The program repeats an update that has not failed by itself, once its call has ended.
-      if (member.phase !== 'Failed' && silentNames.includes(member.name)) return undefined;
+      const hasOpenCall = openCalls.some((open) => open.member.name === member.name);
+      if (member.phase !== 'Failed' && hasOpenCall) return undefined;
       return planRetry(call, failIfTimedOut(member, timedOutSteps), nowOf(call));
     }
     const patches = members.map(planPatch);

@@ -64,7 +64,9 @@ export async function findWaitingRetries(
     if (reason !== undefined) {
       reasons.set(member.name, reason);
     } else if (kind === 'lease' && !(await isTakenUp(call, cluster, node))) {
-      reasons.set(member.name, "the pool's program has not reacted; check that it is running");
+      const blocker = pool?.report.nodes.find((each) => each.node === member.name)?.blocker;
+      const next = blocker?.code === 'UPDATE_SILENT' ? blocker.cause : 'check that it is running';
+      reasons.set(member.name, `the pool's program has not reacted; ${next}`);
     }
   }
 

@@ -25,8 +25,8 @@ export interface SilentCall extends OpenCall {
 }
 
 /**
- * Returns the open call of a node if its process is silent. Unless a replica has already seen that,
- * the call is watched for several renewals, because the times in its note are by another clock.
+ * Returns the open call of a node if it has stopped or its process is silent. Unless a replica has
+ * seen the silence, the call is watched for several renewals, because its note has another clock.
  *
  * @throws Problem if the node has failed, but its call is still running.
  */
@@ -43,6 +43,7 @@ export async function findSilentCall(
   const readCall = async () => openCallOf(node, await readLease(cluster, lease, member));
   const first = await readCall();
   if (first === undefined) return undefined;
+  if (first.hasStopped) return { ...first, member, lease };
   if (first.report === undefined) {
     const seconds = shortestSilenceMilliseconds / 1000;
     writeLine(

@@ -117,9 +117,11 @@ it(
     expect((await run('explain m1', 2)).stdout).toMatch(
       /silent, and no replica waits to take over\s+- start the program, and the update is repeated 45m0s later/,
     );
-    expect((await run('retry m1 --yes')).stdout).toBe(
-      "node/m1 is marked for a retry, but the pool's program has not reacted; check that it is running\n",
-    );
+    const stopped = 'update of m1 has stopped, and is repeated when the program runs';
+    const stdout = `node/m1 is marked for a retry, but the pool's program has not reacted; the ${stopped}\n`;
+    expect(await run('retry m1 --yes')).toMatchObject({ code: 0, stdout });
+    expect((await run('status')).stdout).toContain(`metal: waiting. The ${stopped}`);
+    expect(await run('retry m1 --yes')).toMatchObject({ code: 0, stdout, stderr: '' });
     start();
     await until(() => updates === 2);
   },

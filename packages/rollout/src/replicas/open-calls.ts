@@ -33,7 +33,7 @@ interface SilenceReport {
   readonly deadAt: number;
 }
 
-/** A call of `update` that has begun, and that other processes have to wait for. */
+/** A call of `update` that has begun, and whose end the Node does not show. */
 export interface OpenCall {
   /** Changes whenever the process of the call shows life. */
   readonly sign: string;
@@ -41,6 +41,8 @@ export interface OpenCall {
   readonly note: UpdateNote | undefined;
   /** Set if a replica has seen the process stay silent since its last sign of life. */
   readonly report: SilenceReport | undefined;
+  /** Whether the call has ended without an outcome, so that the next replica repeats it at once. */
+  readonly hasStopped: boolean;
   /** The note that tells the replicas that the call is over. */
   readonly endNote: UpdateNote;
 }
@@ -67,23 +69,26 @@ export function reportSilence(
   return { sign: silence.sign, reportedAt: now, deadAt };
 }
 
-/** Returns the call that keeps other processes from updating the node, if there is one. */
+/** Returns the node's call that still runs or has yet to be repeated, if there is one. */
 export function readOpenCall(
   node: Node,
   { storedNote, storedReport }: StoredCall,
 ): OpenCall | undefined {
   const { phase, marks } = decodeNode(node);
   const lastAttempt = marks.attempt?.started;
-  const sign = signOfCall(phase === 'Updating' ? lastAttempt : undefined, storedNote);
+  const runningAttempt = phase === 'Updating' ? lastAttempt : undefined;
+  const sign = signOfCall(runningAttempt, storedNote);
 
   const anyReport = parseReport(storedReport);
   const report = anyReport?.sign === sign ? anyReport : undefined;
   const anyNote = parseNote(storedNote);
   const note = anyNote !== null && isRunningNote(anyNote) ? anyNote : undefined;
-  if (note === undefined && report === undefined) return undefined;
+  const isSameAttempt = runningAttempt !== undefined && anyNote?.stopped === runningAttempt;
+  const hasStopped = isSameAttempt && anyNote.carried === undefined;
+  if (note === undefined && report === undefined && !hasStopped) return undefined;
 
   // The end note has no count of deaths, because a user's retry begins that count again.
-  return { sign, note, report, endNote: { stopped: lastAttempt ?? '' } };
+  return { sign, note, report, hasStopped, endNote: { stopped: lastAttempt ?? '' } };
 }
 
 function parseReport(json: string | undefined): SilenceReport | undefined {
@@ -108,9 +113,14 @@ function parseReport(json: string | undefined): SilenceReport | undefined {
  */
 export function explainSilence(
   node: string,
-  { note, report }: OpenCall,
+  { note, report, hasStopped }: OpenCall,
   now: number,
 ): Blocker | undefined {
+  if (hasStopped) {
+    const cause = `the update of ${node} has stopped, and is repeated when the program runs`;
+    return blocked('UPDATE_SILENT', cause, { help: 'check that the program is running' });
+  }
+
   const isNoteFresh = now - (note?.runningAt ?? 0) <= staleMilliseconds;
   if (report === undefined && isNoteFresh) return undefined;
 

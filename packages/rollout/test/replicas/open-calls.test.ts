@@ -22,7 +22,24 @@ describe('a reader says of a call', () => {
   it.each([
     ['with a fresh note', running(3), undefined, undefined],
     ['whose clock is a minute behind', running(64), undefined, undefined],
-    ['that has ended', JSON.stringify({ stopped: attempt.started }), undefined, undefined],
+    [
+      'that has stopped',
+      JSON.stringify({ stopped: attempt.started }),
+      undefined,
+      'the update of a has stopped, and is repeated when the program runs',
+    ],
+    [
+      'after an earlier one has stopped',
+      '{"stopped":"2026-12-01T12:01:00Z"}',
+      undefined,
+      undefined,
+    ],
+    [
+      'that has ended with an outcome',
+      JSON.stringify({ stopped: attempt.started, carried: { target: 'v2', until: now } }),
+      undefined,
+      undefined,
+    ],
     ['that has no note yet', undefined, undefined, undefined],
     ['that has shown life since a report', running(3), reportOn(running(40)), undefined],
     ['with a damaged report', running(3), '{', undefined],
