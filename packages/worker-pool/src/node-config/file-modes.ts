@@ -47,13 +47,22 @@ const dangers = [
 function modeProblem(mode: number, field: string): NodeConfigProblem {
   const effects = dangers.filter(([bit]) => (mode & bit) !== 0).map(([, effect]) => effect);
   const danger = effects.length === 0 ? '' : `, which makes the file ${effects.join(' and ')}`;
+  const code = effects.length === 0 ? 'FILE_MODE_DECIMAL' : 'FILE_MODE_UNSAFE';
+  const octal = `0${mode.toString(8)}`;
+  const help = hasOctalDigits(mode)
+    ? `for mode 0${mode}, write 0o${mode}, or ${Number.parseInt(String(mode), 8)} in JSON`
+    : modeHelp;
+  if (mode > 0o777) {
+    const detail = `${mode} is read as decimal and gives mode ${octal}${danger}`;
+    return { code, field, detail, help };
+  }
+
+  // The user may have meant this mode. After parsing, nothing shows how the number was written.
   return {
-    code: effects.length === 0 ? 'FILE_MODE_DECIMAL' : 'FILE_MODE_UNSAFE',
+    code,
     field,
-    detail: `${mode} is read as decimal and gives mode 0${mode.toString(8)}${danger}`,
-    help: !hasOctalDigits(mode)
-      ? modeHelp
-      : `for mode 0${mode}, write 0o${mode}, or ${Number.parseInt(String(mode), 8)} in JSON`,
+    detail: `${mode} and ${octal} are the same number, and give mode ${octal}${danger}`,
+    help: `${help}; if you mean ${octal}, choose another mode, because it looks like 0${mode} without its zero`,
   };
 }
 

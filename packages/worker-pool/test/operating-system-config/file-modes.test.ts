@@ -53,6 +53,10 @@ describe('a file mode', () => {
 describe('nodeAgentSecretOf', () => {
   it.each([
     [
+      0o764,
+      '500 and 0764 are the same number, and give mode 0764; for mode 0500, write 0o500, or 320 in JSON; if you mean 0764, choose another mode, because it looks like 0500 without its zero (FILE_MODE_DECIMAL)',
+    ],
+    [
       644,
       '644 is read as decimal and gives mode 01204; for mode 0644, write 0o644, or 420 in JSON (FILE_MODE_DECIMAL)',
     ],
