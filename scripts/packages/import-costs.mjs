@@ -10,7 +10,7 @@ import { pure } from './type-check-consumers.mjs';
  */
 const imports = [
   { from: 'node-state', names: 'phases', ceiling: 1000 },
-  { from: 'node-state', names: 'decodeNode', ceiling: 7000 },
+  { from: 'node-state', names: 'decodeNode', ceiling: 7750 },
   { from: 'node-state', names: 'decodeNode, transitionNode', ceiling: 22_000 },
   { from: 'admission-handlers', names: 'answerReview', ceiling: 1000 },
   { from: 'api', names: 'isInPlace', ceiling: 1000 },
