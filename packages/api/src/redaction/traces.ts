@@ -1,7 +1,7 @@
 // Reduces the lines of a shell's trace, from `sh -x`, to their program.
 import { programOf } from './commands.js';
 
-/** A trace begins with plus signs. It may follow the prefix of a log or of a message, or be JSON. */
+/** A trace begins with plus signs. It may follow the prefix of a log or a message, also in JSON. */
 const traceAtStart =
   /(?<=^|[\r\n])\++(?=[^\r\n+])|(?<=: |(?<!\[redacted)\] |\.\.\. ?|":"|\\n)\++(?= )/g;
 /** Where there is one trace, others may follow output that did not end its line. */

@@ -29,7 +29,7 @@ function throwIfFailedProcess(result: Readonly<Record<string, unknown>>): void {
 
   const hasEnded = typeof pid === 'number' && status !== undefined && signal !== undefined;
   if (!hasEnded || status === 0) return;
-  const ending = typeof status === 'number' ? `exit code ${status}` : String(signal);
+  const ending = typeof signal === 'string' ? signal : `exit code ${Number(status)}`;
   throw error ?? new Error(`a command failed with ${ending}`);
 }
 
