@@ -409,6 +409,13 @@ it.each([false, true])(
       metadata: { namespace: 'kube-system', name: 'shoot-info' },
       data,
     });
+    expect((await shoot.inplace('explain', 'gpu-3')).stdout).toContain('HELD_BY_POD');
+
+    store.put(resources.pods, {
+      metadata: { namespace: 'lab', name: 'notebook' },
+      spec: { nodeName: 'gpu-3' },
+      status: { phase: 'Succeeded' },
+    });
     const { stdout } = await shoot.inplace('explain', 'gpu-3');
     expect(stdout).toMatch(/WINDOW_CLOSED: .*can start at 2026-11-30T22:00/);
     expect(

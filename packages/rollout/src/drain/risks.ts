@@ -169,9 +169,9 @@ const terminatingPodChecks: readonly RiskCheck[] = [checkFinalizers, checkGraceP
 
 /** Lists the risks of a pod that has to leave its node. */
 export function assessPod(pod: Pod, facts: DrainFacts): readonly PodRisk[] {
-  // Such a pod is never evicted, so nothing else can happen to it.
-  const hold = facts.holdOf(pod);
-  if (hold !== undefined && isAwaitedToItsEnd(hold)) return [describeWait(hold)];
+  // Nothing else can happen to a job that is never evicted.
+  const hold = findEndlessHold(pod, facts);
+  if (hold?.isJob === true) return [describeWait(hold)];
 
   const checks = isTerminating(pod) ? terminatingPodChecks : allChecks;
   return checks.map((check) => check(pod, facts)).filter((risk) => risk !== undefined);
@@ -259,9 +259,15 @@ function canOperatorMove(pod: Pod, facts: DrainFacts): boolean {
 
 // Pods that need time to leave
 
+/** Returns the pod's hold if its node waits until the pod is gone. */
+function findEndlessHold(pod: Pod, { holdOf }: DrainFacts): PodHold | undefined {
+  const hold = holdOf(pod);
+  return hold !== undefined && isAwaitedToItsEnd(hold) ? hold : undefined;
+}
+
 function describeWait(hold: PodHold): PodRisk {
   return {
-    kind: hold.mark === undefined ? 'BARE_POD' : 'DO_NOT_DISTURB',
+    kind: hold.isJob && hold.mark !== undefined ? 'DO_NOT_DISTURB' : 'BARE_POD',
     effect: hold.isJob ? 'delays' : 'blocks',
     detail: `${describeHold(hold)}, so its node waits until it ${hold.isJob ? 'has ended' : 'is gone'}`,
     help: endHoldHelp,
@@ -277,6 +283,8 @@ function checkDoNotDisturb(pod: Pod, { now, holdOf }: DrainFacts): PodRisk | und
 
   const request = `asks not to be evicted (${mark.key}=${mark.value})`;
   const hold = holdOf(pod);
+  // `checkBarePod` reports the wait for such a pod.
+  if (hold !== undefined && isAwaitedToItsEnd(hold)) return undefined;
   if (hold !== undefined && isUnlimited(hold)) {
     return {
       kind: 'DO_NOT_DISTURB',
@@ -339,8 +347,11 @@ function checkGracePeriod(pod: Pod, facts: DrainFacts): PodRisk | undefined {
 
 // Workloads that go down
 
-function checkBarePod(pod: Pod): PodRisk | undefined {
+function checkBarePod(pod: Pod, facts: DrainFacts): PodRisk | undefined {
   if (controllerOf(pod) !== undefined) return undefined;
+
+  const hold = findEndlessHold(pod, facts);
+  if (hold !== undefined) return describeWait(hold);
 
   return {
     kind: 'BARE_POD',

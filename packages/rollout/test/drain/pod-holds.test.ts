@@ -75,6 +75,18 @@ describe('the drain check says', () => {
     ['that a marked job delays its node', job(ours), all, ['DO_NOT_DISTURB delays']],
     ['that a bare pod blocks it', bare(), all, ['BARE_POD blocks']],
     [
+      'that a marked one does too',
+      bare({ metadata: { annotations: ours } }),
+      all,
+      ['BARE_POD blocks'],
+    ],
+    [
+      'what a bare pod would lose if it were freed',
+      bare({ spec: { volumes: [{ name: 'work', emptyDir: {} }] } }),
+      all,
+      ['BARE_POD blocks', 'LOCAL_DATA disrupts'],
+    ],
+    [
       'that a bare job delays it',
       bare({ spec: { restartPolicy: 'Never' } }),
       all,

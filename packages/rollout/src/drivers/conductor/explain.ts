@@ -141,7 +141,17 @@ function observePool(pool: NodePool, options: ExplainNodePoolOptions, now: strin
   const abilities = { stages: pool.members.some(({ node }) => isAskedToStage(node)) };
   const mayHaveRollout = pool.isRolling || record !== undefined || !stored.ok;
   const snapshot = buildSnapshot(pool, options);
-  const { plan, rollout } = decideConductor(snapshot, mayHaveRollout ? policy : {}, now, abilities);
+  const plannedPolicy = mayHaveRollout ? policy : {};
+
+  // Without a conductor, a user selects the nodes, and then no node waits for its pods.
+  const hasConductor = record !== undefined || options.policy !== undefined;
+  const holds = hasConductor ? {} : { podHoldTimeout: '0s' };
+  const { plan, rollout } = decideConductor(
+    snapshot,
+    { ...plannedPolicy, ...holds },
+    now,
+    abilities,
+  );
   const rolloutPlan = mayHaveRollout ? plan : undefined;
 
   const isUnfinished = rolloutPlan !== undefined && rolloutPlan.state !== 'done';

@@ -60,10 +60,9 @@ function gatherFacts({ cluster, policy, now }: ConductorRollout): DrainFacts {
   );
 }
 
-/** Only the nodes that wait for their turn in a recorded rollout wait for their pods. */
+/** Only the nodes that wait for their turn wait for their pods. */
 function indexHolds(rollout: ConductorRollout): DrainFacts['holdOf'] {
-  const members = rollout.record === undefined ? [] : rollout.nodes;
-  const holds = members
+  const holds = rollout.nodes
     .filter(({ state }) => state === 'waiting')
     .flatMap((member) => listHoldsInRollout(rollout, member));
   const holdsByPod = new Map(holds.map((hold) => [hold.pod, hold]));
