@@ -88,11 +88,15 @@ type Scene = typeof scenes extends fc.Arbitrary<infer T> ? T : never;
 
 const nodeName = (index: number): string => `node-${String(index + 1).padStart(2, '0')}`;
 
+/** A replay replaces no evicted pod, so a pod with a controller would be missed after its drain. */
+const lonePod: typeof pod = (name, on, more = {}) =>
+  pod(name, on, { ...more, metadata: { ...more.metadata, ownerReferences: [] } });
+
 function snapshotOf({ pool, workloads, markedPodOn, slowPods }: Scene): PoolSnapshot {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
   const pods = workloads.flatMap(({ on }, app) =>
     on.map((index) =>
-      pod(`app-${app}-${index}`, nodeName(index), {
+      lonePod(`app-${app}-${index}`, nodeName(index), {
         metadata: { labels: { app: `app-${app}` } },
         status,
       }),
@@ -113,9 +117,9 @@ function snapshotOf({ pool, workloads, markedPodOn, slowPods }: Scene): PoolSnap
   const marked =
     markedPodOn === undefined
       ? []
-      : [pod('job', nodeName(markedPodOn), { metadata: { annotations }, status })];
+      : [lonePod('job', nodeName(markedPodOn), { metadata: { annotations }, status })];
   const slow = slowPods.map(([on, minutes], index) =>
-    pod(`slow-${index}`, nodeName(on), {
+    lonePod(`slow-${index}`, nodeName(on), {
       spec: { terminationGracePeriodSeconds: 60 * minutes },
       status,
     }),
@@ -232,7 +236,7 @@ it('so it does with marked jobs', () => {
   fc.assert(
     fc.property(scenes, fc.uniqueArray(fc.nat(9), { minLength: 2 }), (scene, on) => {
       const { pods = [], ...snapshot } = snapshotOf({ ...scene, workloads: [] });
-      const jobs = on.map((index) => pod(`batch-${index}`, nodeName(index), fields));
+      const jobs = on.map((index) => lonePod(`batch-${index}`, nodeName(index), fields));
       compare(
         { ...scene, policy: { ...scene.policy, podHoldTimeout: '910s' } },
         { ...snapshot, pods: [...pods, ...jobs] },
