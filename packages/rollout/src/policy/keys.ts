@@ -181,7 +181,7 @@ export const policyKeys = {
   manualMaximumParallel: {
     value: count(),
     help: "Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers `maxUnavailable`. A provider's machine controller ignores it, and drains every node that you select.",
-    otherwise: '`maxUnavailable` without Gardener, and no limit in a Shoot',
+    otherwise: 'the same as `maxUnavailable` without Gardener, and no limit in a Shoot',
     ignoredBy: { nodes: 'the pool is automatic' },
   },
   vocabulary: {

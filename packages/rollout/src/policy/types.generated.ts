@@ -131,8 +131,8 @@ export interface PoolPolicy extends RolloutSchedule {
   /**
    * Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers
    * `maxUnavailable`. A provider's machine controller ignores it, and drains every node that you
-   * select. Default: `maxUnavailable` without Gardener, and no limit in a Shoot. No effect for
-   * automatic pools.
+   * select. Default: the same as `maxUnavailable` without Gardener, and no limit in a Shoot. No
+   * effect for automatic pools.
    */
   readonly manualMaximumParallel?: number;
   /**

@@ -36,7 +36,7 @@ const descriptions: Readonly<Record<string, string>> = {
   maxUnavailable:
     "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no update starts. Default: `1`.",
   manualMaximumParallel:
-    'Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: `maxUnavailable`.',
+    'Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: the same as `maxUnavailable`.',
   vocabulary:
     'Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Default: `gep`.',
   drainTimeout:

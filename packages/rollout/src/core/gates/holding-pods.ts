@@ -125,6 +125,7 @@ export function serviceHoldGate(
   if (context.time >= end) return undefined;
 
   const until = timestamp(end);
-  const help = `the node waits for the pod until ${formatTime(until)} at most`;
+  const release = first.mark === undefined ? 'be deleted' : 'lose the annotation';
+  const help = `the node waits for the pod to ${release}, until ${formatTime(until)} at most`;
   return blocked('HELD_BY_POD', describeHoldingPod(first), { help, until });
 }

@@ -349,7 +349,10 @@ function chooseNodeWaitBlocker(queue: Queue, { context }: Observation): Partial<
 }
 
 /** A node that is to be removed keeps the surge in use, so the pool would seem to lack a slot. */
-function findHeldSurplus({ skipped }: Queue, context: StartContext): Blocker | undefined {
+function findHeldSurplus({ nodes, skipped }: Queue, context: StartContext): Blocker | undefined {
+  // A blocker of the pool would also keep the other surplus nodes from being removed.
+  if (nodes.some(({ name }) => !skipped.has(name))) return undefined;
+
   for (const [name, blocker] of skipped) {
     if (blocker.code !== 'HELD_BY_POD') continue;
     if (context.isSurplus?.(context.nodeNamed(name)!.node) === true) return blocker;
