@@ -529,7 +529,7 @@ spec:
                     manualMaximumParallel:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: `maxUnavailable`."
+                      description: "Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: the same as `maxUnavailable`."
                       type: integer
                     vocabulary:
                       enum:

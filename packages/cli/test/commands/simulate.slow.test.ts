@@ -94,7 +94,11 @@ describe('simulate', () => {
       {
         apiVersion: 'v1',
         kind: 'Pod',
-        metadata: { name: 'notebook', namespace: 'dev' },
+        metadata: {
+          name: 'notebook',
+          namespace: 'dev',
+          annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' },
+        },
         spec: { nodeName: 'b' },
       },
     ];

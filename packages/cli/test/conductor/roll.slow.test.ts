@@ -19,7 +19,11 @@ afterEach(() => shoot.stop());
 
 it('updates one node after the other, with the expected end and the pods at risk', async () => {
   shoot.cluster.store.put(resources.pods, {
-    metadata: { namespace: 'lab', name: 'notebook' },
+    metadata: {
+      namespace: 'lab',
+      name: 'notebook',
+      annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' },
+    },
     spec: { nodeName: 'b' },
   });
   expect(await shoot.run('roll gpu --yes')).toEqual({

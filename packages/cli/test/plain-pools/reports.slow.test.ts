@@ -22,7 +22,11 @@ const objects = [
 const pod = {
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'bare', namespace: 'shop' },
+  metadata: {
+    name: 'bare',
+    namespace: 'shop',
+    annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' },
+  },
   spec: { nodeName: 'w2', containers: [] },
 };
 

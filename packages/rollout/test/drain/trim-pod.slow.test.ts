@@ -96,7 +96,12 @@ it('drops containers, other annotations, local volumes and other conditions', ()
     status: { conditions: [{ type: 'Initialized', status: 'True' }, ready] },
   });
   expect(trimPod(whole)).toEqual({
-    metadata: { name: 'web', namespace: 'default', uid: 'uid-web' },
+    metadata: {
+      name: 'web',
+      namespace: 'default',
+      uid: 'uid-web',
+      ownerReferences: whole.metadata?.ownerReferences,
+    },
     spec: { nodeName: 'node-01' },
     status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
   });

@@ -96,7 +96,7 @@ it('updates its node through a reboot, although answers get lost', async () => {
 
 it.each([
   ['broken', 'booted v1 instead of broken', 'install reboot'],
-  ['missing', 'install missing', 'install'],
+  ['missing', 'os-tool failed', 'install'],
 ])(
   'reports that the version %s has failed, and then takes a fix',
   async (target, message, done) => {

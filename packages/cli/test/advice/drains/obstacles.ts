@@ -58,8 +58,9 @@ const database = {
 const podsOf =
   (...ownerReferences: readonly object[]): Step =>
   async ({ client }) => {
+    const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' };
     for (const nodeName of [drained, 'spare']) {
-      const metadata = { namespace, name: `web-${nodeName}`, labels, ownerReferences };
+      const metadata = { namespace, name: `web-${nodeName}`, labels, annotations, ownerReferences };
       await client.create(resources.pods, { metadata, spec: { nodeName, containers } } as never);
     }
   };

@@ -174,9 +174,10 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 
   it('a pod without a controller is never to be deleted', () => {
+    const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' };
     const bare = (pod: Pod): Pod => ({
       ...pod,
-      metadata: { ...pod.metadata, ownerReferences: [] },
+      metadata: { ...pod.metadata, ownerReferences: [], annotations },
     });
     const pool = failing(afterFirst(kind, [bare(app('web', first))]), bare(web));
     expect(wayBackIn(pool)).toMatchObject({

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { forecastConductor } from '../../../src/drivers/conductor/forecast.js';
 import { readConductorRecord } from '../../../src/drivers/conductor/record.js';
 import type { PoolPolicy } from '../../../src/index.js';
+import { ownedBy } from '../../support/builders.js';
 import {
   at,
   candidate,
@@ -226,11 +227,16 @@ describe('the record', () => {
   });
 });
 
-it("respects the autoscaler's mark on a pod for an hour by default", () => {
+it("respects the autoscaler's mark on a service for an hour by default", () => {
   const pool = new ManualPool({ a: candidate });
   const annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
   pool.workloads = {
-    pods: [{ metadata: { name: 'job', annotations }, spec: { nodeName: 'a' } }],
+    pods: [
+      {
+        metadata: { name: 'web', annotations, ...ownedBy('ReplicaSet', 'web') },
+        spec: { nodeName: 'a' },
+      },
+    ],
     budgets: [],
   };
   expect(forecastConductor(pool.snapshot(), {}, { now: at(0) }).waves).toEqual([
