@@ -1,5 +1,5 @@
-// Follows the turns that closing.ts has given to nodes with jobs: whether a node
-// keeps its turn, when it is closed to new pods, and until when it waits for its jobs.
+// Follows the turns that closing.ts has given to nodes with jobs: whether a node keeps its turn,
+// when it is closed to new pods, and until when it waits for its jobs.
 //
 // A turn's `since` is when the node is closed. While that time is in the future, the node is open.
 import type { Node } from '@gardener-inplace/api';

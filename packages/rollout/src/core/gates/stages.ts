@@ -3,22 +3,12 @@
 //
 // A node with jobs gets a turn before it starts: it is closed to new pods, so that the jobs can
 // finish. holding-pods.ts says for which pods a node waits.
-import { isUnlimited } from '../../drain/pod-holds.js';
-import type { Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
 import { countMissingCanaries } from '../proof/canaries.js';
 import type { StartContext } from '../types.js';
-import { closeForJobs } from './closing.js';
-import { followTurns, yieldTurns } from './closing-turns.js';
+import { yieldTurns } from './closing-turns.js';
 import { userRequestGate, zoneGate } from './gates.js';
-import {
-  listHolds,
-  othersFirstBlocker,
-  serviceHoldGate,
-  serviceHoldStart,
-} from './holding-pods.js';
-import { followLongWaits } from './long-waits.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone } from './order.js';
 import {
@@ -26,7 +16,6 @@ import {
   collectUnavailable,
   createQueueSorter,
   eligibleNodes,
-  type NodeGate,
   type Queue,
   store,
 } from './queue.js';
@@ -36,6 +25,14 @@ import {
   putWorkersFirst,
 } from './stages-control-plane.js';
 import { pickNodes, restartLostNodes } from './stages-pick.js';
+import {
+  awaitJobs,
+  awaitServices,
+  findHeldSurplus,
+  restoreTurns,
+  skipLongWaits,
+  yieldToOtherPools,
+} from './stages-pods.js';
 import {
   allowCountedNodes,
   allowRepairs,
@@ -123,62 +120,6 @@ function applyUserRequests(queue: Queue, { context }: Observation): Partial<Queu
   return applyGate(queue, (node) => userRequestGate(node, context));
 }
 
-/** Reads from the record which nodes were closed to new pods, and still have their turn. */
-function restoreTurns(queue: Queue, { context, progress }: Observation): Partial<Queue> {
-  return { turns: followTurns(context, progress, queue.nodes, queue.selectionBlocker) };
-}
-
-/** Skips the nodes that wait, without a limit, for a pod that shows no sign of ending. */
-function skipLongWaits(queue: Queue, { context, progress }: Observation): Partial<Queue> {
-  const { blockers, stored } = followLongWaits(context, progress, {
-    nodes: queue.nodes,
-    turns: queue.turns,
-    hasRoom: hasRoom(queue, context),
-  });
-  return {
-    ...applyGateAndEndTurns(queue, (node) => blockers.get(nameOf(node))),
-    ...store(queue, stored),
-  };
-}
-
-/** A node that is removed instead of updated needs no free slot. */
-function hasRoom(
-  { room, freeSlots, selectionBlocker, nodes }: Queue,
-  { isSurplus }: StartContext,
-): boolean {
-  if (room > 0) return true;
-
-  const mayNodesGo = selectionBlocker === undefined && freeSlots >= 0;
-  return mayNodesGo && nodes.some(({ node }) => isSurplus?.(node) === true);
-}
-
-/**
- * A turn also counts against the limits of overlapping pools. So no node waits for its jobs without
- * a limit while one without such pods only waits for another pool, which may be waiting for us.
- */
-function yieldToOtherPools(queue: Queue, { context }: Observation): Partial<Queue> {
-  const { awaitsOtherPool } = context;
-  if (awaitsOtherPool === undefined) return {};
-
-  const hasFreeNode = queue.nodes.some(
-    (member) => awaitsOtherPool(member) && listHolds(context, member.node).length === 0,
-  );
-  if (!hasFreeNode) return {};
-
-  return applyGateAndEndTurns(queue, (node) => {
-    const hold = listHolds(context, node).find(isUnlimited);
-    return hold && othersFirstBlocker(hold);
-  });
-}
-
-/** A node that the gate refuses also loses its turn and is opened. */
-function applyGateAndEndTurns(queue: Queue, gate: NodeGate): Partial<Queue> {
-  const { nodes, skipped } = applyGate(queue, gate);
-  const isRefused = (name: string): boolean => skipped.get(name) !== queue.skipped.get(name);
-  const turns = new Map([...queue.turns].filter(([name]) => !isRefused(name)));
-  return { nodes, skipped, turns };
-}
-
 /**
  * Skips the nodes of other zones, and those that wait for a canary that has begun to stage.
  *
@@ -224,24 +165,6 @@ function applyNeighbourRules(
   return applyGate(queue, (node) => {
     return neighbourBlocker(rules, node, unavailable);
   });
-}
-
-/** Skips the nodes that wait for services, until the timeout that they share has passed. */
-function awaitServices(queue: Queue, { context, progress }: Observation): Partial<Queue> {
-  // Each zone gets a new timeout.
-  const { zone } = queue.stored;
-  const storedSince = zone === progress.zone ? progress.podHoldSince : undefined;
-  const podHoldSince = serviceHoldStart(
-    context,
-    eligibleNodes(queue),
-    storedSince,
-    hasRoom(queue, context),
-  );
-
-  return {
-    ...applyGateAndEndTurns(queue, (node) => serviceHoldGate(context, node, podHoldSince)),
-    ...store(queue, { podHoldSince }),
-  };
 }
 
 /**
@@ -310,30 +233,6 @@ function awaitStaging(queue: Queue, observation: Observation): Partial<Queue> {
   };
 }
 
-/** Closes the picked nodes that run jobs to new pods, instead of starting them. */
-function awaitJobs(queue: Queue, { context }: Observation): Partial<Queue> {
-  const closing = closeForJobs(context, queue.turns, {
-    candidates: queue.nodes,
-    chosen: queue.picked,
-    room: queue.room,
-    late: queue.late,
-    blocker: queue.selectionBlocker,
-  });
-
-  // A node that waits for both its jobs and its staging reports the staging.
-  const skipped =
-    closing.skipped.size === 0
-      ? queue.skipped
-      : new Map([...queue.skipped, ...closing.skipped, ...queue.staging]);
-
-  return {
-    ...store(queue, { closed: closing.closed }),
-    picked: closing.picked,
-    skipped,
-    jobsBlocker: closing.blocker,
-  };
-}
-
 /** A node that waits for a later window was only picked to be closed, and must not start. */
 function unpickLateNodes({ picked, late }: Queue): Partial<Queue> {
   return { picked: picked.filter(({ name }) => !late.has(name)) };
@@ -346,16 +245,4 @@ function unpickLateNodes({ picked, late }: Queue): Partial<Queue> {
 function chooseNodeWaitBlocker(queue: Queue, { context }: Observation): Partial<Queue> {
   const blocker = queue.jobsBlocker ?? queue.windowBlocker ?? queue.stagingBlocker;
   return { nodeWaitBlocker: blocker ?? findHeldSurplus(queue, context) };
-}
-
-/** A node that is to be removed keeps the surge in use, so the pool would seem to lack a slot. */
-function findHeldSurplus({ nodes, skipped }: Queue, context: StartContext): Blocker | undefined {
-  // A blocker of the pool would also keep the other surplus nodes from being removed.
-  if (nodes.some(({ name }) => !skipped.has(name))) return undefined;
-
-  for (const [name, blocker] of skipped) {
-    if (blocker.code !== 'HELD_BY_POD') continue;
-    if (context.isSurplus?.(context.nodeNamed(name)!.node) === true) return blocker;
-  }
-  return undefined;
 }

@@ -111,8 +111,8 @@ export interface RolloutProgress {
   /**
    * Since when only nodes that wait for pods have been left to start. It begins anew in each zone.
    *
-   * Written by `gates/stages.ts`, as `gates/holding-pods.ts` decides. Removed when no node in line
-   * waits for a service.
+   * Written by `gates/stages-pods.ts`, as `gates/holding-pods.ts` decides. Removed when no node in
+   * line waits for a service.
    */
   readonly podHoldSince?: string | undefined;
   /**
