@@ -32,8 +32,9 @@ export function drainRulesOf(
   userPolicy: PoolPolicy,
   isConducted: boolean,
 ): DrainRules {
-  if (!isConducted)
+  if (!isConducted) {
     return { policy: member.drainPolicy(userPolicy), podHolds: podHoldsOf(member.pool) };
+  }
 
   // The policy of `roll` says how long pods are waited for, even if it says nothing about drains.
   const policy = member.pool.policy(userPolicy);

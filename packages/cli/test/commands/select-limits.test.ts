@@ -52,7 +52,7 @@ describe('a manual InPlacePool', () => {
     await run('select hand-2 --yes');
 
     const { stdout } = await run('explain hand-2');
-    expect(stdout).toContain('hand-1 keeps its slot because its update failed');
+    expect(stdout).toContain('hand-1 counts against it because its update failed');
     expect(stdout).toContain('kubectl inplace retry hand-1');
   });
 

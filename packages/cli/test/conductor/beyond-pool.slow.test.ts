@@ -24,7 +24,20 @@ function putStore(nodeNames: readonly string[]): void {
   for (const [index, nodeName] of nodeNames.entries()) {
     const claimName = `data-${index}`;
     store.put(resources.pods, {
-      metadata: { namespace: 'db', name: `store-${index}`, labels: { app: 'store' } },
+      metadata: {
+        namespace: 'db',
+        name: `store-${index}`,
+        labels: { app: 'store' },
+        ownerReferences: [
+          {
+            apiVersion: 'apps/v1',
+            kind: 'StatefulSet',
+            name: 'store',
+            uid: 'store',
+            controller: true,
+          },
+        ],
+      },
       spec: { nodeName, volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }] },
       status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
     });

@@ -108,18 +108,8 @@ it('warns once and goes on if it may not close nodes', async () => {
     effect: { type: 'error', code: 403, message: 'the conductor may not change spec' },
     times: 1,
   });
-  let minutes = 0;
-  const stdout = {
-    write: (line: string) => {
-      if (!line.includes('is next')) return;
-      minutes = 60;
-      putJob('Pending');
-    },
-  };
-  const { code, stderr } = await shoot.run('roll gpu --yes', {
-    stdout,
-    now: () => new Date(Date.UTC(2026, 10, 30, 12, minutes)),
-  });
+  const stdout = { write: (line: string) => line.includes('is next') && putJob('Succeeded') };
+  const { code, stderr } = await shoot.run('roll gpu --yes', { stdout });
   expect([code, shoot.selections, stderr.match(/may not taint node a/g)?.length]).toEqual([
     0,
     ['a'],

@@ -61,7 +61,7 @@ function forcedByManagerBlocker(
   const cause =
     'the node reports ReadonlyFilesystem, so Gardener would delete ' +
     `pod ${podName(eviction.pod)} despite its disruption budget`;
-  return blocked('DRAIN_IMPOSSIBLE', cause, { help: 'let the conductor evict pods' });
+  return blocked('DRAIN_IMPOSSIBLE', cause, { help: 'grant the RBAC permission to evict pods' });
 }
 
 /** Returns a permanent blocker that makes it pointless to try the drain. */

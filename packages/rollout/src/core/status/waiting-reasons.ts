@@ -91,7 +91,7 @@ function manualLimitReason(rollout: RolloutContext): Blocker | undefined {
   // Waiting may not free the slot of a node that has failed, is degraded or is lost.
   const failed = rollout.nodes.find(({ name, state }) => state === 'failed' && holders.has(name));
   if (failed !== undefined) {
-    const cause = `${key} is ${limit}, and ${failed.name} keeps its slot because its update failed`;
+    const cause = `${key} is ${limit}, and ${failed.name} counts against it because its update failed`;
     return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.name));
   }
   const unreleased = firstUnreleasedSlotBlocker({ unreleasedSlots });

@@ -89,8 +89,8 @@ type Scene = typeof scenes extends fc.Arbitrary<infer T> ? T : never;
 const nodeName = (index: number): string => `node-${String(index + 1).padStart(2, '0')}`;
 
 /** A replay replaces no evicted pod, so a pod with a controller would be missed after its drain. */
-const lonePod: typeof pod = (name, on, more = {}) =>
-  pod(name, on, { ...more, metadata: { ...more.metadata, ownerReferences: [] } });
+const lonePod: typeof pod = (name, on, more) =>
+  pod(name, on, { ...more, metadata: { ...more?.metadata, ownerReferences: [] } });
 
 function snapshotOf({ pool, workloads, markedPodOn, slowPods }: Scene): PoolSnapshot {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
