@@ -36,7 +36,7 @@ it.each([
   ['a rejected promise', [{ status: 'rejected', reason: new Error('busy') }], 'busy'],
   ['a failed process', spawnSync('false'), 'a command failed with exit code 1'],
   ['a killed process', spawnSync('sh', ['-c', 'kill $$']), 'a command failed with SIGTERM'],
-  ['a missing program', spawnSync('./missing'), 'spawnSync ./missing ENOENT'],
+  ['a missing program', spawnSync('/no/such/program'), 'spawnSync /no/such/program ENOENT'],
   ["execa's failure", Object.assign(new Error('busy'), { failed: true, command: 'a' }), 'busy'],
 ])('%s is a failure', (_, result, message) => {
   expect(() => throwIfFailed(result)).toThrow(expect.objectContaining({ message }));

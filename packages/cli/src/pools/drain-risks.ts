@@ -8,17 +8,13 @@ import {
   type NodeObjects,
   type PoolPolicy,
 } from '@gardener-inplace/rollout';
-import type { drainPolicyForMachine } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nowOf } from '../run-options.js';
-import type { Pool, PoolMember } from './pool.js';
-
-/** A policy, with what a node's Machine adds to it, if the node has one. */
-export type DrainPolicy = ReturnType<typeof drainPolicyForMachine>;
+import type { DrainPolicy, Pool, PoolMember } from './pool.js';
 
 /** How nodes are drained. */
 export interface DrainRules extends Pick<DrainCheckOptions, 'podHolds'> {

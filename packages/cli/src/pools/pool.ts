@@ -14,9 +14,9 @@ import type {
   Timeline,
   Write,
 } from '@gardener-inplace/rollout';
+import type { drainPolicyForMachine } from '@gardener-inplace/rollout/internal';
 import type { Call, PoolKind } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
-import type { DrainPolicy } from './drain-risks.js';
 
 /**
  * A pool of any kind. An empty policy as an argument means that the user gave none. If a kind of
@@ -61,6 +61,9 @@ export interface Pool {
     options: Pick<ConductorSnapshot, 'lease'> & { readonly now: string },
   ): Result<Write | undefined>;
 }
+
+/** A policy, with what a node's Machine adds to it, if the node has one. */
+export type DrainPolicy = ReturnType<typeof drainPolicyForMachine>;
 
 /** A node as a member of one pool. */
 export interface PoolMember {

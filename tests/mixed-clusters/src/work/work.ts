@@ -2,7 +2,7 @@
 import type { Calendar } from '../world/calendar.js';
 import type { PodTemplate, World } from '../world/world.js';
 
-export const workPods = {
+const workPods = {
   'marked Job': { app: 'render', kind: 'Job', runsOnce: true, isMarked: true },
   'bare job': { app: 'build', runsOnce: true, isBare: true },
   'marked bare pod': { app: 'trainer', isBare: true, isMarked: true },
