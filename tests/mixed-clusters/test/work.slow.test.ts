@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { playWork, workStoryOf } from '../src/work/play.js';
+import { playWork, workStoryOf } from '../src/jobs/play.js';
 
 const { WORK_SEED: first, WORK_SEEDS: count } = process.env;
 const usualCount = process.env['FULL_MATRIX'] ? 32 : 8;

@@ -71,7 +71,7 @@ const maxRepeatedCredentials = 50;
 /** A shorter value could be part of any word. */
 const minRepeatedLength = 6;
 
-/** Lists the marked credentials of a text that are distinct enough to be recognized unmarked. */
+/** Lists the marked credentials that are distinct enough to be recognized unmarked. */
 export function findCredentials(text: string): readonly string[] {
   const values = markedCredentials
     .flatMap((pattern) => [...text.matchAll(pattern)])

@@ -12,8 +12,8 @@ const terminalCodes = /[^\P{Cc}\s]\[[\d;?]{0,32}[A-Za-z]/gu;
  * Reduces commands to their program and addresses to their host, and hides whatever is marked as a
  * credential. Other text stays as it is. The time is linear in the length of the text.
  *
- * Call it before you cut a text or join its lines: a secret is recognized by what comes before it.
- * Cleaning a text again changes nothing, so each reader of a text may do it.
+ * Call it before you cut text or join its lines: a secret is recognized by what comes before it.
+ * Text may be cleaned again, so each of its readers may call this.
  *
  * @example redact('GET https://me:pw@example.com/os?sig=1: 403') // 'GET https://example.com: 403'
  */

@@ -1,5 +1,5 @@
 // Work that cannot come back, in a year. Every frequency is an assumption.
-import { planWork } from '../work/work.js';
+import { planWork } from '../jobs/work.js';
 import { type Calendar, day, hour, week } from '../world/calendar.js';
 import { picker } from '../world/picker.js';
 import type { World } from '../world/world.js';
