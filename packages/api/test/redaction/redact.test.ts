@@ -129,7 +129,7 @@ describe('a seeded secret', () => {
     for (const secret of secrets) expect(redact(withSecret(text, secret))).toBe(cleaned);
   });
 
-  it.each(leaks)('leaves of %j a text that survives further cleaning', (_, cleaned) => {
+  it.each(leaks)('changes nothing when it cleans %j a second time', (_, cleaned) => {
     const line = `exit status 1, output: ${cleaned.replaceAll(/\s+/g, ' ').trim()} ; the cause`;
     expect([redact(cleaned), redact(line)]).toEqual([cleaned, line]);
   });

@@ -38,7 +38,7 @@ export interface CommandRunnerOptions {
   readonly root?: string;
   /**
    * Put before the command, such as `systemd-run --scope --quiet`: it then outlives the agent's own
-   * unit. systemd-run is told to leave `${NAME}` in the command alone.
+   * unit. The agent makes systemd-run leave `${NAME}` in the command alone.
    */
   readonly prefix?: readonly string[];
   /**

@@ -14,7 +14,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 /**
- * Writes a stand-in for systemd-run. From release 258, it empties `${…}` unless it is told not to.
+ * Writes a stand-in for systemd-run. From release 258, it empties `${…}` by default.
  * Before 254, it refuses to be told.
  */
 function installSystemdRun(release: number, beforeCommand = ''): string {

@@ -80,7 +80,7 @@ it.each(withMachines)('%s forces the drain of a node that is not ready', (kind) 
 });
 
 describe.each(withoutMachines)('a node that breaks during its drain in %s', (kind) => {
-  it('keeps its pods and its cordon, and needs a user who is told how to force the drain', () => {
+  it('keeps its pods and its cordon, and says how a user can force the drain', () => {
     const pool = blockedDrain(kind, { drainTimeout: '30m' });
     pool.change(first, having(notReady, readOnly)).run(65);
     expect([pool.state(), pool.pods, pool.drained()]).toEqual(['away 1', [database], []]);
