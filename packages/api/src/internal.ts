@@ -15,9 +15,9 @@ export {
 export { unreplacedVariables } from './helpers/unreplaced-variables.js';
 export { replaceVariables, versionsText, withOlderNames } from './helpers/variables.js';
 export { warnOfDroppedFields } from './input/client-classes.js';
-export { kindProblem, warnOfKind } from './input/kinds.js';
+export { kindProblem, requireKind, warnOfKind } from './input/kinds.js';
 export { editDistance, nearestName, nearMisses } from './input/near-misses.js';
-export { requireOptions } from './input/options.js';
+export { requireKnownKeys, requireOptions } from './input/options.js';
 export { isMoment, requireTime, requireTimestamp, timeOf } from './input/time.js';
 export type { InPlaceReason } from './marks.js';
 export { programOf } from './redaction/commands.js';

@@ -25,11 +25,22 @@ interface Unchecked {
 export function kindProblem(value: unknown, kind: string): string | undefined {
   if (value === undefined || value === null) return undefined;
   const mistake = describeMistake(value, kind);
-  if (mistake === undefined) return undefined;
-
-  const article = /^[aeiou]/i.test(kind) ? 'an' : 'a';
-  return `${article} ${kind}, not ${mistake}`;
+  return mistake === undefined ? undefined : `${withArticle(kind)}, not ${mistake}`;
 }
+
+/**
+ * Throws a TypeError if the value is absent or has a {@link kindProblem}. It is for functions whose
+ * result has no place for an error.
+ */
+export function requireKind(value: unknown, kind: string): void {
+  const problem = kindProblem(value, kind);
+  if (problem !== undefined) throw new TypeError(`expected ${problem}`);
+  if (value === undefined || value === null) {
+    throw new TypeError(`expected ${withArticle(kind)}, not ${String(value)}`);
+  }
+}
+
+const withArticle = (kind: string): string => `${/^[aeiou]/i.test(kind) ? 'an' : 'a'} ${kind}`;
 
 /**
  * Calls `console.warn` if the value has a {@link kindProblem}. It is for functions whose result has

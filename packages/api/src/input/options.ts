@@ -1,5 +1,6 @@
 // Types and checks for the options that callers pass to our functions.
 import type { Input } from './input.js';
+import { nearestName } from './near-misses.js';
 
 /**
  * Options whose members `Key` hold objects or times from a client. The other options keep their
@@ -37,6 +38,26 @@ export function requireOptions<Options extends object>(
     missing.length === 1 ? `option ${missing.join()} is` : `options ${missing.join(', ')} are`;
   const passedNames = Object.keys(passed).slice(0, maxListedOptions).join(', ') || 'no options';
   throw new TypeError(`${caller}: the ${subject} required. Got: ${passedNames}.`);
+}
+
+/**
+ * Throws a TypeError for a key that has a value but is not known. Ignoring it could turn off a check
+ * that the caller has asked for.
+ *
+ * @param noun what the message calls a key
+ */
+export function requireKnownKeys(
+  object: object | null | undefined,
+  known: readonly string[],
+  noun: string,
+): void {
+  for (const [key, value] of Object.entries(object ?? {})) {
+    if (value === undefined || known.includes(key)) continue;
+    const meant = nearestName(key, known);
+    const help =
+      meant === undefined ? `use one of ${known.join(', ')}` : `did you mean "${meant}"?`;
+    throw new TypeError(`unknown ${noun} "${key}": ${help}`);
+  }
 }
 
 /** Keeps the error short if a caller passes a large object by mistake. */
