@@ -1,9 +1,17 @@
-// Defines the type of a user's own Shoot rule. Such a rule gets the same context as the built-in
-// rules, but with the Shoot's API types instead of `unknown`.
+// Defines and runs a user's own Shoot rules. Such a rule gets the context of the built-in rules,
+// but with the Shoot's API types instead of `unknown`, and with the user who writes.
 import type { Shoot, ShootWorker } from '@gardener-inplace/api';
 import type { ShootUpdate } from './model/shoot-update.js';
 import type { Pool, ShootView } from './model/shoot.js';
-import type { Runnable } from './rule.js';
+import { type FieldError, type Runnable, runRules } from './rule.js';
+
+/** The user who sends a request, as an AdmissionReview names it. */
+export interface UserInfo {
+  /** Such as `system:serviceaccount:garden-dev:deployer`. */
+  readonly username?: string | undefined;
+  /** The groups that the user belongs to. */
+  readonly groups?: readonly string[] | undefined;
+}
 
 interface TypedPool extends Pool {
   readonly worker: Pool['worker'] & ShootWorker;
@@ -24,6 +32,8 @@ interface TypedUpdate extends ShootUpdate {
   readonly shoot: TypedShoot<Shoot>;
   readonly old: TypedShoot<Partial<Shoot>>;
   readonly pairs: readonly { readonly pool: TypedPool; readonly before: TypedPool | undefined }[];
+  /** Who writes. Undefined if the caller has not passed it. */
+  readonly userInfo: UserInfo | undefined;
 }
 
 /**
@@ -37,7 +47,33 @@ interface TypedUpdate extends ShootUpdate {
  *     shoot.spec.purpose === 'testing' ? [forbidden(fieldPath('spec', 'purpose'))] : [],
  * };
  */
-export type ShootRule = Runnable<TypedUpdate>;
+export interface ShootRule extends Runnable<TypedUpdate> {
+  /**
+   * Whether the rule also judges Gardener's maintenance. If it refuses that write, the Shoot misses
+   * all its updates in that window. Default: false.
+   */
+  readonly appliesToMaintenance?: boolean;
+}
+
+/**
+ * gardener-controller-manager chooses versions by Gardener's rules, and writes a whole maintenance
+ * in one update. This is the account that gardener-operator gives it.
+ */
+export const isMaintenance = (userInfo: UserInfo | undefined): boolean =>
+  userInfo?.username === 'system:serviceaccount:kube-system:gardener-controller-manager';
+
+/** Runs the rules that apply to this user. The structure of the change must be sound. */
+export function runCustomRules(
+  rules: readonly ShootRule[],
+  change: ShootUpdate,
+  userInfo?: UserInfo,
+): readonly FieldError[] {
+  const applying = isMaintenance(userInfo)
+    ? rules.filter(({ appliesToMaintenance }) => appliesToMaintenance)
+    : rules;
+  if (applying.length === 0) return [];
+  return runRules(applying, { ...change, userInfo } as TypedUpdate, change.settings.strict);
+}
 
 /** Casts custom rules for `runRules`. Their context differs from `ShootUpdate` only in type. */
 export const asUntypedRules = (rules: readonly ShootRule[]) =>

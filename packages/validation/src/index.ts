@@ -17,6 +17,7 @@
 
 // Judge a Shoot
 export { judgeShoot, type ShootJudgement } from './verdict.js';
+export { validateShootCreate, validateShootUpdate } from './validate.js';
 export type { JudgeShootOptions, ShootRequest } from './verdict/request.js';
 export type { ValidationOptions } from './model/input.js';
 export type { ErrorType, FieldError } from './rule.js';
@@ -69,14 +70,13 @@ export {
 // Prepare the input
 export { asUpdateOf } from './defaulting/edits.js';
 export { mergeCloudProfile } from './model/profile-overrides.js';
-export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';
 
 // Report errors
 export { toStatus, type Status, type StatusCause, type StatusKind } from './status.js';
 export { messages } from './rules/all-rules.js';
 
 // Write rules of your own
-export type { ShootRule } from './custom-rule.js';
+export type { ShootRule, UserInfo } from './custom-rule.js';
 export {
   fieldPath,
   forbidden,
@@ -91,12 +91,4 @@ export {
 } from './rule.js';
 export { semanticallyEqual } from './model/semantic-equality.js';
 export type { Pool, ShootView } from './model/shoot.js';
-
-// Run only a part of a Shoot's verdict
-export {
-  validateShootCreate,
-  validateShootUpdate,
-  admitShoot,
-  type ShootAdmissionRequest,
-} from './validate.js';
 export type { PoolPair, ShootState, ShootUpdate } from './model/shoot-update.js';

@@ -2,8 +2,11 @@
 // tests. A package that imports them depends on the exact version of this one.
 
 export { defaultPool } from './defaulting/default-shoot.js';
+export { defaultMachineImages } from './defaulting/machine-images.js';
 export { shootState, shootUpdate } from './model/shoot-update.js';
 export { runRules } from './rule.js';
 export { type RuleDescription, ruleDescriptions } from './rules/all-rules.js';
+export { profileErrors } from './rules/kinds.js';
 export { pendingLockRules } from './rules/shoot-rules.js';
 export { knownFeatures } from './rules/shoot/kubernetes-minors.js';
+export { runAdmissionRules, runCreateRules, runUpdateRules } from './verdict/single-steps.js';

@@ -115,7 +115,7 @@ export interface Rule<Context> {
   readonly strict?: boolean;
   /**
    * Its messages, keyed by `ID` or `ID/problem`. `{name}` is replaced by that parameter of a
-   * finding. Default: its sentence.
+   * finding. Default: its sentence, filled in likewise.
    */
   readonly messages?: Readonly<Record<string, string>>;
   readonly check: (context: Context) => readonly Finding[];
@@ -168,16 +168,18 @@ const formatParam = (value: unknown): string =>
  */
 const templateCache = new Map<string, readonly string[]>();
 
-function fillTemplate(template: string, params: Params): string {
+/** @param absent what replaces a placeholder without a parameter. Default: it stays. */
+function fillTemplate(template: string, params: Params, absent?: string): string {
   if (templateCache.size >= maximumCachedTemplates) templateCache.clear();
   let parts = templateCache.get(template);
   if (!parts) {
-    parts = template.split(/\{([A-Za-z]+)\}/);
+    parts = template.split(/\{([A-Za-z]\w*)\}/);
     templateCache.set(template, parts);
   }
   return parts.reduce((text, part, index) => {
     if (index % 2 === 0) return text + part;
-    return text + (Object.hasOwn(params, part) ? formatParam(params[part]) : 'none');
+    if (Object.hasOwn(params, part)) return text + formatParam(params[part]);
+    return text + (absent ?? `{${part}}`);
   });
 }
 
@@ -190,7 +192,9 @@ export function formatMessage(
 ): string {
   const key = typeof params['problem'] === 'string' ? `${rule}/${params['problem']}` : rule;
   const template = Object.hasOwn(messages, key) ? messages[key] : undefined;
-  return template === undefined ? sentence : fillTemplate(template, params);
+  return template === undefined
+    ? fillTemplate(sentence, params)
+    : fillTemplate(template, params, 'none');
 }
 
 /** A rule for which the fields that only document it are optional. */

@@ -1,5 +1,4 @@
-// One function for each kind of object, which runs that kind's rules. For a Shoot these are only
-// parts of the verdict; `judgeShoot` in verdict.ts reaches the whole.
+// One function for each kind of object, which returns that kind's errors.
 import type {
   CloudProfile,
   Input,
@@ -9,126 +8,76 @@ import type {
   Shoot,
   Worker,
 } from '@gardener-inplace/api';
-import { requireOptions, warnOfKind } from '@gardener-inplace/api/internal';
-import { readAdmissionContext, type AdmissionRequest } from './model/admission.js';
+import {
+  requireKind,
+  requireKnownKeys,
+  requireOptions,
+  sameContent,
+} from '@gardener-inplace/api/internal';
+import type { ShootRule } from './custom-rule.js';
 import type { ValidationOptions } from './model/input.js';
 import { namespacedProfileState, profileState } from './model/profile-state.js';
-import { shootState, shootUpdate } from './model/shoot-update.js';
-import { runBlocks, type FieldError } from './rule.js';
+import { runBlocks, runRules, type FieldError } from './rule.js';
 import { cloudProfileRules, namespacedCloudProfileRules } from './rules/cloud-profile.js';
 import { readExtensionState, operatingSystemConfigRules, workerRules } from './rules/extensions.js';
-import { checkKinds, readRequest } from './rules/kinds.js';
+import { checkKinds } from './rules/kinds.js';
 import { machineDeploymentRules, readMachineDeploymentState } from './rules/machine-deployment.js';
-import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
+import { namedParent } from './rules/shoot/named-profile.js';
+import { judgeShoot } from './verdict.js';
+import { requireKnownOptions } from './verdict/mistakes.js';
+import type { JudgeShootOptions } from './verdict/request.js';
 
-interface ShootValidationOptions extends ValidationOptions {
-  /**
-   * The profile that the Shoot names. Default: none, so versions, images and machine types are not
-   * looked up.
-   */
-  readonly cloudProfile?: Input<CloudProfile> | undefined;
+interface ShootValidationOptions extends JudgeShootOptions<ShootRule> {
+  /** The profile that the Shoot names. */
+  readonly cloudProfile?: Input<CloudProfile> | Input<NamespacedCloudProfile> | undefined;
 }
 
 /**
- * Returns the errors of a new Shoot, but leaves out the structure, the defaults and, unless you
- * pass one, the CloudProfile. Only `options.cloudProfile` shows whether versions and machine types
- * are offered, and whether an image supports in-place updates. This function never throws on a
- * malformed Shoot. For a verdict, use `judgeShoot`.
+ * Returns the errors of {@link judgeShoot} for a new Shoot.
+ *
+ * @throws TypeError as `judgeShoot` does.
  */
 export function validateShootCreate(
   shoot: Input<Shoot>,
-  options: ShootValidationOptions = {},
+  options: ShootValidationOptions,
 ): readonly FieldError[] {
-  const wrongKinds = checkKinds('Shoot', { shoot });
-  if (wrongKinds.length > 0) return wrongKinds;
-  const state = shootState(shoot, options);
-  return withProfileErrors(
-    runBlocks(shootCreateRules, state, state.settings.strict),
-    { operation: 'create', shoot },
-    options,
-  );
+  return errorsOfVerdict({ shoot }, options);
 }
 
 /**
- * Returns the errors of a Shoot update, but leaves out the structure, the defaults, the provider's
- * rules and, unless you pass one, the CloudProfile. Only `options.cloudProfile` shows
- * `minVersionForUpdate`, whether an image supports in-place updates, and whether versions and
- * machine types are offered. Pools are matched by name, and `status` is read from the new Shoot.
- * For a verdict, use `judgeShoot`.
+ * Returns the errors of {@link judgeShoot} for an update of the stored Shoot `old`.
  *
  * ```ts
- * for (const { field, detail } of validateShootUpdate(old, shoot, { cloudProfile }))
- *   console.error(`${field}: ${detail}`);
+ * const errors = validateShootUpdate(old, shoot, { cloudProfile, now: new Date() });
+ * for (const { field, detail } of errors) console.error(`${field}: ${detail}`);
  * // spec.provider.workers[0].machine.type: cannot change from m5.large to m5.xlarge: an in-place
  * //   update keeps the machine
  * ```
+ * @throws TypeError as `judgeShoot` does.
  */
 export function validateShootUpdate(
   old: Input<Shoot>,
   shoot: Input<Shoot>,
-  options: ShootValidationOptions = {},
-): readonly FieldError[] {
-  const wrongKinds = checkKinds('Shoot', { old, shoot });
-  if (wrongKinds.length > 0) return wrongKinds;
-  const update = shootUpdate(old, shoot, options);
-  return withProfileErrors(
-    runBlocks(shootUpdateRules, update, update.settings.strict),
-    { operation: 'update', old, shoot },
-    options,
-  );
-}
-
-function withProfileErrors(
-  errors: readonly FieldError[],
-  request: Omit<Parameters<typeof admitShoot>[0], 'cloudProfile'>,
   options: ShootValidationOptions,
 ): readonly FieldError[] {
-  warnOfKind(options, 'set of options');
-  const cloudProfile = options?.cloudProfile ?? undefined;
-  if (cloudProfile === undefined) return errors;
-  // Both sets of rules report a field that cannot be read.
-  const reported = new Set(errors.map(({ rule, field }) => `${rule} ${field}`));
-  return [
-    ...errors,
-    ...admitShoot({ ...request, cloudProfile }, options).filter(
-      ({ rule, field }) => !reported.has(`${rule} ${field}`),
-    ),
-  ];
+  // Without `old`, the judge would take the update for a creation.
+  return errorsOfVerdict({ old: old ?? {}, shoot }, options);
 }
 
-/**
- * A request to store a Shoot. Deletions, and updates that change neither spec nor metadata, are not
- * checked.
- */
-export interface ShootAdmissionRequest extends AdmissionRequest {
-  readonly old?: Shoot;
-  readonly shoot: Shoot;
-  readonly cloudProfile: CloudProfile;
-}
-
-/**
- * Checks a Shoot's versions, images, machine types and zones against its CloudProfile, but leaves
- * out the structure, the defaults and all other rules. Call it after {@link validateShootCreate} or
- * {@link validateShootUpdate} has passed. `options.now` determines which versions have expired. For
- * a verdict, use `judgeShoot`: this is only its last step.
- */
-export function admitShoot(
-  request: Pick<ShootAdmissionRequest, 'operation'> &
-    Input<Omit<ShootAdmissionRequest, 'operation'>>,
-  options: ValidationOptions = {},
+function errorsOfVerdict(
+  { old, shoot }: { readonly old?: unknown; readonly shoot: unknown },
+  options: ShootValidationOptions,
 ): readonly FieldError[] {
-  if (request?.operation !== 'delete') {
-    requireOptions('admitShoot', request, [], ['shoot', 'cloudProfile']);
-  }
-  const { cloudProfile, errors } = readRequest(request);
-  if (errors.length > 0 && request.operation !== 'delete') return errors;
-  const admission = readAdmissionContext({ ...request, cloudProfile }, options);
-  return runBlocks(admissionRules, admission, admission.settings.strict);
+  requireKind(options ?? {}, 'set of options');
+  const { cloudProfile, ...verdictOptions } = options ?? {};
+  return judgeShoot({ old, shoot: shoot ?? null, cloudProfile }, verdictOptions).errors;
 }
 
 /**
  * Validates the Kubernetes and machine image versions of a CloudProfile, and nothing else in it.
  * Pass `old` for an update.
+ *
+ * @throws TypeError without `now`, for an update or if the answer depends on the date.
  */
 export function validateCloudProfile(
   profile: Input<CloudProfile>,
@@ -137,14 +86,31 @@ export function validateCloudProfile(
     readonly old?: Input<CloudProfile> | undefined;
   } = {},
 ): readonly FieldError[] {
+  requireKnownOptions(options ?? {}, ['old']);
   const wrongKinds = checkKinds('CloudProfile', { profile, old: options?.old });
   if (wrongKinds.length > 0) return wrongKinds;
-  const state = profileState(profile, options);
-  return runBlocks(cloudProfileRules, state, state.settings.strict);
+  return checkAtTime(options?.now, options?.old, (now) => {
+    const state = profileState(profile, { ...options, now });
+    return runBlocks(cloudProfileRules, state, state.settings.strict);
+  });
+}
+
+/** Runs the check of a profile. Only one whose dates make no difference can do without the time. */
+function checkAtTime(
+  now: ValidationOptions['now'],
+  old: unknown,
+  check: (now: string | Date) => readonly FieldError[],
+): readonly FieldError[] {
+  if (now !== undefined) return check(now);
+  const errors = check('1970-01-01T00:00:00Z');
+  if (!old && sameContent(errors, check('9999-01-01T00:00:00Z'))) return errors;
+  throw new TypeError('the option "now" is required, because the answer depends on the date');
 }
 
 /**
  * Validates the versions of a NamespacedCloudProfile against its parent. Pass `old` for an update.
+ *
+ * @throws TypeError without `now`, for an update or if the answer depends on the date.
  */
 export function validateNamespacedCloudProfile(
   request: {
@@ -158,14 +124,20 @@ export function validateNamespacedCloudProfile(
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('validateNamespacedCloudProfile', request, [], ['profile', 'parent']);
+  requireKnownKeys(request, ['profile', 'old', 'parent'], 'key');
+  requireKnownOptions(options ?? {});
   const { profile, old, parent } = request;
   const wrongKinds = [
     ...checkKinds('NamespacedCloudProfile', { profile, old }),
     ...checkKinds('CloudProfile', { parent }),
   ];
   if (wrongKinds.length > 0) return wrongKinds;
-  const state = namespacedProfileState(request, options);
-  return runBlocks(namespacedCloudProfileRules, state, state.settings.strict);
+  const parentErrors = runRules([namedParent], request);
+  if (parentErrors.length > 0) return parentErrors;
+  return checkAtTime(options?.now, old, (now) => {
+    const state = namespacedProfileState(request, { ...options, now });
+    return runBlocks(namespacedCloudProfileRules, state, state.settings.strict);
+  });
 }
 
 /**
@@ -178,6 +150,7 @@ export function validateMachineDeployment(
   machineDeployment: Input<MachineDeployment>,
   options: ValidationOptions = {},
 ): readonly FieldError[] {
+  requireKnownOptions(options ?? {});
   const wrongKinds = checkKinds('MachineDeployment', { machineDeployment });
   if (wrongKinds.length > 0) return wrongKinds;
   const state = readMachineDeploymentState(machineDeployment, options);
@@ -190,6 +163,8 @@ export function validateWorkerResource(
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('validateWorkerResource', request, [], ['worker']);
+  requireKnownKeys(request, ['worker', 'old'], 'key');
+  requireKnownOptions(options ?? {});
   const { worker, old } = request;
   const wrongKinds = checkKinds('Worker', { worker, old });
   if (wrongKinds.length > 0) return wrongKinds;
@@ -209,6 +184,8 @@ export function validateOperatingSystemConfig(
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('validateOperatingSystemConfig', request, [], ['operatingSystemConfig']);
+  requireKnownKeys(request, ['operatingSystemConfig', 'old'], 'key');
+  requireKnownOptions(options ?? {});
   const { operatingSystemConfig, old } = request;
   const wrongKinds = checkKinds('OperatingSystemConfig', { operatingSystemConfig, old });
   if (wrongKinds.length > 0) return wrongKinds;

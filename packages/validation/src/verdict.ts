@@ -1,13 +1,19 @@
 // The verdict on a Shoot, reached in the four steps of Gardener's API server.
 import { toPlain, type Shoot } from '@gardener-inplace/api';
-import type { ShootRule } from './custom-rule.js';
+import { isMaintenance, type ShootRule } from './custom-rule.js';
 import type { FieldError } from './rule.js';
-import { readProfile } from './rules/kinds.js';
+import { profileErrors, readProfile } from './rules/kinds.js';
 import { requireValidArguments } from './verdict/mistakes.js';
+import { judgeWithoutProfile } from './verdict/no-profile.js';
 import type { JudgeShootOptions, ShootObjects, ShootRequest } from './verdict/request.js';
-import { checkAgainstProfile, checkRules, fillInDefaults, readForRules } from './verdict/steps.js';
+import {
+  checkAgainstProfile,
+  checkCustomRules,
+  checkRules,
+  fillInDefaults,
+  readForRules,
+} from './verdict/steps.js';
 import { checkRequestStructure } from './verdict/structure.js';
-import { argumentWarnings, profileWarnings, storedShootWarnings } from './verdict/warnings.js';
 
 /** The verdict on a Shoot. */
 export interface ShootJudgement {
@@ -15,79 +21,78 @@ export interface ShootJudgement {
   readonly allowed: boolean;
   /** Why the Shoot is refused. */
   readonly errors: readonly FieldError[];
-  /** The first step that found an error. */
+  /** The first step that found an error. Custom rules run last, and count as `rules`. */
   readonly refusedBy: 'structure' | 'defaults' | 'rules' | 'cloudProfile' | undefined;
   /** The Shoot that was judged, with its defaults. */
   readonly shoot: Shoot;
   /** The stored Shoot that it was compared with. */
   readonly old: Shoot | undefined;
-  /**
-   * Fields that the server fills in from the CloudProfile. They were not checked, because no
-   * profile was given.
-   */
+  /** The fields that were not checked against a CloudProfile, because there was none. */
   readonly unresolved: readonly string[];
-  /**
-   * What may make the verdict wrong: a missing profile, an object of another name, an unknown key,
-   * a mistyped option. Otherwise absent.
-   */
+  /** Says in words what the verdict leaves out. Absent if it leaves out nothing. */
   readonly warnings?: readonly string[];
 }
 
 /**
  * Decides whether a Shoot may be created or updated, in the API server's steps: structure,
  * defaults, rules, CloudProfile. `reviewShoot` in `@gardener-inplace/worker-pool` adds the effect
- * on each pool. For a verdict alone, this is the function to use.
+ * on each pool. A change that needs the Shoot's profile is refused without it.
  *
  * ```ts
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * ```
- * @throws TypeError if `shoot` or `now` is missing, `now` is not a time, or the name of an option
- *   or a member of the request is misspelt. Other unknown keys get a warning. Malformed objects
- *   never throw: a promise, text, a list or another kind is an error of the structure.
+ * @throws TypeError if `shoot` or `now` is missing, or an option or a member of the request is
+ *   unknown or of another type. Malformed objects never throw: a promise, text, a list or another
+ *   kind is an error of the structure.
  */
 export function judgeShoot(
   request: ShootRequest,
   options: JudgeShootOptions<ShootRule>,
 ): ShootJudgement {
-  const settings = requireValidArguments(request, options);
+  const callerSettings = requireValidArguments(request, options);
+  const { userInfo } = request;
+  const settings = isMaintenance(userInfo) ? { ...callerSettings, strict: false } : callerSettings;
+
+  const shoot = toPlain(request.shoot);
   const profile = readProfile(request.cloudProfile);
+  const whyNoProfile = profileErrors(shoot, profile.cloudProfile);
+  const hasProfile = whyNoProfile.length === 0;
   const submitted = {
-    shoot: toPlain(request.shoot),
+    shoot,
     old: toPlain(request.old) ?? undefined,
-    cloudProfile: profile.cloudProfile,
+    cloudProfile: hasProfile ? profile.cloudProfile : undefined,
   } as ShootObjects;
 
   // The result has the Shoot with its defaults, even if the first step refuses it.
   const defaulted = fillInDefaults(submitted, options);
   const subject = readForRules(defaulted, settings);
+  const gap = hasProfile
+    ? undefined
+    : judgeWithoutProfile({ submitted, defaulted, subject, whyNoProfile }, options);
 
-  const { errors, refusedBy } = runSteps(options.causes, [
+  // A server can hold an unmerged profile, so it refuses only a change that needs a profile.
+  const wrongKind = profile.isUnmerged ? [] : profile.errors;
+  const builtIn = runSteps(options.causes, [
     {
       name: 'structure',
-      check: () => [
-        ...checkRequestStructure(submitted.shoot, request.old, options),
-        ...profile.errors,
-      ],
+      check: () => [...checkRequestStructure(submitted, options), ...wrongKind],
     },
     { name: 'defaults', check: () => defaulted.errors },
     { name: 'rules', check: () => checkRules(subject, defaulted, options) },
-    { name: 'cloudProfile', check: () => checkAgainstProfile(subject, defaulted) },
+    { name: 'cloudProfile', check: () => gap?.errors ?? checkAgainstProfile(subject, defaulted) },
   ]);
+  const customErrors =
+    builtIn.refusedBy === 'structure' ? [] : checkCustomRules(subject, options, userInfo);
+  const errors = builtIn.errors.concat(customErrors);
 
-  const isProfileReadable = profile.errors.length === 0;
-  const warnings = [
-    ...argumentWarnings(request, options),
-    ...storedShootWarnings(submitted),
-    ...(isProfileReadable ? profileWarnings(subject.change.shoot, submitted.cloudProfile) : []),
-  ];
   return {
     allowed: errors.length === 0,
     errors,
-    refusedBy,
+    refusedBy: builtIn.refusedBy ?? (errors.length > 0 ? 'rules' : undefined),
     shoot: defaulted.shoot,
     old: defaulted.old,
-    unresolved: defaulted.unresolved,
-    ...(warnings.length > 0 && { warnings }),
+    unresolved: gap?.unresolved ?? [],
+    ...(gap?.warning !== undefined && { warnings: [gap.warning] }),
   };
 }
 

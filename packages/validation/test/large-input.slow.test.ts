@@ -1,15 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
 import {
-  admitShoot,
   checkStructure,
-  defaultMachineImages,
   planUpdatePath,
   validateCloudProfile,
   validateMachineDeployment,
-  validateShootCreate,
-  validateShootUpdate,
 } from '../src/index.js';
+import {
+  runAdmissionRules,
+  defaultMachineImages,
+  runCreateRules,
+  runUpdateRules,
+} from '../src/internal.js';
 import { cloudProfile, inPlacePool, shoot } from './builders.js';
 
 const tenMegabytes = 10 * 1024 * 1024;
@@ -59,12 +61,13 @@ describe('texts of one and of ten megabytes', () => {
     ]);
     const at = { kubernetes: text, image: { name: 'gardenlinux', version: text } };
     const errors = [
-      ...validateShootUpdate(shoot({ pools: [inPlacePool(), locked(`1${text}`)] }), given),
-      ...validateShootUpdate(
+      ...runUpdateRules(shoot({ pools: [inPlacePool(), locked(`1${text}`)] }), given),
+      ...runUpdateRules(
         shoot({ pools: [locked(`1${text}`)] }),
         shoot({ pools: [locked(text)], status: pending }),
       ),
-      ...validateShootCreate(given, { cloudProfile: profile }),
+      ...runCreateRules(given),
+      ...runAdmissionRules({ operation: 'create', shoot: given, cloudProfile: profile }),
       ...validateCloudProfile(profile),
       ...validateMachineDeployment({
         spec: { strategy: { type: text, inPlaceUpdate: { maxSurge: text } } },
@@ -83,7 +86,7 @@ describe('an operation annotation that no API server would store', () => {
     ['one operation again and again', 'reconcile;'.repeat(oneMegabyte), []],
     ['pools without a name', `rollout-workers=${','.repeat(tenMegabytes)}`, ['V-SHOOT-29']],
   ])('%s: is read as far as one may be long', (_, operation, rules) => {
-    const errors = validateShootCreate(
+    const errors = runCreateRules(
       shoot({ pools: [inPlacePool({ updateStrategy: 'AutoRollingUpdate' })], operation }),
     );
     expect([...new Set(errors.map(({ rule }) => rule))]).toEqual(rules);
@@ -102,12 +105,10 @@ describe('a hundred thousand pools', () => {
     const current = shoot({
       pools: pools.map((each) => ({ ...each, updateStrategy: 'AutoRollingUpdate' })),
     });
-    expect(
-      validateShootUpdate(old, current).filter(({ rule }) => rule === 'V-SHOOT-04'),
-    ).toHaveLength(100_000);
-    expect(validateShootCreate(current, { featureGates: { InPlaceNodeUpdates: true } })).toEqual(
-      [],
+    expect(runUpdateRules(old, current).filter(({ rule }) => rule === 'V-SHOOT-04')).toHaveLength(
+      100_000,
     );
+    expect(runCreateRules(current, { featureGates: { InPlaceNodeUpdates: true } })).toEqual([]);
     expect(checkStructure('Shoot', current)).toEqual([]);
   });
 });
@@ -128,7 +129,9 @@ describe('two thousand pools of two thousand machine types', () => {
     });
     const machine = (type: string) => ({ type, image: { name: 'gardenlinux', version: '1.0.0' } });
     const given = shoot({ pools: names.map((name) => ({ name, machine: machine(name) })) });
-    expect(admitShoot({ operation: 'create', shoot: given, cloudProfile: profile })).toEqual([]);
+    expect(runAdmissionRules({ operation: 'create', shoot: given, cloudProfile: profile })).toEqual(
+      [],
+    );
     expect(defaultMachineImages({ shoot: given, cloudProfile: profile }).errors).toEqual([]);
     expect(reads / names.length).toBeLessThan(20);
   });
@@ -147,9 +150,7 @@ describe('two long lists', () => {
   ])('%i rollouts of all pools refuse each pool %i times in each annotation', (times, reported) => {
     const operation = again('rollout-workers=*', times);
     const pools = many(20, (index) => inPlacePool({ name: `p${index}` }));
-    const errors = validateShootCreate(
-      shoot({ pools, operation, maintenanceOperation: operation }),
-    );
+    const errors = runCreateRules(shoot({ pools, operation, maintenanceOperation: operation }));
     expect(errors.filter(({ rule }) => rule === 'V-SHOOT-29').length).toBe(2 * 20 * reported);
   });
 
@@ -170,7 +171,7 @@ describe('two long lists', () => {
     ],
   ])('%s are not read again for each operation', (_, operation, partWith) => {
     let reads = 0;
-    validateShootCreate(
+    runCreateRules(
       shoot({
         ...partWith({
           get: () => {
@@ -195,8 +196,8 @@ describe('two long lists', () => {
       shoot: shoot({ pools, spec: { region: 'r' } }),
       cloudProfile: cloudProfile([{ version: '1.0.0' }], offers),
     };
-    const lists = admitShoot({ operation: 'create', ...request }).flatMap(({ rule, params }) =>
-      rule === id ? [params['offered']] : [],
+    const lists = runAdmissionRules({ operation: 'create', ...request }).flatMap(
+      ({ rule, params }) => (rule === id ? [params['offered']] : []),
     );
     expect([lists.length, new Set(lists).size]).toEqual([5, 1]);
   });
@@ -222,7 +223,7 @@ describe('YAML anchors', () => {
         pools: [inPlacePool({ volume: { size: '50Gi', more: read()['x9'] } })],
         status: pending,
       });
-    expect(validateShootUpdate(of(), of()).map(({ rule }) => rule)).toEqual([]);
+    expect(runUpdateRules(of(), of()).map(({ rule }) => rule)).toEqual([]);
   });
 
   it('of one pool used twice are two pools of one name', () => {
@@ -234,7 +235,7 @@ spec:
       - &pool { name: a, machine: { type: m, image: { name: i, version: 1.0.0 } }, maxSurge: 1 }
       - *pool
 `;
-    expect(validateShootCreate(parse(text)).map(({ rule, field }) => `${rule} ${field}`)).toEqual([
+    expect(runCreateRules(parse(text)).map(({ rule, field }) => `${rule} ${field}`)).toEqual([
       'V-SHOOT-36 spec.provider.workers[1].name',
     ]);
   });

@@ -1,9 +1,7 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import fc from 'fast-check';
 import {
-  admitShoot,
   checkStructure,
-  defaultMachineImages,
   judgeShoot,
   mergeCloudProfile,
   planUpdatePath,
@@ -12,12 +10,16 @@ import {
   validateMachineDeployment,
   validateNamespacedCloudProfile,
   validateOperatingSystemConfig,
-  validateShootCreate,
-  validateShootUpdate,
   validateWorkerResource,
   type FieldError,
   type StructureKind,
 } from '../src/index.js';
+import {
+  runAdmissionRules,
+  defaultMachineImages,
+  runCreateRules,
+  runUpdateRules,
+} from '../src/internal.js';
 import { defaultPool, withPoolDefaults } from '../src/defaulting/default-shoot.js';
 import { completeShoot, completeStoredShoot } from '../src/defaulting/complete-shoot.js';
 import { anything, broken } from './any-input.js';
@@ -73,10 +75,10 @@ const ends = {
 };
 
 const questions: Readonly<Record<string, Ask>> = {
-  validateShootCreate: (a, _b, _c, o) => validateShootCreate(a, o),
-  validateShootUpdate: (a, b, _c, o) => validateShootUpdate(a, b, o),
-  admitShoot: (a, b, c, o) =>
-    admitShoot({ operation: 'update', old: a, shoot: b, cloudProfile: c }, o),
+  runCreateRules: (a, _b, _c, o) => runCreateRules(a, o),
+  runUpdateRules: (a, b, _c, o) => runUpdateRules(a, b, o),
+  runAdmissionRules: (a, b, c, o) =>
+    runAdmissionRules({ operation: 'update', old: a, shoot: b, cloudProfile: c }, o),
   validateCloudProfile: (a, _b, _c, o) => validateCloudProfile(a, o),
   validateNamespacedCloudProfile: (a, b, c, o) =>
     validateNamespacedCloudProfile({ profile: a, old: b, parent: c }, o),
@@ -124,7 +126,7 @@ describe('input of any shape', () => {
         withPoolDefaults(a as never);
         defaultPool(a as never);
         planUpdatePath({ ...ends, cloudProfile: (b ?? {}) as never, apiServers: c as never });
-        const status = toStatus('Shoot', 'a', validateShootCreate(a as never));
+        const status = toStatus('Shoot', 'a', runCreateRules(a as never));
         expect(JSON.parse(JSON.stringify(status))).toEqual(status);
       }),
       { numRuns: 150 },
@@ -137,7 +139,7 @@ describe('input of any shape', () => {
     cyclic['volume'] = cyclic;
     const old = shoot({ pools: [cyclic], status });
     const current = shoot({ pools: [{ ...cyclic, volume: { ...cyclic } }], status });
-    expect(() => validateShootUpdate(old, current)).not.toThrow();
+    expect(() => runUpdateRules(old, current)).not.toThrow();
     expect(() => checkStructure('Shoot', old)).not.toThrow();
   });
 
@@ -149,7 +151,7 @@ describe('input of any shape', () => {
     };
     const old = shoot({ pools: [inPlacePool({ volume: deep() })], status });
     const current = shoot({ pools: [inPlacePool({ volume: deep() })], status });
-    expect(validateShootUpdate(old, current).map(({ rule }) => rule)).not.toContain('V-SHOOT-09');
+    expect(runUpdateRules(old, current).map(({ rule }) => rule)).not.toContain('V-SHOOT-09');
   });
 
   it('may be very deep in lists, and is told in few words', () => {
@@ -186,7 +188,7 @@ describe('input of any shape', () => {
     }
     expect(() => planUpdatePath({ ...ends, cloudProfile: profile })).not.toThrow();
     expect(
-      validateShootCreate(given, { featureGates: { InPlaceNodeUpdates: true } }).map(
+      runCreateRules(given, { featureGates: { InPlaceNodeUpdates: true } }).map(
         ({ rule, field }) => `${rule} ${field}`,
       ),
     ).toContain('SHAPE-01 spec.provider.workers[0]');
@@ -198,7 +200,7 @@ describe('input of any shape', () => {
       expect(() => ask(nothing, nothing, nothing, nothing)).not.toThrow();
     }
     for (const ask of [
-      admitShoot,
+      runAdmissionRules,
       defaultMachineImages,
       validateNamespacedCloudProfile,
       validateWorkerResource,
@@ -225,9 +227,7 @@ describe('input of any shape', () => {
         machineControllerManager: { inPlaceUpdateTimeout: long },
       }),
     ];
-    for (const { detail } of validateShootCreate(
-      shoot({ version: long, pools, operation: long }),
-    )) {
+    for (const { detail } of runCreateRules(shoot({ version: long, pools, operation: long }))) {
       expect(detail.length).toBeLessThan(1000);
     }
   });
@@ -236,8 +236,8 @@ describe('input of any shape', () => {
     const evil = JSON.parse(
       '{"__proto__": {"polluted": true}, "constructor": {"prototype": {"polluted": true}}, "spec": {"__proto__": {"provider": {"workers": [{"name": "a"}]}}}}',
     );
-    validateShootUpdate(evil, evil);
-    expect(validateShootCreate(withPoolDefaults(evil)).map(({ rule }) => rule)).toEqual([]);
+    runUpdateRules(evil, evil);
+    expect(runCreateRules(withPoolDefaults(evil)).map(({ rule }) => rule)).toEqual([]);
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
   });
 
@@ -284,7 +284,7 @@ describe('a request that is not told as expected is asked all the same', () => {
     for (const operation of ['CREATE', 'UPDATE', '', undefined]) {
       expect(
         rulesOf(
-          admitShoot({
+          runAdmissionRules({
             operation: operation as never,
             shoot: shoot({ pools: [inPlacePool()] }),
             cloudProfile: unsupported,
@@ -325,7 +325,7 @@ describe('SHAPE-01: a field of the wrong type is complained about, not overlooke
       ['spec.provider.workers[0].machine'],
     ],
   ])('%s', (_, given, expected) => {
-    const fields = validateShootCreate(given as never)
+    const fields = runCreateRules(given as never)
       .filter(({ rule }) => rule === 'SHAPE-01')
       .map(({ field }) => field);
     expect(fields).toEqual(expected);
@@ -335,6 +335,6 @@ describe('SHAPE-01: a field of the wrong type is complained about, not overlooke
     const given = shoot({
       pools: [inPlacePool({ volume: null, cri: null, kubernetes: null, updateStrategy: null })],
     });
-    expect(validateShootCreate(given)).toEqual([]);
+    expect(runCreateRules(given)).toEqual([]);
   });
 });

@@ -2,7 +2,6 @@
 import type { CloudProfile } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import {
-  admitShoot,
   judgeShoot,
   nextMaintenance,
   planUpdatePath,
@@ -22,7 +21,7 @@ const offered = {
 };
 const merged: CloudProfile = {
   ...cloudProfile([{ version: '1.0.0' }], offered),
-  metadata: { name: 'ours' },
+  metadata: { name: 'ours', namespace: '' },
 };
 const overrides = {
   metadata: merged.metadata,
@@ -48,8 +47,6 @@ const pathTo = (kubernetes: string, profile: unknown) =>
 const questions = Object.entries<(version: string, profile: CloudProfile) => unknown>({
   judgeShoot: judge,
   planUpdatePath: pathTo,
-  admitShoot: (version, profile) =>
-    admitShoot({ operation: 'update', old, shoot: at(version), cloudProfile: profile }, { now }),
   validateShootUpdate: (version, profile) =>
     validateShootUpdate(old, at(version), { now, cloudProfile: profile }),
   versionChoices: (_, profile) =>
@@ -98,26 +95,16 @@ it.each([
   },
 );
 
-it('a profile of another name gets a warning', () => {
-  const other = { ...merged, metadata: { name: 'theirs' } };
-  const warnings = ['the Shoot uses profile ours, not theirs'];
-  expect(judge('1.33.3', other)).toMatchObject({ allowed: true, warnings });
-  expect(pathTo('1.33.3', other)).toMatchObject({ possible: true, warnings });
-});
-
 it.each([
-  [{ ...old, metadata: { name: 'other' } }, '"old" is another Shoot: other, not crazy-botany'],
-  [{ contents: old }, '"old" has no spec, so it counts as a Shoot without workers'],
-])('a questionable old Shoot gets a warning: %#', (questionable, warning) => {
+  [
+    { ...old, metadata: { name: 'other' } },
+    'the same Shoot, but its name is other, not crazy-botany',
+  ],
+  [{ contents: old }, 'the stored Shoot, with its spec'],
+])('`old` must be the same Shoot: %#', (other, expected) => {
   expect(
-    judgeShoot({ old: questionable, shoot: old, cloudProfile: merged }, { now }).warnings,
-  ).toEqual([warning]);
-});
-
-it("a profile's spec in place of the profile gets a warning", () => {
-  expect(judge('1.33.99', merged.spec).warnings).toEqual([
-    expect.stringContaining('the CloudProfile has no spec'),
-  ]);
+    judgeShoot({ old: other, shoot: old, cloudProfile: merged }, { now }).errors,
+  ).toMatchObject([{ field: 'old', detail: `must be ${expected}` }]);
 });
 
 it.each([

@@ -13,8 +13,8 @@ import {
   validateShootCreate,
   validateShootUpdate,
 } from '../src/index.js';
-import { readable } from '../src/rules/structure.js';
 
+const now = '2026-03-01T00:00:00Z';
 const versions = [
   { version: '3.0.0', inPlaceUpdateConfig: { supported: true, minVersionForUpdate: '2.0.0' } },
   { version: '4.0.0', inPlaceUpdateConfig: { supported: false } },
@@ -38,7 +38,11 @@ function shootAt(version: unknown, more: Partial<Shoot> = {}): Shoot {
       machine,
     },
   ];
-  return { spec: { kubernetes: { version: '1.35.4' }, provider: { workers } }, ...more } as Shoot;
+  const provider = { type: 'metal', workers };
+  return {
+    spec: { region: 'west', kubernetes: { version: '1.35.4' }, provider },
+    ...more,
+  } as Shoot;
 }
 
 const rulesOf = (errors: readonly FieldError[]): readonly string[] =>
@@ -50,10 +54,12 @@ it.each([
 ])(
   'validateShootUpdate looks up an update from %s in a CloudProfile that it is given',
   (from, rules) => {
-    expect(rulesOf(validateShootUpdate(shootAt(from), shootAt('3.0.0'), { cloudProfile }))).toEqual(
-      rules,
-    );
-    expect(validateShootUpdate(shootAt(from), shootAt('3.0.0'))).toEqual([]);
+    expect(
+      rulesOf(validateShootUpdate(shootAt(from), shootAt('3.0.0'), { cloudProfile, now })),
+    ).toEqual(rules);
+    expect(rulesOf(validateShootUpdate(shootAt(from), shootAt('3.0.0'), { now }))).toEqual([
+      'PROFILE-01',
+    ]);
   },
 );
 
@@ -65,16 +71,11 @@ it.each([
     rulesOf(
       validateShootCreate(shootAt(version), {
         cloudProfile,
+        now,
         featureGates: { InPlaceNodeUpdates: true },
       }),
     ),
   ).toEqual(rules);
-});
-
-it('a field that cannot be read is reported once', () => {
-  const broken = shootAt(['3.0.0']);
-  const rules = rulesOf(validateShootUpdate(shootAt('2.0.0'), broken, { cloudProfile }));
-  expect(rules.filter((rule) => rule === readable.id)).toHaveLength(1);
 });
 
 it.each([
@@ -85,9 +86,10 @@ it.each([
   "with the proposal's force annotation %s under %s, the lock names the vocabulary: %j",
   (force, vocabulary, named) => {
     const metadata = { annotations: { 'shoot.gardener.cloud/force-in-place-update': force } };
-    const shoot = shootAt('3.0.0', { metadata, status: { pendingWorkersInPlaceUpdate: ['gpu'] } });
+    const old = shootAt('2.0.0', { status: { pendingWorkersInPlaceUpdate: ['gpu'] } });
+    const shoot = shootAt('3.0.0', { metadata });
     expect(
-      validateShootUpdate(shootAt('2.0.0'), shoot, { vocabulary }).map(({ detail }) =>
+      validateShootUpdate(old, shoot, { vocabulary, cloudProfile, now }).map(({ detail }) =>
         detail.includes('vocabulary'),
       ),
     ).toEqual(named);

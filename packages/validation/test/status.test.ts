@@ -1,12 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
-import { toStatus, validateShootUpdate } from '../src/index.js';
+import { toStatus } from '../src/index.js';
+import { runUpdateRules } from '../src/internal.js';
 import { inPlacePool, machine, shoot } from './builders.js';
 
 const error = { rule: 'X', field: 'spec.a', detail: 'is wrong', params: {} } as const;
 
 describe('toStatus', () => {
   it('answers like an API server', () => {
-    const errors = validateShootUpdate(
+    const errors = runUpdateRules(
       shoot({ pools: [inPlacePool()] }),
       shoot({ pools: [inPlacePool(machine({ type: 'm5.xlarge' }))] }),
     );

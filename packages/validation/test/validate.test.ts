@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { judgeShoot, validateShootCreate, validateShootUpdate } from '../src/index.js';
+import { judgeShoot } from '../src/index.js';
+import { runCreateRules, runUpdateRules } from '../src/internal.js';
 import {
   cloudProfile,
   imageVersion,
@@ -11,16 +12,14 @@ import {
 } from './builders.js';
 
 const rules = (old: ShootPart, current: ShootPart, options = {}) =>
-  validateShootUpdate(shoot(old), shoot(current), options).map(
-    ({ rule, field }) => `${rule} ${field}`,
-  );
+  runUpdateRules(shoot(old), shoot(current), options).map(({ rule, field }) => `${rule} ${field}`);
 const first = 'spec.provider.workers[0]';
 const pending = { inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } } };
 
 describe('what is asked when', () => {
   it('asks for the feature gate on creation, and on update only for new pools', () => {
     const given = { pools: [inPlacePool()] };
-    expect(validateShootCreate(shoot(given)).map(({ rule }) => rule)).toEqual(['V-SHOOT-02']);
+    expect(runCreateRules(shoot(given)).map(({ rule }) => rule)).toEqual(['V-SHOOT-02']);
     expect(rules(given, given)).toEqual([]);
     expect(rules({}, { pools: [pool(), inPlacePool({ name: 'b' })] })).toEqual([
       'V-SHOOT-03 spec.provider.workers[1].updateStrategy',
@@ -86,7 +85,7 @@ describe('what each exception lifts', () => {
 
 describe('the data of a complaint', () => {
   it('has rule, type, path, value, words and parameters', () => {
-    const [error] = validateShootUpdate(
+    const [error] = runUpdateRules(
       shoot({ pools: [inPlacePool()] }),
       shoot({ pools: [inPlacePool(machine({ type: 'm5.xlarge' }))] }),
     );

@@ -21,7 +21,9 @@ export function offeredProfile(profile: unknown): unknown {
   const merged = status?.cloudProfileSpec;
   // The server sends an empty spec until Gardener has merged the profile with its parent.
   const isMerged = Boolean(merged?.kubernetes?.versions?.length || merged?.machineImages?.length);
+  // The member `namespace`, even an empty one, tells the result from a CloudProfile of that name.
+  const namespace = metadata?.namespace ?? '';
   return isMerged
-    ? { kind: 'CloudProfile', metadata, spec: merged }
+    ? { kind: 'CloudProfile', metadata: { ...metadata, namespace }, spec: merged }
     : { ...profile, kind: 'NamespacedCloudProfile' };
 }

@@ -1,6 +1,7 @@
 // Describes the operations in a Shoot's maintenance annotation, for the command `next`.
 import { operations, type Shoot } from '@gardener-inplace/api';
-import { type FieldError, validateShootUpdate } from '@gardener-inplace/validation';
+import type { FieldError } from '@gardener-inplace/validation';
+import { runUpdateRules } from '@gardener-inplace/validation/internal';
 import { type PoolFate, type PoolImpact, reviewShoot } from '@gardener-inplace/worker-pool';
 import { operationsIn } from '@gardener-inplace/worker-pool/internal';
 
@@ -29,9 +30,7 @@ export function operationLines(
   // since the server accepted it.
   const old = withAnnotations(shoot, {});
   const scheduled = withAnnotations(shoot, { [operations.maintenanceAnnotation]: names.join(';') });
-  const errors = validateShootUpdate(old, scheduled).filter((error) =>
-    refusesOperation(shoot, error),
-  );
+  const errors = runUpdateRules(old, scheduled).filter((error) => refusesOperation(shoot, error));
 
   const refusals = [...errors.filter((error) => !isUnknownOperation(error)), ...updateErrors];
   if (refusals.length > 0) {

@@ -1,7 +1,7 @@
 // Defines what the defaulting steps share: the types of their inputs and results, and functions
 // that edit a copy of a Shoot. `asUpdateOf` uses those to turn a manifest into an update.
 import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/internal';
+import { requireKind } from '@gardener-inplace/api/internal';
 import { isMembers, memberAt, membersOf, type Members, type Settings } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
 import {
@@ -127,7 +127,7 @@ const assignedSpecPaths: readonly (readonly string[])[] = [
  * ```
  */
 export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot {
-  for (const shoot of [stored, manifest]) warnOfKind(shoot, 'Shoot');
+  for (const shoot of [stored, manifest]) requireKind(shoot, 'Shoot');
   let spec = memberAt(manifest, 'spec');
   for (const path of assignedSpecPaths) {
     const value = memberAt(stored, 'spec', ...path);

@@ -17,8 +17,8 @@ export interface ValidationOptions {
    */
   readonly vocabulary?: Vocabulary;
   /**
-   * The current time, as a Date or in RFC 3339; any other value is a TypeError. Default: none, so
-   * no date has passed.
+   * The current time, as a Date or in RFC 3339; any other value is a TypeError. A function whose
+   * answer depends on it throws without it.
    */
   readonly now?: string | Date;
   /**

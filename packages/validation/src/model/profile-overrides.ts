@@ -40,10 +40,12 @@ export function mergeCloudProfile(
     if (override !== undefined) spec[field] = merge(memberAt(inherited, field), override);
   }
 
+  // The member `namespace`, even an empty one, tells the result from a CloudProfile of that name.
+  const metadata = membersOf(memberAt(namespaced, 'metadata'));
   return toPlain<CloudProfile>({
     apiVersion: 'core.gardener.cloud/v1beta1',
     kind: 'CloudProfile',
-    metadata: { ...membersOf(memberAt(namespaced, 'metadata')) },
+    metadata: { ...metadata, namespace: textOf(metadata['namespace']) ?? '' },
     spec,
   });
 }

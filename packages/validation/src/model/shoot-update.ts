@@ -1,7 +1,7 @@
 // Prepares the contexts for the rules about one Shoot and about a Shoot update, and lists the
 // changes of Kubernetes versions that an update makes.
 import { comparisonResult } from '@gardener-inplace/api';
-import { minorSkipResult, warnOfKind } from '@gardener-inplace/api/internal';
+import { minorSkipResult } from '@gardener-inplace/api/internal';
 import type { FieldPath } from '../rule.js';
 import {
   contradictionAt,
@@ -47,14 +47,12 @@ export const buildShootState = (shoot: ShootView, settings: Settings): ShootStat
 
 /** Builds the context for rules about one Shoot. Accepts malformed input. */
 export function shootState(shoot: unknown, options: ValidationOptions): ShootState {
-  warnOfKind(shoot, 'Shoot');
   const settings = resolveSettings(options);
   return buildShootState(readShoot(shoot, settings.vocabulary), settings);
 }
 
 /** Builds the context for rules about a Shoot update. Accepts malformed input. */
 export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
-  for (const object of [old, shoot]) warnOfKind(object, 'Shoot');
   const settings = resolveSettings(options);
   return buildShootUpdate(
     readShoot(old, settings.vocabulary),

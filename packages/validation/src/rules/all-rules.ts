@@ -11,7 +11,9 @@ import { inPlacePoolRules } from './in-place-pool/pool.js';
 import { machineDeploymentRules } from './machine-deployment.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './shoot-rules.js';
 import { knownFeatures } from './shoot/kubernetes-minors.js';
+import { namedParent, namedProfile } from './shoot/named-profile.js';
 import { providerRules } from './shoot/providers.js';
+import { placeGiven } from './shoot/whole-shoot.js';
 import { knownStructure } from './structure.js';
 
 /** A rule without its check: for tables, help strings and translations. */
@@ -23,6 +25,7 @@ const listRules = (): readonly Omit<Rule<never>, 'check'>[] =>
     ...shootUpdateRules,
     [imageFits, kubernetesVersionFits, machineSizeKnown],
     [knownFeatures, knownStructure],
+    [placeGiven, namedProfile, namedParent],
     providerRules,
     ...admissionRules,
     ...cloudProfileRules,

@@ -3,7 +3,8 @@
 import { kindProblem, offeredProfile } from '@gardener-inplace/api/internal';
 import { memberAt, textOf } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
-import type { FieldError } from '../rule.js';
+import { type FieldError, runRules } from '../rule.js';
+import { namedProfile } from './shoot/named-profile.js';
 import { readProfileReference } from './shoot/placement.js';
 import { kindError } from './structure.js';
 
@@ -24,6 +25,8 @@ const expectedMergedProfile =
 interface ProfileReading {
   readonly cloudProfile: unknown;
   readonly errors: readonly FieldError[];
+  /** Whether it is a NamespacedCloudProfile that lacks what its parent offers. */
+  readonly isUnmerged?: boolean;
 }
 
 /** Reads the argument `cloudProfile`, which may also be a stored NamespacedCloudProfile. */
@@ -33,10 +36,17 @@ export function readProfile(argument: unknown): ProfileReading {
   const isUnmerged = memberAt(cloudProfile, 'kind') === 'NamespacedCloudProfile';
   return {
     cloudProfile,
+    isUnmerged,
     errors: isUnmerged
       ? [kindError('cloudProfile', expectedMergedProfile)]
       : checkKinds('CloudProfile', { cloudProfile }),
   };
+}
+
+/** Says why a profile cannot be used for this Shoot: it is missing, unreadable or another one. */
+export function profileErrors(shoot: unknown, argument: unknown): readonly FieldError[] {
+  const { cloudProfile, errors } = readProfile(argument);
+  return errors.length > 0 ? errors : runRules([namedProfile], { shoot, cloudProfile });
 }
 
 /** Reads the profile as {@link readProfile} does, and also checks the kinds of both Shoots. */

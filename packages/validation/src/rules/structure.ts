@@ -88,7 +88,7 @@ export function checkStructure(
   object: unknown,
   options: StructureOptions = {},
 ): readonly FieldError[] {
-  return toErrors(kind, object, check(kind, object, options?.unknownFields ?? 'error'));
+  return toStructureErrors(kind, object, check(kind, object, options?.unknownFields ?? 'error'));
 }
 
 /** {@link checkStructure} for a Shoot, which keeps the code of the other kinds out of a bundle. */
@@ -96,7 +96,7 @@ export function checkShootStructure(
   object: unknown,
   options: StructureOptions = {},
 ): readonly FieldError[] {
-  return toErrors('Shoot', object, checkShoot(object, options?.unknownFields ?? 'error'));
+  return toStructureErrors('Shoot', object, checkShoot(object, options?.unknownFields ?? 'error'));
 }
 
 /**
@@ -104,7 +104,7 @@ export function checkShootStructure(
  * gets one error that names the mistake. That is not needed if the schema has already rejected the
  * whole object or its `kind`.
  */
-function toErrors(
+export function toStructureErrors(
   kind: string,
   object: unknown,
   problems: readonly StructureProblem[],

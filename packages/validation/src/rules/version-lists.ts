@@ -235,8 +235,7 @@ export const oneSupportedPerMinor: Rule<VersionLists> = {
   sentence: 'A minor has at most one version with the classification supported.',
   condition:
     'Forbidden at such a version, unless it has expired, if another of its minor has that classification or stage.',
-  exceptions:
-    'Versions without a classification, and two that both have a life cycle. Without `now`, versions that have an expiration date.',
+  exceptions: 'Versions without a classification, and two that both have a life cycle.',
   source: 'validateSupportedVersionsConfiguration',
   messages: {
     'V-CP-08':
@@ -306,12 +305,8 @@ function findConflicts(versions: VersionsOfMinor, now: Settings['now']): readonl
 const isEverSupported = ({ classification, lifecycle }: VersionEntry): boolean =>
   classification === 'supported' || lifecycle.some((stage) => stage.classification === 'supported');
 
-function isSupportedNow(entry: VersionEntry, now: Settings['now']): boolean {
-  if (entry.classification !== 'supported') return false;
-  // Without the current time, any version with an expiration date may have expired.
-  if (now === undefined) return entry.expirationDate === undefined;
-  return classifyVersion(entry, now) === 'supported';
-}
+const isSupportedNow = (entry: VersionEntry, now: Settings['now']): boolean =>
+  entry.classification === 'supported' && classifyVersion(entry, now) === 'supported';
 
 /** Shoots may be using it already. */
 export const staysAvailable: Rule<VersionLists> = {

@@ -2,6 +2,7 @@
 // stored settings that are refused today. A webhook that refused either would stop every write to
 // such a Shoot, even the removal of a finalizer.
 import type { FieldError } from '../rule.js';
+import { knownFeatures } from '../rules/shoot/kubernetes-minors.js';
 
 /** The rule that refuses an unknown update strategy. */
 const updateStrategyRule = 'V-SHOOT-01';
@@ -23,6 +24,22 @@ export function forAnyRelease<Found extends FieldError>(
   const isStored = (error: FieldError): boolean =>
     storedKeys.size > 0 && storedKeys.has(errorKey(error));
   return errors.filter((error) => !isStored(error) && !mayBeKnownToNewerRelease(error));
+}
+
+/**
+ * Drops the errors about values of a newer release that the stored Shoot has too.
+ *
+ * @param findStoredErrors returns the errors that the stored Shoot has without any change
+ */
+export function withoutStoredNovelties(
+  errors: readonly FieldError[],
+  findStoredErrors: () => readonly FieldError[],
+): readonly FieldError[] {
+  const isNovelty = (error: FieldError): boolean =>
+    mayBeKnownToNewerRelease(error) || error.rule === knownFeatures.id;
+  if (!errors.some(isNovelty)) return errors;
+  const storedKeys = new Set(findStoredErrors().filter(isNovelty).map(errorKey));
+  return errors.filter((error) => !storedKeys.has(errorKey(error)));
 }
 
 const errorKey = ({ rule, field, detail }: FieldError): string => `${rule} ${field} ${detail}`;

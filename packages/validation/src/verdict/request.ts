@@ -1,6 +1,6 @@
 // The arguments of `judgeShoot`.
 import type { CloudProfile, Shoot } from '@gardener-inplace/api';
-import type { ShootRule } from '../custom-rule.js';
+import type { ShootRule, UserInfo } from '../custom-rule.js';
 import type { ValidationOptions } from '../model/input.js';
 import type { ShootUpdate } from '../model/shoot-update.js';
 import type { Rule } from '../rule.js';
@@ -16,15 +16,17 @@ export interface ShootRequest {
   readonly old?: unknown;
   /**
    * The profile that the Shoot names: a CloudProfile, or a NamespacedCloudProfile as the server
-   * stores it. Without it, versions, images and machine types are not looked up.
+   * stores it. Only scaling, metadata and other changes that choose nothing from it need none.
    */
   readonly cloudProfile?: unknown;
+  /**
+   * Who writes, as in an AdmissionReview. Custom rules receive it. Neither they nor the strict
+   * rules apply to Gardener's maintenance.
+   */
+  readonly userInfo?: UserInfo | undefined;
 }
 
-/**
- * The defaults suit manifests. A webhook sets `{ causes: 'first', unknownFields: 'ignore',
- * defaults: false }`.
- */
+/** The defaults suit both manifests and stored Shoots. */
 export interface JudgeShootOptions<
   Custom extends ShootRule = Rule<ShootUpdate>,
 > extends ValidationOptions {
@@ -35,15 +37,20 @@ export interface JudgeShootOptions<
    */
   readonly causes?: 'all' | 'first';
   /**
-   * `ignore` is for objects that a server has accepted: the fields and values of other Gardener
-   * releases pass. Default: `error`.
+   * `error` refuses unknown fields and values that the change writes. With `ignore`, all those of
+   * other Gardener releases pass, as a webhook needs. Default: `error`.
    */
   readonly unknownFields?: 'error' | 'ignore';
   /**
-   * Whether to fill in what the server would: versions, images, reserved resources, the stored
-   * status. Default: true.
+   * Whether to fill in what the server would: versions, images, reserved resources. Default:
+   * true.
    */
   readonly defaults?: boolean;
+  /**
+   * Runs only the other checks if you have no profile. `unresolved` and `warnings` then say what
+   * was left out. Default: false.
+   */
+  readonly allowMissingProfile?: boolean;
   /**
    * Your own rules, which run after the built-in ones. For a new Shoot, `old.spec` and every
    * `before` are undefined. Default: none.
@@ -61,7 +68,12 @@ export interface ShootObjects {
   readonly cloudProfile: CloudProfile | undefined;
 }
 
-export const requestKeys: readonly (keyof ShootRequest)[] = ['shoot', 'old', 'cloudProfile'];
+export const requestKeys: readonly (keyof ShootRequest)[] = [
+  'shoot',
+  'old',
+  'cloudProfile',
+  'userInfo',
+];
 
 export const optionNames: readonly (keyof JudgeShootOptions)[] = [
   'now',
@@ -71,5 +83,6 @@ export const optionNames: readonly (keyof JudgeShootOptions)[] = [
   'causes',
   'unknownFields',
   'defaults',
+  'allowMissingProfile',
   'rules',
 ];

@@ -1,7 +1,9 @@
 // The steps of a verdict that follow the check of the structure: the defaults, the rules and the
 // CloudProfile.
-import { type ShootRule, asUntypedRules } from '../custom-rule.js';
+import type { Shoot } from '@gardener-inplace/api';
+import { runCustomRules, type ShootRule, type UserInfo } from '../custom-rule.js';
 import { completeShoot, completeStoredShoot } from '../defaulting/complete-shoot.js';
+import { withValueAt } from '../defaulting/edits.js';
 import { buildAdmissionContext, changesSpecOrMetadata } from '../model/admission.js';
 import { resolveSettings, type Settings } from '../model/input.js';
 import {
@@ -15,13 +17,14 @@ import { type FieldError, runBlocks, runRules } from '../rule.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from '../rules/shoot-rules.js';
 import { knownFeatures } from '../rules/shoot/kubernetes-minors.js';
 import { providerRules } from '../rules/shoot/providers.js';
-import { forAnyRelease } from './any-release.js';
+import { placeGiven } from '../rules/shoot/whole-shoot.js';
+import { forAnyRelease, withoutStoredNovelties } from './any-release.js';
 import type { JudgeShootOptions, ShootObjects } from './request.js';
 
 type Options = JudgeShootOptions<ShootRule>;
 
 /** The objects with the values that the API server would fill in. */
-interface DefaultedObjects extends ShootObjects {
+export interface DefaultedObjects extends ShootObjects {
   /** The paths of the fields that cannot be filled in without a CloudProfile. */
   readonly unresolved: readonly string[];
   /** Why other fields could not be filled in. */
@@ -29,7 +32,7 @@ interface DefaultedObjects extends ShootObjects {
 }
 
 /** The objects as the rules see them. They are read once, for all steps. */
-interface Subject {
+export interface Subject {
   readonly objects: ShootObjects;
   readonly settings: Settings;
   /** The stored Shoot beside the new one. For a creation, the stored Shoot is empty. */
@@ -41,13 +44,18 @@ interface Subject {
 /** Fills in the defaults of both Shoots, unless the options turn that off. */
 export function fillInDefaults(objects: ShootObjects, options: Options): DefaultedObjects {
   const { defaults = true } = options;
-  if (!defaults) return { ...objects, unresolved: [], errors: [] };
+  if (!defaults)
+    return { ...objects, shoot: withStoredStatus(objects), unresolved: [], errors: [] };
 
   const { cloudProfile } = objects;
   const old = objects.old && completeStoredShoot(objects.old, cloudProfile, options);
   const completed = completeShoot({ shoot: objects.shoot, old, cloudProfile }, options);
   return { old, cloudProfile, ...completed };
 }
+
+/** An update cannot change the status, which holds the lock of a pending in-place update. */
+const withStoredStatus = ({ shoot, old }: ShootObjects): Shoot =>
+  old?.status ? (withValueAt(shoot, ['status'], old.status) as Shoot) : shoot;
 
 export function readForRules(objects: ShootObjects, settings: Settings): Subject {
   const old = readShoot(objects.old ?? {}, settings.vocabulary);
@@ -61,23 +69,29 @@ export function readForRules(objects: ShootObjects, settings: Settings): Subject
 }
 
 /**
- * The step `rules`: Gardener's rules, then the provider's, then the caller's. The last two hold for
- * any Gardener release, so `unknownFields` does not affect them.
+ * The step `rules`: Gardener's rules, then the provider's. The provider's hold for any Gardener
+ * release, so `unknownFields` does not affect them.
  */
 export function checkRules(
   subject: Subject,
   defaulted: DefaultedObjects,
-  { unknownFields = 'error', rules }: Options,
+  { unknownFields = 'error' }: Options,
 ): readonly FieldError[] {
   const gardenerErrors =
     unknownFields === 'error' ? checkForKnownRelease(subject) : checkForAnyRelease(subject);
   const isUpdate = subject.objects.old !== undefined;
   return [
     ...withoutUnfilledFields(gardenerErrors, defaulted),
-    ...(isUpdate ? runRules(providerRules, subject.change) : []),
-    ...runRules(asUntypedRules(rules ?? []), subject.change, subject.settings.strict),
+    ...runRules(isUpdate ? providerRules : [placeGiven], subject.change),
   ];
 }
+
+/** Runs the caller's rules. They come last, so that they hide no error of Gardener's. */
+export const checkCustomRules = (
+  { change }: Subject,
+  { rules }: Options,
+  userInfo?: UserInfo,
+): readonly FieldError[] => runCustomRules(rules ?? [], change, userInfo);
 
 /** The step `cloudProfile`: whether the profile offers what the Shoot asks for. */
 export function checkAgainstProfile(
@@ -107,6 +121,7 @@ export function creationErrors(
     ...defaulted.errors,
     ...checkRules(subject, defaulted, options),
     ...checkAgainstProfile(subject, defaulted),
+    ...checkCustomRules(subject, options),
   ];
 }
 
@@ -133,20 +148,30 @@ function runProfileRules({ objects, state, settings }: Subject): readonly FieldE
   return old === undefined || changesSpecOrMetadata(old, shoot) ? errors : [];
 }
 
-/** Also refuses the names of features that the Gardener release of our rules does not know. */
 function checkForKnownRelease(subject: Subject): readonly FieldError[] {
+  return withoutStoredNovelties(runRulesOfRelease(subject), () =>
+    errorsOfStoredShoot(subject, runRulesOfRelease),
+  );
+}
+
+/** Also refuses the names of features that the Gardener release of our rules does not know. */
+function runRulesOfRelease(subject: Subject): readonly FieldError[] {
   return [...runGardenerRules(subject), ...runRules([knownFeatures], subject.state)];
 }
 
 function checkForAnyRelease(subject: Subject): readonly FieldError[] {
-  return forAnyRelease(runGardenerRules(subject), () => errorsOfStoredShoot(subject));
+  return forAnyRelease(runGardenerRules(subject), () =>
+    errorsOfStoredShoot(subject, runGardenerRules),
+  );
 }
 
 /** The errors that an update would get if it changed nothing. */
-function errorsOfStoredShoot({ objects, settings }: Subject): readonly FieldError[] {
+function errorsOfStoredShoot(
+  { objects, settings }: Subject,
+  run: (subject: Subject) => readonly FieldError[],
+): readonly FieldError[] {
   const { old, cloudProfile } = objects;
-  if (old === undefined) return [];
-  return runGardenerRules(readForRules({ shoot: old, old, cloudProfile }, settings));
+  return old === undefined ? [] : run(readForRules({ shoot: old, old, cloudProfile }, settings));
 }
 
 /** A field that could not be filled in would fail every rule about it, all for the same cause. */
@@ -155,10 +180,11 @@ function withoutUnfilledFields(
   defaulted: DefaultedObjects,
 ): readonly FieldError[] {
   const unfilledPaths = [...defaulted.unresolved, ...defaulted.errors.map(unfilledPathOf)];
-  const isUnfilled = (field: string): boolean =>
-    unfilledPaths.some((path) => field === path || field.startsWith(`${path}.`));
-  return errors.filter(({ field }) => !isUnfilled(field));
+  return errors.filter(({ field }) => !unfilledPaths.some((path) => isAtOrUnder(field, path)));
 }
+
+export const isAtOrUnder = (field: string, path: string): boolean =>
+  field === path || field.startsWith(`${path}.`);
 
 /** Rule M-01 reports a whole pool, but only the pool's image is missing. */
 const unfilledPathOf = ({ rule, field }: FieldError): string =>

@@ -1,23 +1,69 @@
 // The first step of a verdict. It stands apart from the others because it needs the schemas, which
 // the bundle of a form can do without.
+import { checkShoot, type StructureProblem } from '@gardener-inplace/api/check';
+import { sameContent } from '@gardener-inplace/api/internal';
+import { entriesOf, memberAt, textOf } from '../model/input.js';
 import type { FieldError } from '../rule.js';
 import { checkKinds } from '../rules/kinds.js';
-import { checkShootStructure } from '../rules/structure.js';
-import type { JudgeShootOptions } from './request.js';
+import { kindError, toStructureErrors } from '../rules/structure.js';
+import type { JudgeShootOptions, ShootObjects } from './request.js';
 
-/** Checks the Shoot against its schema. Of the stored Shoot, only the kind is checked. */
+/** Checks the Shoot against its schema. The stored Shoot only has to be the same Shoot. */
 export function checkRequestStructure(
-  shoot: unknown,
-  old: unknown,
+  objects: ShootObjects,
   { unknownFields = 'error' }: Pick<JudgeShootOptions, 'unknownFields'>,
 ): readonly FieldError[] {
-  const schemaErrors = checkShootStructure(shoot, { unknownFields });
-  return [
-    ...schemaErrors.filter((error) => !isUnknownStatusField(error)),
-    ...checkKinds('Shoot', { old }),
-  ];
+  const { shoot } = objects;
+  const problems =
+    unknownFields === 'error' ? findNewProblems(objects) : checkShoot(shoot, 'ignore');
+  return [...toStructureErrors('Shoot', shoot, problems), ...checkStoredShoot(objects)];
 }
 
-/** Users don't write a status, so an unknown field there comes from a newer server. */
-const isUnknownStatusField = ({ field, params }: FieldError): boolean =>
-  field.startsWith('status.') && params['name'] !== undefined;
+/**
+ * A newer server stores fields and values that the schema lacks. So these count only where the
+ * change writes them. Users don't write a status.
+ */
+function findNewProblems({ shoot, old }: ShootObjects): readonly StructureProblem[] {
+  const problems = checkShoot(shoot, 'error');
+  if (problems.length === 0) return problems;
+
+  const certain = checkShoot(shoot, 'ignore');
+  const certainPaths = new Set(certain.map(({ path }) => JSON.stringify(path)));
+  const remaining = problems.filter(
+    ({ path }) =>
+      certainPaths.has(JSON.stringify(path)) ||
+      (path[0] !== 'status' && !isUnchangedAt(path, old, shoot)),
+  );
+  // The number of problems is limited, so those that were dropped may have hidden a certain one.
+  return remaining.length > 0 ? remaining : certain;
+}
+
+/** Whether both objects have the same value at a path. Entries of lists may have moved. */
+function isUnchangedAt(path: StructureProblem['path'], before: unknown, after: unknown): boolean {
+  const [step, ...innerPath] = path;
+  if (step === undefined) return sameContent(before, after);
+  if (before === undefined) return false;
+
+  if (typeof step === 'number') {
+    const entry = entriesOf(after)[step];
+    return entriesOf(before)
+      .filter((stored) => memberAt(stored, 'name') === memberAt(entry, 'name'))
+      .some((stored) => isUnchangedAt(innerPath, stored, entry));
+  }
+  const name = typeof step === 'string' ? step : step.key;
+  return isUnchangedAt(innerPath, memberAt(before, name), memberAt(after, name));
+}
+
+function checkStoredShoot({ old, shoot }: ShootObjects): readonly FieldError[] {
+  if (old === undefined) return [];
+  const wrongKind = checkKinds('Shoot', { old });
+  if (wrongKind.length > 0) return wrongKind;
+  if (!old.spec) return [kindError('old', 'the stored Shoot, with its spec')];
+
+  return ['name', 'namespace'].flatMap((field) => {
+    const stored = textOf(memberAt(old, 'metadata', field));
+    const sent = textOf(memberAt(shoot, 'metadata', field));
+    if (!stored || !sent || stored === sent) return [];
+    return [kindError('old', `the same Shoot, but its ${field} is ${stored}, not ${sent}`)];
+  });
+}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { defaultMachineImages } from '../../src/index.js';
+import { defaultMachineImages } from '../../src/internal.js';
 import { cloudProfile, inPlacePool, machine, pool, shoot } from '../builders.js';
 
 const usable = { inPlaceUpdates: { supported: true } };

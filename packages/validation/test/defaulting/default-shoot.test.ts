@@ -1,6 +1,6 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { validateShootCreate } from '../../src/index.js';
+import { runCreateRules } from '../../src/internal.js';
 import { defaultPool, withPoolDefaults } from '../../src/defaulting/default-shoot.js';
 import { shoot } from '../builders.js';
 
@@ -101,8 +101,8 @@ describe('withPoolDefaults', () => {
       }),
     );
     const options = { featureGates: { InPlaceNodeUpdates: true } };
-    expect(validateShootCreate(shoot({ pools }), options)).not.toEqual([]);
-    expect(validateShootCreate(withPoolDefaults(shoot({ pools })), options)).toEqual([]);
+    expect(runCreateRules(shoot({ pools }), options)).not.toEqual([]);
+    expect(runCreateRules(withPoolDefaults(shoot({ pools })), options)).toEqual([]);
   });
 
   it('changes nothing the second time', () => {

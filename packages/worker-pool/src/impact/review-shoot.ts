@@ -50,7 +50,7 @@ export function reviewShoot(
   options: ReviewShootOptions<ShootRule>,
 ): ShootReview {
   const providerData = options?.providerData;
-  // `judgeShoot` does not know that option, and would warn.
+  // `judgeShoot` does not know that option, and would throw.
   const ofVerdict = providerData === undefined ? options : { ...options, providerData: undefined };
   const judgement = judgeShoot(request, ofVerdict);
   const { errors, shoot, old } = judgement;

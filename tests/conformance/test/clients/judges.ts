@@ -87,9 +87,6 @@ const withStatus = (given: object): unknown =>
 const shootJudges: readonly Judge[] = [
   ...ofRequest('judgeShoot', (given) => validation.judgeShoot(given, options).allowed),
   ...ofRequest('reviewShoot', (given) => pools.reviewShoot(given, options).impact().allowed),
-  ...ofRequest('admitShoot', (given) =>
-    isEmpty(validation.admitShoot({ operation: 'update', ...given }, options)),
-  ),
   ...ofRequest('defaultMachineImages', (given) =>
     isEmpty(validation.defaultMachineImages(given, options).errors),
   ),
@@ -116,8 +113,6 @@ const shootJudges: readonly Judge[] = [
     'Shoot',
     (given) => validation.updateProgress(withStatus(given)).state === 'done',
   ],
-  ['shootState', 'Shoot', (given) => hasAnswered(validation.shootState(given, options))],
-  ['shootUpdate', 'Shoot', (given) => hasAnswered(validation.shootUpdate(given, shoot, options))],
   ['asUpdateOf', 'Shoot', (given) => hasAnswered(validation.asUpdateOf(given, shoot))],
   ['generationChange: old', 'Shoot', (given) => hasAnswered(pools.generationChange(given, shoot))],
   [

@@ -99,8 +99,11 @@ export const validationCalls: Calls<typeof validation> = {
     validation.validateShootUpdate(plain.shoot, shoot, { now }),
     validation.validateShootUpdate(shoot, plain.shoot, { now }),
   ],
-  admitShoot: ({ shoot, cloudProfile, now }) =>
-    validation.admitShoot({ operation: 'create', shoot, cloudProfile }, { now }),
+  runCreateRules: ({ shoot, now }) => validation.runCreateRules(shoot, { now }),
+  runUpdateRules: ({ shoot, now }) => validation.runUpdateRules(plain.shoot, shoot, { now }),
+  profileErrors: ({ shoot, cloudProfile }) => validation.profileErrors(shoot, cloudProfile),
+  runAdmissionRules: ({ shoot, cloudProfile, now }) =>
+    validation.runAdmissionRules({ operation: 'create', shoot, cloudProfile }, { now }),
   defaultMachineImages: ({ shoot, cloudProfile, now }) =>
     validation.defaultMachineImages({ old: plain.shoot, shoot, cloudProfile }, { now }),
   judgeShoot: ({ shoot, cloudProfile, now }) => [

@@ -1,6 +1,11 @@
 import { comparisonResult, type Shoot } from '@gardener-inplace/api';
-import { validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';
-import { knownFeatures, runRules, shootState } from '@gardener-inplace/validation/internal';
+import {
+  runCreateRules,
+  runUpdateRules,
+  knownFeatures,
+  runRules,
+  shootState,
+} from '@gardener-inplace/validation/internal';
 import type { Envelope } from '../harness/trial.js';
 import { compare, different, explained, same, type Verdict } from '../harness/verdict.js';
 import {
@@ -22,7 +27,7 @@ export const judgeShoot = (
 ): readonly Verdict[] => {
   const { old, new: current, gate } = shoot;
   const ours = written(
-    validateShootUpdate(old as unknown as Shoot, current as unknown as Shoot, {
+    runUpdateRules(old as unknown as Shoot, current as unknown as Shoot, {
       featureGates: { InPlaceNodeUpdates: gate },
     }),
   );
@@ -36,7 +41,7 @@ export const judgeCreation = (
 ): readonly Verdict[] => {
   const { shoot, gate } = creation;
   const ours = written(
-    validateShootCreate(shoot as unknown as Shoot, { featureGates: { InPlaceNodeUpdates: gate } }),
+    runCreateRules(shoot as unknown as Shoot, { featureGates: { InPlaceNodeUpdates: gate } }),
   );
   return judgeAnswer('creation', ours, envelope, shoot, shoot);
 };

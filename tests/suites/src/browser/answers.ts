@@ -2,7 +2,6 @@ import { schemas, type CloudProfile, type Shoot } from '@gardener-inplace/api';
 import { registryFor } from '@gardener-inplace/declared-features';
 import { mermaidDiagram } from '@gardener-inplace/node-state/diagrams';
 import {
-  admitShoot,
   checkStructure,
   planUpdatePath,
   validateShootUpdate,
@@ -60,6 +59,7 @@ export const answers = () => {
   const old = shoot('1.33.2', '1877.1.0');
   const good = shoot('1.34.1', '1877.2.0');
   const bad = shoot('1.35.0', '1877.0.0', 'm5.xlarge');
+  const now = '2026-03-01T00:00:00Z';
   const path = planUpdatePath({
     cloudProfile,
     current: { kubernetes: '1.32.4', image: { name: 'gardenlinux', version: '1877.1.0' } },
@@ -70,11 +70,10 @@ export const answers = () => {
     structure: told(
       checkStructure('Shoot', { ...old, spec: { ...old.spec, kubernetes: { version: 1.33 } } }),
     ),
-    allowed: told(validateShootUpdate(old, good)),
-    refused: told(validateShootUpdate(old, bad)),
-    admitted: told(admitShoot({ operation: 'update', old, shoot: good, cloudProfile })),
+    allowed: told(validateShootUpdate(old, good, { cloudProfile, now })),
+    refused: told(validateShootUpdate(old, bad, { cloudProfile, now })),
     steps: path.steps.map(({ kubernetes, image }) => `${kubernetes} ${image.version}`),
-    fates: reviewShoot({ old, shoot: good, cloudProfile }, { now: '2026-03-01T00:00:00Z' })
+    fates: reviewShoot({ old, shoot: good, cloudProfile }, { now })
       .impact()
       .pools.map(({ pool, fate }) => `${pool} ${fate}`),
     diagram: mermaidDiagram().split('\n').length > 5,

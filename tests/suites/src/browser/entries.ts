@@ -42,7 +42,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'a Shoot with its CloudProfile',
     lines: [
-      `export { admitShoot, checkStructure, toStatus, validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';`,
+      `export { checkStructure, toStatus, validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';`,
     ],
     ceiling: 74_000,
   },

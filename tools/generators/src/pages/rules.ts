@@ -49,12 +49,13 @@ interface Chapter {
 }
 
 const chapters: readonly Chapter[] = [
+  { prefix: 'V-SHOOT', title: 'Shoot', intro: 'Checked by `judgeShoot`.' },
   {
-    prefix: 'V-SHOOT',
-    title: 'Shoot',
-    intro: 'Checked by `validateShootCreate` and `validateShootUpdate`.',
+    prefix: 'PROFILE',
+    title: 'Which CloudProfile',
+    intro: 'Checked by every function that takes a Shoot and its profile.',
   },
-  { prefix: 'V-ADM', title: 'Shoot against its CloudProfile', intro: 'Checked by `admitShoot`.' },
+  { prefix: 'V-ADM', title: 'Shoot against its CloudProfile', intro: 'Checked by `judgeShoot`.' },
   {
     prefix: 'V-PROV',
     title: 'Shoot on its provider',
@@ -63,8 +64,7 @@ const chapters: readonly Chapter[] = [
   {
     prefix: 'M-',
     title: 'Defaults',
-    intro:
-      'Checked by `judgeShoot` while it fills in defaults; `defaultMachineImages` checks M-01.',
+    intro: 'Checked by `judgeShoot` while it fills in defaults.',
   },
   {
     prefix: 'V-CP',

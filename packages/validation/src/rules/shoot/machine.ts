@@ -17,8 +17,7 @@ import { collect, repeated, stringAt, type Findings } from '../field-checks.js';
 import { isShortName } from '../string-formats.js';
 
 /**
- * Machines cannot be created without these fields. The server, like `defaultMachineImages`, fills
- * in a missing image first.
+ * Machines cannot be created without these fields. The server fills in a missing image first.
  */
 export const machineFields: Rule<ShootState> = {
   id: 'V-SHOOT-35',

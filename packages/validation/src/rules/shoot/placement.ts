@@ -130,7 +130,7 @@ export const withinNodeLimit: Rule<AdmissionContext> = {
 };
 
 /** Both seeds must work from the same spec. */
-export const unchangedInMigration: Rule<AdmissionContext> = {
+export const unchangedInMigration: Rule<Pick<AdmissionContext, 'old' | 'shoot'>> = {
   id: 'V-ADM-16',
   sentence: 'The spec does not change while the control plane moves to another seed.',
   condition:

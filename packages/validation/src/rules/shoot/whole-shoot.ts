@@ -1,5 +1,5 @@
-// Rules that concern the Shoot as a whole and not one pool: deletion, Shoots without workers, and
-// node-local DNS.
+// Rules that concern the Shoot as a whole and not one pool: its place, deletion, Shoots without
+// workers, and node-local DNS.
 
 import { parseVersion } from '@gardener-inplace/api';
 import { memberAt } from '../../model/input.js';
@@ -7,7 +7,21 @@ import { semanticallyEqual } from '../../model/semantic-equality.js';
 import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
 import type { ShootView } from '../../model/shoot.js';
 import { isKnownBelow134 } from '../../model/versions.js';
-import { fieldPath, forbidden, invalid, type Rule } from '../../rule.js';
+import { fieldPath, forbidden, invalid, required, type Rule } from '../../rule.js';
+
+/** Zones and machine types cannot be looked up without them. */
+export const placeGiven: Rule<ShootState> = {
+  id: 'V-SHOOT-64',
+  sentence: 'A new Shoot names its region and its provider.',
+  condition: 'Required at spec.region and at spec.provider.type.',
+  exceptions: 'Updates.',
+  source: 'ValidateShootSpec',
+  messages: { 'V-SHOOT-64': 'must be set for a new Shoot' },
+  check: ({ shoot }) =>
+    [['region'], ['provider', 'type']]
+      .filter((names) => !memberAt(shoot.spec, ...names))
+      .map((names) => required(fieldPath('spec', ...names))),
+};
 
 /** Gardener deletes what the stored spec describes. */
 export const noChangeInDeletion: Rule<ShootUpdate> = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { admitShoot } from '../../../src/validate.js';
+import { runAdmissionRules } from '../../../src/internal.js';
 import {
   cloudProfile,
   imageVersion,
@@ -38,20 +38,20 @@ const profile = cloudProfile([
   supported('1.8.0', '1.0.5'),
 ]);
 const now = '2026-01-01T00:00:00Z';
-const summarize = (errors: ReturnType<typeof admitShoot>) =>
+const summarize = (errors: ReturnType<typeof runAdmissionRules>) =>
   errors.map(({ rule, type, field }) => `${rule} ${type} ${field}`);
 const image = 'spec.provider.workers[0].machine.image';
 
 const create = (given: unknown) =>
   summarize(
-    admitShoot(
+    runAdmissionRules(
       { operation: 'create', shoot: shoot({ pools: [given] }), cloudProfile: profile },
       { now },
     ),
   );
 const update = (old: unknown, current: unknown, strict = false) =>
   summarize(
-    admitShoot(
+    runAdmissionRules(
       {
         operation: 'update',
         old: shoot({ pools: [old] }),
@@ -111,7 +111,7 @@ describe('V-ADM-03: an existing pool moves where its version is accepted', () =>
     ['1.4.1', 'it does not support in-place updates'],
   ])('says why %s is out of reach', (version, why) => {
     const at = (image: string) => shoot({ pools: [inPlacePool(imageVersion(image))] });
-    const errors = admitShoot(
+    const errors = runAdmissionRules(
       { operation: 'update', old: at('1.0.0'), shoot: at(version), cloudProfile: profile },
       { now },
     );
@@ -210,7 +210,7 @@ describe('V-ADM-05: offered for the architecture, and not expired', () => {
 
   it('counts nothing as expired without a time', () => {
     expect(
-      admitShoot({
+      runAdmissionRules({
         operation: 'create',
         shoot: shoot({ pools: [pool(imageVersion('1.6.0'))] }),
         cloudProfile: profile,
@@ -225,14 +225,15 @@ describe('V-ADM-05: offered for the architecture, and not expired', () => {
     ];
     const staged = cloudProfile([{ version: '1.0.0', lifecycle }]);
     const ask = (at: string) =>
-      admitShoot({ operation: 'create', shoot: shoot(), cloudProfile: staged }, { now: at }).length;
+      runAdmissionRules({ operation: 'create', shoot: shoot(), cloudProfile: staged }, { now: at })
+        .length;
     expect([ask('2024-12-31T00:00:00Z'), ask('2025-01-01T00:00:00Z')]).toEqual([0, 1]);
   });
 
   it('takes the architecture of the machine type where the pool names none', () => {
     const machineTypes = [{ name: 'm5.large', architecture: 'arm64' }];
     const ask = (part: object) =>
-      admitShoot({
+      runAdmissionRules({
         operation: 'create',
         shoot: shoot(),
         cloudProfile: cloudProfile([{ version: '1.0.0', ...part }], { machineTypes }),
@@ -248,7 +249,7 @@ describe('V-ADM-05: offered for the architecture, and not expired', () => {
       { version: '1.0.0', capabilityFlavors: [{ architecture: ['arm64'] }] },
     ]);
     expect(
-      admitShoot({ operation: 'create', shoot: shoot(), cloudProfile: flavored }),
+      runAdmissionRules({ operation: 'create', shoot: shoot(), cloudProfile: flavored }),
     ).toHaveLength(1);
   });
 });
@@ -272,10 +273,10 @@ describe('what is asked at all', () => {
     const given = shoot({ pools: [inPlacePool(imageVersion('9.9.9'))] });
     const status = { ...given, status: { hibernated: true } };
     expect(
-      admitShoot({ operation: 'update', old: given, shoot: status, cloudProfile: profile }),
+      runAdmissionRules({ operation: 'update', old: given, shoot: status, cloudProfile: profile }),
     ).toEqual([]);
     expect(
-      admitShoot({ operation: 'delete', old: given, shoot: given, cloudProfile: profile }),
+      runAdmissionRules({ operation: 'delete', old: given, shoot: given, cloudProfile: profile }),
     ).toEqual([]);
   });
 });

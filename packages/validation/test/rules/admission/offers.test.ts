@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { admitShoot } from '../../../src/index.js';
+import { runAdmissionRules } from '../../../src/internal.js';
 import {
   cloudProfile,
   imageVersion,
@@ -72,7 +72,7 @@ function errorsOf(current: ShootPart, old?: ShootPart, given = profile): string 
     shoot: build({ ...current, annotations: { touched: 'yes' } }),
     cloudProfile: given,
   };
-  return admitShoot(
+  return runAdmissionRules(
     old
       ? { ...request, operation: 'update', old: build(old) }
       : { ...request, operation: 'create' },

@@ -1,6 +1,6 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { expect } from '@jest/globals';
-import { validateShootCreate, validateShootUpdate } from '../../../src/index.js';
+import { runCreateRules, runUpdateRules } from '../../../src/internal.js';
 import { ruleDescriptions } from '../../../src/rules/all-rules.js';
 
 const options = { featureGates: { InPlaceNodeUpdates: true } };
@@ -11,7 +11,7 @@ const sentences = ruleDescriptions.map(({ sentence }) => sentence);
  * has no message of its own.
  */
 export const errorsOf = (shoot: Shoot, old?: Shoot): readonly string[] =>
-  (old ? validateShootUpdate(old, shoot, options) : validateShootCreate(shoot, options)).map(
+  (old ? runUpdateRules(old, shoot, options) : runCreateRules(shoot, options)).map(
     ({ type, field, detail }) => {
       expect(sentences).not.toContain(detail);
       return `${type} ${field.replace('spec.provider.workers[0].', '').replace('spec.provider.', '')}`;

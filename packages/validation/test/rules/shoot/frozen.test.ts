@@ -9,7 +9,7 @@ import {
 } from '../../../src/rules/shoot/machine-stays.js';
 import type { Rule } from '../../../src/rule.js';
 import type { ShootUpdate } from '../../../src/model/shoot-update.js';
-import { validateShootUpdate } from '../../../src/validate.js';
+import { runUpdateRules } from '../../../src/internal.js';
 import {
   inPlacePool,
   machine,
@@ -143,7 +143,7 @@ describe('STRICT-01: switching between automatic and manual does not unfreeze th
 
   it('is asked only under strict; otherwise the update passes as it does upstream', () => {
     const fields = (strict: boolean) =>
-      validateShootUpdate(old, current, { strict }).map(({ rule, field }) => `${rule} ${field}`);
+      runUpdateRules(old, current, { strict }).map(({ rule, field }) => `${rule} ${field}`);
     expect(fields(false)).toEqual([]);
     expect(fields(true)).toEqual([
       'STRICT-01 spec.provider.workers[0].machine.type',

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { judgeShoot, validateShootCreate } from '../../../src/index.js';
+import { judgeShoot } from '../../../src/index.js';
+import { runCreateRules } from '../../../src/internal.js';
 import { pool, shoot, type ShootPart } from '../../builders.js';
 import { errorsOf } from './errors.js';
 
@@ -139,7 +140,7 @@ describe('what a Kubernetes minor no longer or not yet supports', () => {
 
   it('names the minor and the successor', () => {
     expect(
-      validateShootCreate(shoot({ version: '1.35.1', spec: { secretBindingName: 'a' } })),
+      runCreateRules(shoot({ version: '1.35.1', spec: { secretBindingName: 'a' } })),
     ).toMatchObject([
       { detail: 'is not supported from Kubernetes 1.34 on: use spec.credentialsBindingName' },
     ]);

@@ -5,7 +5,7 @@ import {
   nodeLocalDNS,
   workersOrWorkerless,
 } from '../../../src/rules/shoot/whole-shoot.js';
-import { validateShootUpdate } from '../../../src/validate.js';
+import { runUpdateRules } from '../../../src/internal.js';
 import {
   inPlacePool,
   machine,
@@ -104,7 +104,7 @@ describe('V-SHOOT-32: the spec of a Shoot in deletion does not change', () => {
       pools: [inPlacePool({ ...machine({ type: '' }), maxSurge: -1 })],
       deletionTimestamp,
     });
-    expect(validateShootUpdate(old, current).map(({ rule }) => rule)).toEqual([
+    expect(runUpdateRules(old, current).map(({ rule }) => rule)).toEqual([
       'V-SHOOT-32',
       'V-SHOOT-35',
       'V-SHOOT-23',
@@ -127,7 +127,7 @@ describe('V-SHOOT-33: with workers or without, for ever', () => {
   it('leaves the rest of the comparison out, but not what came before', () => {
     const old = shoot({ version: '1.31.0', pools: [] });
     const current = shoot({ version: '1.33.0', pools: [inPlacePool()] });
-    expect(validateShootUpdate(old, current).map(({ rule }) => rule)).toEqual([
+    expect(runUpdateRules(old, current).map(({ rule }) => rule)).toEqual([
       'V-SHOOT-12',
       'V-SHOOT-33',
     ]);

@@ -1,6 +1,7 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { validateShootUpdate, type ValidationOptions } from '../../../src/index.js';
+import { type ValidationOptions } from '../../../src/index.js';
+import { runUpdateRules } from '../../../src/internal.js';
 import {
   inPlacePool,
   machine,
@@ -12,9 +13,7 @@ import {
 
 /** The verdict of all rules together on an update of a Shoot. */
 const complaints = (old: Shoot, current: Shoot, options?: ValidationOptions): readonly string[] =>
-  validateShootUpdate(old, current, options).map(
-    ({ rule, type, field }) => `${rule} ${type} ${field}`,
-  );
+  runUpdateRules(old, current, options).map(({ rule, type, field }) => `${rule} ${type} ${field}`);
 
 const first = 'spec.provider.workers[0]';
 

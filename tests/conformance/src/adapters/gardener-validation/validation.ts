@@ -7,18 +7,18 @@ import type {
   Worker,
 } from '@gardener-inplace/api';
 import {
-  admitShoot,
-  defaultMachineImages,
   validateCloudProfile,
   validateNamespacedCloudProfile,
   validateOperatingSystemConfig,
-  validateShootCreate,
-  validateShootUpdate,
   validateWorkerResource,
   type FieldError,
   type ValidationOptions,
 } from '@gardener-inplace/validation';
 import {
+  runAdmissionRules,
+  defaultMachineImages,
+  runCreateRules,
+  runUpdateRules,
   defaultPool,
   pendingLockRules,
   runRules,
@@ -63,8 +63,8 @@ const shoot = area((input) => {
   const { old, shoot: current, isUpdate } = shoots(input);
   return answer(
     isUpdate
-      ? validateShootUpdate(old, current, optionsOf(input))
-      : validateShootCreate(current, optionsOf(input)),
+      ? runUpdateRules(old, current, optionsOf(input))
+      : runCreateRules(current, optionsOf(input)),
   );
 });
 
@@ -79,7 +79,7 @@ const admission = area((input) => {
   const request = isUpdate
     ? { operation: 'update' as const, old, shoot: current, cloudProfile }
     : { operation: 'create' as const, shoot: current, cloudProfile };
-  return answer(admitShoot(request, optionsOf(input)));
+  return answer(runAdmissionRules(request, optionsOf(input)));
 });
 
 const cloudProfile = area((input) =>
