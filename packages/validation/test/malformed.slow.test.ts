@@ -200,7 +200,6 @@ describe('input of any shape', () => {
       expect(() => ask(nothing, nothing, nothing, nothing)).not.toThrow();
     }
     for (const ask of [
-      runAdmissionRules,
       defaultMachineImages,
       validateNamespacedCloudProfile,
       validateWorkerResource,
@@ -271,7 +270,7 @@ describe('a request that is not told as expected is asked all the same', () => {
   it('an old object that is null, as in an AdmissionReview, makes it a creation', () => {
     const given = {
       old: null as never,
-      shoot: shoot({ pools: [inPlacePool()] }),
+      shoot: shoot({ spec: { region: 'west', provider: { type: 'a', workers: [inPlacePool()] } } }),
       cloudProfile: unsupported,
     };
     const options = { now: '2026-01-01T00:00:00Z', causes: 'first' } as const;

@@ -111,7 +111,8 @@ describe('the verdict on a request', () => {
     featureGates: { InPlaceNodeUpdates: true },
     causes: 'first',
   } as const;
-  const of = (part: Readonly<Record<string, unknown>>) => shoot({ pools: [inPlacePool(part)] });
+  const of = (part: Readonly<Record<string, unknown>>) =>
+    shoot({ spec: { region: 'west', provider: { type: 'metal', workers: [inPlacePool(part)] } } });
   const verdict = (old: ReturnType<typeof shoot> | undefined, current: ReturnType<typeof shoot>) =>
     judgeShoot({ old, shoot: current, cloudProfile: profile }, options).errors.map(
       ({ rule }) => rule,

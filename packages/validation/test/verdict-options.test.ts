@@ -1,10 +1,23 @@
 import { describe, expect, it } from '@jest/globals';
-import { judgeShoot, notSupported, type Rule, type ShootUpdate } from '../src/index.js';
-import { pool, shoot } from './builders.js';
+import {
+  fieldPath,
+  forbidden,
+  judgeShoot,
+  notSupported,
+  type Rule,
+  type ShootRule,
+  validateMachineDeployment,
+  type ShootUpdate,
+} from '../src/index.js';
+import { cloudProfile, pool, shoot } from './builders.js';
 
 const now = '2026-03-01T00:00:00Z';
 const sized = { minimum: 1, maximum: 2 };
-const at = (version: string) => shoot({ version, pools: [pool(sized)] });
+const provider = { type: 'metal', workers: [pool(sized)] };
+const at = (version: string) => shoot({ version, spec: { region: 'west', provider } });
+const profile = cloudProfile([{ version: '1.0.0' }], {
+  kubernetes: { versions: [{ version: '1.33.2' }, { version: '1.35.0' }] },
+});
 
 const noPools: Rule<ShootUpdate> = {
   id: 'OURS-01',
@@ -31,7 +44,10 @@ describe('custom rules in judgeShoot', () => {
     ],
   ])('refuse %s', (_, old, options, isNew) => {
     expect(
-      judgeShoot({ old, shoot: at('1.33.2') }, { now, ...options, rules: [noPools] }),
+      judgeShoot(
+        { old, shoot: at('1.33.2'), cloudProfile: profile },
+        { now, ...options, rules: [noPools] },
+      ),
     ).toMatchObject({
       allowed: false,
       refusedBy: 'rules',
@@ -48,7 +64,7 @@ describe('custom rules in judgeShoot', () => {
 
   it('run after the built-in ones, which a decisive rule does not stop', () => {
     const { errors } = judgeShoot(
-      { old: at('1.33.2'), shoot: at('1.35.0') },
+      { old: at('1.33.2'), shoot: at('1.35.0'), cloudProfile: profile },
       { now, rules: [{ ...noPools, decisive: true }, noPools] },
     );
     expect(errors.map(({ rule }) => rule.split('-')[0])).toEqual(['V', 'OURS']);
@@ -56,8 +72,10 @@ describe('custom rules in judgeShoot', () => {
 
   it.each([false, true])('run when marked strict only if strict is on: %s', (strict) => {
     expect(
-      judgeShoot({ shoot: at('1.33.2') }, { now, strict, rules: [{ ...noPools, strict: true }] })
-        .allowed,
+      judgeShoot(
+        { shoot: at('1.33.2'), cloudProfile: profile },
+        { now, strict, rules: [{ ...noPools, strict: true }] },
+      ).allowed,
     ).toBe(!strict);
   });
 
@@ -70,10 +88,33 @@ describe('custom rules in judgeShoot', () => {
     },
   );
 
-  it('are not dropped when they are passed in the request', () => {
-    expect(() => judgeShoot({ shoot: at('1.33.2'), rules: [noPools] } as never, { now })).toThrow(
-      '"rules" is an option',
+  it("hide no error of the profile's, even if only the first causes are wanted", () => {
+    const { errors } = judgeShoot(
+      { old: at('1.33.2'), shoot: at('1.33.99'), cloudProfile: profile },
+      { now, ...webhook, rules: [noPools] },
     );
+    expect(errors.map(({ rule }) => rule)).toEqual(['V-ADM-06', 'OURS-01']);
+  });
+
+  const maintenance = 'system:serviceaccount:kube-system:gardener-controller-manager';
+  const byWriter: ShootRule = {
+    id: 'OURS-02',
+    sentence: '{user_name} may not write {braces}',
+    check: ({ userInfo }) => [
+      forbidden(fieldPath('spec'), undefined, { user_name: userInfo?.username }),
+    ],
+  };
+
+  it.each([
+    ['owner', {}, ['owner may not write {braces}']],
+    [maintenance, {}, []],
+    [maintenance, { appliesToMaintenance: true }, [`${maintenance} may not write {braces}`]],
+  ])('judge a write of %s, with %j', (username, scope, details) => {
+    const { errors } = judgeShoot(
+      { old: at('1.33.2'), shoot: at('1.33.2'), userInfo: { username } },
+      { now, rules: [{ ...byWriter, ...scope }] },
+    );
+    expect(errors.map(({ detail }) => detail)).toEqual(details);
   });
 
   it.each([async () => [], () => undefined])('must return a list: %#', (check) => {
@@ -100,45 +141,23 @@ describe('the options of judgeShoot', () => {
   });
 
   it.each([
-    ['strict', 'true'],
-    ['vocabulary', 'gpe'],
-  ])('warn that %s is not %j', (name, value) => {
-    const { warnings } = judgeShoot(
-      { shoot: at('1.33.2'), cloudProfile: { spec: {} } },
-      { now, [name]: value },
-    );
-    expect(warnings).toEqual([expect.stringContaining(`"${name}" is ignored`)]);
+    [{ customRules: [] }, 'unknown option "customRules"'],
+    [{ old: {} }, 'unknown option "old"'],
+    [{ strict: 'true' }, '"strict" must be true or false'],
+    [{ vocabulary: 'gpe' }, '"vocabulary" must be "shipped" or "gep"'],
+    [{ unknownFields: 'warn' }, '"unknownFields" must be "error" or "ignore"'],
+    [{ featureGates: { InPlaceNodeUpdate: true } }, 'did you mean "InPlaceNodeUpdates"?'],
+    [{ featureGates: { InPlaceNodeUpdates: 'true' } }, 'must be true or false'],
+    [{ featureGates: ['InPlaceNodeUpdates'] }, '"featureGates" must look like'],
+  ])('refuse %j, as the other validators do', (mistake, message) => {
+    const options = { now, ...mistake } as never;
+    expect(() => judgeShoot({ shoot: at('1.33.2') }, options)).toThrow(message);
+    expect(() => validateMachineDeployment({} as never, options)).toThrow(message);
   });
 
-  it.each(['customRules', 'providerData', 'new'])(
-    'warn of %s, which is no near miss, and changes no verdict',
-    (name) => {
-      const request = { shoot: at('1.33.2'), cloudProfile: { spec: {} } };
-      const warnings = [`the option "${name}" is unknown, and has no effect`];
-      expect(judgeShoot(request, { now, [name]: 1 })).toEqual({
-        ...judgeShoot(request, { now }),
-        warnings,
-      });
-    },
-  );
-
-  it.each([
-    [
-      { InPlaceNodeUpdate: true },
-      { spec: {} },
-      ['unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?'],
-    ],
-    [{ InPlaceNodeUpdates: true, ShootCredentialsBinding: true }, { spec: {} }, undefined],
-    [
-      { InPlaceNodeUpdates: 'true' },
-      { spec: {} },
-      [expect.stringContaining('"featureGates" is ignored')],
-    ],
-    [['InPlaceNodeUpdates'], { spec: {} }, [expect.stringContaining('"featureGates" is ignored')]],
-    [{}, undefined, [expect.stringContaining('no CloudProfile was given')]],
-  ])('warn for the gates %j and the profile %j', (featureGates, cloudProfile, warnings) => {
-    expect(
-      judgeShoot({ shoot: at('1.33.2'), cloudProfile }, { now, featureGates } as never).warnings,
-    ).toEqual(warnings);
+  it("accept Gardener's other gates", () => {
+    const featureGates = { InPlaceNodeUpdates: true, ShootCredentialsBinding: true };
+    const request = { shoot: at('1.33.2'), cloudProfile: profile };
+    expect(judgeShoot(request, { now, featureGates }).errors).toEqual([]);
   });
 });

@@ -1,40 +1,20 @@
-import { describe, expect, it } from '@jest/globals';
+import { expect, it } from '@jest/globals';
 import { judgeShoot } from '../src/index.js';
-import { shoot } from './builders.js';
+import { pool, shoot } from './builders.js';
 
+const stored = shoot({ pools: [pool({ minimum: 1, maximum: 2 })] });
 const judge = (others: object) =>
-  judgeShoot({ shoot: shoot(), ...others }, { now: '2026-03-01T00:00:00Z' });
+  judgeShoot({ old: stored, shoot: stored, ...others }, { now: '2026-03-01T00:00:00Z' });
 
-describe('the request of judgeShoot', () => {
-  it.each([
-    ['cloudprofile', 'cloudProfile'],
-    ['profile', 'cloudProfile'],
-    ['oldShoot', 'old'],
-    ['oldObject', 'old'],
-    ['previous', 'old'],
-    ['shootOld', 'old'],
-    ['shoot_old', 'old'],
-    ['OLD', 'old'],
-    ['shootCurrent', 'old'],
-    ['oldshoot', 'old'],
-    ['prevShoot', 'old'],
-  ])('refuses %s, which would turn off the rules about %s', (given, meant) => {
-    expect(() => judge({ [given]: {} })).toThrow(
-      new TypeError(`unknown key "${given}": did you mean "${meant}"?`),
-    );
-  });
+it.each([
+  ['cloudprofile', 'did you mean "cloudProfile"?'],
+  ['OLD', 'did you mean "old"?'],
+  ['oldObject', 'use one of shoot, old, cloudProfile, userInfo'],
+  ['rules', 'use one of shoot, old, cloudProfile, userInfo'],
+])('judgeShoot throws for the key %s, which would turn a check off', (key, help) => {
+  expect(() => judge({ [key]: {} })).toThrow(new TypeError(`unknown key "${key}": ${help}`));
+});
 
-  it.each([
-    [{ customRules: [] }, ['customRules']],
-    [
-      { folder: 'shoots', threshold: 1, preview: true, concurrent: 2 },
-      ['folder', 'threshold', 'preview', 'concurrent'],
-    ],
-    [{ old: undefined, oldObject: null }, ['oldObject']],
-    [{ uid: undefined }, []],
-  ])('warns of the other keys of %j, which do not change the verdict', (others, keys) => {
-    const plain = judge({});
-    const warnings = keys.map((key) => `the key "${key}" is unknown, and has no effect`);
-    expect(judge(others)).toEqual({ ...plain, warnings: [...warnings, ...plain.warnings!] });
-  });
+it('judgeShoot ignores a key without a value', () => {
+  expect(judge({ uid: undefined }).allowed).toBe(true);
 });

@@ -11,8 +11,12 @@ const cloudProfile = {
 };
 const manifest = (version: string) => ({
   spec: {
+    region: 'west',
     kubernetes: { version },
-    provider: { workers: [{ name: 'a', minimum: 1, maximum: 1, machine: { type: 'large' } }] },
+    provider: {
+      type: 'metal',
+      workers: [{ name: 'a', minimum: 1, maximum: 1, machine: { type: 'large' } }],
+    },
   },
 });
 const stores = (version: string): ServerResponse => ({

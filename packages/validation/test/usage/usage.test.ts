@@ -78,8 +78,10 @@ describe('the check of YAML files', () => {
   const shootOf = (fields: string) => `
 kind: Shoot
 spec:
+  region: west
   kubernetes: { version: 1.33.2 }
   provider:
+    type: metal
     workers:
       - { name: a, machine: { type: m5.large, image: { name: gardenlinux, version: 1.0.0 } }, ${fields} }
 `;

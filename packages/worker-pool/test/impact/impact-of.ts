@@ -8,5 +8,8 @@ export function impactOf(
   options: Partial<ReviewShootOptions> = {},
 ): ShootImpact {
   const now = '2026-01-01T00:00:00Z';
-  return reviewShoot({ old, shoot, cloudProfile }, { now, ...options }).impact();
+  return reviewShoot(
+    { old, shoot, cloudProfile },
+    { now, allowMissingProfile: true, ...options },
+  ).impact();
 }

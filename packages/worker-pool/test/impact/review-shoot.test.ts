@@ -95,10 +95,10 @@ describe('reviewShoot', () => {
   it('lets a webhook pass a setting that an older Gardener stored, but not a new one', () => {
     const old = shootWith({}, { priority: -5 });
     const shoot = shootWith({ version: '1.34.2' }, { priority: -5 });
-    expect([reviewShoot({ old, shoot }, webhook).allowed, review(shoot, webhook).allowed]).toEqual([
-      true,
-      false,
-    ]);
+    expect([
+      reviewShoot({ old, shoot }, { ...webhook, allowMissingProfile: true }).allowed,
+      review(shoot, webhook).allowed,
+    ]).toEqual([true, false]);
   });
 
   it.each([
@@ -118,8 +118,8 @@ describe('reviewShoot', () => {
 
   it('leaves open what only a CloudProfile could tell', () => {
     const { allowed, unresolved, impact } = reviewShoot(
-      { shoot: shootWith({}, { machine: { type: 'large' } }) },
-      file,
+      { old: shootWith({}), shoot: shootWith({}, { name: 'new', machine: { type: 'large' } }) },
+      { ...file, allowMissingProfile: true },
     );
     expect([allowed, impact().pools[0]?.fate]).toEqual([true, 'added']);
     expect(unresolved).toContain('spec.provider.workers[0].machine.image');

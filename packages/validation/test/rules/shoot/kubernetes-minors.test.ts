@@ -132,7 +132,7 @@ describe('what a Kubernetes minor no longer or not yet supports', () => {
       };
       const { errors } = judgeShoot(
         { shoot: shoot({ version, kubernetes, spec }) },
-        { now: '2026-01-01T00:00:00Z', unknownFields },
+        { now: '2026-01-01T00:00:00Z', unknownFields, allowMissingProfile: true },
       );
       expect(errors.map(({ rule }) => rule)).toEqual(expected);
     },

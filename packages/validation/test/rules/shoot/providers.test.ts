@@ -9,7 +9,12 @@ const on = (type: string, workers: readonly unknown[], infrastructureConfig?: ob
 const errorsOf = (old: unknown, changed: unknown, options: object = {}) =>
   judgeShoot(
     { old, shoot: changed },
-    { now: '2026-03-01T00:00:00Z', featureGates: { InPlaceNodeUpdates: true }, ...options },
+    {
+      now: '2026-03-01T00:00:00Z',
+      allowMissingProfile: true,
+      featureGates: { InPlaceNodeUpdates: true },
+      ...options,
+    },
   ).errors.map(({ rule, field }) => `${rule} ${field.replace('spec.provider.', '')}`);
 
 const disk = (name: string, size = '100Gi') => ({ name, type: 'fast', size });
