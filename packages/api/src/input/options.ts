@@ -41,8 +41,8 @@ export function requireOptions<Options extends object>(
 }
 
 /**
- * Throws a TypeError for a key that has a value but is not known. Ignoring it could turn off a check
- * that the caller has asked for.
+ * Throws a TypeError for a key that has a value but is not known. Ignoring it could turn off a
+ * check that the caller has asked for.
  *
  * @param noun what the message calls a key
  */

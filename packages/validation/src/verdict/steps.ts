@@ -44,8 +44,9 @@ export interface Subject {
 /** Fills in the defaults of both Shoots, unless the options turn that off. */
 export function fillInDefaults(objects: ShootObjects, options: Options): DefaultedObjects {
   const { defaults = true } = options;
-  if (!defaults)
+  if (!defaults) {
     return { ...objects, shoot: withStoredStatus(objects), unresolved: [], errors: [] };
+  }
 
   const { cloudProfile } = objects;
   const old = objects.old && completeStoredShoot(objects.old, cloudProfile, options);

@@ -11,8 +11,9 @@ import type { CloudProfile } from '@gardener-inplace/api';
 const options = { now: new Date(), featureGates: { InPlaceNodeUpdates: true }, strict: true };
 
 const problemsOf = (object: { readonly kind?: unknown }): readonly FieldError[] => {
-  if (object?.kind === 'Shoot')
+  if (object?.kind === 'Shoot') {
     return judgeShoot({ shoot: object }, { ...options, allowMissingProfile: true }).errors;
+  }
   if (object?.kind === 'CloudProfile') {
     return [
       ...checkStructure('CloudProfile', object),
