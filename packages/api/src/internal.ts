@@ -14,7 +14,7 @@ export {
 } from './helpers/selectors.js';
 export { unreplacedVariables } from './helpers/unreplaced-variables.js';
 export { replaceVariables, versionsText, withOlderNames } from './helpers/variables.js';
-export { warnOfDroppedFields } from './input/client-classes.js';
+export { requireKeptFields, warnOfDroppedFields } from './input/client-classes.js';
 export { kindProblem, requireKind, warnOfKind } from './input/kinds.js';
 export { editDistance, nearestName, nearMisses } from './input/near-misses.js';
 export { requireKnownKeys, requireOptions } from './input/options.js';
