@@ -20,6 +20,25 @@ export { editDistance, nearestName, nearMisses } from './input/near-misses.js';
 export { requireKnownKeys, requireOptions } from './input/options.js';
 export { isMoment, requireTime, requireTimestamp, timeOf } from './input/time.js';
 export type { InPlaceReason } from './marks.js';
+export { kueueAnnotations, kueueGroupKey } from './placement/kueue.js';
+export {
+  type NodeSelector,
+  type NodeSelectorTerm,
+  nodeSelectionKey,
+  parseInt64,
+  podSelectsNode,
+  requiredAffinity,
+  termSelectsNode,
+} from './placement/node-selection.js';
+export {
+  cordonTaint,
+  isCordonOrConditionTaint,
+  isStartupTaint,
+  lastingTaints,
+  showsRunningUpdate,
+  tolerates,
+  toleratesAll,
+} from './placement/taints.js';
 export { programOf } from './redaction/commands.js';
 export { redactingLogger } from './redaction/log.js';
 export { dropCutOffLine, redact, redactMessage } from './redaction/redact.js';

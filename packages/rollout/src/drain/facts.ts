@@ -1,7 +1,7 @@
 // Gathers the facts about a cluster that the drain check needs for each pod, such as its disruption
 // budgets and the ready replicas of its workload.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { requireTimestamp } from '@gardener-inplace/api/internal';
+import { podSelectsNode, requireTimestamp, toleratesAll } from '@gardener-inplace/api/internal';
 import { controllerOf, groupByNonEmptyKey, isReady } from '../objects/helpers.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import { resolvePodHoldTimeout } from '../policy/rules.js';
@@ -17,7 +17,7 @@ import {
   overriddenBudgets,
   permanentDrainBlocker,
 } from './override.js';
-import { declaresAll } from './placement.js';
+import { declaresAll, permanentTaints } from './placement.js';
 import { type PodHoldScope, readPodHold } from './pod-holds.js';
 import type { DrainFacts, ReadyReplicas } from './risks.js';
 
@@ -137,7 +137,12 @@ function indexMissingFeatures(
       nodesByFeatures.get(key) ?? availableNodes.filter((node) => declaresAll(node, features));
     nodesByFeatures.set(key, suitableNodes);
 
-    const canMove = suitableNodes.some(({ metadata }) => metadata?.name !== podNodeName(pod));
+    const canMove = suitableNodes.some(
+      (node) =>
+        node.metadata?.name !== podNodeName(pod) &&
+        podSelectsNode(pod, node) &&
+        toleratesAll(pod, permanentTaints(node)),
+    );
     return canMove ? [] : features;
   };
 }

@@ -1,7 +1,7 @@
 // Finds the running jobs that a drain would interrupt, for `checkDrain`. A job is any work that an
 // eviction throws away: pods that run to completion, or pods that only work as a group.
 import type { Pod } from '@gardener-inplace/api';
-import { durationText } from '@gardener-inplace/api/internal';
+import { durationText, kueueGroupKey } from '@gardener-inplace/api/internal';
 import {
   controllerOf,
   groupByNonEmptyKey,
@@ -12,7 +12,6 @@ import {
 import { minute } from '../objects/time.js';
 import { hasOurDoNotDisturbAnnotation } from './do-not-disturb.js';
 import { describeDevices } from './job-devices.js';
-import { kueueGroupKey } from './kueue.js';
 import { staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
 

@@ -2,10 +2,14 @@
 // pod is "local" if no other existing node can mount its volume. A claim is "tied" to a node if its
 // volume names that node, so that a new node would not help either.
 import type { Node, Pod } from '@gardener-inplace/api';
+import {
+  type NodeSelector,
+  type NodeSelectorTerm,
+  termSelectsNode,
+} from '@gardener-inplace/api/internal';
 import { list, object, readAs, text } from '@gardener-inplace/node-state/internal';
 import { nameOf } from '../objects/helpers.js';
 import { nodeSelector } from '../objects/shapes.js';
-import { type NodeSelector, type NodeSelectorTerm, termSelectsNode } from './placement.js';
 
 /** The fields of a PersistentVolume that give its claim and the nodes that can mount it. */
 export interface PersistentVolume {

@@ -1,14 +1,12 @@
 // Finds the pods of a node, and says what each means for the node's drain: whether it has to leave,
 // and whether its own controller is already moving it.
-import type { Pod, Taint, Toleration } from '@gardener-inplace/api';
+import type { Pod } from '@gardener-inplace/api';
+import { cordonTaint, tolerates } from '@gardener-inplace/api/internal';
 import { groupByNonEmptyKey, lazy, memoized, podName } from '../objects/helpers.js';
 import { sortByNamespaceAndName } from '../objects/read.js';
 
 /** The kubelet sets this annotation on the mirror pod that represents a static pod. */
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
-
-/** Kubernetes gives this taint to a cordoned node. */
-export const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 /**
  * The tolerance for comparing our timestamps with those of the API server. It allows for clock
@@ -84,17 +82,6 @@ function hasReturnedDespiteCordon(pod: Pod, cordonedSince: string): boolean {
 export function toleratesCordon({ spec }: Pod): boolean {
   const tolerations = spec?.tolerations ?? [];
   return tolerations.some((toleration) => tolerates(toleration, cordonTaint));
-}
-
-/**
- * Whether a toleration matches a taint. As in Kubernetes, an empty effect matches every effect, and
- * `Exists` with an empty key matches every key. Any other operator is read as `Equal`.
- */
-export function tolerates(toleration: Toleration, taint: Taint): boolean {
-  const { key = '', operator, value = '', effect = '' } = toleration;
-  if (effect !== '' && effect !== taint.effect) return false;
-  if (operator === 'Exists') return key === '' || key === taint.key;
-  return key === taint.key && value === (taint.value ?? '');
 }
 
 // Pods that their own controller moves

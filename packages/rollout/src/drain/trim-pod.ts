@@ -1,6 +1,7 @@
 // Reduces a pod to the fields that plans read, so that a controller can cache all pods of a large
 // cluster. If a plan begins to read another field of a pod, that field has to be added here.
 import type { Condition, Pod } from '@gardener-inplace/api';
+import { kueueAnnotations, requiredAffinity } from '@gardener-inplace/api/internal';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import {
   type ContainerStatus,
@@ -15,8 +16,6 @@ import {
 import { readablePod } from '../objects/read.js';
 import { podPriority } from './critical-pods.js';
 import { findDoNotDisturbAnnotation, safeToEvictAnnotation } from './do-not-disturb.js';
-import { kueueAnnotations } from './kueue.js';
-import { requiredAffinity } from './placement.js';
 import { evictionInProgressAnnotation, mirrorAnnotation, staysBecause } from './pods.js';
 import { isAttachable } from './volumes.js';
 

@@ -1,6 +1,7 @@
 // Reads from a node's taints and conditions whether it can take pods, and why not: it is still
 // starting, its update has left a taint, it is being removed, or it is unhealthy.
 import { marks, type Node, type Taint } from '@gardener-inplace/api';
+import { isStartupTaint } from '@gardener-inplace/api/internal';
 import type { NodeMarks } from '@gardener-inplace/node-state';
 import { isHardTaint } from '@gardener-inplace/node-state/internal';
 import { findCondition, isReady, isTerminating } from '../objects/helpers.js';
@@ -14,29 +15,12 @@ export const removalTaints: readonly string[] = [
   'karpenter.sh/disruption',
 ];
 
-/** Whether Kubernetes sets a taint with this key for a cordon, or a condition like `not-ready`. */
-export function isCordonOrConditionTaint(key: string | undefined): boolean {
-  return key?.startsWith('node.kubernetes.io/') === true;
-}
-
 /**
  * Returns the key of a startup taint that still keeps pods off the node. Such a node counts as
  * unavailable.
  */
 export function findStartupTaint(node: Node): string | undefined {
   return node.spec?.taints?.find((taint) => isHardTaint(taint) && isStartupTaint(taint))?.key;
-}
-
-/**
- * Whether a component removes this taint once it is running. Gardener's critical components,
- * Cilium, CSI drivers, cloud controllers and the cluster autoscaler have such taints.
- */
-function isStartupTaint({ key }: Taint): boolean {
-  return (
-    key === marks.criticalComponentsTaint ||
-    key.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/') ||
-    /(^|[./-])(not-ready|uninitialized|unregistered)$/.test(key)
-  );
 }
 
 /**

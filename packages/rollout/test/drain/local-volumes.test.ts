@@ -1,6 +1,6 @@
+import { type NodeSelectorTerm } from '@gardener-inplace/api/internal';
 import { describe, expect, it } from '@jest/globals';
 import { indexLocalClaims, indexTiedClaims } from '../../src/drain/local-volumes.js';
-import type { NodeSelectorTerm } from '../../src/drain/placement.js';
 
 const claimRef = { namespace: 'shop', name: 'data' };
 const volumeOn = (nodeSelectorTerms: readonly NodeSelectorTerm[]) => ({

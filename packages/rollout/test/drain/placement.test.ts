@@ -1,11 +1,7 @@
 import { marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
+import { type NodeSelectorTerm, podSelectsNode } from '@gardener-inplace/api/internal';
 import { describe, expect, it } from '@jest/globals';
-import {
-  indexHosts,
-  permanentTaints,
-  podSelectsNode,
-  schedulingFailure,
-} from '../../src/drain/placement.js';
+import { indexHosts, permanentTaints, schedulingFailure } from '../../src/drain/placement.js';
 
 const taint = (key: string, effect: Taint['effect'] = 'NoSchedule'): Taint => ({ key, effect });
 

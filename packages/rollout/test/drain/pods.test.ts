@@ -1,9 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
+import { tolerates } from '@gardener-inplace/api/internal';
 import { drainBlockers } from '../../src/drain.js';
 import { staysBecause } from '../../src/drain/pods.js';
 import { findDoNotDisturbAnnotation } from '../../src/drain/do-not-disturb.js';
-import { podsToDrain, tolerates } from '../../src/drain/pods.js';
+import { podsToDrain } from '../../src/drain/pods.js';
 import { leftAttached, leftInUse } from '../../src/drain/volumes.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive } from '../support/pool-driver.js';

@@ -1,12 +1,11 @@
 import type { Node, Pod, Taint, Toleration } from '@gardener-inplace/api';
 import { isReady } from '@gardener-inplace/api/helpers';
+import { cordonTaint, matches, tolerates } from '@gardener-inplace/api/internal';
 
 /** Whether node and pod agree, features aside: schedulable, selected, tolerated. */
 export function accepts(node: Node, pod: Pod): boolean {
-  const labels = node.metadata?.labels ?? {};
-  const isSelected = Object.entries(pod.spec?.nodeSelector ?? {}).every(
-    ([key, value]) => labels[key] === value,
-  );
+  const matchLabels = pod.spec?.nodeSelector ?? {};
+  const isSelected = matches({ matchLabels }, node.metadata?.labels ?? {});
   const taints = [...(node.spec?.taints ?? []), ...(node.spec?.unschedulable ? [cordonTaint] : [])];
   return (
     isReady(node) &&
@@ -16,20 +15,9 @@ export function accepts(node: Node, pod: Pod): boolean {
   );
 }
 
-const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
-
 const isHarmless = (taint: Taint, tolerations: readonly Toleration[]): boolean =>
   taint.effect === 'PreferNoSchedule' ||
   tolerations.some((toleration) => tolerates(toleration, taint));
-
-const tolerates = (
-  { key, operator = 'Equal', value = '', effect }: Toleration,
-  taint: Taint,
-): boolean =>
-  (effect === undefined || effect === '' || effect === taint.effect) &&
-  (key === undefined || key === ''
-    ? operator === 'Exists'
-    : key === taint.key && (operator === 'Exists' || value === (taint.value ?? '')));
 
 /**
  * The nodes with the fewest `PreferNoSchedule` taints that the pod does not tolerate. In

@@ -10,6 +10,7 @@
 // - Those two and `room`: also, a pod of the budget found no node. `room` is the capacity then.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
+import { isCordonOrConditionTaint } from '@gardener-inplace/api/internal';
 import type { CapacitySummary, Obstacle } from '@gardener-inplace/node-state/internal';
 import { budgetName, covers } from '../../drain/budget-coverage.js';
 import { exhaustedSince } from '../../drain/budget-status.js';
@@ -17,7 +18,6 @@ import type { Eviction } from '../../drain/evictions.js';
 import { permanentTaints } from '../../drain/placement.js';
 import { clockSkewMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { backoffUntil } from '../../node/history.js';
-import { isCordonOrConditionTaint } from '../../node/taints.js';
 import { controllerOf, countWhere, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { CanceledDrain, RolloutNode } from '../node.js';

@@ -2,15 +2,15 @@
 // other nodes, so a node that is rejected here stays rejected. That lets all simulated drains, and
 // all pods with the same requirements, share one search.
 import type { Node, Pod } from '@gardener-inplace/api';
-import type { PersistentVolume } from '../local-volumes.js';
 import {
-  declaresAll,
   nodeSelectionKey,
   type NodeSelector,
   podSelectsNode,
   termSelectsNode,
   toleratesAll,
-} from '../placement.js';
+} from '@gardener-inplace/api/internal';
+import type { PersistentVolume } from '../local-volumes.js';
+import { declaresAll } from '../placement.js';
 import { volumeClaimsOf } from '../volumes.js';
 import type { Effort } from './effort.js';
 import { addRejections, type Rejections } from './filter.js';

@@ -2,8 +2,8 @@
 // tolerations, with every node and with other pods. The API server lets one pod have a megabyte of
 // such lists, so any tenant could otherwise stall the check.
 import type { Pod } from '@gardener-inplace/api';
+import { nodeSelectionKey } from '@gardener-inplace/api/internal';
 import { controllerOf, counted, listed, podName } from '../../objects/helpers.js';
-import { nodeSelectionKey } from '../placement.js';
 import { volumeClaimsOf } from '../volumes.js';
 import { readAntiAffinityTerms } from './pod-spec.js';
 import { readRequirements } from './requirements.js';

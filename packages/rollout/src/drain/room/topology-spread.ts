@@ -2,9 +2,13 @@
 // PodTopologySpread does. A topology domain is the set of nodes with the same value of the
 // constraint's `topologyKey`, such as a zone.
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/internal';
+import {
+  groupBy,
+  nodeSelectionKey,
+  podSelectsNode,
+  toleratesAll,
+} from '@gardener-inplace/api/internal';
 import { countWhere, memoized, own } from '../../objects/helpers.js';
-import { nodeSelectionKey, podSelectsNode, toleratesAll } from '../placement.js';
 import type { Effort } from './effort.js';
 import type { Filter, PodLocations } from './filter.js';
 import type { NodeInfo } from './node-info.js';

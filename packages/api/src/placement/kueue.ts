@@ -1,7 +1,7 @@
 // Works out which node selector the replacement of a pod will have. Kueue's topology-aware
 // scheduling adds the place that it has chosen to a pod's `nodeSelector`. The pod then looks tied
 // to that place, although Kueue may choose another one for its replacement.
-import type { Pod } from '@gardener-inplace/api';
+import type { Pod } from '../kinds/pod.js';
 
 /** A pod has one of these annotations if Kueue chooses its place (kueue, `IsTAS`). */
 const topologyAnnotations = [
