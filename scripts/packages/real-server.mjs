@@ -29,16 +29,12 @@ const droppedFields = (major) => ({
   'requiredForScheduling 1.37': 'bindMountOptions',
 });
 
-/**
- * A dropped field gets one warning, with the first answer that it may change. Every other answer is
- * that for raw JSON.
- */
+/** An answer that a dropped field may change is refused. Every other one is that for raw JSON. */
 function checkAnswers(output, sources, major) {
   const lines = output.trim().split('\n');
   const results = lines.map((line) => JSON.parse(line));
   assert.deepEqual([...new Set(results.map(({ source }) => source))], sources);
-  const warned = new Set();
-  for (const { source, question, expected, answer, warnings } of results) {
+  for (const { source, question, expected, answer } of results) {
     const place = `${question} for ${source} objects`;
     const known = rawAnswers(source)[question];
     if (known !== undefined) {
@@ -48,22 +44,13 @@ function checkAnswers(output, sources, major) {
     const field = source === 'watched' ? undefined : droppedFields(major)[question];
     const answers = `${JSON.stringify(answer)}, and for raw JSON ${JSON.stringify(expected)}`;
     if (field === undefined) assert.deepEqual(answer, expected, `${place}: ${answers}`);
-    const due = field === undefined || warned.has(field) ? [] : [field];
-    const named = warnings.map((text) =>
-      field !== undefined && text.includes(field) ? field : text,
-    );
-    assert.deepEqual(
-      named,
-      due,
-      `${place}: warned of [${named.join()}] in place of [${due.join()}]. It answered ${answers}`,
-    );
-    warned.add(field);
+    else
+      assert.match(JSON.stringify(answer), new RegExp(`drops .*${field}`), `${place}: ${answers}`);
   }
 }
 
 /**
- * Runs lists-and-informers.ts against a new control plane. Lists and informers get a process each,
- * since a process is warned only once.
+ * Runs lists-and-informers.ts against a new control plane. Lists and informers get a process each.
  *
  * @param {string} project the folder in which the program is compiled
  * @param {string} major

@@ -1,9 +1,12 @@
 // Computes the features that a kubelet declares, from its version, gates and container runtime.
 import type { Feature, NodeConfiguration } from './feature.js';
-import { isMechanismOn } from './registry/gates.js';
+import { defaultGates, usesDeclaredFeatures } from './registry/gates.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
-import { registryFor, releaseOf } from './registry/releases.js';
-import { readVersion } from './version.js';
+import { registryOrLatest, releaseOrLatest } from './registry/releases.js';
+import { requireSettings, requireSwitches } from './settings.js';
+import { requireVersion } from './version.js';
+
+const configurationKeys = ['featureGates', 'runtimeFeatures', 'cpuManagerPolicy', 'kubeletVersion'];
 
 /**
  * Returns the features that a kubelet declares in `status.declaredFeatures`, in byte order. An
@@ -14,32 +17,37 @@ import { readVersion } from './version.js';
  * it is ignored.
  *
  * ```ts
- * discover({
- *   kubeletVersion: '1.36.2',
- *   featureGates: { RestartAllContainersOnContainerExits: true },
- * });
- * // ['RestartAllContainersOnContainerExits']
+ * discover({ kubeletVersion: '1.36.2', featureGates: { ExtendWebSocketsToKubelet: false } });
+ * // the default features of 1.36, without 'ExtendWebSocketsToKubelet'
  * ```
  * @param registry which features the kubelet knows; by default those of its version, and the latest
  *   without one
+ * @throws TypeError for a misspelt key, gate or runtime flag, and for an invalid version.
  * @source KEP-5328 "Discovery"
  */
 export function discover(
   configuration: NodeConfiguration,
-  registry: Registry = registryFor(configuration?.kubeletVersion),
+  registry: Registry = registryOrLatest(configuration?.kubeletVersion),
 ): readonly string[] {
-  const { featureGates, kubeletVersion } = configuration ?? {};
+  requireSettings(configuration, configurationKeys, 'configuration');
+  requireSwitches(configuration, registry);
+  const { featureGates, kubeletVersion } = configuration;
+  const version =
+    kubeletVersion === undefined ? undefined : requireVersion(kubeletVersion, 'kubeletVersion');
+  const release = releaseOrLatest(kubeletVersion);
+
   // Unlike other gates, this one counts as on if it is not listed, whatever the release's default.
   const isGateOff =
     featureGates?.['NodeDeclaredFeatures'] === false &&
-    !isMechanismOn(releaseOf(kubeletVersion), featureGates);
+    !usesDeclaredFeatures(release, featureGates);
   if (isGateOff) return [];
 
-  const version = typeof kubeletVersion === 'string' ? readVersion(kubeletVersion) : undefined;
+  const defaults = version === undefined ? {} : defaultGates(release);
+  const effective = { ...configuration, featureGates: { ...defaults, ...featureGates } };
   return registry.features
     .filter(
       (feature) =>
-        isDeclaredBy(feature, configuration) && !(version && isPastMaxVersion(feature, version)),
+        isDeclaredBy(feature, effective) && !(version && isPastMaxVersion(feature, version)),
     )
     .map(({ name }) => name);
 }

@@ -2,15 +2,15 @@
 import type { Input, Pod, Result } from '@gardener-inplace/api';
 import type { ResolvedComponent } from './component.js';
 import type { Feature } from './feature.js';
-import { warnOfDroppedPodFields } from './features/newer-fields.js';
-import { tryRead, describeThrown, withoutDates, describeWrongKind } from './reading.js';
+import { requireKeptPodFields } from './features/newer-fields.js';
+import { describeThrown, findRefusal, withoutDates, describeWrongKind } from './reading.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
 import {
   builtInRegistries,
   isBuiltIn,
   isSince,
-  registryFor,
-  releaseOf,
+  registryOrLatest,
+  releaseOrLatest,
 } from './registry/releases.js';
 import { readVersion } from './version.js';
 
@@ -41,8 +41,8 @@ const schedulingFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
  * const answer = required.ok ? matchNode(required.value, node) : required;
  * const fits = answer.ok && answer.value.isMatch;
  * ```
- * @param pod a Pod, or the pod template of a workload. Returns the error `WRONG_KIND` for a
- *   promise, text, a list or another kind.
+ * @param pod a Pod, or the pod template of a workload. Returns the error `WRONG_KIND` for
+ *   anything else, and `FIELD_DROPPED` if its client-node class lacks a field that a feature reads.
  * @param targetVersion the version of the calling scheduler or kubelet. Features past their
  *   `maxVersion` are assumed to be on every node. Returns the error `TARGET_VERSION_MISSING` or
  *   `VERSION_UNPARSABLE` for a missing or invalid version.
@@ -52,10 +52,10 @@ const schedulingFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
 export function requiredForScheduling(
   pod: Input<Pod>,
   targetVersion: Version,
-  registry: Registry = registryFor(targetVersion),
+  registry: Registry = registryOrLatest(targetVersion),
 ): Requirement {
-  const kindError = errorIfNotPod(pod);
-  if (kindError !== undefined) return kindError;
+  const refusal = errorIfNotPod(pod) ?? errorIfDropped(pod, registry);
+  if (refusal !== undefined) return refusal;
   const preparedPod = preparePod(registry, pod);
   return collectRequired(
     schedulingFeatures.get(registry) ?? registry.features,
@@ -79,11 +79,11 @@ export function requiredForUpdate(
   oldPod: Input<Pod>,
   newPod: Input<Pod>,
   targetVersion: Version,
-  registry: Registry = registryFor(targetVersion),
+  registry: Registry = registryOrLatest(targetVersion),
 ): Requirement {
   return inferForUpdate(oldPod, newPod, {
     version: targetVersion,
-    release: releaseOf(targetVersion),
+    release: releaseOrLatest(targetVersion),
     registry,
   });
 }
@@ -101,9 +101,15 @@ export function inferForUpdate(
 ): Requirement {
   const kindError = errorIfNotPod(oldPod) ?? errorIfNotPod(newPod);
   if (kindError !== undefined) return kindError;
+
+  const includesNewRunFeatures = isSince(release, '1.38');
+  if (includesNewRunFeatures) {
+    const fieldError = errorIfDropped(oldPod, registry) ?? errorIfDropped(newPod, registry);
+    if (fieldError !== undefined) return fieldError;
+  }
+
   const before = preparePod(registry, oldPod);
   const after = preparePod(registry, newPod);
-  const includesNewRunFeatures = isSince(release, '1.38');
   return collectRequired(
     registry.features,
     version,
@@ -151,18 +157,33 @@ const collectRequired = (
   return required === undefined ? nothingRequired : { ok: true, value: required };
 };
 
-/** Returns the pod as the registry's predicates expect it, and warns if its client drops fields. */
+/** Returns the pod as the registry's predicates expect it. */
 function preparePod(registry: Registry, pod: Input<Pod>): Pod {
-  tryRead(() => warnOfDroppedPodFields(pod, registry));
   // Predicates expect timestamps as strings. The built-in ones read no timestamp, so the pod is
   // converted only for a custom registry.
-  return (isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod)) ?? {};
+  return isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod);
 }
 
 /** Returns the error `WRONG_KIND` if a value cannot be a pod, and otherwise undefined. @internal */
 export function errorIfNotPod(pod: unknown): Requirement | undefined {
   const detail = describeWrongKind(pod, 'Pod');
   return detail === undefined ? undefined : fail('WRONG_KIND', undefined, detail);
+}
+
+function errorIfDropped(pod: Input<Pod>, registry: Registry): Requirement | undefined {
+  const detail = findRefusal(() => requireKeptPodFields(pod, registry));
+  return detail === undefined ? undefined : fail('FIELD_DROPPED', undefined, detail);
+}
+
+/**
+ * Throws a TypeError if inference has failed through the caller's mistake, and not because of what
+ * the pod contains.
+ *
+ * @internal
+ */
+export function throwIfMistake(requirement: Result<unknown>): void {
+  if (requirement.ok || requirement.error.code === 'PREDICATE_FAILED') return;
+  throw new TypeError(requirement.error.detail);
 }
 
 const fail = (code: string, value: unknown, detail: string): Requirement => ({

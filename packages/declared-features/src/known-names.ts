@@ -2,6 +2,7 @@
 import type { Result } from '@gardener-inplace/api';
 import { compareBytes, sortedNames } from './byte-order.js';
 import type { Registry } from './registry/registry.js';
+import { requireNames } from './settings.js';
 import { stringOrEmpty } from './text.js';
 
 /**
@@ -18,9 +19,8 @@ export function knownNames(
   registry: Registry,
   names: readonly string[] | null | undefined,
 ): readonly string[] {
-  return Array.isArray(names)
-    ? sortedNames(names).filter((name) => registry.positions.has(name))
-    : [];
+  requireNames(names ?? [], 'the declared features');
+  return sortedNames(names ?? []).filter((name) => registry.positions.has(name));
 }
 
 /**

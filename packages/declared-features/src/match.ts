@@ -1,7 +1,8 @@
 // Checks whether a node declares all the features that a pod requires.
 import type { Input, Node, Result } from '@gardener-inplace/api';
 import { sortedNames } from './byte-order.js';
-import { declaredFeaturesOf, describeWrongKind } from './reading.js';
+import { declaredFeaturesOf, describeThrown, describeWrongKind } from './reading.js';
+import { requireNames } from './settings.js';
 
 /** Whether a node has what is required, and if not, which names it lacks. */
 export type Match =
@@ -30,14 +31,17 @@ const maxNamesToScan = 16;
  * ```ts
  * match(['A', 'B'], ['B', 'C']); // { isMatch: false, unsatisfied: ['A'] }
  * ```
+ * @throws TypeError if an argument is not an array.
  * @source KEP-5328 "Matching"
  */
 export function match(
   required: readonly string[],
   declared: readonly string[] | null | undefined,
 ): Match {
+  const names = declared ?? [];
+  requireNames(required, 'the required features');
+  requireNames(names, 'the declared features');
   if (required.length === 0) return matched;
-  const names: readonly string[] = Array.isArray(declared) ? declared : [];
   const nameSet = required.length > maxNamesToScan ? new Set(names) : undefined;
 
   let missing: string[] | undefined;
@@ -51,11 +55,11 @@ export function match(
 }
 
 /**
- * {@link match} for a Node. `ok` does not mean that the node fits: read `value.isMatch`. To filter
- * nodes, use `feasibleNodes`.
+ * {@link match} for a Node: the result's `value` is the match. To filter nodes, use `feasibleNodes`.
  *
- * Returns the error `NODE_MISSING` if features are required and the node is missing, and
- * `WRONG_KIND` for a promise, text, a list or another kind.
+ * Returns the error `NODE_MISSING` if features are required and the node is missing, `WRONG_KIND`
+ * for a promise, text, a list or another kind, and `FIELD_DROPPED` if the node's client-node class
+ * lacks `declaredFeatures`.
  *
  * ```ts
  * matchNode(['A'], undefined); // { ok: false, error: { code: 'NODE_MISSING', … } }
@@ -65,15 +69,28 @@ export function matchNode(
   required: readonly string[],
   node: Input<Node> | null | undefined,
 ): Result<Match> {
-  if (required.length > 0 && (node === null || node === undefined)) {
+  requireNames(required, 'the required features');
+  if (node === null || node === undefined) {
+    // As upstream, a requirement that is empty needs no node.
+    if (required.length === 0) return { ok: true, value: matched };
     return {
       ok: false,
       error: { code: 'NODE_MISSING', value: node, detail: 'node cannot be nil' },
     };
   }
+
   const detail = describeWrongKind(node, 'Node');
   if (detail !== undefined) {
     return { ok: false, error: { code: 'WRONG_KIND', value: undefined, detail } };
   }
-  return { ok: true, value: match(required, declaredFeaturesOf(node)) };
+  if (required.length === 0) return { ok: true, value: matched };
+
+  try {
+    return { ok: true, value: match(required, declaredFeaturesOf(node)) };
+  } catch (error) {
+    return {
+      ok: false,
+      error: { code: 'FIELD_DROPPED', value: undefined, detail: describeThrown(error) },
+    };
+  }
 }

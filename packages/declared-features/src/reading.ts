@@ -1,7 +1,7 @@
-// Reads pods and nodes that have not been validated. Callers may pass anything, so these functions
-// return a fallback or warn where a plain read would throw.
+// Reads pods and nodes that have not been validated. A malformed field gets a fallback, but a value
+// that is no pod or node at all is refused.
 import { toPlain, type Input, type Node, type Pod } from '@gardener-inplace/api';
-import { kindProblem, warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/internal';
+import { requireKeptFields, requireKind } from '@gardener-inplace/api/internal';
 
 /**
  * Returns the result of `read`, or undefined if it throws. An unvalidated object may have null
@@ -25,49 +25,64 @@ export const nameOf = (object: Input<Node> | Input<Pod>): string | undefined => 
   return typeof name === 'string' && name !== '' ? name : undefined;
 };
 
-/** Says why a value cannot be an object of this kind. Returns undefined if it may be one. */
-export function describeWrongKind(
-  value: unknown,
-  kind: 'Pod' | 'Node' | 'ResourceSlice',
-): string | undefined {
-  const problem = tryRead(() => kindProblem(value, kind));
-  return problem && `expected ${problem}`;
+/** Returns the message with which a check throws, for a result that has a place for an error. */
+export function findRefusal(check: () => unknown): string | undefined {
+  try {
+    check();
+    return undefined;
+  } catch (error) {
+    return describeThrown(error);
+  }
 }
 
-/**
- * Returns whether a value may be of this kind, and warns if it cannot. This is for functions whose
- * result has no place for an error.
- */
-export const checkKindOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean =>
-  tryRead(() => warnOfKind(value, kind)) !== true;
+/** Says why a value cannot be an object of this kind. Returns undefined if it may be one. */
+export const describeWrongKind = (
+  value: unknown,
+  kind: 'Pod' | 'Node' | 'ResourceSlice',
+): string | undefined => findRefusal(() => requireKind(value, kind));
 
-/**
- * Returns the entries that may be of this kind, and warns of the others. A string or a buffer
- * counts as one wrong entry, so that it does not cause a warning for each character.
- */
-export function filterByKind<T>(kind: 'Pod' | 'Node', entries: Iterable<T>): T[] {
-  const isText = typeof entries === 'string' || ArrayBuffer.isView(entries);
-  return (isText ? [entries as T] : [...entries]).filter((entry) => checkKindOrWarn(entry, kind));
+/** Returns the entries as an array. Throws a TypeError unless each may be of this kind. */
+export function requireEach<T>(kind: 'Pod' | 'Node', entries: Iterable<T>): T[] {
+  const isList = typeof entries === 'object' && entries !== null && Symbol.iterator in entries;
+  if (!isList || ArrayBuffer.isView(entries)) {
+    requireKind(entries, 'array');
+    throw new TypeError(`expected an array of ${kind}s`);
+  }
+  const list = [...entries];
+  for (const entry of list) requireKind(entry, kind);
+  return list;
+}
+
+/** Returns a node's name. Throws a TypeError if it has none, since an answer could not name it. */
+export function requireNodeName(node: Input<Node>): string {
+  const name = nameOf(node);
+  if (name === undefined) throw new TypeError('expected a Node with metadata.name');
+  return name;
 }
 
 const declaredFeaturesPaths = [['status', 'declaredFeatures']];
 
 /**
- * Returns a node's declared features. If the list is missing, it returns an empty one, and warns if
- * the node comes from a client that drops the field.
+ * Returns a node's declared features, or none if the list is missing. Throws a TypeError if the
+ * node comes from a client that drops the list.
  */
-export const declaredFeaturesOf = (node: Input<Node> | null | undefined): readonly string[] => {
-  const list: unknown = tryRead(() => node?.status?.declaredFeatures);
+export function declaredFeaturesOf(node: Input<Node>): readonly string[] {
+  const list: unknown = tryRead(() => node.status?.declaredFeatures);
   if (Array.isArray(list)) return list;
-  tryRead(() => warnOfDroppedFields(node, declaredFeaturesPaths));
+  // Only a client's classes drop fields. Plain JSON is the usual case, and must stay fast.
+  if (tryRead(() => isInstance(node.status))) requireKeptFields(node, declaredFeaturesPaths);
   return [];
-};
+}
 
-/**
- * Like {@link declaredFeaturesOf}, but warns and returns no features if the value is not a Node.
- */
-export const declaredFeaturesOrWarn = (node: Input<Node> | null | undefined): readonly string[] =>
-  checkKindOrWarn(node, 'Node') ? declaredFeaturesOf(node) : [];
+/** Like {@link declaredFeaturesOf}, but also throws if the value is not a Node. */
+export function requireDeclaredFeatures(node: Input<Node>): readonly string[] {
+  requireKind(node, 'Node');
+  return declaredFeaturesOf(node);
+}
+
+/** Whether an object was made by a class, and not parsed from JSON. */
+export const isInstance = (value: object | null | undefined): boolean =>
+  value !== undefined && value !== null && value.constructor !== Object;
 
 /**
  * Converts the Dates in an object to strings, which is what code outside this package expects. A

@@ -47,6 +47,13 @@ export const readVersion = (text: string): ComponentVersion | undefined => {
   return parsedVersions.get(text);
 };
 
+/** Reads a version that a caller has passed. Throws a TypeError if there is none. @internal */
+export function requireVersion(text: unknown, option = 'version'): ComponentVersion {
+  const version = typeof text === 'string' ? readVersion(text) : undefined;
+  if (version !== undefined) return version;
+  throw new TypeError(`"${option}" must be a Kubernetes version, such as '1.36.2'`);
+}
+
 const parse = (text: string): ComponentVersion | undefined => {
   const unprefixed = text.trim().replace(/^v/, '');
   const [, numbers, suffix] = semanticVersion.exec(unprefixed) ?? [];

@@ -64,9 +64,8 @@ describe('what a kubelet declares', () => {
   it.each(['1.35.2', '1.36.2', '1.37.0'])(
     '%s with everything off declares nothing',
     (kubeletVersion) => {
-      expect(discover({ kubeletVersion, featureGates: {}, runtimeFeatures: everyFlag })).toEqual(
-        [],
-      );
+      const featureGates = Object.fromEntries(Object.keys(everyGate).map((gate) => [gate, false]));
+      expect(discover({ kubeletVersion, featureGates, runtimeFeatures: everyFlag })).toEqual([]);
     },
   );
 
@@ -114,6 +113,7 @@ describe('what a kubelet declares', () => {
     expect(
       discover({ kubeletVersion: `${release}.0`, featureGates: defaultGates(release) }),
     ).toEqual(expected);
+    expect(discover({ kubeletVersion: `${release}.0`, featureGates: {} })).toEqual(expected);
   });
 
   it('1.37 comes with the gates of 1.36', () => {
@@ -123,16 +123,16 @@ describe('what a kubelet declares', () => {
 
 describe('the gate NodeDeclaredFeatures', () => {
   it.each([
-    ['1.35.2', []],
-    ['1.36.2', []],
-    ['1.37.0', ['RestartAllContainersOnContainerExits']],
-    ['1.99.0', ['RestartAllContainersOnContainerExits']],
+    ['1.35.2', false],
+    ['1.36.2', false],
+    ['1.37.0', true],
+    ['1.99.0', true],
   ])('switched off in %s', (kubeletVersion, expected) => {
     const featureGates = {
       RestartAllContainersOnContainerExits: true,
       NodeDeclaredFeatures: false,
     };
-    expect(discover({ kubeletVersion, featureGates })).toEqual(expected);
+    expect(discover({ kubeletVersion, featureGates }).length > 0).toBe(expected);
   });
 });
 

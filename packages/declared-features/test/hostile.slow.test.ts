@@ -1,10 +1,7 @@
-import { describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import type { Node, Pod } from '@gardener-inplace/api';
 import * as features from '../src/index.js';
 import { node, restartAllPod } from './pods.js';
-
-// Much of this input is the wrong kind of thing, which gets a warning.
-jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const fail = (): never => {
   throw new Error('not to be read');
@@ -201,15 +198,39 @@ const questions: Readonly<Record<string, (odd: never, component: features.Compon
       }),
   };
 
+/** These have a place for an error in their result. */
+const neverThrowing = new Set([
+  'admit',
+  'extenderFilter',
+  'filter',
+  'isFeatureName',
+  'matchNode',
+  'podQueueingHint',
+  'podSignature',
+  'preFilter',
+  'registeredNames',
+  'requiredForScheduling',
+  'requiredForUpdate',
+  'validateDeclaredFeatures',
+]);
+
 describe.each(Object.keys(hostile))('%s', (name) => {
-  it.each(Object.keys(questions))('is no reason for %s to throw', (question) => {
+  it.each(Object.keys(questions))('is answered or refused by %s', (question) => {
     for (const version of ['1.35.2', '1.36.2', '1.37.0', '1.38.0']) {
-      expect(() =>
-        questions[question]?.(hostile[name] as never, { version, featureGates }),
-      ).not.toThrow();
+      const ask = () => questions[question]?.(hostile[name] as never, { version, featureGates });
+      expect(neverThrowing.has(question) ? ask : () => unlessRefused(ask)).not.toThrow();
     }
   });
 });
+
+/** Passes over our refusals, and over the failure of an object that cannot be read at all. */
+function unlessRefused(ask: () => unknown): void {
+  try {
+    ask();
+  } catch (error) {
+    if (!/^TypeError: expected |not to be read$/.test(String(error))) throw error;
+  }
+}
 
 it('a new public function is asked about them too', () => {
   const asked = [

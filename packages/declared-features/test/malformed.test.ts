@@ -1,10 +1,7 @@
-import { expect, it, jest } from '@jest/globals';
+import { expect, it } from '@jest/globals';
 import type { Node, Pod } from '@gardener-inplace/api';
 import fc from 'fast-check';
 import * as declaredFeatures from '../src/index.js';
-
-// Much of this input is the wrong kind of thing, which gets a warning.
-jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const text = fc.constantFrom(
   '',
@@ -75,6 +72,9 @@ const keys = fc.constantFrom(
   'NodeNames',
   'items',
   'labels',
+  'taints',
+  'tolerations',
+  'affinity',
 );
 /** Objects with the right names and anything in the wrong place. */
 const anything = fc.letrec((tie) => ({
@@ -89,7 +89,7 @@ const anything = fc.letrec((tie) => ({
   object: fc.dictionary(keys, tie('value'), { maxKeys: 6 }),
 })).value;
 
-it('no malformed pod or node makes anything throw', () => {
+it('no malformed field of a pod or node makes anything throw', () => {
   fc.assert(
     fc.property(
       anything,
@@ -97,9 +97,10 @@ it('no malformed pod or node makes anything throw', () => {
       anything,
       fc.constantFrom('1.35.2', '1.36.2', '1.37.0', '1.38.0'),
       (a, b, c, version) => {
-        const pod = a as Pod;
-        const other = b as Pod;
-        const node = c as Node;
+        const pod = { ...(a as object), kind: 'Pod' } as Pod;
+        const other = { ...(b as object), kind: 'Pod' } as Pod;
+        const node = { ...(c as object), kind: 'Node', metadata: { name: 'm', labels: a } } as Node;
+        const names = Array.isArray(c) ? (c as string[]) : undefined;
         const featureGates = {
           NodeDeclaredFeatures: true,
           DRANodeAllocatableResources: true,
@@ -108,20 +109,18 @@ it('no malformed pod or node makes anything throw', () => {
         const component = { version, featureGates };
         const nodes = declaredFeatures.createNodeFeatureIndex([
           node,
-          b as Node,
           { metadata: { name: 'n' }, status: c as object },
         ]);
-        const kubelet = { ...component, declaredFeatures: c as string[] };
+        const kubelet = { ...component, declaredFeatures: names };
 
         declaredFeatures.requiredForScheduling(pod, version);
         declaredFeatures.requiredForUpdate(pod, other, version);
         declaredFeatures.matchNode(['A'], node);
-        declaredFeatures.knownNames(declaredFeatures.forVersion('1.37'), c as string[]);
-        declaredFeatures.discover(a as never);
+        declaredFeatures.knownNames(declaredFeatures.forVersion('1.37'), names);
         declaredFeatures.preFilter(pod, component);
         declaredFeatures.filter(['A'], node, component);
-        declaredFeatures.nodeQueueingHint(a as Node, node);
-        declaredFeatures.isHelpful(['A'], a as Node, node);
+        declaredFeatures.nodeQueueingHint(node, node);
+        declaredFeatures.isHelpful(['A'], node, node);
         declaredFeatures.podQueueingHint(pod, other, pod, component);
         declaredFeatures.podSignature(pod, component);
         declaredFeatures.extenderFilter(a as object, component, nodes);

@@ -6,14 +6,16 @@ import {
   type Shoot,
   type ShootWorker,
 } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import { isRecord, requireOptions } from '@gardener-inplace/api/internal';
 import {
   defaultGates,
   discover,
   type Feature,
   isMechanismOn,
+  type Registry,
   registryFor,
   releaseOf,
+  requiredForScheduling,
 } from '@gardener-inplace/declared-features';
 import type { PoolImpact, ShootReview } from './index.js';
 
@@ -60,10 +62,13 @@ function resolveKubeletFeatures(shoot: Shoot | undefined, poolName: string): Kub
   const pool = pools.find((each) => each?.name === poolName);
   if (!shoot || !pool) return undefined;
   const version = effectiveKubernetesVersion(shoot, pool);
+  // The review reports an invalid version, and no kubelet will ever run it.
+  if (!requiredForScheduling({}, version).ok) return undefined;
+
   const release = releaseOf(version);
   const settings = effectiveKubelet(shoot, pool);
-  const featureGates = { ...defaultGates(release), ...settings?.featureGates };
   const registry = registryFor(version);
+  const featureGates = { ...defaultGates(release), ...pickGates(settings?.featureGates, registry) };
   const configuration = {
     featureGates,
     // A Shoot does not say what the container runtime can do, so every feature that depends on it
@@ -81,6 +86,23 @@ function resolveKubeletFeatures(shoot: Shoot | undefined, poolName: string): Kub
     declared: isChecking ? discover(configuration, registry) : [],
     isChecking,
   };
+}
+
+/**
+ * Returns the gates that decide what a kubelet declares. A Shoot is data, so a misspelt or mistyped
+ * gate in it is for the review to report, and must not throw here.
+ */
+function pickGates(gates: unknown, { features }: Registry): Readonly<Record<string, boolean>> {
+  const names = [
+    'NodeDeclaredFeatures',
+    ...features.flatMap(({ requirements }) => requirements.featureGates),
+  ];
+  const picked: Record<string, boolean> = {};
+  for (const name of names) {
+    const value = isRecord(gates) ? gates[name] : undefined;
+    if (typeof value === 'boolean') picked[name] = value;
+  }
+  return picked;
 }
 
 /** No pod needs a feature that the new version of Kubernetes has dropped. */

@@ -1,7 +1,7 @@
 // Decides admission requests as kube-apiserver's `NodeDeclaredFeatureValidator` does, by passing
 // each to the check for its resource.
 import type { Input, Node } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import { requireKnownKeys, requireOptions } from '@gardener-inplace/api/internal';
 import { resolveComponent, type Component } from '../component.js';
 import { nodeAllocatableGate } from '../features/dra-node-allocatable-resources.js';
 import { tryRead, describeThrown } from '../reading.js';
@@ -12,6 +12,8 @@ import { admitPodUpdate } from './pod-update.js';
 import { admitResourceSlice } from './resource-slice.js';
 import { allowed, forbidden, type AdmissionVerdict } from './verdict.js';
 import type { AdmissionRequest, AdmissionState } from './request.js';
+
+const operations = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'];
 
 /**
  * Decides a request as the `NodeDeclaredFeatureValidator` admission plugin does. Rejects updates of
@@ -31,6 +33,7 @@ import type { AdmissionRequest, AdmissionState } from './request.js';
  *   { version: '1.36.2' },
  * );
  * ```
+ * @throws TypeError if an option or a gate is misspelt.
  * @source KEP-5328; kube-apiserver, `NodeDeclaredFeatureValidator`
  */
 export function admit(
@@ -39,12 +42,19 @@ export function admit(
   server: Component,
 ): AdmissionVerdict {
   requireOptions('admit', state, ['nodes']);
+  requireKnownKeys(state, ['nodes', 'isReady'], 'option');
+  if (state.isReady !== undefined && typeof state.isReady !== 'boolean') {
+    throw new TypeError('"isReady" must be true or false');
+  }
   const resolved = resolveComponent(server);
   if (!resolved.isEnabled) return allowed;
 
   try {
     if (typeof request.resource !== 'string') {
       throw new TypeError('"resource" must be a name such as "pods"');
+    }
+    if (!operations.includes(request.operation)) {
+      throw new TypeError(`"operation" must be one of ${operations.join(', ')}`);
     }
     if (request.resource === 'pods') return admitPodUpdate(request, state, resolved);
     const isSliceCheckEnabled = checksResourceSlices(server, resolved.release);

@@ -1,5 +1,10 @@
 // Validates the node selector of a ResourceSlice, and matches nodes against it.
 import type { Input, Node } from '@gardener-inplace/api';
+import {
+  type NodeSelectorTerm as ValidTerm,
+  parseInt64,
+  termSelectsNode,
+} from '@gardener-inplace/api/internal';
 import { stringOrEmpty } from '../text.js';
 
 interface SelectorRequirement {
@@ -33,9 +38,6 @@ const labelKey = new RegExp(
   `^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*/)?${labelName}$`,
 );
 const labelValue = new RegExp(`^(?:${labelName})?$`);
-const integer = /^[+-]?[0-9]+$/;
-/** A 64-bit integer has at most a sign and 19 digits. */
-const maxInt64Length = 20;
 
 /** Says why a selector is invalid. Returns undefined if it is valid. @internal */
 export const findSelectorProblem = (selector: NodeSelector): string | undefined => {
@@ -87,57 +89,16 @@ const findFieldProblem = (requirement: SelectorRequirement): string | undefined 
 
 /** Whether a selector selects the node. Check it with `findSelectorProblem` first. @internal */
 export const selectsNode = (selector: NodeSelector, node: Input<Node>): boolean =>
-  presentEntries(selector.nodeSelectorTerms).some((term) => meetsTerm(node, term));
-
-/** Whether a node meets every requirement of a term. As upstream, an empty term selects nothing. */
-const meetsTerm = (node: Input<Node>, term: NodeSelectorTerm): boolean => {
-  const expressions = presentEntries(term.matchExpressions);
-  const fields = presentEntries(term.matchFields);
-  if (expressions.length === 0 && fields.length === 0) return false;
-  return (
-    expressions.every((requirement) => meetsExpression(node.metadata?.labels ?? {}, requirement)) &&
-    fields.every((requirement) => meetsField(node, requirement))
+  presentEntries(selector.nodeSelectorTerms).some((term) =>
+    termSelectsNode(normalizeTerm(term), node as Node),
   );
-};
 
-const meetsExpression = (
-  labels: Readonly<Record<string, string>>,
-  requirement: SelectorRequirement,
-): boolean => {
-  const { key, operator, values } = normalize(requirement);
-  const value = Object.hasOwn(labels, key) ? stringOrEmpty(labels[key]) : undefined;
-  switch (operator) {
-    case 'In':
-      return value !== undefined && values.includes(value);
-    case 'NotIn':
-      return value === undefined || !values.includes(value);
-    case 'Exists':
-      return value !== undefined;
-    case 'DoesNotExist':
-      return value === undefined;
-    default: {
-      // The selector is valid, so the operator is `Gt` or `Lt`.
-      const labelNumber = parseInt64(value);
-      const bound = parseInt64(values[0]);
-      if (labelNumber === undefined || bound === undefined) return false;
-      return operator === 'Gt' ? labelNumber > bound : labelNumber < bound;
-    }
-  }
-};
-
-/** Matches a valid field requirement, which is `In` or `NotIn` on `metadata.name`. */
-const meetsField = (node: Input<Node>, requirement: SelectorRequirement): boolean => {
-  const { operator, values } = normalize(requirement);
-  const isListed = values.includes(stringOrEmpty(node.metadata?.name));
-  return operator === 'In' ? isListed : !isListed;
-};
-
-/** Parses a 64-bit integer. Returns undefined for a larger number, which Go would reject. */
-const parseInt64 = (text: string | undefined): bigint | undefined => {
-  if (text === undefined || text.length > maxInt64Length || !integer.test(text)) return undefined;
-  const value = BigInt(text.replace(/^\+/, ''));
-  return BigInt.asIntN(64, value) === value ? value : undefined;
-};
+/** The selector has been validated, so its operators are those that the matching knows. */
+const normalizeTerm = ({ matchExpressions, matchFields }: NodeSelectorTerm): ValidTerm =>
+  ({
+    matchExpressions: presentEntries(matchExpressions).map(normalize),
+    matchFields: presentEntries(matchFields).map(normalize),
+  }) as ValidTerm;
 
 /** Returns the entries of a list without nulls, or none if the value is not a list. */
 const presentEntries = <T>(value: readonly T[] | null | undefined): readonly T[] =>

@@ -4,7 +4,7 @@ import type { Input, Node, Pod } from '@gardener-inplace/api';
 import type { ResolvedComponent } from '../component.js';
 import { inferForUpdate } from '../inference.js';
 import { match } from '../match.js';
-import { declaredFeaturesOrWarn, describeWrongKind } from '../reading.js';
+import { requireDeclaredFeatures, describeWrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { stringOrEmpty } from '../text.js';
 import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
@@ -81,7 +81,7 @@ function checkNodeFeatures(
   const node = nodes.get(nodeName);
   if (!node) return forbid(pod, `node "${nodeName}" not found`);
 
-  const result = match(required.value, declaredFeaturesOrWarn(node));
+  const result = match(required.value, requireDeclaredFeatures(node));
   if (result.isMatch) return allowed;
   return forbid(
     pod,

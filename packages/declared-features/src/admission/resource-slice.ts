@@ -1,12 +1,12 @@
 // Admits or rejects a ResourceSlice. A device that hands out a node's own CPU or memory may be
 // offered only on nodes that declare the feature for such devices.
 import type { Input, Node } from '@gardener-inplace/api';
-import { warnOfDroppedFields } from '@gardener-inplace/api/internal';
+import { requireKeptFields } from '@gardener-inplace/api/internal';
 import {
   draExtraNodeAllocatableResources,
   draNodeAllocatableResources,
 } from '../features/dra-node-allocatable-resources.js';
-import { declaredFeaturesOrWarn, nameOf, describeWrongKind } from '../reading.js';
+import { requireDeclaredFeatures, nameOf, describeWrongKind } from '../reading.js';
 import { isSince, type Release } from '../registry/releases.js';
 import { stringOrEmpty } from '../text.js';
 import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
@@ -70,7 +70,7 @@ export function admitResourceSlice(
   }
   const kindError = describeWrongKind(slice, 'ResourceSlice');
   if (kindError !== undefined) return badRequest(kindError);
-  warnOfDroppedFields(slice, [['spec', 'devices', 'nodeAllocatableResources']]);
+  requireKeptFields(slice, [['spec', 'devices', 'nodeAllocatableResources']]);
 
   const { metadata, spec } = slice;
   const check = { sliceName: metadata?.name, feature: requiredFeatureIn(release), nodes };
@@ -135,7 +135,7 @@ function admitOnNodes(
 }
 
 const declaresFeature = (node: Input<Node>, { feature }: SliceCheck): boolean =>
-  declaredFeaturesOrWarn(node).includes(feature);
+  requireDeclaredFeatures(node).includes(feature);
 
 const forbidNode = (check: SliceCheck, nodeName: string): AdmissionVerdict =>
   forbid(check, `node "${nodeName}" does not support ${check.feature} feature`);

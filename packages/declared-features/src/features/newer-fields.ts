@@ -1,7 +1,8 @@
-// Warns if a pod comes from a Kubernetes client that is too old to know a field which a feature
+// Refuses a pod that comes from a Kubernetes client that is too old to know a field which a feature
 // reads. Such a client drops the field, and the pod would then seem to fit every node.
 import type { Input, Pod } from '@gardener-inplace/api';
-import { warnOfDroppedFields } from '@gardener-inplace/api/internal';
+import { requireKeptFields } from '@gardener-inplace/api/internal';
+import { isInstance, tryRead } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 
 type Path = readonly string[];
@@ -35,12 +36,20 @@ const newerFields: ReadonlyMap<string, readonly Path[]> = new Map([
   ['VolumeBindMountOptions', pathsInContainers(allContainers, 'volumeMounts', 'bindMountOptions')],
 ]);
 
-/** Warns if the pod's client drops a field that one of the registry's features reads. @internal */
-export function warnOfDroppedPodFields(pod: Input<Pod> | undefined, { names }: Registry): void {
-  // Only a client's model classes drop fields. Plain JSON is the usual case, and must stay fast.
-  const specClass = pod?.spec?.constructor;
-  if (specClass === undefined || specClass === Object) return;
-  warnOfDroppedFields(
+/**
+ * Throws a TypeError if the pod's client drops a field that tells whether the pod needs one of the
+ * registry's features to run.
+ *
+ * @internal
+ */
+export function requireKeptPodFields(pod: Input<Pod>, { names }: Registry): void {
+  // Only a client's classes drop fields. Plain JSON is the usual case, and must stay fast. A shallow
+  // copy of a client's spec is plain, but its containers are not.
+  const isFromClient = tryRead(
+    () => isInstance(pod.spec) || isInstance(pod.spec?.containers?.[0]) || isInstance(pod.status),
+  );
+  if (isFromClient !== true) return;
+  requireKeptFields(
     pod,
     names.flatMap((name) => newerFields.get(name) ?? []),
   );

@@ -1,10 +1,15 @@
 // Checks new and updated pods against the declared features, as the kubelet does.
 import type { Input, Pod } from '@gardener-inplace/api';
 import { requireOptions } from '@gardener-inplace/api/internal';
-import { resolveComponent, type Component } from '../component.js';
-import { inferForUpdate, errorIfNotPod, requiredForScheduling } from '../inference.js';
+import { type Component, requireRelease, resolveComponent } from '../component.js';
+import {
+  errorIfNotPod,
+  inferForUpdate,
+  requiredForScheduling,
+  throwIfMistake,
+} from '../inference.js';
 import { match } from '../match.js';
-import { checkKindOrWarn, tryRead } from '../reading.js';
+import { requireEach, tryRead } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 
 /** A running kubelet. Its features are discovered once, at startup. */
@@ -93,6 +98,7 @@ export interface PodUpdate {
  * changes are `infeasible`. The old pod is assumed to be what the kubelet has allocated. For the
  * API server's decision, use `admit`.
  *
+ * @throws TypeError if an argument is not what it should be.
  * @source KEP-5328 "Kubelet admission"
  */
 export function updatePod(
@@ -102,12 +108,14 @@ export function updatePod(
 ): PodUpdate {
   requireOptions('updatePod', kubelet, [], ['declaredFeatures']);
   const resolved = resolveComponent(kubelet);
-  const arePods = checkKindOrWarn(oldPod, 'Pod') && checkKindOrWarn(newPod, 'Pod');
-  if (!arePods || !resolved.isEnabled || !oldPod) return { event: undefined, isDispatched: true };
+  requireRelease(kubelet);
+  requireEach('Pod', [oldPod ?? newPod, newPod]);
+  if (!resolved.isEnabled || !oldPod) return { event: undefined, isDispatched: true };
 
   const describeMissingFeatures = (before: Input<Pod>, after: Input<Pod>): string | undefined => {
     const required = inferForUpdate(before, after, resolved);
-    // An update whose requirements cannot be inferred is applied without a warning.
+    throwIfMistake(required);
+    // If a predicate fails, the kubelet applies the update without a warning.
     const result = match(required.ok ? required.value : [], kubelet.declaredFeatures);
     return result.isMatch ? undefined : describeUnavailable(result.unsatisfied);
   };

@@ -1,5 +1,6 @@
 // Determines which features a kubelet writes to its Node, and which ones there are stale.
-import { resolveComponent, type Component } from '../component.js';
+import { type Component, requireRelease, resolveComponent } from '../component.js';
+import { requireNames } from '../settings.js';
 
 /**
  * Returns the Node's list after a kubelet status sync, which overwrites it with the discovered
@@ -21,6 +22,7 @@ export function reportedFeatures(
   kubelet: Component,
 ): readonly string[] | undefined {
   const { isEnabled } = resolveComponent(kubelet);
+  requireRelease(kubelet);
   if (isEnabled && Array.isArray(discovered)) return discovered;
   return Array.isArray(previous) ? previous : undefined;
 }
@@ -36,6 +38,8 @@ export const staleFeatures = (
   declared: readonly string[] | null | undefined,
   discovered: readonly string[],
 ): readonly string[] => {
+  requireNames(declared ?? [], 'the declared features');
+  requireNames(discovered, 'the discovered features');
   const current = new Set(discovered);
-  return Array.isArray(declared) ? declared.filter((name) => !current.has(name)) : [];
+  return (declared ?? []).filter((name) => !current.has(name));
 };

@@ -1,8 +1,9 @@
 // Keeps nodes grouped by their declared features, to answer many scheduling queries quickly.
 import type { Input, Node } from '@gardener-inplace/api';
 import { sortedNames } from '../byte-order.js';
-import { declaredFeaturesOf, checkKindOrWarn, nameOf, filterByKind } from '../reading.js';
+import { nameOf, requireDeclaredFeatures, requireEach, requireNodeName } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
+import { requireNames, requireSettings } from '../settings.js';
 import { explain, type Explanation } from './explain.js';
 import { createGroupFinder, createFeasibleNodes, type FeasibleNodes } from './feasible.js';
 import {
@@ -27,7 +28,11 @@ export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   readonly size: number;
   /** How many different lists they declare. */
   readonly signatures: number;
-  /** Adds a node. Returns false and ignores it if it has no name or is not a Node. */
+  /**
+   * Adds a node. Returns false and ignores it if it has no name.
+   *
+   * @throws TypeError if it is not a Node, or client-node has dropped its features.
+   */
   add(node: N): boolean;
   /** Updates a node. Equivalent to `add`, so repeated events are harmless. */
   update(node: N): boolean;
@@ -64,11 +69,14 @@ export interface NodeFeatureIndexOptions {
  *   console.log(node.metadata?.name);
  * console.log(index.explain(['RestartAllContainersOnContainerExits']).message);
  * ```
+ * @throws TypeError if an entry is not a Node with a name, or client-node has dropped its features.
  */
 export function createNodeFeatureIndex<N extends Input<Node> = Node>(
   nodes: Iterable<N> = [],
-  { registry }: NodeFeatureIndexOptions = {},
+  options: NodeFeatureIndexOptions = {},
 ): NodeFeatureIndex<N> {
+  requireSettings(options, ['registry'], 'options');
+  const { registry } = options;
   const groups = new Map<string, NodeGroup<N>>();
   const finder = createGroupFinder(groups);
   const positions = new Map<string, NodePosition<N>>();
@@ -95,9 +103,10 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
 
   /** Adds a node or replaces it. A node whose features are unchanged keeps its position. */
   const upsert = (node: N): boolean => {
-    const name = checkKindOrWarn(node, 'Node') ? nameOf(node) : undefined;
+    const declared = requireDeclaredFeatures(node);
+    const name = nameOf(node);
     if (name === undefined) return false;
-    const group = findOrCreateGroup(declaredFeaturesOf(node));
+    const group = findOrCreateGroup(declared);
     const position = positions.get(name);
     if (position?.group === group) {
       group.slots[position.slot] = node;
@@ -108,7 +117,10 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
     return true;
   };
 
-  for (const node of filterByKind('Node', nodes)) upsert(node);
+  for (const node of requireEach('Node', nodes)) {
+    requireNodeName(node);
+    upsert(node);
+  }
 
   return {
     get size() {
@@ -120,6 +132,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
     add: upsert,
     update: upsert,
     remove: (name) => {
+      if (typeof name !== 'string') throw new TypeError('expected the name of a node');
       const position = positions.get(name);
       if (!position) return false;
       positions.delete(name);
@@ -131,7 +144,13 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
       return position?.group.slots[position.slot];
     },
     values: () => ({ [Symbol.iterator]: () => iterateNodes([...groups.values()]) }),
-    feasible: (required) => createFeasibleNodes(finder.find(required)),
-    explain: (required) => explain([...groups.values()], required),
+    feasible: (required) => {
+      requireNames(required, 'the required features');
+      return createFeasibleNodes(finder.find(required));
+    },
+    explain: (required) => {
+      requireNames(required, 'the required features');
+      return explain([...groups.values()], required);
+    },
   };
 }

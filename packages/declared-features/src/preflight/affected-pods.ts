@@ -1,6 +1,7 @@
 // Finds the running pods that need a feature which their node will lack after the change.
 import type { Input, Pod } from '@gardener-inplace/api';
-import { filterByKind, tryRead } from '../reading.js';
+import { throwIfMistake } from '../inference.js';
+import { requireEach, tryRead } from '../reading.js';
 import type { NodePlan } from './node-plan.js';
 import {
   missingForKubelet,
@@ -19,6 +20,8 @@ export interface AffectedPod extends PodReference {
 /** An affected pod that cannot stay on its node, or cannot return to it after a drain. @internal */
 export interface DisplacedPod {
   readonly pod: AffectedPod;
+  /** The pod as the caller has passed it. */
+  readonly object: Input<Pod>;
   readonly node: NodePlan;
   readonly podClass: PodClass;
   /** Whether the pod cannot move to another node, because it is a DaemonSet's or a static pod. */
@@ -44,12 +47,13 @@ export function findAffectedPods(
   classifier: PodClassifier,
 ): PodImpact {
   const impact: PodImpact = { refused: [], ignored: [], displaced: [], unreadable: [] };
-  for (const pod of filterByKind('Pod', pods)) {
+  for (const pod of requireEach('Pod', pods)) {
     const nodeName = tryRead(() => pod.spec?.nodeName);
     const node = nodeName === undefined ? undefined : plans.get(nodeName);
     if (!node?.isChanging || isTerminal(pod)) continue;
 
     const classified = classifier.classify(pod);
+    throwIfMistake(classified);
     if (!classified.ok) {
       impact.unreadable.push({ ...referenceTo(pod), detail: classified.error.detail });
       continue;
@@ -67,7 +71,8 @@ export function findAffectedPods(
 
     // A pod that is tied to its node is never rescheduled, so only the kubelet can displace it.
     const isTied = isTiedToNode(pod);
-    if (isRefused || !isTied) impact.displaced.push({ pod: affected, node, podClass, isTied });
+    if (isRefused || !isTied)
+      impact.displaced.push({ pod: affected, object: pod, node, podClass, isTied });
   }
   return impact;
 }

@@ -50,14 +50,16 @@ export function orderOrBlockNodes(cluster: ClusterAnalysis): NodeSchedule {
   const updates = plans
     .filter((node) => node.isChanging && !tiedPods.has(node))
     .map((node) => placement.describeUpdate(node, movablePods.get(node) ?? []));
-  const { order, unsafe } = orderUpdates(updates, placement.countFeasibleNodes(plans, 'before'));
+  const { order, unsafe } = orderUpdates(updates, placement.countFeasibleNodes('before'));
 
   for (const { node, strandedClasses } of unsafe) {
-    const classes = new Set(strandedClasses.map((classId) => placement.classes[classId] ?? []));
-    const pods = (movablePods.get(node) ?? []).filter(({ podClass }) => classes.has(podClass));
+    const classIds = new Set(strandedClasses);
+    const pods = (movablePods.get(node) ?? []).filter((pod) =>
+      classIds.has(placement.classOf(pod)),
+    );
     // Pods on other nodes may depend on this node too, so the features come from the classes.
-    const missingForClasses = [...classes].flatMap((podClass) =>
-      missingOnNode(podClass, node.features.after, classifier),
+    const missingForClasses = strandedClasses.flatMap((classId) =>
+      missingOnNode(placement.classes[classId] ?? [], node.features.after, classifier),
     );
     blocked.push(describeBlockedNode(node, pods, missingForClasses));
   }

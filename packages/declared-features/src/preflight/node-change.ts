@@ -1,4 +1,9 @@
 // Defines the change that `preflight` tries on a cluster, and finds the change for each node.
+import { listed } from '@gardener-inplace/api/internal';
+import type { Registry } from '../registry/registry.js';
+import { registryOrLatest } from '../registry/releases.js';
+import { requireNames, requireSettings, requireSwitches } from '../settings.js';
+import { requireVersion } from '../version.js';
 
 /** A planned change to some nodes. Omitted settings stay as they are. */
 export interface NodeChange {
@@ -18,6 +23,39 @@ export interface NodeChange {
    * fields.
    */
   readonly declaredFeatures?: readonly string[];
+}
+
+const changeKeys = [
+  'nodes',
+  'kubeletVersion',
+  'featureGates',
+  'runtimeFeatures',
+  'declaredFeatures',
+];
+
+/**
+ * Throws a TypeError for a mistake in a change. Such a change would do nothing, and so look safe.
+ *
+ * @internal
+ */
+export function requireChange(
+  change: NodeChange,
+  nodeNames: ReadonlySet<string>,
+  customRegistry: Registry | undefined,
+): void {
+  requireSettings(change, changeKeys, 'change');
+  const { nodes = [], kubeletVersion, declaredFeatures = [] } = change;
+  if (kubeletVersion !== undefined) requireVersion(kubeletVersion, 'kubeletVersion');
+  requireSwitches(change, customRegistry ?? registryOrLatest(kubeletVersion));
+  requireNames(declaredFeatures, '"declaredFeatures"');
+  requireNames(nodes, 'the "nodes" of a change');
+
+  const unknownNames = nodes.filter((name) => !nodeNames.has(name));
+  if (unknownNames.length > 0) {
+    throw new TypeError(
+      `the change names nodes that are not in "nodes": ${listed(unknownNames.map(String))}`,
+    );
+  }
 }
 
 /**

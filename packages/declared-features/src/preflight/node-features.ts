@@ -4,9 +4,9 @@ import { sortedNames } from '../byte-order.js';
 import { discover } from '../discover.js';
 import type { Feature } from '../feature.js';
 import { declaredFeaturesOf, tryRead } from '../reading.js';
-import { defaultGates, isMechanismOn } from '../registry/gates.js';
+import { defaultGates, usesDeclaredFeatures } from '../registry/gates.js';
 import { isPastMaxVersion, type Registry } from '../registry/registry.js';
-import { registryFor, releaseOf } from '../registry/releases.js';
+import { registryOrLatest, releaseOrLatest } from '../registry/releases.js';
 import { readVersion } from '../version.js';
 import type { NodeChange } from './node-change.js';
 
@@ -40,20 +40,19 @@ interface InferredSettings {
 
 /** Reads the kubelet's version and the declared features from a Node. @internal */
 export function readReportedStatus(node: Input<Node>): ReportedStatus {
-  const version: unknown = tryRead(() => node.status?.nodeInfo?.kubeletVersion);
-  return {
-    version: typeof version === 'string' && readVersion(version) ? version : undefined,
-    declaredFeatures: sortedNames(declaredFeaturesOf(node)),
-  };
+  const reported: unknown = tryRead(() => node.status?.nodeInfo?.kubeletVersion);
+  const version = typeof reported === 'string' && readVersion(reported) ? reported : undefined;
+  // A kubelet that predates the field never clears it, so a list on its Node is stale.
+  const predatesField = releaseOrLatest(version) === 'none';
+  return { version, declaredFeatures: predatesField ? [] : sortedNames(declaredFeaturesOf(node)) };
 }
 
 /** Determines what a node supports before the change. @internal */
 export function currentFeatures({ version, declaredFeatures }: ReportedStatus): NodeFeatures {
-  const release = releaseOf(version);
-  // A kubelet that predates the field never clears it, so a list on its Node is stale.
-  const declared = new Set(release === 'none' ? [] : declaredFeatures);
+  const release = releaseOrLatest(version);
+  const declared = new Set(declaredFeatures);
   // A kubelet that declares features has the gate `NodeDeclaredFeatures` on, whatever its default.
-  return { version, declared, checksPods: declared.size > 0 || isMechanismOn(release) };
+  return { version, declared, checksPods: declared.size > 0 || usesDeclaredFeatures(release) };
 }
 
 /** Predicts what a node supports after the change. @internal */
@@ -72,14 +71,14 @@ const versionAfter = (before: NodeFeatures, change: NodeChange): string | undefi
   change.kubeletVersion ?? before.version;
 
 const keepsRelease = (before: NodeFeatures, change: NodeChange): boolean =>
-  releaseOf(versionAfter(before, change)) === releaseOf(before.version);
+  releaseOrLatest(versionAfter(before, change)) === releaseOrLatest(before.version);
 
 /** Whether the gate `NodeDeclaredFeatures` is on after the change. */
 function willCheckPods(before: NodeFeatures, change: NodeChange): boolean {
-  const release = releaseOf(versionAfter(before, change));
+  const release = releaseOrLatest(versionAfter(before, change));
   const gate = change.featureGates?.['NodeDeclaredFeatures'];
-  if (gate !== undefined) return isMechanismOn(release, { NodeDeclaredFeatures: gate });
-  return keepsRelease(before, change) ? before.checksPods : isMechanismOn(release);
+  if (gate !== undefined) return usesDeclaredFeatures(release, { NodeDeclaredFeatures: gate });
+  return keepsRelease(before, change) ? before.checksPods : usesDeclaredFeatures(release);
 }
 
 /** Predicts `status.declaredFeatures`, unless the change states that list itself. */
@@ -115,11 +114,11 @@ function discoverAfterChange(
   customRegistry: Registry | undefined,
 ): readonly string[] {
   const version = versionAfter(before, change);
-  const inferred = inferSettings(before, customRegistry ?? registryFor(before.version));
+  const inferred = inferSettings(before, customRegistry ?? registryOrLatest(before.version));
   return discover(
     {
       featureGates: {
-        ...defaultGates(releaseOf(version)),
+        ...defaultGates(releaseOrLatest(version)),
         ...inferred.featureGates,
         ...change.featureGates,
         NodeDeclaredFeatures: true,
@@ -127,7 +126,7 @@ function discoverAfterChange(
       runtimeFeatures: { ...inferred.runtimeFeatures, ...change.runtimeFeatures },
       ...(version !== undefined && { kubeletVersion: version }),
     },
-    customRegistry ?? registryFor(version),
+    customRegistry ?? registryOrLatest(version),
   );
 }
 
@@ -137,7 +136,7 @@ function inferSettings(node: NodeFeatures, registry: Registry): InferredSettings
   // An empty list may only mean that the kubelet does not report its features.
   if (node.declared.size === 0) return settings;
 
-  const defaults = defaultGates(releaseOf(node.version));
+  const defaults = defaultGates(releaseOrLatest(node.version));
   for (const { name, requirements } of registry.features) {
     const isDeclared = node.declared.has(name);
     // The runtime may be the reason that such a feature is missing, so its gates remain unknown.
@@ -159,7 +158,7 @@ function findAffectedFeatures(
   customRegistry: Registry | undefined,
 ): ReadonlySet<string> {
   const version = versionAfter(before, change);
-  const registry = customRegistry ?? registryFor(version);
+  const registry = customRegistry ?? registryOrLatest(version);
   const parsedVersion = version === undefined ? undefined : readVersion(version);
   const isRetired = (feature: Feature): boolean =>
     parsedVersion !== undefined && isPastMaxVersion(feature, parsedVersion);

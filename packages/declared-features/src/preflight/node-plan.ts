@@ -1,7 +1,8 @@
 // Applies the planned changes to a cluster's nodes, to find each node's features before and after.
 import type { Input, Node } from '@gardener-inplace/api';
-import { nameOf, filterByKind, tryRead } from '../reading.js';
+import { requireEach, requireNodeName } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
+import { type Host, readHost } from './hosts.js';
 import {
   currentFeatures,
   predictFeatures,
@@ -9,7 +10,7 @@ import {
   type NodeFeatures,
   type ReportedStatus,
 } from './node-features.js';
-import { createChangeLookup, type NodeChange } from './node-change.js';
+import { createChangeLookup, type NodeChange, requireChange } from './node-change.js';
 
 /** A node with its features before and after the change. @internal */
 export interface NodePlan {
@@ -17,8 +18,7 @@ export interface NodePlan {
   readonly features: FeatureDiff;
   /** Whether one of the changes applies to the node, even if its features stay the same. */
   readonly isChanging: boolean;
-  /** False for a cordoned node, which accepts no pods. */
-  readonly isSchedulable: boolean;
+  readonly host: Host;
 }
 
 /**
@@ -34,12 +34,18 @@ export interface FeatureDiff {
   readonly lost: readonly string[];
 }
 
-/** Returns the plan of each node by its name. Nodes without a name are left out. @internal */
+/** Returns the plan of each node by its name. Throws a TypeError for a mistake. @internal */
 export function planNodes(
   nodes: Iterable<Input<Node>>,
   changes: readonly NodeChange[],
   customRegistry: Registry | undefined,
 ): ReadonlyMap<string, NodePlan> {
+  const nodesByName = new Map(
+    requireEach('Node', nodes).map((node) => [requireNodeName(node), node]),
+  );
+  const nodeNames = new Set(nodesByName.keys());
+  for (const change of changes) requireChange(change, nodeNames, customRegistry);
+
   const findChange = createChangeLookup(changes);
   const diffsByChange = new Map<NodeChange | undefined, Map<string, FeatureDiff>>();
 
@@ -54,16 +60,13 @@ export function planNodes(
   }
 
   const plans = new Map<string, NodePlan>();
-  for (const node of filterByKind('Node', nodes)) {
-    const name = nameOf(node);
-    if (name === undefined) continue;
-
+  for (const [name, node] of nodesByName) {
     const change = findChange(name);
     plans.set(name, {
       name,
       features: cachedDiff(readReportedStatus(node), change),
       isChanging: change !== undefined,
-      isSchedulable: tryRead(() => node.spec?.unschedulable) !== true,
+      host: readHost(node),
     });
   }
   return plans;

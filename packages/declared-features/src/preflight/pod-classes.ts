@@ -8,7 +8,6 @@ import { requiredForScheduling } from '../inference.js';
 import type { Registry } from '../registry/registry.js';
 import { registryFor } from '../registry/releases.js';
 import { retiredFeatures } from '../registry/retirement.js';
-import { readVersion } from '../version.js';
 import type { NodeFeatures } from './node-features.js';
 
 /**
@@ -62,9 +61,8 @@ export function createPodClassifier(
   return { versionGroupOf, classify: (pod) => classifyPod(pod, groups, classes) };
 }
 
-/** Returns equal keys for versions that require the same. An invalid version has its own key. */
+/** Returns equal keys for versions that require the same. */
 function versionGroupKey({ version, registry }: VersionGroup): string {
-  if (!readVersion(version)) return version;
   return JSON.stringify([registry.names, retiredFeatures(version, registry)]);
 }
 

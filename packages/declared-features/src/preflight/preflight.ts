@@ -1,10 +1,9 @@
 // Predicts what a change of the nodes' features does to running pods, before any node is updated.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import { requireKnownKeys, requireOptions } from '@gardener-inplace/api/internal';
 import type { Registry } from '../registry/registry.js';
 import { newestMinor } from '../registry/releases.js';
-import { warnOfUnknownChange } from '../warnings.js';
-import { isLater, readVersion } from '../version.js';
+import { isLater, readVersion, requireVersion } from '../version.js';
 import { orderOrBlockNodes, type BlockedNode, type ClusterAnalysis } from './blocked.js';
 import { findAffectedPods, type AffectedPod } from './affected-pods.js';
 import { planNodes, type NodePlan } from './node-plan.js';
@@ -72,7 +71,8 @@ export interface Preflight {
  * after a restart, which could not be rescheduled, and in which order to update the nodes to avoid
  * that.
  *
- * Considers only features and cordons, not capacity or taints.
+ * A pod can move to the nodes that its node selector, required node affinity and tolerations allow.
+ * Free capacity and the rules between pods are not considered.
  *
  * ```ts
  * const { refused, order, blocked } = preflight({
@@ -81,15 +81,17 @@ export interface Preflight {
  *   change: { kubeletVersion: '1.35.4' },
  * });
  * ```
+ * @throws TypeError for a misspelt key, gate or node name, an invalid version, a value that is no
+ *   node or pod, and an object from which client-node has dropped a field that the answer needs.
  * @source KEP-5328 "Kubelet admission"
  */
 export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Preflight {
   requireOptions('preflight', input, ['nodes', 'pods', 'change']);
+  requireKnownKeys(input, ['nodes', 'pods', 'change', 'controlPlaneVersion', 'registry'], 'option');
   const { nodes, pods, change, controlPlaneVersion, registry } = input;
-  const changes = [change].flat();
-  for (const nodeChange of changes) warnOfUnknownChange(nodeChange);
+  if (controlPlaneVersion !== undefined) requireVersion(controlPlaneVersion, 'controlPlaneVersion');
 
-  const plansByName = planNodes(nodes, changes, registry);
+  const plansByName = planNodes(nodes, [change].flat(), registry);
   const plans = [...plansByName.values()];
 
   const kubeletVersions = collectKubeletVersions(plans);
@@ -102,7 +104,7 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
   );
 
   const movablePods = displaced.filter(({ isTied }) => !isTied);
-  const placement = createPlacement(movablePods, classifier);
+  const placement = createPlacement(plans, movablePods, classifier);
   const cluster = { plans, displaced, classifier, placement };
   const stranded = listStrandedPods(cluster);
   const { order, blocked } = orderOrBlockNodes(cluster);
@@ -141,13 +143,10 @@ function findNewestVersion(versions: Iterable<string>): string {
 }
 
 /** Lists the displaced pods that cannot move, or that no node accepts after all updates. */
-function listStrandedPods({ plans, displaced, placement }: ClusterAnalysis): StrandedPod[] {
-  const feasibleByClass = placement.countFeasibleNodes(plans, 'after');
-  const placeableClasses = new Set(
-    placement.classes.filter((_, classId) => (feasibleByClass[classId] ?? 0) > 0),
-  );
+function listStrandedPods({ displaced, placement }: ClusterAnalysis): StrandedPod[] {
+  const feasibleByClass = placement.countFeasibleNodes('after');
   return displaced
-    .filter(({ podClass, isTied }) => isTied || !placeableClasses.has(podClass))
+    .filter((pod) => pod.isTied || feasibleByClass[placement.classOf(pod)] === 0)
     .map(({ pod, isTied }) => ({ ...pod, reason: isTied ? 'tied' : 'no-node' }));
 }
 

@@ -29,7 +29,7 @@ import {
 import { restartAllContainers } from '../features/restart-all-containers.js';
 import { userNamespacesHostNetwork } from '../features/user-namespaces-host-network.js';
 import { volumeBindMountOptions } from '../features/volume-bind-mount-options.js';
-import { type ComponentVersion, readVersion } from '../version.js';
+import { type ComponentVersion, readVersion, requireVersion } from '../version.js';
 import { type Minor, minors, type NewestMinor } from './minors.generated.js';
 import { createRegistry, type Registry } from './registry.js';
 
@@ -129,14 +129,32 @@ const registries = byRelease(createRegistry([]), buildReleaseRegistry);
  * // ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', …]
  * ```
  */
-export const forVersion = (minor: Release | Minor): Registry =>
-  registries[Object.hasOwn(registries, minor) ? minor : releaseOf(minor)];
+export const forVersion = (minor: Release | Minor): Registry => registries[readRelease(minor)];
+
+/** Returns a release or a minor as it is, and reads any other string as a version. @internal */
+export const readRelease = (text: string): Release | Minor =>
+  typeof text === 'string' && Object.hasOwn(registries, text)
+    ? (text as Release | Minor)
+    : releaseOf(text);
 
 /**
  * The release that a version belongs to. Returns `latest` for the newest known minor, a newer
- * version, a development build (`0.0.0-…`), and an invalid or missing version.
+ * version and a development build (`0.0.0-…`).
+ *
+ * @throws TypeError if the version is missing or invalid.
  */
 export function releaseOf(version: string | null | undefined): Release {
+  requireVersion(version);
+  return releaseOrLatest(version);
+}
+
+/**
+ * Like {@link releaseOf}, but returns `latest` for a missing or invalid version. It is for what a
+ * node reports, and for functions that return the invalid version as an error.
+ *
+ * @internal
+ */
+export function releaseOrLatest(version: string | null | undefined): Release {
   const parsedVersion = typeof version === 'string' ? readVersion(version) : undefined;
   if (parsedVersion === undefined) return 'latest';
   const cached = releaseCache.get(parsedVersion);
@@ -164,9 +182,14 @@ function computeRelease({ numbers: [major, minor] }: ComponentVersion): Release 
  * ```ts
  * registryFor('v1.36.3+k3s1') === forVersion('1.36'); // true
  * ```
+ * @throws TypeError if the version is missing or invalid.
  */
 export const registryFor = (version: string | null | undefined): Registry =>
   forVersion(releaseOf(version));
+
+/** Like {@link registryFor}, with the fallback of {@link releaseOrLatest}. @internal */
+export const registryOrLatest = (version: string | null | undefined): Registry =>
+  registries[releaseOrLatest(version)];
 
 /** The registries of all Kubernetes releases. @internal */
 export const builtInRegistries = Object.values(registries);

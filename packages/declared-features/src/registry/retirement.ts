@@ -1,21 +1,21 @@
 // Handles retired features. Once every supported kubelet has a feature, nodes stop declaring it and
 // pods stop requiring it.
-import { readVersion } from '../version.js';
+import { readVersion, requireVersion } from '../version.js';
 import { isPastMaxVersion, type Registry } from './registry.js';
 import { registryFor } from './releases.js';
 
 /**
  * Lists the features that a component of this version assumes on every node, so they are no longer
- * declared or required. Empty for an invalid version. No built-in feature is retired yet.
+ * declared or required. No built-in feature is retired yet.
  *
+ * @throws TypeError if the version is invalid.
  * @source KEP-5328 "Post-GA clean-up"
  */
 export function retiredFeatures(
   version: string,
   registry: Registry = registryFor(version),
 ): readonly string[] {
-  const parsedVersion = readVersion(version);
-  if (parsedVersion === undefined) return [];
+  const parsedVersion = requireVersion(version);
   return registry.features
     .filter((feature) => isPastMaxVersion(feature, parsedVersion))
     .map(({ name }) => name);

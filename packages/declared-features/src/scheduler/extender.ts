@@ -1,8 +1,8 @@
 // Answers kube-scheduler's filter requests to an extender, with the decisions of the plugin
 // `NodeDeclaredFeatures`.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
-import { isRecord, kindProblem } from '@gardener-inplace/api/internal';
-import { nameOf, describeThrown, withoutDates, describeWrongKind } from '../reading.js';
+import { isRecord, kindProblem, requireKind } from '@gardener-inplace/api/internal';
+import { nameOf, describeThrown, withoutDates } from '../reading.js';
 import { stringOrEmpty } from '../text.js';
 import { filter } from './filter.js';
 import { preFilter, type PreFilterResult } from './pre-filter.js';
@@ -139,23 +139,23 @@ function filterNodeList(
 }
 
 /**
- * Says why the pod does not fit a node, or returns undefined if it fits. Throws for a value that is
- * not a Node, which fails the whole request.
+ * Says why the pod does not fit a node, or returns undefined if it fits. Throws for a value that
+ * cannot be read as a Node, which fails the whole request.
  */
 function whyRejected(
   node: Input<Node> | undefined,
   { preFiltered, scheduler }: FilterContext,
 ): string | undefined {
-  const kindError = describeWrongKind(node, 'Node');
-  if (kindError !== undefined) throw new TypeError(kindError);
+  const isKnown = node !== undefined && node !== null;
+  if (isKnown) requireKind(node, 'Node');
   if (preFiltered.status === 'Skip') return undefined;
+  if (!isKnown) return 'node is not known to the extender';
 
-  const result = node ? filter(preFiltered.required, node, scheduler) : undefined;
-  if (result?.status === 'Success') return undefined;
-  if (result?.status === 'UnschedulableAndUnresolvable') {
-    return `node does not declare ${result.missing.join(', ')}`;
-  }
-  return 'node is not known to the extender';
+  const result = filter(preFiltered.required, node, scheduler);
+  if (result.status === 'Error') throw new TypeError(result.reasons.join());
+  return result.status === 'Success'
+    ? undefined
+    : `node does not declare ${result.missing.join(', ')}`;
 }
 
 const noFailure = { FailedNodes: {}, FailedAndUnresolvableNodes: {}, Error: '' };

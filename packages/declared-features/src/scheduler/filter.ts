@@ -1,16 +1,12 @@
 // Implements the Filter extension point of kube-scheduler's plugin `NodeDeclaredFeatures`, and a
 // function that runs PreFilter and Filter over a list of nodes.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
+import { requireKind } from '@gardener-inplace/api/internal';
+import { requireRelease, type ResolvedComponent } from '../component.js';
 import { knownNames } from '../known-names.js';
 import { match } from '../match.js';
-import {
-  declaredFeaturesOf,
-  declaredFeaturesOrWarn,
-  filterByKind,
-  describeWrongKind,
-} from '../reading.js';
+import { declaredFeaturesOf, describeThrown, describeWrongKind, requireEach } from '../reading.js';
 import { isSince } from '../registry/releases.js';
-import { warnOfMistake } from '../warnings.js';
 import { preFilter } from './pre-filter.js';
 import { resolveScheduler, type Scheduler } from './scheduler.js';
 
@@ -30,7 +26,9 @@ const success: FilterResult = { status: 'Success' };
 /** The node's features that the scheduler knows. Empty while the gate is off. */
 export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly string[] => {
   const { isEnabled, registry } = resolveScheduler(scheduler);
-  return isEnabled ? knownNames(registry, declaredFeaturesOrWarn(node)) : [];
+  requireRelease(scheduler);
+  requireKind(node, 'Node');
+  return isEnabled ? knownNames(registry, declaredFeaturesOf(node)) : [];
 };
 
 /**
@@ -50,14 +48,29 @@ export function filter(
   node: Input<Node>,
   scheduler: Scheduler,
 ): FilterResult {
-  const { isEnabled, release, registry } = resolveScheduler(scheduler);
+  const resolved = resolveScheduler(scheduler);
+  requireRelease(scheduler);
   const kindError = describeWrongKind(node, 'Node');
   if (kindError !== undefined) return { status: 'Error', reasons: [kindError] };
-  if (!isEnabled) return success;
+  if (!resolved.isEnabled) return success;
   if (!required) {
     return { status: 'Error', reasons: ['PreFilter left no requirement for this pod'] };
   }
 
+  try {
+    return filterByFeatures(required, node, resolved);
+  } catch (error) {
+    return { status: 'Error', reasons: [describeThrown(error)] };
+  }
+}
+
+/** Throws a TypeError if the node's client has dropped features that the answer depends on. */
+function filterByFeatures(
+  required: readonly string[],
+  node: Input<Node>,
+  { release, registry }: ResolvedComponent,
+): FilterResult {
+  if (required.length === 0) return success;
   const result = match(required, knownNames(registry, declaredFeaturesOf(node)));
   if (result.isMatch) return success;
 
@@ -69,25 +82,28 @@ export function filter(
 
 /**
  * Returns the nodes that pass PreFilter and Filter. All nodes pass if nothing is required, or if
- * the plugin is off, as it is by default before Kubernetes 1.36. If inference fails, it calls
- * `console.warn` and returns none. For repeated queries, use `createNodeFeatureIndex`.
+ * the plugin is off, as it is by default before Kubernetes 1.36. For repeated queries, use
+ * `createNodeFeatureIndex`.
  *
  * ```ts
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);
  * ```
+ * @throws TypeError if an argument is not what it should be, if client-node has dropped a field
+ *   that the answer depends on, or if a feature's predicate throws.
  */
 export function feasibleNodes<N extends Input<Node>>(
   pod: Input<Pod>,
   nodes: Iterable<N>,
   scheduler: Scheduler,
 ): readonly N[] {
+  const resolved = resolveScheduler(scheduler);
+  requireRelease(scheduler);
   const preFiltered = preFilter(pod, scheduler);
-  if (preFiltered.status === 'Skip') return filterByKind('Node', nodes);
-  if (preFiltered.status === 'Error') {
-    warnOfMistake(`feasibleNodes(pod, nodes, { version }) finds no node: ${preFiltered.detail}`);
-    return [];
-  }
-  return filterByKind('Node', nodes).filter(
-    (node) => filter(preFiltered.required, node, scheduler).status === 'Success',
+  if (preFiltered.status === 'Error') throw new TypeError(preFiltered.detail);
+
+  const allNodes = requireEach('Node', nodes);
+  if (preFiltered.status === 'Skip') return allNodes;
+  return allNodes.filter(
+    (node) => filterByFeatures(preFiltered.required, node, resolved).status === 'Success',
   );
 }

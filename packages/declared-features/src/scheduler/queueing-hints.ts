@@ -1,8 +1,10 @@
 // Decides which cluster events make the scheduler retry a pod that the plugin
 // `NodeDeclaredFeatures` has rejected.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
+import { requireKind } from '@gardener-inplace/api/internal';
+import { requireRelease } from '../component.js';
 import { match } from '../match.js';
-import { declaredFeaturesOrWarn, tryRead, describeWrongKind } from '../reading.js';
+import { describeWrongKind, requireDeclaredFeatures, requireEach, tryRead } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { requiredByPlugin, resolveScheduler, type Scheduler } from './scheduler.js';
 
@@ -21,6 +23,7 @@ const queueSkip: QueueingHint = { hint: 'QueueSkip' };
 /** The events that the plugin registers for, as `Resource/Action`. Empty if it is off. */
 export function registeredEvents(scheduler: Scheduler): readonly string[] {
   const { isEnabled, release } = resolveScheduler(scheduler);
+  requireRelease(scheduler);
   if (!isEnabled) return [];
   return [
     'Node/Add',
@@ -30,12 +33,9 @@ export function registeredEvents(scheduler: Scheduler): readonly string[] {
 }
 
 /** Whether two nodes list the same features in the same order. */
-const haveSameFeatureList = (
-  a: Input<Node> | null | undefined,
-  b: Input<Node> | null | undefined,
-): boolean => {
-  const before = declaredFeaturesOrWarn(a);
-  const after = declaredFeaturesOrWarn(b);
+const haveSameFeatureList = (a: Input<Node>, b: Input<Node>): boolean => {
+  const before = requireDeclaredFeatures(a);
+  const after = requireDeclaredFeatures(b);
   return (
     before.length === after.length && before.every((name, position) => name === after[position])
   );
@@ -45,14 +45,17 @@ const haveSameFeatureList = (
  * Returns the scheduler's action type for a node update, or undefined if the declared features
  * didn't change or the gate is off.
  */
-export const classifyNodeUpdate = (
+export function classifyNodeUpdate(
   oldNode: Input<Node>,
   newNode: Input<Node>,
   scheduler: Scheduler,
-): 'UpdateNodeDeclaredFeature' | undefined =>
-  resolveScheduler(scheduler).isEnabled && !haveSameFeatureList(oldNode, newNode)
-    ? 'UpdateNodeDeclaredFeature'
-    : undefined;
+): 'UpdateNodeDeclaredFeature' | undefined {
+  const { isEnabled } = resolveScheduler(scheduler);
+  requireRelease(scheduler);
+  requireEach('Node', [oldNode, newNode]);
+  const hasChanged = isEnabled && !haveSameFeatureList(oldNode, newNode);
+  return hasChanged ? 'UpdateNodeDeclaredFeature' : undefined;
+}
 
 /**
  * The queueing hint for an added or changed node. As upstream, any new node or changed feature list
@@ -60,10 +63,13 @@ export const classifyNodeUpdate = (
  *
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
-export const nodeQueueingHint = (
+export function nodeQueueingHint(
   oldNode: Input<Node> | null | undefined,
   newNode: Input<Node>,
-): QueueingHint => (oldNode && haveSameFeatureList(oldNode, newNode) ? queueSkip : queue);
+): QueueingHint {
+  requireKind(newNode, 'Node');
+  return oldNode && haveSameFeatureList(oldNode, newNode) ? queueSkip : queue;
+}
 
 /**
  * Whether an event made a node feasible for the pod. Use it instead of the queueing hint to avoid
@@ -74,8 +80,8 @@ export const isHelpful = (
   oldNode: Input<Node> | null | undefined,
   newNode: Input<Node>,
 ): boolean =>
-  match(required, declaredFeaturesOrWarn(newNode)).isMatch &&
-  !(oldNode && match(required, declaredFeaturesOrWarn(oldNode)).isMatch);
+  match(required, requireDeclaredFeatures(newNode)).isMatch &&
+  !(oldNode && match(required, requireDeclaredFeatures(oldNode)).isMatch);
 
 const uidOf = (pod: Input<Pod>): unknown => tryRead(() => pod.metadata?.uid);
 

@@ -1,5 +1,8 @@
 // Determines which list of declared features an API server stores when a Node is written.
-import { resolveComponent, type Component } from '../component.js';
+import { type Component, requireRelease, resolveComponent } from '../component.js';
+import { requireSettings } from '../settings.js';
+
+const operations = ['create', 'update', 'updateStatus'];
 
 type List = readonly string[] | null | undefined;
 
@@ -20,6 +23,11 @@ export function storedFeatures(
   server: Component,
 ): readonly string[] | undefined {
   const { isEnabled, release } = resolveComponent(server);
+  requireRelease(server);
+  requireSettings(lists, ['old', 'new'], 'lists');
+  if (!operations.includes(operation)) {
+    throw new TypeError(`"operation" must be one of ${operations.join(', ')}`);
+  }
   if (release === 'none') return undefined;
 
   const isUpdate = operation === 'update' || operation === 'updateStatus';

@@ -79,7 +79,6 @@ describe('a kubelet sees a pod change', () => {
       resized('1'),
       { ...kubelet, featureGates: { NodeDeclaredFeatures: false } },
     ],
-    ['it has no version', resized('1'), { declaredFeatures: [] }],
   ])('is silent if %s', (_, oldPod, asked) => {
     expect(updatePod(oldPod, resized('2'), asked)).toEqual({
       event: undefined,

@@ -69,7 +69,7 @@ describe('an index of nodes by what they declare', () => {
     expect(current.signatures).toBe(2);
   });
 
-  it.each([{}, { metadata: {} }, { metadata: { name: '' } }, null, { metadata: { name: 7 } }])(
+  it.each([{}, { metadata: {} }, { metadata: { name: '' } }, { metadata: { name: 7 } }])(
     'leaves out %j',
     (malformed) => {
       const current = createNodeFeatureIndex();

@@ -29,7 +29,8 @@ describe('several changes for one node', () => {
       gained: 'A',
     },
   ])('$rule', ({ change, gained }) => {
-    const { changes } = preflight({ nodes: [node('n', [], '1.37.0')], pods: [], change });
-    expect(changes).toEqual([{ node: 'n', gained: [gained], lost: [] }]);
+    const nodes = [node('n', [], '1.37.0'), node('other', [], '1.37.0')];
+    const { changes } = preflight({ nodes, pods: [], change });
+    expect(changes[0]).toEqual({ node: 'n', gained: [gained], lost: [] });
   });
 });

@@ -146,7 +146,7 @@ describe('Filter', () => {
       feasibleNodes(subject, nodes, scheduler).map(({ metadata }) => metadata?.name);
     expect(names(restartAllPod(), { version: '1.36.2' })).toEqual(['with']);
     expect(names(pod(), { version: '1.36.2' })).toEqual(['with', 'without']);
-    expect(names(restartAllPod(), {})).toEqual([]);
+    expect(() => names(restartAllPod(), {})).toThrow(TypeError);
   });
 });
 

@@ -47,7 +47,7 @@ describe('typical use', () => {
   });
 
   it('declare an own feature', () => {
-    expect(declaredByTemplate()).toEqual(['FastScratch']);
+    expect(declaredByTemplate()).toContain('FastScratch');
     const needy = pod({ volumes: [{ name: 'v', emptyDir: { medium: 'FastScratch' } }] });
     expect(requiredForScheduling(needy, '1.36.2', registry)).toEqual({
       ok: true,

@@ -11,6 +11,7 @@ import {
   isMechanismOn,
   releaseOf,
   reportedFeatures,
+  requiredForScheduling,
 } from '@gardener-inplace/declared-features';
 import type { HostFacts } from './host.js';
 
@@ -102,6 +103,9 @@ export function declaredBy(
   { kubeletVersion, featureGates = {}, runtimeFeatures, cpuManagerPolicy }: HostFacts,
   previous?: readonly string[],
 ): readonly string[] | undefined {
+  // A host may report any version, for example from a damaged file.
+  if (!requiredForScheduling({}, kubeletVersion).ok) return previous;
+
   const release = releaseOf(kubeletVersion);
   if (!isMechanismOn(release, featureGates)) return previous;
   const discovered = discover({

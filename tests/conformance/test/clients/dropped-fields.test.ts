@@ -2,15 +2,11 @@
 import type { Pod, PodSpec } from '@gardener-inplace/api';
 import * as features from '@gardener-inplace/declared-features';
 import { decodeNode } from '@gardener-inplace/node-state';
-import { checkDrain, hasRelevantChange } from '@gardener-inplace/rollout';
-import { afterAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { checkDrain } from '@gardener-inplace/rollout';
+import { describe, expect, it } from '@jest/globals';
 import { ObjectSerializer } from '@kubernetes/client-node/dist/gen/models/ObjectSerializer.js';
 
-const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
-beforeEach(() => {
-  warn.mockClear();
-});
-afterAll(() => warn.mockRestore());
+const howToRead = /client-node drops .*raw JSON/;
 
 /**
  * A copy as a client with new classes makes it. They lack the field `dropped`, and have every
@@ -109,21 +105,20 @@ describe('a pod of a client', () => {
     expect(needs.map(([feature]) => feature)).toEqual(needed);
   });
 
-  it.each(needs)('needs %s quietly if the client keeps every field', (feature, _, pod) => {
+  it.each(needs)('needs %s if the client keeps every field', (feature, _, pod) => {
     expect(features.requiredForScheduling(throughClient(pod, ''), newest)).toEqual({
       ok: true,
       value: [feature],
     });
-    expect(warn).not.toHaveBeenCalled();
   });
 
   it.each(needs.filter(([, field]) => field !== undefined))(
-    'that has lost %s with %s gets one warning',
+    'that has lost %s with %s is refused',
     (_, field, pod) => {
       const typed = throughClient(pod, field!);
-      expect(features.requiredForScheduling(typed, newest)).toEqual({ ok: true, value: [] });
-      features.requiredForUpdate(typed, typed, newest);
-      expect(warn.mock.calls).toEqual([[expect.stringContaining(field!)]]);
+      const error = { code: 'FIELD_DROPPED', detail: expect.stringContaining(field!) };
+      expect(features.requiredForScheduling(typed, newest)).toMatchObject({ error });
+      expect(features.requiredForUpdate(typed, typed, newest)).toMatchObject({ error });
     },
   );
 
@@ -131,64 +126,101 @@ describe('a pod of a client', () => {
     'needs %s through the real client too',
     (feature, _, pod) => {
       const typed = ObjectSerializer.deserialize(pod, 'V1Pod', '') as Pod;
-      expect(features.requiredForScheduling(typed, newest)).toEqual({ ok: true, value: [feature] });
+      const registry = features.createRegistry(
+        latest.features.filter(({ name }) => name === feature),
+      );
+      expect(features.requiredForScheduling(typed, newest, registry)).toEqual({
+        ok: true,
+        value: [feature],
+      });
     },
   );
 
-  it('gets no warning about a field that its Kubernetes version does not have', () => {
-    features.requiredForScheduling(throughClient(needs.at(-1)![2], 'bindMountOptions'), '1.36.2');
-    expect(warn).not.toHaveBeenCalled();
+  describe('that has lost bindMountOptions', () => {
+    const typed = throughClient(needs.at(-1)![2], 'bindMountOptions');
+    const bound = { ...typed, spec: { ...typed.spec, nodeName: 'a' } };
+    const nodes = [{ metadata: { name: 'a' }, status: { nodeInfo: { kubeletVersion: '1.36.2' } } }];
+
+    const askers = Object.entries<(version: string) => unknown>({
+      feasibleNodes: (version) => features.feasibleNodes(typed, nodes, { version }),
+      preflight: (kubeletVersion) =>
+        features.preflight({ nodes, pods: [bound], change: { kubeletVersion } }),
+      strandedPods: (kubernetesVersion) =>
+        features.strandedPods({ nodes, allNodes: nodes, podsOf: () => [bound], kubernetesVersion }),
+    });
+
+    it.each(askers)('makes %s throw only for a version that has the field', (_, ask) => {
+      expect(() => ask('1.37.0')).toThrow(howToRead);
+      expect(() => ask('1.37.0')).toThrow(TypeError);
+      expect(() => ask('1.36.2')).not.toThrow();
+    });
+
+    it('can be updated in 1.37, where no update depends on the field', () => {
+      expect(features.requiredForUpdate(typed, typed, '1.37.0').ok).toBe(true);
+    });
   });
 });
 
 describe('a node of a client', () => {
-  const raw = { metadata: { name: 'a' }, status: { declaredFeatures: ['A'] } };
+  const restartAll = 'RestartAllContainersOnContainerExits';
+  const raw = { metadata: { name: 'a' }, status: { declaredFeatures: [restartAll] } };
+  const typed = throughClient(raw, 'declaredFeatures');
+  const bare = { ...raw, status: {} } as typeof raw;
+  const needy = {
+    spec: {
+      nodeName: 'a',
+      ...container({ restartPolicyRules: [{ action: 'RestartAllContainers' }] }),
+    },
+  };
   const component = { version: '1.36.2' };
-  const drain = (node: typeof raw, options: object) =>
-    checkDrain({ nodes: [node], pods: [], budgets: [] }, { nodeNames: ['a'], ...options });
 
-  const readers = Object.entries<(node: typeof raw) => unknown>({
-    matchNode: (node) => features.matchNode(['A'], node),
+  const throwing = Object.entries<(node: typeof raw) => unknown>({
     createNodeFeatureIndex: (node) => features.createNodeFeatureIndex([node]),
-    filter: (node) => features.filter(['A'], node, component),
+    feasibleNodes: (node) => features.feasibleNodes(needy, [node], component),
     nodeQueueingHint: (node) => features.nodeQueueingHint(raw, node),
+    nodeView: (node) => features.nodeView(node, component),
     preflight: (node) => features.preflight({ nodes: [node], pods: [], change: {} }),
-    checkDrain: (node) => drain(node, { requiredFeatures: () => [] }),
-    hasRelevantChange: (node) => hasRelevantChange(raw, node),
+    checkDrain: (node) =>
+      checkDrain(
+        { nodes: [node], pods: [needy], budgets: [] },
+        { nodeNames: ['a'], requiredFeatures: () => [restartAll] },
+      ),
   });
 
-  it.each(readers)('gets one warning from %s if its class lacks declaredFeatures', (_, read) => {
-    const typed = throughClient(raw, 'declaredFeatures');
-    read(typed);
-    read(typed);
-    expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/client-node drops status\.declaredFeatures.*raw JSON/)],
-    ]);
+  it.each(throwing)('makes %s throw only if its class lacks declaredFeatures', (_, read) => {
+    expect(() => read(typed)).toThrow(howToRead);
+    expect(() => read(typed)).toThrow(TypeError);
+    expect(() => [read(bare), read(throughClient(bare, ''))]).not.toThrow();
   });
 
-  it.each(readers)('gets no warning from %s if it only declares nothing', (_, read) => {
-    const bare = { ...raw, status: {} } as typeof raw;
-    read(bare);
-    read(throughClient(bare, ''));
-    expect(warn).not.toHaveBeenCalled();
+  const reporting = Object.entries<(node: typeof raw) => unknown>({
+    matchNode: (node) => features.matchNode([restartAll], node),
+    filter: (node) => features.filter([restartAll], node, component),
+    extenderFilter: (node) =>
+      features.extenderFilter({ Pod: needy, Nodes: { items: [node] } }, component),
   });
 
-  it('gets no warning from functions that do not read its features', () => {
-    const typed = throughClient(raw, 'declaredFeatures');
-    decodeNode(typed);
-    drain(typed, {});
-    expect(warn).not.toHaveBeenCalled();
+  it.each(reporting)(
+    'gets an error from %s only if its class lacks declaredFeatures',
+    (_, read) => {
+      expect(JSON.stringify(read(typed))).toMatch(howToRead);
+      expect(JSON.stringify(read(throughClient(bare, '')))).not.toMatch(howToRead);
+    },
+  );
+
+  it('is accepted where the answer does not depend on its features', () => {
+    expect(decodeNode(typed).phase).toBe('Idle');
+    expect(features.feasibleNodes({ spec: {} }, [typed], component)).toEqual([typed]);
+    expect(features.matchNode([], typed).ok).toBe(true);
+    expect(() =>
+      checkDrain({ nodes: [typed], pods: [], budgets: [] }, { nodeNames: ['a'] }),
+    ).not.toThrow();
   });
 
-  it('gets one warning for a whole list of client-node 1.4', () => {
-    const { items } = ObjectSerializer.deserialize(
-      { items: [raw, { ...raw, metadata: { name: 'b' } }] },
-      'V1NodeList',
-      '',
-    ) as {
+  it('is refused if client-node 1.4 has listed it', () => {
+    const { items } = ObjectSerializer.deserialize({ items: [raw] }, 'V1NodeList', '') as {
       items: [];
     };
-    expect(features.createNodeFeatureIndex(items).feasible(['A']).size).toBe(0);
-    expect(warn).toHaveBeenCalledTimes(1);
+    expect(() => features.createNodeFeatureIndex(items)).toThrow(howToRead);
   });
 });

@@ -1,6 +1,6 @@
 // A user's program, which the suite newer-node runs with each major of client-node against a real
 // kube-apiserver. Its argument is `lists` or `informers`. It prints each answer beside the one for
-// raw JSON, with the warnings that came with it.
+// raw JSON. A refusal counts as an answer.
 import { setTimeout } from 'node:timers/promises';
 import { answerReview, declaredFeaturesHandler } from '@gardener-inplace/admission-handlers';
 import { type Input, marks, type Node, type Pod, resources } from '@gardener-inplace/api';
@@ -32,11 +32,6 @@ const core = config.makeApiClient(CoreV1Api);
 const raw = await createKubeClient({ kubeconfig: config, userAgent: 'user/1.0' });
 
 const nameOf = ({ metadata }: Input<Node | Pod>): string => metadata?.name ?? '';
-
-const warnings: string[] = [];
-console.warn = (warning: unknown) => {
-  warnings.push(String(warning));
-};
 
 /**
  * Creates `PREFIX-new`, which declares features, `PREFIX-old`, which does not, and two pods that
@@ -78,7 +73,7 @@ async function createObjects(prefix: string): Promise<void> {
   });
 }
 
-async function mayResize(nodes: Objects['nodes'], nodeName: string): Promise<boolean | undefined> {
+async function mayResize(nodes: Objects['nodes'], nodeName: string): Promise<unknown> {
   const handler = declaredFeaturesHandler({
     nodes: new Map(nodes.map((node) => [nameOf(node), node])),
     isReady: () => true,
@@ -101,7 +96,8 @@ async function mayResize(nodes: Objects['nodes'], nodeName: string): Promise<boo
     { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request },
     handler,
   );
-  return review.response?.allowed;
+  const { allowed, status } = review.response ?? {};
+  return status?.message?.includes('client-node') ? status.message : allowed;
 }
 
 const questions: Readonly<Record<string, (objects: Objects) => unknown>> = {
@@ -142,10 +138,8 @@ async function compare(
   };
   for (const [question, ask] of Object.entries(questions)) {
     const expected = await ask(own(json));
-    const answer = await ask(own(typed));
-    console.log(
-      JSON.stringify({ source: prefix, question, expected, answer, warnings: warnings.splice(0) }),
-    );
+    const answer = await Promise.resolve(own(typed)).then(ask).catch(String);
+    console.log(JSON.stringify({ source: prefix, question, expected, answer }));
   }
 }
 

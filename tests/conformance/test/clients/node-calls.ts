@@ -1,6 +1,6 @@
 import * as features from '@gardener-inplace/declared-features';
 import { states } from './entries.js';
-import { type Calls, now as since, plain, snapshotOf } from './objects.js';
+import { type Calls, now as since, type Objects, plain, snapshotOf } from './objects.js';
 
 const attempt = { bootID: 'b', started: since };
 const context = { vocabulary: 'shipped', owner: 'us', claim: { target: 't', since } } as const;
@@ -76,7 +76,7 @@ const readsTime = features.createRegistry([
   },
 ]);
 
-export const featureCalls: Calls<typeof features> = {
+const callsOfFeatures: Calls<typeof features> = {
   requiredForScheduling: ({ pod }) => [
     features.requiredForScheduling(pod, '1.36.1'),
     features.requiredForScheduling(pod, '1.36.1', readsTime),
@@ -120,3 +120,21 @@ export const featureCalls: Calls<typeof features> = {
     ),
   updatePod: ({ pod }) => features.updatePod(plain.pod, pod, component),
 };
+
+/**
+ * Refusals have their own tests. So the node's status is made plain, because client-node 1 drops its
+ * features, and a node that has lost its name or kind counts as answered.
+ */
+const withoutRefusals = (call: (objects: Objects) => unknown) => (objects: Objects) => {
+  const { node, pod } = objects;
+  try {
+    return call({ ...plain, pod, node: { ...node, status: { ...node.status } } });
+  } catch (error) {
+    if (/^TypeError: expected a (Node|Pod)/.test(String(error))) return undefined;
+    throw error;
+  }
+};
+
+export const featureCalls: Calls<typeof features> = Object.fromEntries(
+  Object.entries(callsOfFeatures).map(([name, call]) => [name, withoutRefusals(call)]),
+);
