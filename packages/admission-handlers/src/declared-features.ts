@@ -1,12 +1,13 @@
 import type { Input, Node } from '@gardener-inplace/api';
-import { nearMisses, requireOptions } from '@gardener-inplace/api/internal';
+import { nearMisses, requireKnownKeys, requireOptions } from '@gardener-inplace/api/internal';
 import {
   admit,
   type ClusterNodes,
   type Component,
   forVersion,
+  releaseOf,
 } from '@gardener-inplace/declared-features';
-import { refuseNearMisses, requireFunction } from './options.js';
+import { requireFunction } from './options.js';
 import { allowed, type Handler, withWarnings } from './review.js';
 
 /** What `declaredFeaturesHandler` knows about the cluster. */
@@ -47,16 +48,16 @@ export function featureGateWarnings(featureGates: unknown): readonly string[] {
  * If an update writes an init container's `100m` as `0.1`, the API server's admission plugin sees a
  * change. A webhook receives `100m` for both values, so it sees no change.
  *
- * @throws TypeError if an option is missing or misspelt.
+ * @throws TypeError if an option is missing, the version is invalid, or an option or a gate is
+ *   misspelt.
  * @source KEP-5328
  */
 export function declaredFeaturesHandler(options: HandlerInput): Handler {
-  refuseNearMisses(options, ['nodes', 'isReady', 'server']);
+  requireKnownKeys(options, ['nodes', 'isReady', 'server'], 'option');
   requireOptions('declaredFeaturesHandler', options, ['nodes', 'server']);
   const { nodes, isReady, server } = options;
   requireFunction('isReady', isReady);
-  refuseNearMisses(server, ['version', 'release', 'registry', 'featureGates']);
-  const warnings = featureGateWarnings(server.featureGates);
+  requireServer(server);
   return ({ operation, resource, subResource, object, oldObject }) => {
     const isOtherResource =
       typeof resource.resource === 'string' &&
@@ -64,16 +65,23 @@ export function declaredFeaturesHandler(options: HandlerInput): Handler {
     if (isOtherResource) {
       return withWarnings(allowed, [
         'this webhook checks only pods and ResourceSlices: correct its rules or its path',
-        ...warnings,
       ]);
     }
     const verdict = admit(
       { operation, resource: resource.resource, subresource: subResource ?? '', object, oldObject },
-      { nodes, isReady: isReady() },
+      { nodes, isReady: isReady() ?? false },
       server,
     );
-    if (verdict.allowed) return withWarnings(allowed, warnings);
+    if (verdict.allowed) return allowed;
     const { code, reason, message } = verdict;
-    return withWarnings({ allowed: false, status: { code, reason, message } }, warnings);
+    return { allowed: false, status: { code, reason, message } };
   };
+}
+
+/** Throws at startup what would otherwise fail every request. */
+function requireServer(server: Component): void {
+  const [typo] = featureGateWarnings(server.featureGates);
+  if (typo !== undefined) throw new TypeError(typo);
+  admit({ operation: 'CREATE', resource: 'pods' }, { nodes: new Map() }, server);
+  releaseOf(server.version);
 }

@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
-import { featureGateWarnings } from '@gardener-inplace/admission-handlers/internal';
 import {
   createKubeClient,
   type ProgramContext,
@@ -136,7 +135,6 @@ await runProgram({
   summary:
     'Validating webhook and scheduler extender for in-place updates and node declared features.',
   readConfig: readAdmissionConfig,
-  warningsOf: ({ featureGates }) => featureGateWarnings(featureGates),
   defaultProbePort: defaultPorts.probePort,
   run,
 });

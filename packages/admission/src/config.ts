@@ -1,3 +1,4 @@
+import { featureGateWarnings } from '@gardener-inplace/admission-handlers/internal';
 import { parseVersion } from '@gardener-inplace/api';
 import {
   type ConfigProblem,
@@ -109,6 +110,10 @@ export const versionProblems = (path: string, version: unknown): readonly Config
     ? []
     : [{ path, detail: 'is not a version', help: 'write it like 1.36.2' }];
 
+/** The gate that was meant would keep its default, and so might turn off a check. */
+export const gateProblems = (path: string, featureGates: unknown): readonly ConfigProblem[] =>
+  featureGateWarnings(featureGates).map((detail) => ({ path, detail, help: 'correct the name' }));
+
 export const defaultPorts = { port: 9443, probePort: 8081 };
 
 /** Both ports may be 0, because the system then picks two different ones. */
@@ -135,6 +140,7 @@ const configFormat = defineConfig<AdmissionConfig>(
   admissionConfigSchema,
   ({ kubernetesVersion, certificateFile, keyFile, ...rest }) => [
     ...versionProblems('kubernetesVersion', kubernetesVersion),
+    ...gateProblems('featureGates', rest['featureGates']),
     ...portProblems('port', rest),
     ...questionProblems('questions', rest),
     ...(rest['selfSigned'] === true &&

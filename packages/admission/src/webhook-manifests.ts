@@ -10,6 +10,7 @@ import {
   type AdmissionConfig,
   admissionFields,
   defaultPorts,
+  gateProblems,
   portProblems,
   questionProblems,
   versionProblems,
@@ -121,6 +122,7 @@ const manifestOptionsFormat = defineConfig<WebhookManifestOptions>(
     const { kubernetesVersion, ...rest } = (config ?? {}) as Record<string, unknown>;
     return [
       ...versionProblems('config.kubernetesVersion', kubernetesVersion),
+      ...gateProblems('config.featureGates', rest['featureGates']),
       ...portProblems('config.port', rest),
       ...questionProblems('config.questions', rest),
       ...(authority === 'self-signed' &&
