@@ -1,7 +1,7 @@
 // `kubectl inplace features` lists the features that nodes declare. With `--pod` it shows where a
 // pod can run, and with `--kubelet-version` what a kubelet update would do to pods.
 import type { Call } from '../command-line/command.js';
-import { groupByFeatures } from '../features/groups.js';
+import { groupByFeatures, isKubernetesVersion } from '../features/groups.js';
 import { printKubeletPreflight } from '../features/kubelet-preflight.js';
 import { printMatchingNodes } from '../features/matching-nodes.js';
 import { table } from '../output/block.js';
@@ -20,10 +20,23 @@ export async function execute(call: Call): Promise<number> {
     });
   }
 
+  requireVersionFlag(call, 'kubelet-version');
+  requireVersionFlag(call, 'kubernetes-version');
+
   if (pod !== undefined) return printMatchingNodes(call, pod);
   if (kubeletVersion !== undefined) return printKubeletPreflight(call, kubeletVersion);
   await printDeclaredFeatures(call);
   return 0;
+}
+
+function requireVersionFlag({ flags }: Call, flag: 'kubelet-version' | 'kubernetes-version'): void {
+  const version = flags[flag];
+  if (version === undefined || isKubernetesVersion(version)) return;
+  throw new Problem('USAGE', {
+    where: 'kubectl inplace features',
+    detail: `${JSON.stringify(version)} is not a version`,
+    help: `for example --${flag} 1.36.2`,
+  });
 }
 
 /** Prints one row for each set of features, with the nodes that declare exactly that set. */

@@ -2,6 +2,7 @@
 import { type Node, orderVersions } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { groupBy } from '@gardener-inplace/api/internal';
+import { requiredForScheduling } from '@gardener-inplace/declared-features';
 
 /** Nodes with the features that they all have, or all lack. */
 export interface FeatureGroup {
@@ -43,3 +44,6 @@ function isLater(a: string, b: string): boolean {
   const order = orderVersions(a, b);
   return order.ok && order.value > 0;
 }
+
+/** Whether declared features can be inferred for a version. `parseVersion` accepts more, as `1`. */
+export const isKubernetesVersion = (text: string): boolean => requiredForScheduling({}, text).ok;

@@ -79,7 +79,7 @@ export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as
  * Whether any pod runs on one of the nodes. Pods from manifests do not, because they have no
  * `spec.nodeName`, and neither do those of another cluster.
  */
-export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
+export function hasPlacedPods({ nodes, pods = [] }: Pick<PoolObjects, 'nodes' | 'pods'>): boolean {
   const nodeNames = new Set(nodes.flatMap(({ metadata }) => metadata?.name ?? []));
   return pods.some(({ spec }) => nodeNames.has(spec?.nodeName ?? ''));
 }

@@ -1,10 +1,11 @@
 // Answers two questions about InPlacePools: whether a node's agent obeys them, and which pods would
 // miss a declared feature after the update of a pool.
-import { type InPlacePool, marks, type Node, parseVersion, type Pod } from '@gardener-inplace/api';
+import { type InPlacePool, marks, type Node, type Pod } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { listed } from '@gardener-inplace/api/internal';
 import { preflight } from '@gardener-inplace/declared-features';
 import { assignmentOf, poolView } from '@gardener-inplace/node-state/agent';
+import { isKubernetesVersion } from '../features/groups.js';
 import type { Commands } from '../output/advised-commands.js';
 
 /**
@@ -32,13 +33,14 @@ export function lostFeatureWarnings(
   commands: Commands,
 ): readonly string[] {
   const { kubernetesVersion: kubeletVersion = '' } = pool.spec;
-  if (!parseVersion(kubeletVersion).ok) return [];
+  if (!isKubernetesVersion(kubeletVersion)) return [];
 
-  const members = nodes
+  const namedNodes = nodes.filter((node) => nameOf(node) !== '');
+  const members = namedNodes
     .filter((node) => assignmentOf(node, pools).obeyed?.includes(pool))
     .map(nameOf);
   const { refused, ignored, stranded } = preflight({
-    nodes,
+    nodes: namedNodes,
     pods,
     change: { nodes: members, kubeletVersion },
   });

@@ -126,6 +126,41 @@ describe('features', () => {
     ]);
   });
 
+  it.each([
+    [
+      'nodeSelector: {pool: gpu}',
+      0,
+      'can run on: gpu\nruled out by a node selector, affinity or taint: a, c\n',
+    ],
+    [
+      'nodeSelector: {pool: none}',
+      1,
+      'ruled out by a node selector, affinity or taint: a, c, gpu\n',
+    ],
+  ])('respects %s of a pod', async (selector, code, text) => {
+    const gpu = node('gpu', ['RestartAllContainersOnContainerExits'], ', labels: {pool: gpu}');
+    const pod = `kind: Pod\nspec: {${selector}, containers: [${needy}]}\n`;
+    expect(await featuresFor(pod, nodes + gpu)).toMatchObject({
+      code,
+      stdout: expect.stringContaining(text),
+    });
+  });
+
+  it.each([
+    ['files without pods', '1.35.6', nodes, 'NO_PODS'],
+    ['a version that is none', 'newest', nodes, 'USAGE'],
+    ['a node without a name', '1.36.3', `${nodes}---\nkind: Node\n`, 'STRUCTURE'],
+  ])('gives no update order for %s', async (_, version, stdin, problem) => {
+    const outcome = await runCommand(['features', '-f', '-', '--kubelet-version', version], {
+      stdin,
+    });
+    expect(outcome).toMatchObject({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining(problem),
+    });
+  });
+
   it('has nothing more to say where nothing changes for anybody', async () => {
     const { code, stdout } = await runCommand(
       ['features', '-f', '-', '--kubelet-version', '1.36.3'],
