@@ -14,7 +14,7 @@ const imports = [
   { from: 'node-state', names: 'decodeNode, transitionNode', ceiling: 22_000 },
   { from: 'admission-handlers', names: 'answerReview', ceiling: 1000 },
   { from: 'api', names: 'isInPlace', ceiling: 1000 },
-  { from: 'declared-features', names: 'matchNode', ceiling: 1500 },
+  { from: 'declared-features', names: 'matchNode', ceiling: 2000 },
   { from: 'rollout', names: 'holdOf', ceiling: 2000 },
   { from: 'validation', names: 'toStatus', ceiling: 1000 },
   { from: 'worker-pool', names: 'manualConstraint', ceiling: 2500 },

@@ -43,9 +43,9 @@ function checkAnswers(output, sources, major) {
     // Watch events bypass the client's classes.
     const field = source === 'watched' ? undefined : droppedFields(major)[question];
     const answers = `${JSON.stringify(answer)}, and for raw JSON ${JSON.stringify(expected)}`;
-    if (field === undefined) assert.deepEqual(answer, expected, `${place}: ${answers}`);
-    else
-      assert.match(JSON.stringify(answer), new RegExp(`drops .*${field}`), `${place}: ${answers}`);
+    const message = `${place}: ${answers}`;
+    if (field === undefined) assert.deepEqual(answer, expected, message);
+    else assert.match(JSON.stringify(answer), new RegExp(`drops .*${field}`), message);
   }
 }
 

@@ -4,8 +4,8 @@ import type { Pod } from '@gardener-inplace/api';
 /** The kubelet's configuration at startup, which is the only input of discovery. */
 export interface NodeConfiguration {
   /**
-   * Feature gates of the kubelet. A gate that is not listed has the default of `kubeletVersion`, and
-   * is off without a version. Only `NodeDeclaredFeatures` always counts as on if it is not listed.
+   * Feature gates of the kubelet. A gate that is not listed has the default of `kubeletVersion`,
+   * and is off without a version. Only `NodeDeclaredFeatures` counts as on unless it is listed.
    */
   readonly featureGates: Readonly<Record<string, boolean>>;
   /**

@@ -55,7 +55,7 @@ export function match(
 }
 
 /**
- * {@link match} for a Node: the result's `value` is the match. To filter nodes, use `feasibleNodes`.
+ * {@link match} for a Node, as the `value` of a result. To filter nodes, use `feasibleNodes`.
  *
  * Returns the error `NODE_MISSING` if features are required and the node is missing, `WRONG_KIND`
  * for a promise, text, a list or another kind, and `FIELD_DROPPED` if the node's client-node class

@@ -43,8 +43,8 @@ const newerFields: ReadonlyMap<string, readonly Path[]> = new Map([
  * @internal
  */
 export function requireKeptPodFields(pod: Input<Pod>, { names }: Registry): void {
-  // Only a client's classes drop fields. Plain JSON is the usual case, and must stay fast. A shallow
-  // copy of a client's spec is plain, but its containers are not.
+  // Only a client's classes drop fields. Plain JSON is the usual case, and must stay fast.
+  // A shallow copy of a client's spec is plain, but its containers are not.
   const isFromClient = tryRead(
     () => isInstance(pod.spec) || isInstance(pod.spec?.containers?.[0]) || isInstance(pod.status),
   );

@@ -71,8 +71,9 @@ export function findAffectedPods(
 
     // A pod that is tied to its node is never rescheduled, so only the kubelet can displace it.
     const isTied = isTiedToNode(pod);
-    if (isRefused || !isTied)
+    if (isRefused || !isTied) {
       impact.displaced.push({ pod: affected, object: pod, node, podClass, isTied });
+    }
   }
   return impact;
 }

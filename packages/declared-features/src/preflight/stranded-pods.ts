@@ -89,7 +89,7 @@ interface Candidates {
   readonly allowed: readonly (string | undefined)[];
 }
 
-/** Returns a function that finds a pod's candidates. The replicas of a workload share one search. */
+/** Returns a function that finds a pod's candidates. Replicas share one search. */
 function indexCandidates(
   nodes: readonly Input<Node>[],
 ): (pod: Input<Pod>, required: readonly string[]) => Candidates {

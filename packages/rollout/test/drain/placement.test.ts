@@ -1,5 +1,5 @@
 import { marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
-import { type NodeSelectorTerm, podSelectsNode } from '@gardener-inplace/api/internal';
+import { podSelectsNode } from '@gardener-inplace/api/internal';
 import { describe, expect, it } from '@jest/globals';
 import { indexHosts, permanentTaints, schedulingFailure } from '../../src/drain/placement.js';
 

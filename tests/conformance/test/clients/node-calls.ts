@@ -122,13 +122,17 @@ const callsOfFeatures: Calls<typeof features> = {
 };
 
 /**
- * Refusals have their own tests. So the node's status is made plain, because client-node 1 drops its
- * features, and a node that has lost its name or kind counts as answered.
+ * Refusals have their own tests. So the node's status is made plain, because client-node 1 drops
+ * its features, and a node that has lost its name or kind counts as answered.
  */
 const withoutRefusals = (call: (objects: Objects) => unknown) => (objects: Objects) => {
   const { node, pod } = objects;
   try {
-    return call({ ...plain, pod, node: { ...node, status: { ...node.status } } });
+    return call({
+      ...plain,
+      pod,
+      node: Object.assign({}, node, { status: Object.assign({}, node.status) }),
+    });
   } catch (error) {
     if (/^TypeError: expected a (Node|Pod)/.test(String(error))) return undefined;
     throw error;
