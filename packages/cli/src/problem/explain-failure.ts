@@ -9,6 +9,8 @@ interface FailedRequest {
   readonly code: number;
   readonly reason: string;
   readonly message: string;
+  /** The kubeconfig file, if the fault is in it. */
+  readonly kubeconfig?: string;
 }
 
 /** A command checked its RBAC permissions before it started, and some are missing. */
@@ -45,7 +47,7 @@ export function explainFailure(error: unknown): Problem {
   }
   if (isFailedRequest(error)) {
     return new Problem(error.reason, {
-      where: 'API server',
+      where: error.kubeconfig ?? 'API server',
       detail: error.message,
       help: refusalHelp(error),
     });

@@ -23,6 +23,8 @@ export interface KubeErrorFacts {
    * current state.
    */
   readonly continue?: string | undefined;
+  /** The kubeconfig file that has the fault. Merged files are listed as in `KUBECONFIG`. */
+  readonly kubeconfig?: string | undefined;
 }
 
 /**
@@ -36,6 +38,7 @@ export class KubeError extends Error implements KubeErrorFacts {
   readonly causes: KubeErrorFacts['causes'];
   readonly retryAfterSeconds: number | undefined;
   declare readonly continue?: string | undefined;
+  declare readonly kubeconfig?: string | undefined;
 
   constructor(
     facts: Omit<KubeErrorFacts, 'causes' | 'retryAfterSeconds'> & Partial<KubeErrorFacts>,
@@ -46,6 +49,7 @@ export class KubeError extends Error implements KubeErrorFacts {
     this.causes = facts.causes ?? [];
     this.retryAfterSeconds = facts.retryAfterSeconds;
     if (facts.continue !== undefined) this.continue = facts.continue;
+    if (facts.kubeconfig !== undefined) this.kubeconfig = facts.kubeconfig;
   }
 }
 

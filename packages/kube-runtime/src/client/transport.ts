@@ -65,7 +65,7 @@ export const createTransport = (
   const turns = createTurns(options.maximumRequestsInFlight || Infinity);
   const prefix = server.pathname.replace(/\/+$/, '');
   const running = new Set<(failure: Error) => void>();
-  const checkPem = createPemCheck();
+  const checkPem = createPemCheck(access.kubeconfig);
   let isClosed = false;
 
   const attempt = (wire: WireRequest, credentials: Credentials): Promise<IncomingMessage> =>

@@ -18,6 +18,8 @@ export interface Credentials {
 
 /** The way to one API server. */
 export interface Access {
+  /** The kubeconfig files that it was read from, for errors. */
+  readonly kubeconfig?: string;
   readonly server: URL;
   /** Wins over the environment's proxy. */
   readonly proxyUrl?: string | undefined;

@@ -9,19 +9,24 @@ const help = 'it must be PEM, which begins with -----BEGIN, and in a kubeconfig 
 /**
  * Creates a check that throws a `KubeError`. It runs for every request, so it parses only what has
  * changed since the last one.
+ *
+ * @param kubeconfig the file that the certificates come from, if any
  */
-export function createPemCheck(): (facts: TlsFacts) => void {
+export function createPemCheck(kubeconfig?: string): (facts: TlsFacts) => void {
   let accepted: TlsFacts = {};
   return (facts) => {
     const isUnchanged =
       facts.ca === accepted.ca && facts.cert === accepted.cert && facts.key === accepted.key;
     if (isUnchanged) return;
-    checkPem(facts);
+    checkPem(facts, kubeconfig);
     accepted = facts;
   };
 }
 
-function checkPem({ ca, cert, key, rejectUnauthorized }: TlsFacts): void {
+function checkPem({ ca, cert, key, rejectUnauthorized }: TlsFacts, kubeconfig?: string): void {
+  const unreadable = (reason: string, subject: string): KubeError =>
+    new KubeError({ code: 0, reason, message: `${subject} cannot be read; ${help}`, kubeconfig });
+
   const verifiesServer = rejectUnauthorized !== false;
   if (verifiesServer && ca?.length && !hasCertificate(ca)) {
     throw unreadable('ClientConfiguration', 'the certificate authority');
@@ -33,6 +38,3 @@ function checkPem({ ca, cert, key, rejectUnauthorized }: TlsFacts): void {
     throw unreadable('ClientCredentials', 'the client key');
   }
 }
-
-const unreadable = (reason: string, subject: string): KubeError =>
-  new KubeError({ code: 0, reason, message: `${subject} cannot be read; ${help}` });

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { isKubeError, KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { type KubeconfigTarget, loadKubeconfigs, resolveTarget } from './kubeconfig.js';
@@ -26,6 +27,17 @@ const fingerprintFiles = async (paths: readonly string[]): Promise<string | unde
     : JSON.stringify(files.map((file) => file && [file.ino, file.size, file.ctimeMs]));
 };
 
+/** Runs a step that depends on the content of a kubeconfig, and names the file if the step fails. */
+async function inFile<T>(kubeconfig: string, step: () => T | Promise<T>): Promise<T> {
+  try {
+    return await step();
+  } catch (failure) {
+    if (!isKubeError(failure)) throw failure;
+    const { code, reason, message } = failure;
+    throw new KubeError({ code, reason, message, kubeconfig });
+  }
+}
+
 /**
  * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of
  * them exists, or if they name no context and `isOptional` is set.
@@ -46,11 +58,13 @@ export const accessThroughFiles = async (
   if (first === undefined) return undefined;
   const context = wantedContext ?? first['current-context'];
   if (context === undefined && isOptional) return undefined;
-  let target = resolveTarget(first, context);
-  let current = await open(target);
-  if (fingerprint === undefined) return current;
+  const kubeconfig = paths.filter((path) => existsSync(path)).join(delimiter);
+  let target = await inFile(kubeconfig, () => resolveTarget(first, context));
+  let current = await inFile(kubeconfig, () => open(target));
+  const isPipe = fingerprint === undefined;
 
   const renew = async (rejected: boolean): Promise<void> => {
+    if (isPipe) return;
     const latestFingerprint = await fingerprintFiles(paths);
     // File times are coarse, so after a 401 the content decides.
     if (latestFingerprint === undefined || (latestFingerprint === fingerprint && !rejected)) return;
@@ -72,13 +86,14 @@ export const accessThroughFiles = async (
 
   return {
     ...current,
+    kubeconfig,
     get isAttended() {
       return current.isAttended === true;
     },
     credentials: async (request) => {
       renewing = renewing.then(() => renew(request.rejected)).catch(() => undefined);
       await renewing;
-      return current.credentials(request);
+      return inFile(kubeconfig, () => current.credentials(request));
     },
     abandon: () => current.abandon?.(),
   };

@@ -55,8 +55,8 @@ export interface KubeconfigTarget {
   readonly user: KubeconfigUser;
 }
 
-const unusable = (message: string): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientConfiguration', message });
+const unusable = (message: string, kubeconfig?: string): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientConfiguration', message, kubeconfig });
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -193,7 +193,7 @@ const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => 
   } catch (failure) {
     if ((failure as { code?: unknown }).code === 'ENOENT') return undefined;
     const cause = isKubeError(failure) ? failure.message : describeReadFailure(failure);
-    throw unusable(`the kubeconfig ${path} cannot be read: ${cause}`);
+    throw unusable(`the kubeconfig ${path} cannot be read: ${cause}`, path);
   }
 };
 

@@ -31,8 +31,8 @@ export interface AccessOptions {
   readonly env?: Environment;
 }
 
-const unusable = (message: string): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientConfiguration', message });
+const unusable = (message: string, kubeconfig?: string): KubeError =>
+  new KubeError({ code: 0, reason: 'ClientConfiguration', message, kubeconfig });
 
 const isKubeconfigText = (source: string): boolean =>
   source.includes('\n') || source.trimStart().startsWith('{');
@@ -59,7 +59,7 @@ export const openAccess = async (
   const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) =>
     accessToTarget(target, env),
   );
-  if (access === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`);
+  if (access === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`, kubeconfig);
   return access;
 };
 
@@ -82,6 +82,7 @@ const accessFromSurroundings = async (
     env['KUBECONFIG']
       ? `there is no kubeconfig at ${paths.join(delimiter)}`
       : 'there is neither a kubeconfig (KUBECONFIG, ~/.kube/config) nor a service account',
+    paths.join(delimiter),
   );
 };
 
