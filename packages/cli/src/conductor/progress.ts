@@ -27,7 +27,14 @@ export interface Progress {
   /** Whether `roll` exits when the rollout stops, which it does without `--follow`. */
   readonly endsAtStop?: boolean;
   readonly timeZone?: string | undefined;
+  /**
+   * Whether no node has been marked for an update during this run. The nodes may still be outdated,
+   * because Gardener marks them only minutes after a Shoot is changed.
+   */
+  readonly isUnmarked?: boolean;
 }
+
+const noneMarked = 'no node is marked for an update';
 
 const barWidth = 40;
 
@@ -72,11 +79,17 @@ export function progressView(progress: Progress, height: number, width: number):
 
 function headerLines(progress: Progress, width: number): readonly string[] {
   const { pool, plan, advice, endsAtStop = false } = progress;
-  const bar = progressBar(countDone(plan.nodes), plan.nodes.length, barWidth);
-
-  const lines = [formatCounts(plan), ...zoneLines(plan), ...expectedEnd(progress)];
   const wait = describeStopOrWait(plan, advice, endsAtStop);
-  if (wait !== undefined) lines.push(wait);
+  const waitLines = wait === undefined ? [] : [wait];
+  if (progress.isUnmarked) return wrapLines([`${pool}: ${noneMarked}`, ...waitLines], width);
+
+  const bar = progressBar(countDone(plan.nodes), plan.nodes.length, barWidth);
+  const lines = [
+    formatCounts(progress),
+    ...zoneLines(plan),
+    ...expectedEnd(progress),
+    ...waitLines,
+  ];
   return [`${pool} ${bar}`, ...wrapLines(lines, width)];
 }
 
@@ -165,7 +178,10 @@ export function describeSkip(node: ConductorNode, advice: Advice): string | unde
  *
  * @example '3 of 12 nodes up to date, 2 unavailable (maxUnavailable 2), 1 failed'
  */
-export function formatCounts({ nodes, maxUnavailable }: ConductorPlan): string {
+export function formatCounts({ plan, isUnmarked }: Pick<Progress, 'plan' | 'isUnmarked'>): string {
+  if (isUnmarked) return noneMarked;
+
+  const { nodes, maxUnavailable } = plan;
   const unavailable = nodes.filter(({ isAway }) => isAway).length;
   const failed = nodes.filter(({ state }) => state === 'failed').length;
   const held = nodes.filter(({ blocker }) => blocker?.code === 'HELD').length;

@@ -60,6 +60,7 @@ export class Reporter {
   /** The nodes whose update has begun and has not ended yet. */
   private readonly running = new Set<string>();
   private cachedForecast: CachedForecast | undefined;
+  private hasSeenMarkedNode = false;
 
   constructor(
     private readonly call: Call,
@@ -84,6 +85,7 @@ export class Reporter {
   /** Reports what has happened since the last plan, and the pods that this plan puts at risk. */
   beforeWrites(plan: ConductorPlan, objectsOf: ObjectsOf): void {
     this.warnAbout(plan);
+    this.hasSeenMarkedNode ||= plan.nodes.some(({ state }) => state !== 'done');
 
     // A node that starts now is reported by `reportWrite`, once its write has succeeded.
     const starting = plan.writes
@@ -171,6 +173,7 @@ export class Reporter {
       now: nowOf(this.call),
       endsAtStop: this.call.flags.follow !== true,
       timeZone: this.policy.timeZone,
+      isUnmarked: !this.hasSeenMarkedNode,
     };
     if (stdout.isTTY) {
       const view = progressView(
@@ -307,7 +310,7 @@ export class Reporter {
   private logProgress(progress: Omit<Progress, 'forecast'>, snapshot: ConductorSnapshot): void {
     const { pool, plan, advice, endsAtStop = false } = progress;
 
-    const counts = formatCounts(plan);
+    const counts = formatCounts(progress);
     if (this.recordChange('counts', counts)) {
       const end = expectedEnd(this.withForecast(progress, snapshot));
       this.log([`pool ${pool}: ${counts}`, ...end].join('; '));
@@ -332,7 +335,7 @@ export class Reporter {
     }
 
     const period = Math.floor(Date.parse(now) / forecastLifetimeMilliseconds);
-    const key = [formatCounts(plan), plan.blocker?.code, period].join();
+    const key = [formatCounts(progress), plan.blocker?.code, period].join();
     if (this.cachedForecast?.key !== key) {
       this.cachedForecast = { key, forecast: forecastConductor(snapshot, this.policy, { now }) };
     }

@@ -72,7 +72,7 @@ async function forbidCreatingLeases(): Promise<void> {
 
 it('with --follow, the first line says how to create the Lease, although no node needs an update yet', async () => {
   await forbidCreatingLeases();
-  const { stderr } = await shoot.run('roll gpu --yes --follow', interruptAt('up to date'));
+  const { stderr } = await shoot.run('roll gpu --yes --follow', interruptAt('no node is marked'));
   const [firstLine] = stderr.split('\n');
   expect(firstLine).toBe(
     `warning: the Lease kube-system/inplace-conductor-gpu does not exist and may not be created; ${advice}`,
@@ -95,11 +95,11 @@ it('a rollout that waits for the Lease gives the same advice, and starts once th
 it('says nothing about a Lease that exists', async () => {
   await forbidCreatingLeases();
   shoot.cluster.store.put(resources.leases, { metadata: conductorLease('gpu') });
-  const { stderr } = await shoot.run('roll gpu --yes --follow', interruptAt('up to date'));
+  const { stderr } = await shoot.run('roll gpu --yes --follow', interruptAt('no node is marked'));
   expect(stderr).not.toContain('Lease');
 });
 
 it('says nothing about a Lease that it may create', async () => {
-  const { stderr } = await shoot.run('roll gpu --yes --follow', interruptAt('up to date'));
+  const { stderr } = await shoot.run('roll gpu --yes --follow', interruptAt('no node is marked'));
   expect(stderr).not.toContain('Lease');
 });

@@ -46,6 +46,20 @@ it('updates one node after the other, with the expected end and the pods at risk
   });
 });
 
+it.each([false, true])('calls no node up to date before one is marked (TTY: %s)', async (isTTY) => {
+  for (const name of ['a', 'b']) shoot.finish(name);
+  let stdout = '';
+  const write = (text: string): void => {
+    stdout += text;
+  };
+  const { code } = await shoot.run('roll gpu --yes', { stdout: { isTTY, write } });
+  expect([code, stdout]).toEqual([
+    0,
+    expect.stringContaining('gpu: no node is marked for an update'),
+  ]);
+  expect(stdout).not.toMatch(/up to date|##/);
+});
+
 it('starts nothing after Ctrl-C, and the next call continues with the same soak', async () => {
   const interrupt = new AbortController();
   shoot.cluster.onWrite(() => shoot.selections.length > 0 && interrupt.abort());
@@ -183,9 +197,8 @@ it.each([
   for (const name of ['a', 'b']) shoot.put(name, {});
   const interrupt = new AbortController();
   const write = (line: string): void => {
-    if (!line.includes('2 of 2')) return;
-    if (shoot.selections.length === 0) shoot.put('b', candidate);
-    else interrupt.abort();
+    if (line.includes('no node is marked')) shoot.put('b', candidate);
+    if (line.includes('2 of 2')) interrupt.abort();
   };
   const { code } = await shoot.run(`roll gpu --yes ${flag}`, {
     stdout: { write },
