@@ -1,3 +1,5 @@
+import { nestingProblem } from './nesting.js';
+
 /** The part of a request of `admission.k8s.io/v1` that is read here. */
 export interface AdmissionRequest {
   readonly uid: string;
@@ -14,7 +16,7 @@ export interface AdmissionRequest {
   readonly oldObject?: unknown;
   readonly dryRun?: boolean;
   /** Who sent the write, as the API server authenticated it. */
-  readonly userInfo?: { readonly username?: string };
+  readonly userInfo?: { readonly username?: string; readonly groups?: readonly string[] };
 }
 
 /** A handler's decision on a request. */
@@ -57,8 +59,17 @@ export type FailureListener = (error: unknown, uid: string) => void;
 /** Decides one admission request. */
 export type Handler = (request: AdmissionRequest) => Promise<Verdict> | Verdict;
 
-/** Longer warnings may be truncated. */
-const warningLength = 120;
+/** If a response has many warnings, an API server cuts each to this length, even inside a name. */
+const maxWarningLength = 256;
+const ellipsis = ' ...';
+
+/** Cuts a long warning between two words, because a part of a name may be another name. */
+function shortenWarning(warning: string): string {
+  if (warning.length <= maxWarningLength) return warning;
+  const room = maxWarningLength - ellipsis.length;
+  const lastSpace = warning.lastIndexOf(' ', room);
+  return warning.slice(0, lastSpace > 0 ? lastSpace : room) + ellipsis;
+}
 
 /** Returns why a body is not a valid AdmissionReview, or undefined if it is valid. */
 export function reviewProblem(body: unknown): string | undefined {
@@ -76,8 +87,9 @@ export function reviewProblem(body: unknown): string | undefined {
 }
 
 /**
- * Answers an AdmissionReview with a handler's verdict. If the handler throws or the review has no
- * request, the answer is a denial.
+ * Answers an AdmissionReview with a handler's verdict. If the handler throws, the review has no
+ * request, or an object is nested more than 500 levels deep, the answer is a denial. Warnings are
+ * shortened to 256 characters.
  *
  * @param onFailure receives what the handler threw; pass your logger
  * @example const answer = await answerReview(JSON.parse(body), shootHandler({ cloudProfileOf }));
@@ -90,7 +102,7 @@ export async function answerReview(
   const request = review?.request ?? undefined;
   const uid = request?.uid ?? '';
   const verdict = request === undefined ? failed : await judge(request, handler, onFailure);
-  const warnings = verdict.warnings?.map((warning) => warning.slice(0, warningLength));
+  const warnings = verdict.warnings?.map(shortenWarning);
   return {
     apiVersion: 'admission.k8s.io/v1',
     kind: 'AdmissionReview',
@@ -108,12 +120,26 @@ async function judge(
   handler: Handler,
   onFailure?: FailureListener,
 ): Promise<Verdict> {
+  const message = findNestingProblem(request);
+  if (message !== undefined) {
+    return { allowed: false, status: { code: 400, reason: 'BadRequest', message } };
+  }
   try {
     return await handler(request);
   } catch (error) {
     onFailure?.(error, request.uid);
     return failed;
   }
+}
+
+/** An object that is too deep can still be deleted. */
+function findNestingProblem({
+  operation,
+  object,
+  oldObject,
+}: AdmissionRequest): string | undefined {
+  if (operation === 'DELETE') return undefined;
+  return nestingProblem(object, 'the object') ?? nestingProblem(oldObject, 'the stored object');
 }
 
 /** The cause is only logged. The client learns just that nothing was stored. */

@@ -5,6 +5,7 @@ import {
   type ExtenderArgs,
   type Scheduler,
 } from '@gardener-inplace/declared-features';
+import { nestingProblem } from './nesting.js';
 import {
   type AdmissionReview,
   answerReview,
@@ -45,7 +46,9 @@ export const extenderRoute =
     nodes?: Pick<ClusterNodes<Input<Node>>, 'get'>,
     isReady: () => boolean = () => true,
   ): Route =>
-  (body) =>
-    isReady()
-      ? { code: 200, body: extenderFilter(body as ExtenderArgs, scheduler, nodes) }
-      : { code: 503, body: { error: 'the nodes are not known yet' } };
+  (body) => {
+    const problem = nestingProblem(body, 'the body');
+    if (problem !== undefined) return { code: 400, body: { error: problem } };
+    if (!isReady()) return { code: 503, body: { error: 'the nodes are not known yet' } };
+    return { code: 200, body: extenderFilter(body as ExtenderArgs, scheduler, nodes) };
+  };

@@ -184,19 +184,22 @@ describe('the handlers for profiles and deployments', () => {
     );
   });
 
-  it('refuses a profile whose parent nobody knows', async () => {
-    const profile = {
-      ...profileWith('1312.3.0'),
-      kind: 'NamespacedCloudProfile',
-      spec: { parent: { kind: 'CloudProfile', name: 'nowhere' } },
-    };
-    expect(
-      await refusal(
-        { operation: 'CREATE', object: profile },
-        namespacedCloudProfileHandler(() => undefined),
-      ),
-    ).toEqual([422, 'spec.parent']);
-  });
+  it.each([undefined, cloudProfile])(
+    'refuses a profile without the parent that it names: %#',
+    async (parent) => {
+      const profile = {
+        ...profileWith('1312.3.0'),
+        kind: 'NamespacedCloudProfile',
+        spec: { parent: { kind: 'CloudProfile', name: 'nowhere' } },
+      };
+      expect(
+        await refusal(
+          { operation: 'CREATE', object: profile },
+          namespacedCloudProfileHandler(() => parent),
+        ),
+      ).toEqual([422, 'spec.parent']);
+    },
+  );
 
   it('refuses a deployment without a budget', async () => {
     const deployment = {
@@ -364,12 +367,27 @@ describe('an AdmissionReview', () => {
     expect(reported).toEqual(['cache of 10.0.0.1 is gone', 'request-1']);
   });
 
-  it('carries short warnings only', async () => {
-    const answer = await answerReview(review({}), () => ({
-      allowed: true,
-      warnings: ['x'.repeat(300)],
-    }));
-    expect(answer.response?.warnings?.map(({ length }) => length)).toEqual([120]);
+  const start = `${'x'.repeat(240)} on`;
+  it.each([
+    ['of 256 characters whole', `${start} node-1234567`, `${start} node-1234567`],
+    ['without a name that does not fit', `${start} node-12345678`, `${start} ...`],
+    ['with the last name that fits', `${start} node-123 and more`, `${start} node-123 ...`],
+    ['of one long word cut', 'x'.repeat(300), `${'x'.repeat(252)} ...`],
+  ])('carries a warning %s', async (_, warning, expected) => {
+    const answer = await answerReview(review({}), () => ({ allowed: true, warnings: [warning] }));
+    expect(answer.response?.warnings).toEqual([expected]);
+  });
+
+  const nested = (depth: number): unknown => JSON.parse('['.repeat(depth) + ']'.repeat(depth));
+  it.each([
+    ['UPDATE', 500, 500, undefined],
+    ['UPDATE', 501, 1, 'the object is nested more than 500 levels deep'],
+    ['UPDATE', 1, 9000, 'the stored object is nested more than 500 levels deep'],
+    ['DELETE', 1, 9000, undefined],
+  ] as const)('of %s with objects %i and %i deep', async (operation, depth, oldDepth, reason) => {
+    const facts = { operation, object: nested(depth), oldObject: nested(oldDepth) };
+    const { response } = await answerReview(review(facts), () => ({ allowed: true }));
+    expect(response?.status?.message.split(':')[0]).toBe(reason);
   });
 
   it.each([

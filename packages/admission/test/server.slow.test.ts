@@ -195,12 +195,16 @@ describe('the admission server', () => {
     expect(errors).toEqual(['Admission request failed']);
   });
 
-  it('outlives nodes nested so deeply that they can be read but not written', async () => {
+  it('refuses nodes nested so deeply that they can be read but not written', async () => {
     const ca = await start({
       routes: { '/extender/filter': extenderRoute({ version: '1.36.2' }) },
     });
     const deep = `${'{"a":'.repeat(50_000)}1${'}'.repeat(50_000)}`;
-    await post(ca, '/extender/filter', `{"Pod":{},"Nodes":{"items":[${deep}]}}`);
+    const refusal = await post(ca, '/extender/filter', `{"Pod":{},"Nodes":{"items":[${deep}]}}`);
+    expect(refusal).toMatchObject({
+      code: 400,
+      body: { error: expect.stringContaining('nested') },
+    });
     const reply = await post(ca, '/extender/filter', '{"Pod":{},"Nodes":{"items":[]}}');
     expect(reply).toMatchObject({ code: 200, body: { Error: '', Nodes: { items: [] } } });
   });
