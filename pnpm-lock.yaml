@@ -210,7 +210,7 @@ importers:
         specifier: workspace:*
         version: link:../admission-handlers
       '@gardener-inplace/api':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
@@ -244,7 +244,7 @@ importers:
         specifier: workspace:^
         version: link:../rollout
       '@gardener-inplace/validation':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../validation
 
   packages/api:

@@ -5,11 +5,10 @@ import type {
   NamespacedCloudProfile,
   Shoot,
 } from '@gardener-inplace/api';
-import { kindProblem, offeredProfile } from '@gardener-inplace/api/internal';
+import { requireKnownKeys } from '@gardener-inplace/api/internal';
 import {
   checkStructure,
   type FieldError,
-  judgeShoot,
   type Rule,
   semanticallyEqual,
   type ShootRule,
@@ -20,22 +19,17 @@ import {
   validateMachineDeployment,
   validateNamespacedCloudProfile,
 } from '@gardener-inplace/validation';
+import { profileErrors } from '@gardener-inplace/validation/internal';
 import {
-  optionNames,
-  optionsNow,
+  createOptionsReader,
+  isPromise,
   type OptionsOf,
-  refuseNearMisses,
   requireFunction,
+  shootOptionNames,
   type ShootOptions,
-  unknownOptions,
 } from './options.js';
-import {
-  type AdmissionRequest,
-  allowed,
-  type Handler,
-  type Verdict,
-  withWarnings,
-} from './review.js';
+import { type AdmissionRequest, allowed, type Handler, type Verdict } from './review.js';
+import { judgeWithMissingDefaults } from './server-defaults.js';
 
 /**
  * Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each
@@ -47,8 +41,8 @@ export interface ShootHandlerOptions<
   /** Looks up the CloudProfile of a Shoot. If it returns undefined, see `shootHandler`. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined;
   /**
-   * For options that change while the webhook runs. Called for each request; its options win, and
-   * its rules are added.
+   * For options that change while the webhook runs. Called once at the start, and for each request.
+   * Its options win, and its rules are added.
    */
   readonly optionsOf?: () => ShootOptions<Custom>;
 }
@@ -79,27 +73,15 @@ interface AnyShootHandlerOptions extends Omit<ShootHandlerOptions<ShootRule>, 'c
 export const passes = ({ operation, subResource }: AdmissionRequest): boolean =>
   operation === 'DELETE' || operation === 'CONNECT' || Boolean(subResource);
 
-/** The server has decoded the object and filled in its defaults. */
-const decoded = { causes: 'first', unknownFields: 'ignore', defaults: false } as const;
-
-/**
- * gardener-controller-manager chooses versions by Gardener's rules, and writes a whole maintenance
- * in one update. If a strict rule refused one version, the Shoot would miss all its updates in
- * every window. This is the account that gardener-operator gives it.
- */
-const maintenanceUser = 'system:serviceaccount:kube-system:gardener-controller-manager';
-
-const isPromise = (value: unknown): value is PromiseLike<unknown> =>
-  typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
-
 /**
  * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes,
  * deletions and other subresources pass. The handler answers synchronously unless `cloudProfileOf`
  * returns a promise. Here `now` defaults to the time of each request.
  *
- * If the profile is not found or cannot be used, a new Shoot and every change of the spec are
- * refused, unless the Shoot is being deleted. `strict` does not apply to the writes of
- * gardener-controller-manager, so that it cannot block a Shoot's maintenance.
+ * Unknown fields are ignored. A Shoot that lacks the defaults of Gardener's API server, as on a
+ * plain CRD, is judged with them. If the profile is not found, cannot be used or is not the one
+ * that the Shoot names, a new Shoot and every change of the spec are refused, unless the Shoot is
+ * being deleted. Strict and custom rules spare Gardener's maintenance, as in `judgeShoot`.
  *
  * ```ts
  * const handler = shootHandler({
@@ -108,56 +90,31 @@ const isPromise = (value: unknown): value is PromiseLike<unknown> =>
  *   rules: [ourRule],
  * });
  * ```
- * @throws TypeError without `cloudProfileOf`, or if an option is misspelt. Other unknown keys get a
- *   warning in each answer.
+ * @throws TypeError without `cloudProfileOf`, for an unknown or mistyped option, and for a misspelt
+ *   gate.
  */
 export function shootHandler(options: AnyShootHandlerOptions): Handler {
   const { cloudProfileOf, optionsOf = () => ({}), ...fixed } = options ?? {};
   requireFunction('cloudProfileOf', cloudProfileOf);
-  requireFunction('optionsOf', optionsOf);
-  refuseNearMisses(options, ['cloudProfileOf', 'optionsOf', ...optionNames]);
-  // A mistake in the options must stop the program at its start, not fail every request.
-  judgeShoot(
-    { shoot: null },
-    optionsNow(() => fixed),
-  );
+  requireKnownKeys(options, ['cloudProfileOf', 'optionsOf', ...shootOptionNames], 'option');
+  const readOptions = createOptionsReader(optionsOf, fixed, shootOptionNames);
   return (request) => {
     if (passes(request)) return allowed;
     const shoot = (request.object ?? null) as Shoot;
     const old = request.operation === 'CREATE' ? undefined : (request.oldObject ?? {});
-    const current = optionsOf();
-    const isMaintenance = request.userInfo?.username === maintenanceUser;
-    const settings = {
-      ...optionsNow(() => current, fixed),
-      ...decoded,
-      ...(isMaintenance && { strict: false }),
-    };
-    const ignored = unknownOptions({ ...fixed, ...current });
+    const change = { old, shoot, userInfo: request.userInfo };
+    const settings = { ...readOptions(), causes: 'first', unknownFields: 'ignore' } as const;
     const answer = (errors: readonly FieldError[]) =>
       firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
-    const judge = (profile: unknown): Verdict => {
-      const problem = kindProblem(offeredProfile(profile), 'CloudProfile');
-      const isUsable = Boolean(profile) && problem === undefined;
-      const {
-        errors,
-        refusedBy,
-        warnings = [],
-      } = judgeShoot({ old, shoot, cloudProfile: isUsable ? profile : { spec: {} } }, settings);
-      const isUnknown =
-        !isUsable &&
-        (refusedBy === 'cloudProfile' || (refusedBy === undefined && needsProfile(shoot, old)));
-      const verdict = answer(
-        isUnknown ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors,
-      );
-      return withWarnings(verdict, [
-        ...(problem ? [`cloudProfileOf must return ${problem}`] : []),
-        ...ignored,
-        ...warnings,
-      ]);
+    const judge = (cloudProfile: unknown): Verdict => {
+      const errors = judgeWithMissingDefaults({ ...change, cloudProfile }, settings);
+      if (errors.length > 0) return answer(errors);
+      const unusable = profileErrors(shoot, cloudProfile);
+      return unusable.length > 0 && needsProfile(shoot, old) ? answer(unusable) : allowed;
     };
     // The lookup may have failed because the Shoot is malformed, which is then the better answer.
     const recover = (failure: unknown): Verdict => {
-      const { errors } = judgeShoot({ old, shoot }, settings);
+      const errors = judgeWithMissingDefaults(change, { ...settings, allowMissingProfile: true });
       if (errors.length === 0) throw failure;
       return answer(errors);
     };
@@ -173,25 +130,20 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
   };
 }
 
-/** A Shoot whose profile is gone must still be able to lose its finalizers. */
+/**
+ * A server has every Shoot's profile, so a webhook asks for it more often than `judgeShoot` does.
+ * But a Shoot whose profile is gone must still be able to lose its finalizers.
+ */
 const needsProfile = ({ metadata, spec }: Shoot, old: Partial<Shoot> | undefined): boolean =>
   old === undefined || (!metadata?.deletionTimestamp && !semanticallyEqual(old.spec, spec));
 
-const profileNameOf = ({ spec }: Shoot): string | undefined =>
-  spec.cloudProfile?.name ?? spec.cloudProfileName;
-
-const unknownProfile = (field: string, value: string | undefined): FieldError => ({
-  rule: 'PROFILE-01',
-  type: 'Invalid',
-  field,
-  value,
-  detail: 'CloudProfile not found',
-  params: {},
-});
-
-/** Judges the Kubernetes and machine image versions of CloudProfiles. */
+/**
+ * Judges the Kubernetes and machine image versions of CloudProfiles.
+ *
+ * @throws TypeError for an unknown or mistyped option, and for a misspelt gate.
+ */
 export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler {
-  requireFunction('optionsOf', optionsOf);
+  const readOptions = createOptionsReader(optionsOf);
   return (request) =>
     passes(request)
       ? allowed
@@ -199,7 +151,7 @@ export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler 
           () => structure('CloudProfile', request),
           () =>
             validateCloudProfile(request.object as CloudProfile, {
-              ...optionsNow(optionsOf),
+              ...readOptions(),
               old: request.oldObject as CloudProfile,
             }),
         ]);
@@ -209,7 +161,9 @@ export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler 
  * Judges NamespacedCloudProfiles against their parents. The handler answers synchronously unless
  * `parentOf` returns a promise.
  *
- * @param parentOf looks up the parent. If the result is undefined, the profile is refused.
+ * @param parentOf looks up the parent. If the result is undefined or has another name, the profile
+ *   is refused.
+ * @throws TypeError as `cloudProfileHandler` does.
  */
 export function namespacedCloudProfileHandler(
   parentOf: (
@@ -218,7 +172,7 @@ export function namespacedCloudProfileHandler(
   optionsOf: OptionsOf = () => ({}),
 ): Handler {
   requireFunction('parentOf', parentOf);
-  requireFunction('optionsOf', optionsOf);
+  const readOptions = createOptionsReader(optionsOf);
   return (request) => {
     if (passes(request)) return allowed;
     const profile = request.object as NamespacedCloudProfile;
@@ -228,9 +182,8 @@ export function namespacedCloudProfileHandler(
         () => errors,
       ]);
     const judge = (parent: CloudProfile | undefined): Verdict => {
-      if (!parent) return answer([unknownProfile('spec.parent', profile.spec?.parent?.name)]);
-      const change = { profile, ...(old ? { old } : {}), parent };
-      return answer(validateNamespacedCloudProfile(change, optionsNow(optionsOf)));
+      const change = { profile, ...(old ? { old } : {}), parent: parent ?? {} };
+      return answer(validateNamespacedCloudProfile(change, readOptions()));
     };
     const malformed = structure('NamespacedCloudProfile', request);
     if (malformed.length > 0) return answer(malformed);
@@ -244,16 +197,17 @@ export function namespacedCloudProfileHandler(
 /**
  * Judges MachineDeployments. machine-controller-manager does not reconcile one that fails these
  * rules.
+ *
+ * @throws TypeError as `cloudProfileHandler` does.
  */
 export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Handler {
-  requireFunction('optionsOf', optionsOf);
+  const readOptions = createOptionsReader(optionsOf);
   return (request) =>
     passes(request)
       ? allowed
       : firstRefusal(request, { kind: 'MachineDeployment', group: 'machine.sapcloud.io' }, [
           () => structure('MachineDeployment', request),
-          () =>
-            validateMachineDeployment(request.object as MachineDeployment, optionsNow(optionsOf)),
+          () => validateMachineDeployment(request.object as MachineDeployment, readOptions()),
         ]);
 }
 

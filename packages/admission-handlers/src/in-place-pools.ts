@@ -1,4 +1,5 @@
 import type { InPlacePool } from '@gardener-inplace/api';
+import { requireKind } from '@gardener-inplace/api/internal';
 import { type InPlacePoolSurroundings, semanticallyEqual } from '@gardener-inplace/validation';
 import { firstRefusal, passes } from './handlers.js';
 import { requireFunction } from './options.js';
@@ -30,12 +31,14 @@ export function inPlacePoolHandler(
     const keepsSpec =
       old && semanticallyEqual({ ...old.spec, paused: true }, { ...pool?.spec, paused: true });
     const surroundings = keepsSpec ? {} : await surroundingsOf();
+    // Spread into the options, a list of nodes or an object of another kind would not be recognized.
+    if (surroundings) requireKind(surroundings, 'set of options');
     const { newErrors, warnings } = judgeInPlacePool(pool, { ...surroundings, old });
     const verdict = firstRefusal(
       request,
       { kind: 'InPlacePool', group: 'inplace.gardener.cloud' },
       [() => newErrors],
     );
-    return withWarnings(verdict, surroundings === undefined ? [...warnings, notRead] : warnings);
+    return withWarnings(verdict, surroundings ? warnings : [...warnings, notRead]);
   };
 }

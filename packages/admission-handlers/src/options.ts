@@ -1,36 +1,25 @@
-import { nearMisses } from '@gardener-inplace/api/internal';
+import { nearMisses, requireKnownKeys, requireTime } from '@gardener-inplace/api/internal';
 import type { JudgeShootOptions, ShootRule, ValidationOptions } from '@gardener-inplace/validation';
+import { requireKnownOptions } from '@gardener-inplace/validation/internal';
 
-/** Returns the options for one request. */
+/** Returns the options for one request. It is also called once when the handler is made. */
 export type OptionsOf = () => ValidationOptions;
 
 /** How Shoots are judged. */
 export type ShootOptions<Custom extends ShootRule = ShootRule> = ValidationOptions &
   Pick<JudgeShootOptions<Custom>, 'rules'>;
 
-export const optionNames: readonly (keyof ShootOptions)[] = [
-  'now',
-  'featureGates',
-  'vocabulary',
-  'strict',
-  'rules',
-];
+type OptionNames = readonly (keyof ShootOptions)[];
+
+/** Custom rules are about Shoots, so no other handler takes them. */
+const commonOptionNames: OptionNames = ['now', 'featureGates', 'vocabulary', 'strict'];
+export const shootOptionNames: OptionNames = [...commonOptionNames, 'rules'];
 
 /** A misspelt option would be dropped, and a change admitted that it was meant to refuse. */
 export function refuseNearMisses(options: unknown, known: readonly string[]): void {
   const [misspelt] = nearMisses(options, known, 'option');
   if (misspelt !== undefined) throw new TypeError(misspelt);
 }
-
-/**
- * Warnings for the keys that are no near miss. Such a key may still have been meant to add a check.
- */
-export const unknownOptions = (options: object): readonly string[] =>
-  Object.entries(options)
-    .filter(
-      ([key, value]) => value !== undefined && !(optionNames as readonly string[]).includes(key),
-    )
-    .map(([key]) => `the option "${key}" is unknown, and has no effect`);
 
 export function requireFunction(name: string, value: unknown): void {
   if (typeof value !== 'function') {
@@ -40,25 +29,50 @@ export function requireFunction(name: string, value: unknown): void {
   }
 }
 
+type OptionsReader = () => ShootOptions & Pick<JudgeShootOptions, 'now'>;
+
 /**
- * The options of one request: those that `optionsOf` sets over the fixed ones, with the gates and
- * rules of both.
+ * Checks the options at once, so that a mistake stops the program at its start. The result gives
+ * the options of one request: those of `optionsOf` over the fixed ones, with the gates and rules of
+ * both.
  */
-export function optionsNow(
+export function createOptionsReader(
   optionsOf: () => ShootOptions,
   fixed: ShootOptions = {},
-): ShootOptions & Pick<JudgeShootOptions, 'now'> {
-  const given = optionsOf() ?? {};
-  if ('then' in given) throw new TypeError('"optionsOf" must return the options, not a promise');
-  refuseNearMisses(given, optionNames);
-  return {
-    now: given.now ?? fixed.now ?? new Date(),
-    strict: given.strict ?? fixed.strict ?? false,
-    vocabulary: given.vocabulary ?? fixed.vocabulary ?? 'shipped',
-    featureGates:
-      fixed.featureGates && given.featureGates
-        ? { ...fixed.featureGates, ...given.featureGates }
-        : (given.featureGates ?? fixed.featureGates ?? {}),
-    rules: [fixed.rules ?? [], given.rules ?? []].flat(),
+  names: OptionNames = commonOptionNames,
+): OptionsReader {
+  requireFunction('optionsOf', optionsOf);
+  requireValid(fixed, names);
+  requireValid(readAtStart(optionsOf) ?? {}, names);
+
+  return () => {
+    const given = optionsOf() ?? {};
+    requireValid(given, names);
+    return {
+      now: given.now ?? fixed.now ?? new Date(),
+      strict: given.strict ?? fixed.strict ?? false,
+      vocabulary: given.vocabulary ?? fixed.vocabulary ?? 'shipped',
+      featureGates: { ...fixed.featureGates, ...given.featureGates },
+      rules: [...(fixed.rules ?? []), ...(given.rules ?? [])],
+    };
   };
 }
+
+/** The source of the options may not be loaded yet. If it still fails later, requests are denied. */
+function readAtStart(optionsOf: () => ShootOptions): ShootOptions | undefined {
+  try {
+    return optionsOf();
+  } catch {
+    return undefined;
+  }
+}
+
+function requireValid(options: ShootOptions, names: OptionNames): void {
+  if (isPromise(options)) throw new TypeError('"optionsOf" must return the options, not a promise');
+  requireKnownKeys(options, names, 'option');
+  requireKnownOptions(options);
+  if (options.now !== undefined) requireTime(options.now, 'The option "now"');
+}
+
+export const isPromise = (value: unknown): value is PromiseLike<unknown> =>
+  typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';

@@ -1,7 +1,12 @@
 // The one verdict on an InPlacePool. It is here because it needs `validation` and `rollout`, and
 // neither may carry the other's weight.
 import type { InPlacePool, Input } from '@gardener-inplace/api';
-import { isRecord, nearMisses, sameContent, warnOfKind } from '@gardener-inplace/api/internal';
+import {
+  isRecord,
+  requireKind,
+  requireKnownKeys,
+  sameContent,
+} from '@gardener-inplace/api/internal';
 import { checkPolicy, type PolicyError } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import {
@@ -27,7 +32,7 @@ export interface InPlacePoolVerdict extends InPlacePoolReview {
  * ```ts
  * const { newErrors, warnings } = judgeInPlacePool(pool, { old, pools, nodes });
  * ```
- * @throws TypeError if an option is misspelt
+ * @throws TypeError if an option is unknown
  */
 export function judgeInPlacePool(
   given: Input<InPlacePool>,
@@ -38,13 +43,8 @@ export function judgeInPlacePool(
     readonly old?: Input<InPlacePool> | null | undefined;
   } = {},
 ): InPlacePoolVerdict {
-  const [misspelt] = nearMisses(
-    options,
-    ['old', 'pools', 'nodes', 'serverVersion', 'namespace'],
-    'option',
-  );
-  if (misspelt !== undefined) throw new TypeError(`judgeInPlacePool: ${misspelt}`);
-  warnOfKind(options, 'set of options');
+  requireKind(options, 'set of options');
+  requireKnownKeys(options, ['old', 'pools', 'nodes', 'serverVersion', 'namespace'], 'option');
   const { old, ...surroundings } = options;
   const pool = old?.status ? { ...given, status: old.status } : given;
   const review = reviewWithPolicy(pool, surroundings);

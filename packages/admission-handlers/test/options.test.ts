@@ -4,6 +4,7 @@ import {
   answerReview,
   cloudProfileHandler,
   declaredFeaturesHandler,
+  type Handler,
   machineDeploymentHandler,
   namespacedCloudProfileHandler,
   shootHandler,
@@ -45,11 +46,6 @@ describe('custom rules in shootHandler', () => {
     );
   });
 
-  it('may share their options with handlers of other kinds', () => {
-    const handler = cloudProfileHandler(() => ({ strict: true, rules: [refusing('A')] }));
-    expect(handler(request({ object: cloudProfile }))).toEqual({ allowed: true });
-  });
-
   it('deny the request if one throws', async () => {
     const failures: unknown[] = [];
     const broken = { ...refusing('A'), check: () => JSON.parse('{') as never };
@@ -89,6 +85,13 @@ describe('a mistake in the options', () => {
       '"rules" must be a list',
     ],
     [() => shootHandler({ cloudProfileOf, now: 'today' }), 'now'],
+    [() => shootHandler({ cloudProfileOf, logger: 1 } as never), 'unknown option "logger"'],
+    [() => shootHandler({ cloudProfileOf, strict: 'true' } as never), '"strict" must be'],
+    [() => shootHandler({ cloudProfileOf, featureGates: 'on' } as never), '"featureGates" must'],
+    [
+      () => shootHandler({ cloudProfileOf, allowMissingProfile: true } as never),
+      'unknown option "allowMissingProfile"',
+    ],
     [() => shootHandler(undefined as never), '"cloudProfileOf" is required'],
     [() => cloudProfileHandler({ strict: true } as never), '"optionsOf" must be a function'],
     [() => namespacedCloudProfileHandler(undefined as never), '"parentOf" is required'],
@@ -102,37 +105,50 @@ describe('a mistake in the options', () => {
     expect(make).toThrow(message);
   });
 
-  const deployment = {
-    metadata: { name: 'a' },
-    spec: { template: { spec: { class: { kind: 'MachineClass', name: 'a' } } } },
-  };
-  it.each([
+  const parentOf = () => cloudProfile;
+  describe.each<[string, (optionsOf: () => never) => Handler, unknown]>([
+    ['shootHandler', (optionsOf) => shootHandler({ cloudProfileOf, optionsOf }), change.object],
+    ['cloudProfileHandler', cloudProfileHandler, cloudProfile],
     [
-      shootHandler({ cloudProfileOf, optionsOf: () => ({ stict: true }) as never }),
-      change.object,
-      'did you mean "strict"?',
+      'namespacedCloudProfileHandler',
+      (optionsOf) => namespacedCloudProfileHandler(parentOf, optionsOf),
+      { metadata: { name: 'mine' }, spec: { parent: { kind: 'CloudProfile', name: 'metal' } } },
     ],
     [
-      shootHandler({ cloudProfileOf, optionsOf: (async () => ({ strict: true })) as never }),
-      change.object,
-      'not a promise',
+      'machineDeploymentHandler',
+      machineDeploymentHandler,
+      {
+        metadata: { name: 'a' },
+        spec: { template: { spec: { class: { kind: 'MachineClass', name: 'a' } } } },
+      },
     ],
-    [cloudProfileHandler(() => ({ stict: true }) as never), cloudProfile, 'did you mean "strict"?'],
-    [
-      machineDeploymentHandler(() => ({ vocabluary: 'gep' }) as never),
-      deployment,
-      'did you mean "vocabulary"?',
-    ],
-  ])('throws for the request whose options have it: %#', (handler, object, message) => {
-    expect(() => handler(request({ ...change, object }))).toThrow(message);
-  });
+  ])('of %s', (name, make, object) => {
+    it.each([
+      [{ stict: true }, 'did you mean "strict"?'],
+      [{ tenant: 'a' }, 'unknown option "tenant"'],
+      [{ allowMissingProfile: true }, 'unknown option "allowMissingProfile"'],
+      [{ vocabulary: 'GEP' }, '"vocabulary" must be'],
+      [{ featureGates: { InPlaceNodeUpdate: true } }, 'did you mean "InPlaceNodeUpdates"?'],
+      [Promise.resolve({}), 'not a promise'],
+    ])('throws at the start, or for the request that has it: %j', (mistake, message) => {
+      expect(() => make(() => mistake as never)).toThrow(message);
 
-  it('is not an unknown key that resembles none, which only gets a warning', () => {
-    const options = { cloudProfileOf, logger: 1, optionsOf: () => ({ tenant: 'a' }) };
-    const warnings = ['logger', 'tenant'].map(
-      (name) => `the option "${name}" is unknown, and has no effect`,
-    );
-    expect(shootHandler(options as never)(request(change))).toEqual({ allowed: true, warnings });
+      let options: object = { strict: true, featureGates: { OfAnotherRelease: true } };
+      const handler = make(() => options as never);
+      options = mistake;
+      expect(() => handler(request({ ...change, object }))).toThrow(message);
+    });
+
+    it('is a custom rule, unless the handler runs it', () => {
+      const withRule = () => make(() => ({ rules: [refusing('A')] }) as never);
+      if (name === 'shootHandler') expect(withRule).not.toThrow();
+      else expect(withRule).toThrow('unknown option "rules"');
+    });
+
+    it('is not a source of options that is still loading', () => {
+      const handler = make(() => JSON.parse('') as never);
+      expect(() => handler(request({ ...change, object }))).toThrow('JSON');
+    });
   });
 });
 
@@ -148,22 +164,6 @@ describe('a misspelt feature gate', () => {
     expect(featureGateWarnings({ [gate]: true })).toEqual(
       Array.from({ length: count }, () => expect.stringContaining(`"${gate}"`)),
     );
-  });
-
-  it.each([
-    shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdate: true } as never }),
-    declaredFeaturesHandler({
-      nodes: new Map(),
-      isReady: () => true,
-      server: { featureGates: { InPlaceNodeUpdate: true } },
-    }),
-  ])('reaches the client as a warning: %#', async (handler) => {
-    expect((await answerReview(review(change), handler)).response).toMatchObject({
-      allowed: true,
-      warnings: expect.arrayContaining([
-        'unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?',
-      ]),
-    });
   });
 });
 

@@ -8,6 +8,7 @@ import {
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Answer, Route } from '@gardener-inplace/admission-handlers';
+import { requireKnownKeys } from '@gardener-inplace/api/internal';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
 import {
   type CertificateFiles,
@@ -42,6 +43,19 @@ export interface AdmissionServerOptions {
   readonly observer?: WebhookObserver | undefined;
 }
 
+const optionNames: readonly (keyof AdmissionServerOptions)[] = [
+  'routes',
+  'tls',
+  'port',
+  'host',
+  'log',
+  'isReady',
+  'deadlineMilliseconds',
+  'maximumBodyBytes',
+  'certificatePollMilliseconds',
+  'observer',
+];
+
 /** A server that is listening. */
 export interface AdmissionServer {
   /** Base URL for clients on the same machine. */
@@ -65,7 +79,8 @@ const after = (milliseconds: number, run: () => void): NodeJS.Timeout =>
  * restart. If it is invalid, the old one stays in use. Requests in progress share a sixth of the
  * heap; one that does not fit gets status 503 and `Retry-After`.
  *
- * @throws Error if the certificate or the port cannot be used.
+ * @throws Error if the certificate or the port cannot be used, and TypeError for an unknown
+ *   option.
  * @example
  * const server = await startAdmissionServer({
  *   routes: { '/validate/shoots': reviewRoute(shootHandler({ cloudProfileOf })) },
@@ -76,6 +91,7 @@ const after = (milliseconds: number, run: () => void): NodeJS.Timeout =>
 export async function startAdmissionServer(
   options: AdmissionServerOptions,
 ): Promise<AdmissionServer> {
+  requireKnownKeys(options, optionNames, 'option');
   return openServer(
     options,
     options.tls === undefined ? undefined : await readCertificate(options.tls),

@@ -13,6 +13,7 @@ import {
   type Verdict,
 } from '@gardener-inplace/admission-handlers';
 import type { CloudProfile, NamespacedCloudProfile, Node, Shoot } from '@gardener-inplace/api';
+import { requireKnownKeys } from '@gardener-inplace/api/internal';
 import type { Component, ExtenderFilterResult } from '@gardener-inplace/declared-features';
 import {
   type KubeClient,
@@ -57,6 +58,16 @@ export interface WebhookOptions {
   readonly metrics?: Pick<Metrics, 'gauge' | 'informer'> | undefined;
 }
 
+const optionNames: readonly (keyof WebhookOptions)[] = [
+  'client',
+  'log',
+  'validation',
+  'server',
+  'clock',
+  'questions',
+  'metrics',
+];
+
 /** The routes of a running webhook, and the state of the caches behind them. */
 export interface Webhook {
   /** All routes. Those for checks that are unavailable respond with 503. */
@@ -79,9 +90,11 @@ export interface Webhook {
  * stale, requests that need it read from the API server, or are refused with the reason. Updates of
  * Gardener's kinds that keep the spec and ask for no operation always pass.
  *
- * @throws TypeError if `questions` is invalid, or a key of `validation` or `server` is misspelt.
+ * @throws TypeError if `questions` is invalid, an option is unknown or mistyped, or a gate is
+ *   misspelt.
  */
 export function startWebhook(options: WebhookOptions, signal: AbortSignal): Webhook {
+  requireKnownKeys(options, optionNames, 'option');
   return openWebhook(options, signal);
 }
 
@@ -103,7 +116,8 @@ export function openWebhook(
 ): Webhook & Pick<Sources, 'stalledMilliseconds'> {
   const names = chooseSources(asked);
   // Handlers are built for each request. A mistake in their options must stop the start instead.
-  shootHandler({ ...validation, now: new Date().toISOString(), cloudProfileOf: () => undefined });
+  requireKnownKeys(validation, ['featureGates', 'vocabulary', 'strict'], 'option');
+  cloudProfileHandler(() => validation);
   if (server !== undefined) {
     declaredFeaturesHandler({ nodes: new Map(), isReady: () => false, server });
   }
@@ -199,17 +213,18 @@ export function openWebhook(
   };
 }
 
-function findProfile({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | undefined {
+function findProfile(
+  { metadata, spec }: Shoot,
+  lookups: Lookups,
+): CloudProfile | NamespacedCloudProfile | undefined {
   const name = spec.cloudProfile?.name ?? spec.cloudProfileName;
   if (!name) return undefined;
   if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') {
     return lookups<CloudProfile>('cloudprofiles').get(name);
   }
-  const own = lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(
+  return lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(
     `${metadata?.namespace ?? ''}/${name}`,
   );
-  const merged = own?.status?.cloudProfileSpec;
-  return merged && { metadata: { name }, spec: merged };
 }
 
 const findParentProfile = (

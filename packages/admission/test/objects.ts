@@ -34,6 +34,7 @@ export const shoot = (kubernetes: string, image: string): Shoot => ({
   metadata: { name: 'demo', namespace: 'garden-dev' },
   spec: {
     cloudProfile: { name: 'metal' },
+    region: 'lab',
     kubernetes: { version: kubernetes },
     provider: {
       type: 'metal',

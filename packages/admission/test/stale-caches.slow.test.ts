@@ -224,9 +224,12 @@ describe('with stale caches and a server that answers', () => {
     expect(await ask('shoots', update)).toBe('allowed');
     cluster.store.put(resources.cloudProfiles, {
       ...cloudProfile,
-      spec: { ...cloudProfile.spec, machineImages: [] },
+      spec: {
+        ...cloudProfile.spec,
+        machineImages: [{ name: 'other', versions: [{ version: '1.0.0' }] }],
+      },
     } as never);
-    expect(await ask('shoots', update)).toMatch(/^422 .*machine\.image/);
+    expect(await ask('shoots', update)).toMatch(/^422 .*has no image "gardenlinux"/);
   });
 
   it('judges by the nodes as they are now', async () => {
@@ -358,13 +361,14 @@ describe('with current caches', () => {
   it('refuses a change of the spec if the profile does not exist, unless the Shoot is being deleted', async () => {
     await start();
     const stray = { ...old, spec: { ...old.spec, cloudProfile: { name: 'nowhere' } } };
-    const notFound = /^422 .*spec\.cloudProfile: Invalid value: "nowhere": CloudProfile not found$/;
+    const notFound =
+      /^422 .*spec\.cloudProfile: Required value: CloudProfile nowhere was not found/;
     const workerless = { ...stray, spec: { ...stray.spec, provider: { type: 'metal' } } };
     const withReconcileRequest = {
       ...stray,
       metadata: { annotations: { [operations.annotation]: 'reconcile' } },
     };
-    const changed = { ...stray, spec: { ...stray.spec, region: 'elsewhere' } };
+    const changed = { ...stray, spec: { ...stray.spec, purpose: 'testing' } };
     expect(await ask('shoots', { oldObject: stray, object: changed })).toMatch(notFound);
     expect(await ask('shoots', { operation: 'CREATE', object: workerless })).toMatch(notFound);
     expect(await ask('shoots', { oldObject: stray, object: withReconcileRequest })).toBe('allowed');

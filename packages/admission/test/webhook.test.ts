@@ -71,6 +71,8 @@ describe('the webhook over a cluster', () => {
 
   it.each([
     [{ validation: { stict: true } }, /"stict".*"strict"/],
+    [{ validation: { rules: [] } }, /unknown option "rules"/],
+    [{ strict: true }, /unknown option "strict"/],
     [{ server: { version: '1.36.2', featureGate: {} } }, /"featureGate".*"featureGates"/],
   ])('throws at the start for a misspelt option: %j', async (options, message) => {
     await start();

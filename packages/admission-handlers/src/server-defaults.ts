@@ -1,0 +1,65 @@
+// Gardener's API server fills in a Shoot's defaults before it calls a webhook. A plain CRD does
+// not, so there the handler has to assume them.
+import { isManualInPlace, type Shoot, type ShootWorker } from '@gardener-inplace/api';
+import { type FieldError, judgeShoot } from '@gardener-inplace/validation';
+
+/** Any part may be missing or of another type. */
+type Unchecked<T> = Partial<T> | null | undefined;
+
+/** Returns the errors of `judgeShoot`, with defaults only if the server has left them out. */
+export function judgeWithMissingDefaults(
+  ...[request, options]: Parameters<typeof judgeShoot>
+): readonly FieldError[] {
+  const { shoot, old } = request;
+  const judgeAsSent = () => judgeShoot(request, { ...options, defaults: false }).errors;
+
+  // The spec cannot change during a deletion, and no default may block the removal of a finalizer.
+  if ((shoot as Unchecked<Shoot>)?.metadata?.deletionTimestamp) return judgeAsSent();
+
+  // The server's release and settings may give other defaults than ours.
+  if (hasServerDefaults(shoot) && (old === undefined || hasServerDefaults(old))) {
+    return judgeAsSent();
+  }
+
+  // Gardener reads a version such as 1.37.0-rc.1 as "any 1.x", and replaces it. A plain CRD stores
+  // it, so a verdict on the replacement would be about another Shoot.
+  const verdict = judgeShoot(request, options);
+  const isSameChange = keepsVersions(shoot, verdict.shoot) && keepsVersions(old, verdict.old);
+  return isSameChange ? verdict.errors : judgeAsSent();
+}
+
+/** Whether a Shoot has the values that Gardener's API server always fills in. */
+export function hasServerDefaults(shoot: unknown): boolean {
+  const spec = (shoot as Unchecked<Shoot>)?.spec;
+  if (!spec?.['purpose']) return false;
+
+  const version: unknown = spec.kubernetes?.version;
+  const hasPatchVersion = typeof version === 'string' && version.split('.').length >= 3;
+  return hasPatchVersion && poolsOf(shoot).every(isDefaultedPool);
+}
+
+function isDefaultedPool(pool: Unchecked<ShootWorker>): boolean {
+  if (!pool?.systemComponents || !pool.cri || pool.maximum === undefined) return false;
+  if (!pool.machine?.architecture || !pool.machine.image?.version) return false;
+
+  const hasLimits = pool.maxSurge !== undefined && pool.maxUnavailable !== undefined;
+  return hasLimits || isManualInPlace(pool.updateStrategy);
+}
+
+/** Whether the defaults have at most completed the versions that were sent. */
+function keepsVersions(sent: unknown, defaulted: unknown): boolean {
+  const completed = versionsOf(defaulted);
+  return versionsOf(sent).every(
+    (version, index) => typeof version !== 'string' || String(completed[index]).startsWith(version),
+  );
+}
+
+const versionsOf = (shoot: unknown): readonly unknown[] => [
+  (shoot as Unchecked<Shoot>)?.spec?.kubernetes?.version,
+  ...poolsOf(shoot).flatMap((pool) => [pool?.kubernetes?.version, pool?.machine?.image?.version]),
+];
+
+function poolsOf(shoot: unknown): readonly Unchecked<ShootWorker>[] {
+  const pools = (shoot as Unchecked<Shoot>)?.spec?.provider?.workers;
+  return Array.isArray(pools) ? pools : [];
+}
