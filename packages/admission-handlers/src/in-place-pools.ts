@@ -31,7 +31,7 @@ export function inPlacePoolHandler(
     const keepsSpec =
       old && semanticallyEqual({ ...old.spec, paused: true }, { ...pool?.spec, paused: true });
     const surroundings = keepsSpec ? {} : await surroundingsOf();
-    // Spread into the options, a list of nodes or an object of another kind would not be recognized.
+    // Spread into the options, a list or an object of another kind would not be recognized.
     if (surroundings) requireKind(surroundings, 'set of options');
     const { newErrors, warnings } = judgeInPlacePool(pool, { ...surroundings, old });
     const verdict = firstRefusal(

@@ -58,7 +58,7 @@ export function createOptionsReader(
   };
 }
 
-/** The source of the options may not be loaded yet. If it still fails later, requests are denied. */
+/** The source of the options may not be loaded yet. If it fails later, requests are denied. */
 function readAtStart(optionsOf: () => ShootOptions): ShootOptions | undefined {
   try {
     return optionsOf();

@@ -27,7 +27,7 @@ const fingerprintFiles = async (paths: readonly string[]): Promise<string | unde
     : JSON.stringify(files.map((file) => file && [file.ino, file.size, file.ctimeMs]));
 };
 
-/** Runs a step that depends on the content of a kubeconfig, and names the file if the step fails. */
+/** Runs a step that depends on the content of a kubeconfig, and names the file if it fails. */
 async function inFile<T>(kubeconfig: string, step: () => T | Promise<T>): Promise<T> {
   try {
     return await step();
