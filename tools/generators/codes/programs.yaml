@@ -86,8 +86,11 @@
       meaning: The file is not valid YAML or JSON.
       fix: Correct the syntax.
     NO_OBJECT:
-      meaning: The file or folder contains no object.
-      fix: Check the path. For a policy with only defaults, write `{}`.
+      meaning: The files or the cluster lack the objects that the command is about, such as nodes or pools.
+      fix: Check the path, or `-n` and `--context`. For a policy with only defaults, write `{}`.
+    NOT_RENDERED:
+      meaning: The folder is a Helm chart, or has a kustomization that does more than list the folder's files.
+      fix: Pass the output of `helm template` or `kubectl kustomize`.
     NOT_AN_OBJECT:
       meaning: The file has a list or a single value where an object is expected.
       fix: Pass a Kubernetes object.

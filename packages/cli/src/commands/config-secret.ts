@@ -5,8 +5,7 @@ import { nodeAgentSecretOf, type NodeConfigProblem } from '@gardener-inplace/wor
 import type { Call } from '../command-line/command.js';
 import { refuseRepeatedJsonKeys } from '../files/documents.js';
 import type { FileObject } from '../files/file-object.js';
-import { parseAllObjects, requireSingleObject } from '../files/read-objects.js';
-import { readTexts } from '../files/read-text.js';
+import { parseAllObjects, readTexts, requireSingleObject } from '../files/read-objects.js';
 import { formatYamlDocument, formatJson } from '../output/data.js';
 import { isPoolName } from '../pools/pool-name.js';
 import { Problem, writeProblems } from '../problem/problem.js';

@@ -14,7 +14,8 @@ import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools, NeededPods } from '../pools/cluster-objects.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
-import { loadLeader, loadNodes, loadObjects, noteMissingNodes } from '../pools/load-pools.js';
+import { loadLeader, loadNodes, loadObjects } from '../pools/load-pools.js';
+import { requireNodes } from '../pools/missing-objects.js';
 import { explainFailure, isFailedRequest } from '../problem/explain-failure.js';
 import type { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
@@ -74,7 +75,7 @@ async function readNodes(call: Call, { loaded }: PoolsOrRefusal): Promise<readon
     const { nodes } = await loadNodes(call);
     return nodes;
   }
-  noteMissingNodes(call, loaded.objects);
+  requireNodes(call, loaded.objects);
   return loaded.objects.nodes;
 }
 
@@ -105,6 +106,9 @@ async function describeAllClear(
   if (failed.length > 0 && !isReportedByPools) {
     problems.unshift(`the update has failed on ${listed(failed)}`);
   }
+
+  const gaps = pools.loaded?.objects.gaps ?? [];
+  if (gaps.length > 0) problems.push(`the check may be incomplete: ${gaps.join('; ')}`);
 
   if (problems.length === 0) return ['No problems found.'];
   return [

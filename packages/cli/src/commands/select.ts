@@ -12,6 +12,7 @@ import type { LoadedPools } from '../pools/cluster-objects.js';
 import { indexMembers, membersOf } from '../pools/find-node.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { printVisibilityNotes } from '../pools/load-pools.js';
+import { requirePools } from '../pools/missing-objects.js';
 import type { Pool, PoolMember, ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
@@ -73,6 +74,7 @@ function findAllCandidates(call: Call, loaded: LoadedPools): readonly PoolMember
   if (call.positionals.length > 0) {
     throw usageProblem('node names cannot be combined with --all', 'use one or the other');
   }
+  requirePools(call, loaded);
   if (loaded.pools.some(hasUnknownStrategy) && call.flags.pool === undefined) {
     throw usageProblem(
       '--all needs --pool here, because nodes do not show which pools are manual',

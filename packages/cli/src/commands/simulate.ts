@@ -14,6 +14,7 @@ import { formatDrainRisks } from '../pools/drain-risks.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { forecastPools, type SimulatedPool } from '../pools/forecasts.js';
 import { loadPools, printVisibilityNotes } from '../pools/load-pools.js';
+import { requirePools } from '../pools/missing-objects.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { contextName, forecastPage } from '../timeline/pools.js';
@@ -33,6 +34,7 @@ export async function execute(call: Call): Promise<void> {
   const minutesPerNode = parseMinutesPerNode(call);
   const policy = await readPolicy(call);
   const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.names?.[0]);
+  requirePools(call, loaded);
   printVisibilityNotes(call, loaded);
 
   const assumptions = { now, ...(minutesPerNode !== undefined && { minutesPerNode }) };

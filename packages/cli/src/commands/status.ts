@@ -17,7 +17,8 @@ import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
 import { wrapWidth } from '../output/wrap.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
 import { narrowPools } from '../pools/find-pool.js';
-import { loadPools, noPoolsMessage, printVisibilityNotes } from '../pools/load-pools.js';
+import { loadPools, printVisibilityNotes } from '../pools/load-pools.js';
+import { requirePools } from '../pools/missing-objects.js';
 import { findOtherPools, otherPoolLines } from '../pools/other-pools.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
@@ -38,6 +39,7 @@ export async function execute(call: Call): Promise<void> {
 
   const { loaded, problem } = await loadOrAwaitPools(call, policy);
   const answer = buildStatusAnswer(call, loaded, policy, await contextName(call));
+  if (problem === undefined && findOtherPools(loaded).length === 0) requirePools(call, loaded);
 
   printVisibilityNotes(call, loaded);
   // A list of names has no place for the pools that are not updated in place.
@@ -172,7 +174,7 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
       const isFirst = previousText === undefined;
       if (isFirst) {
         printVisibilityNotes(call, loaded);
-        if (text === '') writeLine(call.stderr, noPoolsMessage);
+        if (text === '') writeLine(call.stderr, 'No in-place pools found.');
       }
 
       if (view !== undefined) {

@@ -77,6 +77,8 @@ export async function execute(call: Call): Promise<number> {
     entries.filter(isUnchecked).filter((object) => !isPool(object)),
   );
   const reports = finishChecks({ ...context, profiles, checkPool }, entries);
+  requireCheckedObject(files, reports);
+  oldObjects.requireComparable();
 
   noteUncheckedParts(call, reports);
   oldObjects.noteUnmatched();
@@ -96,6 +98,16 @@ function requireFiles({ flags, positionals }: Call): readonly string[] {
     where: 'kubectl inplace validate',
     detail: 'no file specified',
     help: 'pass -f FILE, or -f - for stdin',
+  });
+}
+
+/** Objects of other kinds are skipped, but files that have nothing else must not pass as valid. */
+function requireCheckedObject(files: readonly string[], reports: readonly ObjectReport[]): void {
+  if (reports.some((report) => report.checked !== 'nothing' || !isValid(report))) return;
+  throw new Problem('WRONG_KIND', {
+    where: files.join(', '),
+    detail: 'the files contain no object of a kind that is checked',
+    help: 'pass a Shoot, a CloudProfile, an InPlacePool or another object of a node update',
   });
 }
 

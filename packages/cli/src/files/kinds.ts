@@ -1,7 +1,7 @@
 // Recognizes the kind of an object in a file, and checks the object against the schema of that
 // kind.
 import { resources } from '@gardener-inplace/api';
-import { editDistance } from '@gardener-inplace/api/internal';
+import { editDistance, isRecord } from '@gardener-inplace/api/internal';
 import { checkStructure, type FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
@@ -65,6 +65,13 @@ export function findKindError(object: UncheckedObject): FieldError | undefined {
     params: { problem: 'enum', supported: [intended.kind] },
   };
 }
+
+/**
+ * Whether a value is a Kubernetes object that has lost its kind, as the items of a typed client's
+ * list have. Skipping it could hide what the command is about.
+ */
+export const hasLostKind = ({ kind, metadata, spec, status }: UncheckedObject): boolean =>
+  !kind && isRecord(metadata) && (isRecord(spec) || isRecord(status));
 
 /**
  * Returns the resources that an object may be, judging by its API group. Other projects have a

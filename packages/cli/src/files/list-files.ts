@@ -115,7 +115,7 @@ async function scanFolder(
         await walk(path);
       } else if (await leadsToFolder(entry, path)) {
         if (!entry.name.startsWith('.')) content.skippedFolders.push(path);
-      } else if (/\.(ya?ml|json)$/i.test(entry.name)) {
+      } else if (/\.(ya?ml|json)$/i.test(entry.name) || isKustomizationName(entry.name)) {
         content.files.push(path);
       }
     }
@@ -133,6 +133,10 @@ async function readSortedEntries(folder: string): Promise<readonly Dirent[]> {
     throw unreadableFileProblem(folder, error as NodeJS.ErrnoException);
   }
 }
+
+/** Whether kustomize takes a file of this name for the kustomization of its folder. */
+export const isKustomizationName = (name: string): boolean =>
+  ['kustomization.yaml', 'kustomization.yml', 'Kustomization'].includes(name);
 
 const leadsToFolder = async (entry: Dirent, path: string): Promise<boolean> =>
   entry.isSymbolicLink() ? isFolder(path) : entry.isDirectory();

@@ -6,8 +6,9 @@ import { Problem } from '../problem/problem.js';
 import { identityOf, identityKey } from '../validation/identity.js';
 import { parseDocuments } from './documents.js';
 import { extractObjects, type FileObject, noObject } from './file-object.js';
-import type { FileSource } from './list-files.js';
-import type { TextFile } from './read-text.js';
+import { type FileSource, listFiles } from './list-files.js';
+import { FileReader, maxPartBytes, type TextFile } from './read-text.js';
+import { requireRendered } from './unrendered.js';
 import { visitObjects } from './visit-objects.js';
 
 type NonEmptyObjectList = readonly [FileObject, ...FileObject[]];
@@ -64,6 +65,27 @@ export async function readWantedObjects(
     visit: (object) => (isWanted(object.value) ? keepUnlessCopy(object) : keepFirstOfKind(object)),
   });
   return requireObjects(objects, paths.join(', '));
+}
+
+/**
+ * Reads the whole text of a file, of each YAML and JSON file of a folder, or of stdin if the path
+ * is `-`. Use it for files that hold a single object.
+ *
+ * @param maxBytes The limit of each file, counted in UTF-8. Default: the limit of one object.
+ * @throws Problem `FILE_UNREADABLE`, `NOT_RENDERED`, `NOT_TEXT` or `TOO_LARGE`.
+ */
+export async function readTexts(
+  source: FileSource,
+  path: string,
+  maxBytes = maxPartBytes,
+): Promise<readonly TextFile[]> {
+  const files: TextFile[] = [];
+  const listedFiles = await requireRendered(source, await listFiles(source, [path]));
+  // The files are read in turn, because a folder may hold more files than a process may open.
+  for (const file of listedFiles) {
+    files.push(await FileReader.use(source, file, (reader) => reader.takeAll(maxBytes)));
+  }
+  return files;
 }
 
 /** Parses every object of files whose text is in memory already. `path` is for error messages. */

@@ -9,7 +9,8 @@ import { Problem } from '../problem/problem.js';
 import { parseDocuments } from './documents.js';
 import type { FileObject } from './file-object.js';
 import { parseSettings } from './parse-settings.js';
-import { maxSettingsBytes, readTexts, type TextFile } from './read-text.js';
+import { readTexts } from './read-objects.js';
+import { maxSettingsBytes, type TextFile } from './read-text.js';
 
 type PolicySource = Pick<Call, 'flags' | 'stdin' | 'stderr'>;
 type PolicyFlag = (typeof policyFlags)[number];

@@ -20,6 +20,7 @@ import type { FileObject } from './file-object.js';
 import {
   type CheckedKind,
   findKindError,
+  hasLostKind,
   recognizeKind,
   requireStructure,
   structureProblem,
@@ -151,12 +152,12 @@ function checkKind(object: FileObject, warnings: MessageTally): Kind | undefined
   return poolObjectKind;
 }
 
-/** Throws for a misspelt kind, and warns of a missing one. */
+/** Throws for a misspelt or lost kind, and warns of other data without a kind. */
 function reportKindError(object: FileObject, warnings: MessageTally): void {
   const { value, where } = object;
   const error = findKindError(value);
   if (error === undefined) return;
-  if (error.type === 'NotSupported') throw structureProblem(object, error);
+  if (error.type === 'NotSupported' || hasLostKind(value)) throw structureProblem(object, error);
 
   // kubectl writes the kind of a List last, so a List without a kind has been cut off.
   if ('apiVersion' in value && 'items' in value) {

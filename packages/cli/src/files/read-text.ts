@@ -5,7 +5,6 @@ import { Problem } from '../problem/problem.js';
 import {
   type FileSource,
   type ListedFile,
-  listFiles,
   unreadableFileProblem,
 } from './list-files.js';
 import { mebibyte, requireRoomToParse } from './memory.js';
@@ -23,7 +22,7 @@ export interface TextFile {
 export type TextPart = Required<TextFile>;
 
 /** The most bytes that are parsed at once. Kubernetes stores no object of more than 1.5 MiB. */
-const maxPartBytes = 32 * mebibyte;
+export const maxPartBytes = 32 * mebibyte;
 
 /** The length of a byte order mark in UTF-8. */
 const markBytes = 3;
@@ -33,26 +32,6 @@ export const maxSettingsBytes = mebibyte;
 
 /** Finds where a part ends in the bytes read so far. Returns -1 if more bytes are needed. */
 type FindEnd = (bytes: string) => number;
-
-/**
- * Reads the whole text of a file, of each YAML and JSON file of a folder, or of stdin if the path
- * is `-`. Use it for files that hold a single object.
- *
- * @param maxBytes The limit of each file, counted in UTF-8. Default: the limit of one object.
- * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT` or `TOO_LARGE`.
- */
-export async function readTexts(
-  source: FileSource,
-  path: string,
-  maxBytes = maxPartBytes,
-): Promise<readonly TextFile[]> {
-  const files: TextFile[] = [];
-  // The files are read in turn, because a folder may hold more files than a process may open.
-  for (const file of await listFiles(source, [path])) {
-    files.push(await FileReader.use(source, file, (reader) => reader.takeAll(maxBytes)));
-  }
-  return files;
-}
 
 /**
  * Reads a file from front to back. `fill` and `seek` add bytes to a buffer, and `skip` and `take`

@@ -7,6 +7,7 @@ import { type ListedFile, listFiles, type FileSource } from './list-files.js';
 import { createMemoryGuard, type MemoryGuard } from './memory.js';
 import { FileReader } from './read-text.js';
 import { splitDocuments } from './split-documents.js';
+import { requireRendered } from './unrendered.js';
 
 /** Receives the objects of files as they are read. */
 export interface Visitor {
@@ -49,8 +50,8 @@ const fileObjectOverheadBytes = 1000;
  *
  * @param paths Files, folders, and `-` for stdin.
  * @returns Why objects may be missing, such as "subfolders were skipped".
- * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`, `NO_OBJECT` or
- *   `TOO_LARGE`.
+ * @throws Problem `FILE_UNREADABLE`, `NOT_RENDERED`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`,
+ *   `NO_OBJECT` or `TOO_LARGE`.
  */
 export async function visitObjects(
   source: FileSource,
@@ -59,9 +60,10 @@ export async function visitObjects(
 ): Promise<string[]> {
   const { stderr = { write: () => undefined } } = source;
   const reasonsForMissingObjects = new Set<string>();
-  const files = await listFiles(source, paths, () =>
+  const listedFiles = await listFiles(source, paths, () =>
     reasonsForMissingObjects.add('subfolders were skipped'),
   );
+  const files = await requireRendered(source, listedFiles);
 
   const emptyFiles: string[] = [];
   const objectCount = await withProgress(stderr, async (reportProgress) => {

@@ -5,7 +5,8 @@ import { ConfigError, type Manifest } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { parseSettings } from '../files/parse-settings.js';
-import { maxSettingsBytes, readTexts } from '../files/read-text.js';
+import { readTexts } from '../files/read-objects.js';
+import { maxSettingsBytes } from '../files/read-text.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 

@@ -4,7 +4,7 @@ import type { WebhookManifestOptions } from '@gardener-inplace/admission';
 import { isRecord } from '@gardener-inplace/api/internal';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
-import { readTexts } from '../files/read-text.js';
+import { readTexts } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import {
   deploymentOptions,

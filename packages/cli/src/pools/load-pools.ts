@@ -17,14 +17,13 @@ import { membersOf } from './find-node.js';
 import { obeysInPlacePools } from './in-place-facts.js';
 import { buildPools } from './kinds/kinds.js';
 import {
-  describeMissingForPlan,
-  describeMissingForReport,
   describeMissingNodes,
   isClusterWithoutGardener,
+  requireNodes,
+  requirePools,
+  requireWholePools,
 } from './missing-objects.js';
 import { findStrandedNodes } from './stranded-nodes.js';
-
-export const noPoolsMessage = 'No in-place pools found.';
 
 /** The Kubernetes client is loaded on demand, because commands that read files do not need it. */
 const importClusterReader = () => import('../cluster/from-cluster.js');
@@ -41,11 +40,9 @@ export async function loadPools(
   { withVolumes = false } = {},
 ): Promise<LoadedPools> {
   const loaded = await loadObjects(call, neededPods);
+  reportGaps(call, loaded);
   if (withVolumes) noteMissingVolumes(call, loaded);
-
-  const { filename } = call.flags;
-  if (filename) noteSkippedNodes(call, loaded);
-  reportGaps(call, loaded, filename ? describeMissingForReport(loaded) : undefined);
+  if (call.flags.filename) noteSkippedNodes(call, loaded);
   return loaded;
 }
 
@@ -61,11 +58,11 @@ export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
     : await (await importClusterReader()).readPoolsFromCluster(call);
 
   const plannable = { ...loaded, pools: loaded.pools.filter((pool) => 'plan' in pool) };
-  reportGaps(call, plannable, filename ? describeMissingForPlan(loaded.objects) : undefined);
+  reportGaps(call, plannable);
+  requirePools(call, plannable);
 
   const skippedNames = loaded.pools.filter((pool) => !('plan' in pool)).map(({ name }) => name);
-  const skipsOnlySome = skippedNames.length > 0 && plannable.pools.length > 0;
-  if (skipsOnlySome && call.positionals.length === 0) {
+  if (skippedNames.length > 0 && call.positionals.length === 0) {
     writeLine(
       call.stderr,
       `note: skipping ${listed(skippedNames)}, whose machines are not visible`,
@@ -86,19 +83,18 @@ export async function loadObjects(call: Call, neededPods: NeededPods): Promise<L
 /**
  * Loads the nodes without their pools, so it also works for a cluster that has no machines. The
  * pods of a cluster are listed only with `withPods`.
+ *
+ * @throws Problem `NO_OBJECT` if there is no node.
  */
 export async function loadNodes(
   call: Call,
   { withPods = false } = {},
 ): Promise<{ readonly nodes: readonly Node[]; readonly pods: readonly Pod[] }> {
   const { filename } = call.flags;
-  if (filename === undefined) {
-    const { readNodesFromCluster } = await importClusterReader();
-    return readNodesFromCluster(call, { withPods });
-  }
-
-  const objects = await readPoolObjects(call, filename);
-  noteMissingNodes(call, objects);
+  const objects = filename
+    ? await readPoolObjects(call, filename)
+    : await (await importClusterReader()).readNodesFromCluster(call, { withPods });
+  requireNodes(call, objects);
   return { nodes: objects.nodes, pods: objects.pods ?? [] };
 }
 
@@ -114,17 +110,14 @@ export async function loadLeader(call: Call): Promise<Leader | undefined> {
   return leader;
 }
 
-/**
- * Warns of unreadable objects. Then it prints what the files lack, or else that there are no pools.
- */
-function reportGaps(
-  { stderr }: Call,
-  { pools, unreadable }: LoadedPools,
-  missing: string | undefined,
-): void {
-  for (const line of unreadable) writeLine(stderr, `warning: ${line}`);
-  if (missing !== undefined) writeLine(stderr, `note: ${missing}`);
-  else if (pools.length === 0) writeLine(stderr, noPoolsMessage);
+/** Warns of unreadable objects. Files that lack a whole kind fail, and single nodes get a note. */
+function reportGaps(call: Call, { objects, unreadable }: LoadedPools): void {
+  for (const line of unreadable) writeLine(call.stderr, `warning: ${line}`);
+  if (call.flags.filename === undefined) return;
+
+  requireWholePools(call, objects);
+  const missingNodes = describeMissingNodes(objects);
+  if (missingNodes !== undefined) writeLine(call.stderr, `note: ${missingNodes}`);
 }
 
 /** If the files have only the nodes of a Shoot, prints how many of them belong to no pool. */
@@ -147,12 +140,6 @@ export function noteMissingVolumes(
 ): void {
   if (volumes.length === 0 && hasVolumeClaims(pods)) {
     writeLine(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
-  }
-}
-
-export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObjects): void {
-  if (flags.filename !== undefined && objects.nodes.length === 0) {
-    writeLine(stderr, `note: ${describeMissingNodes(objects)}`);
   }
 }
 

@@ -1,37 +1,62 @@
-// Says which objects a command needs but does not find in its files, and how to export them.
+// Refuses files and clusters that lack what a command is about, and says how to export it. An answer
+// about no objects would look like an all-clear.
 import { marks } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/internal';
+import type { Call } from '../command-line/command.js';
+import { Problem } from '../problem/problem.js';
 import type { ClusterObjects, LoadedPools } from './cluster-objects.js';
 import { obeysInPlacePools } from './in-place-facts.js';
-import { isLeaseOfPool } from './kinds/kinds.js';
 
-const howToSavePools = 'Save the cluster with `kubectl get inplacepools,nodes,pods,pdb -A -o json`';
+type Flags = Pick<Call, 'flags'>;
+
+const howToSavePools = 'save the cluster with `kubectl get inplacepools,nodes,pods,pdb -A -o json`';
 const whereNodesAre =
-  "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o json` from there with another -f";
+  "add `kubectl get nodes,pods,pdb -A -o json` from the cluster that has the nodes, with another -f";
 const whereMachinesAre =
-  'Add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
+  'add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
 
-/** Says what the files lack for a plan. Returns undefined if they are complete. */
-export function describeMissingForPlan(objects: ClusterObjects): string | undefined {
-  if (hasLeasedPoolWithoutMachines(objects)) return undefined;
-  if (isClusterWithoutGardener(objects)) return describeMissingForInPlacePools(objects);
-  return describeMissingForShoot(objects);
+/** @throws Problem `NO_OBJECT` if there is no node. */
+export function requireNodes(call: Flags, { nodes }: Pick<ClusterObjects, 'nodes'>): void {
+  if (nodes.length > 0) return;
+  if (call.flags.filename !== undefined) throw missingFromFiles(call, 'Node', whereNodesAre);
+  throw missingFromCluster('the cluster has no nodes', 'check the context (--context)');
 }
 
-/** Says what the files lack for a report, which can do with the nodes alone. */
-export function describeMissingForReport({ objects, pools }: LoadedPools): string | undefined {
-  const hasPoolFromNodesAlone = pools.some(({ isAuto }) => isAuto === undefined);
-  if (hasPoolFromNodesAlone) return undefined;
-
-  const isEmpty = objects.nodes.length + objects.deployments.length + pools.length === 0;
-  if (!isEmpty) return describeMissingForPlan(objects);
-  return `the files contain no Node and no MachineDeployment. ${whereNodesAre}; for a Shoot, use impact or validate`;
+/**
+ * Refuses files that have only a part of a pool, which would look like a complete pool without
+ * nodes. Gardener keeps machines and nodes in two clusters, so a single dump never has both.
+ *
+ * @throws Problem `NO_OBJECT`.
+ */
+export function requireWholePools(call: Flags, objects: ClusterObjects): void {
+  requireNodes(call, objects);
+  const { deployments, machineSets, machines } = objects;
+  if (deployments.length === 0) return;
+  if (machineSets.length === 0) throw missingFromFiles(call, 'MachineSet', whereMachinesAre);
+  if (machines.length === 0) throw missingFromFiles(call, 'Machine', whereMachinesAre);
 }
 
-/** Says how to add nodes to files that have none. */
-export function describeMissingNodes(objects: ClusterObjects): string {
-  const help = isClusterWithoutGardener(objects) ? howToSavePools : whereNodesAre;
-  return `the files contain no Node. ${help}`;
+/** @throws Problem `NO_OBJECT` if there is no pool. */
+export function requirePools(call: Flags, { pools, objects }: LoadedPools): void {
+  if (pools.length > 0) return;
+  if (call.flags.filename === undefined) {
+    const help = 'check the namespace (-n) and the context (--context)';
+    throw missingFromCluster('no in-place pools were found', help);
+  }
+  if (isClusterWithoutGardener(objects)) throw missingFromFiles(call, 'InPlacePool', howToSavePools);
+
+  const help = `${whereMachinesAre}; without Gardener, ${howToSavePools}`;
+  throw missingFromFiles(call, 'MachineDeployment of an in-place pool', help);
+}
+
+/** Names the machines whose nodes are not in the files. Returns undefined if there are none. */
+export function describeMissingNodes({ machines, nodes }: ClusterObjects): string | undefined {
+  const nodeNames = new Set(nodes.map(({ metadata }) => metadata?.name));
+  const missingNames = machines
+    .map(({ metadata }) => metadata?.labels?.[marks.machineNode] ?? '')
+    .filter((name) => name !== '' && !nodeNames.has(name));
+  if (missingNames.length === 0) return undefined;
+  return `the files contain no Node for ${listed(missingNames)}, so these machines count as unavailable; ${whereNodesAre}`;
 }
 
 /**
@@ -44,35 +69,12 @@ export function isClusterWithoutGardener(objects: ClusterObjects): boolean {
   return inPlacePools.length > 0 || nodes.some(obeysInPlacePools);
 }
 
-function hasLeasedPoolWithoutMachines({
-  deployments,
-  nodes,
-  leases = [],
-}: ClusterObjects): boolean {
-  if (deployments.length > 0) return false;
-  return nodes.length > 0 && leases.some(isLeaseOfPool);
-}
+const missingFromFiles = ({ flags }: Flags, kind: string, help: string): Problem =>
+  new Problem('NO_OBJECT', {
+    where: flags.filename?.join(', ') ?? '',
+    detail: `the files contain no ${kind}`,
+    help,
+  });
 
-function describeMissingForInPlacePools(objects: ClusterObjects): string | undefined {
-  const { nodes, inPlacePools = [] } = objects;
-  if (nodes.length === 0) return describeMissingNodes(objects);
-  if (inPlacePools.length === 0) return `the files contain no InPlacePool. ${howToSavePools}`;
-  return undefined;
-}
-
-/** Gardener keeps machines and nodes in two clusters, so a single dump never has both. */
-function describeMissingForShoot(objects: ClusterObjects): string | undefined {
-  const { deployments, machineSets, machines, nodes } = objects;
-  if (deployments.length === 0) {
-    return `the files contain no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
-  }
-  if (machineSets.length === 0) return `the files contain no MachineSet. ${whereMachinesAre}`;
-  if (machines.length === 0) return `the files contain no Machine. ${whereMachinesAre}`;
-
-  const nodeNames = new Set(nodes.map(({ metadata }) => metadata?.name));
-  const missingNames = machines
-    .map(({ metadata }) => metadata?.labels?.[marks.machineNode] ?? '')
-    .filter((name) => name !== '' && !nodeNames.has(name));
-  if (missingNames.length === 0) return undefined;
-  return `the files contain no Node for ${listed(missingNames)}, so these machines count as unavailable. ${whereNodesAre}`;
-}
+const missingFromCluster = (detail: string, help: string): Problem =>
+  new Problem('NO_OBJECT', { where: 'API server', detail, help });

@@ -3,7 +3,7 @@ import { groupBy } from '@gardener-inplace/api/internal';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
-import { findKindError, requireObjectsOfKind, structureProblem } from '../files/kinds.js';
+import { findKindError, hasLostKind, requireObjectsOfKind, structureProblem } from '../files/kinds.js';
 import { readWantedObjects } from '../files/read-objects.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
@@ -105,6 +105,7 @@ export async function readShootFiles(
 /** Reports a missing or misspelt kind, but only in an object that may be meant as a Shoot. */
 function findShootKindError(value: FileObject['value']): FieldError | undefined {
   const mayBeShoot =
+    hasLostKind(value) ||
     /shoot/i.test(stringAt(value, 'kind')) ||
     stringAt(value, 'apiVersion').startsWith('core.gardener');
   return mayBeShoot ? findKindError(value) : undefined;

@@ -2,7 +2,7 @@
 import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
-import { recognizeKind } from '../files/kinds.js';
+import { findKindError, hasLostKind, recognizeKind, structureProblem } from '../files/kinds.js';
 import { visitObjects } from '../files/visit-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -18,6 +18,13 @@ export interface OldObjects {
    * @throws Problem `SEVERAL_OBJECTS` if the new object has no namespace and several old ones fit.
    */
   readonly match: (call: Call, object: FileObject) => FileObject['value'] | undefined;
+  /**
+   * Refuses an `--old` that has only other kinds than the objects given to `match`. Their updates
+   * would pass as creations.
+   *
+   * @throws Problem `WRONG_KIND`.
+   */
+  readonly requireComparable: () => void;
   /** Prints a note for each old object that `match` has not found a new object for. */
   readonly noteUnmatched: () => void;
 }
@@ -41,8 +48,14 @@ interface OldObjectIndex {
 /** Reads the file of `--old`. Without the flag, or with an empty List, there are no old objects. */
 export async function readOldObjects(call: Call): Promise<OldObjects> {
   const index = await readIndex(call);
+  const newKinds = new Set<string>();
   return {
-    match: (matchingCall, object) => matchOldObject(index, matchingCall, object),
+    match(matchingCall, object) {
+      const kind = recognizeKind(object.value);
+      if (kind !== undefined) newKinds.add(kind);
+      return matchOldObject(index, matchingCall, object);
+    },
+    requireComparable: () => requireComparable(index, call, [...newKinds]),
     noteUnmatched: () => noteUnmatched(index, call),
   };
 }
@@ -53,6 +66,10 @@ async function readIndex(call: Call): Promise<OldObjectIndex> {
   const identityKeys = new Set<string>();
 
   function visit(object: FileObject): OldObject | undefined {
+    const kindError = findKindError(object.value);
+    const hidesOldObject = kindError?.type === 'NotSupported' || hasLostKind(object.value);
+    if (kindError !== undefined && hidesOldObject) throw structureProblem(object, kindError);
+
     const old = toOldObject(object);
     const name = formatObjectName(object.value);
     const key = identityKey(old.value);
@@ -129,6 +146,21 @@ function matchOldObject(
     );
   }
   return undefined;
+}
+
+function requireComparable(
+  { kinds }: OldObjectIndex,
+  { flags }: Call,
+  newKinds: readonly string[],
+): void {
+  // An empty List says that the objects do not exist yet.
+  if (kinds.size === 0 || newKinds.length === 0) return;
+  if (newKinds.some((kind) => kinds.has(kind))) return;
+  throw new Problem('WRONG_KIND', {
+    where: flags.old ?? '',
+    detail: `the old files contain no ${newKinds.join(' and no ')}`,
+    help: 'pass the stored objects with --old, or leave it out to check a creation',
+  });
 }
 
 function noteUnmatched({ byName }: OldObjectIndex, { stderr }: Call): void {

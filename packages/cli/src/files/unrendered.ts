@@ -1,0 +1,130 @@
+// Refuses the sources of kustomize and Helm. Their files are not the objects that get applied, so a
+// check of them would miss a change that is made in a patch or a value.
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { isRecord } from '@gardener-inplace/api/internal';
+import { Problem } from '../problem/problem.js';
+import { stringAt } from '../validation/identity.js';
+import { parseDocuments } from './documents.js';
+import { type FileSource, isFolder, isKustomizationName, type ListedFile } from './list-files.js';
+import { FileReader, maxSettingsBytes } from './read-text.js';
+
+interface Kustomization {
+  readonly file: ListedFile;
+  /** The absolute path of its folder. */
+  readonly folder: string;
+  readonly fields: Readonly<Record<string, unknown>>;
+}
+
+/** Any other field counts as a change, so that one of a newer kustomize is not overlooked. */
+const fieldsWithoutEffect = ['apiVersion', 'kind', 'metadata', 'resources', 'bases', 'sortOptions'];
+
+/**
+ * Returns the files without the kustomizations, which may only list the files of their folders.
+ *
+ * @throws Problem `NOT_RENDERED` for any other kustomization, and for a Helm chart.
+ */
+export async function requireRendered(
+  source: FileSource,
+  files: readonly ListedFile[],
+): Promise<readonly ListedFile[]> {
+  const kustomizations: Kustomization[] = [];
+  const manifests: ListedFile[] = [];
+  for (const file of files) {
+    await refuseChart(file);
+    const kustomization = await readKustomization(source, file);
+    if (kustomization === undefined) manifests.push(file);
+    else kustomizations.push(kustomization);
+  }
+
+  const manifestPaths = manifests.map(({ path }) => resolve(path));
+  const readPaths = new Set([...manifestPaths, ...kustomizations.map(({ folder }) => folder)]);
+  for (const kustomization of kustomizations) {
+    const change =
+      findChangingField(kustomization) ??
+      findForeignResource(kustomization, readPaths) ??
+      findUnlistedFile(kustomization, manifestPaths);
+    if (change !== undefined) {
+      throw notRendered(kustomization.file, `the kustomization ${change}`, 'kubectl kustomize');
+    }
+  }
+  return manifests;
+}
+
+async function refuseChart(file: ListedFile): Promise<void> {
+  if (basename(file.path) !== 'Chart.yaml') return;
+  if (await isFolder(join(dirname(file.path), 'templates'))) {
+    throw notRendered(file, 'the folder is a Helm chart', 'helm template');
+  }
+}
+
+/** Returns undefined for any other file, such as a Kustomization of Flux under the same name. */
+async function readKustomization(
+  source: FileSource,
+  file: ListedFile,
+): Promise<Kustomization | undefined> {
+  if (!isKustomizationName(basename(file.path))) return undefined;
+
+  const text = await FileReader.use(source, file, (reader) => reader.takeAll(maxSettingsBytes));
+  const fields = parseDocuments(text).find(({ value }) => value !== null)?.value ?? {};
+  const apiVersion = stringAt(fields, 'apiVersion');
+  const isOfKustomize = apiVersion === '' || apiVersion.startsWith('kustomize.config.k8s.io/');
+  if (!isOfKustomize || !isRecord(fields)) return undefined;
+  return { file, folder: resolve(dirname(file.path)), fields };
+}
+
+function findChangingField({ fields }: Kustomization): string | undefined {
+  const name = Object.keys(fields).find(
+    (key) => !fieldsWithoutEffect.includes(key) && !isEmpty(fields[key]),
+  );
+  return name === undefined ? undefined : `changes its resources with ${name}`;
+}
+
+function isEmpty(value: unknown): boolean {
+  if (typeof value === 'object') return Object.keys(value ?? {}).length === 0;
+  return value === '';
+}
+
+/** Finds a resource that is outside of the folder, or that the command does not read. */
+function findForeignResource(
+  kustomization: Kustomization,
+  readPaths: ReadonlySet<string>,
+): string | undefined {
+  const { folder } = kustomization;
+  const resource = resourcesOf(kustomization).find((name) => {
+    const path = resolve(folder, name);
+    return !isInside(folder, path) || !readPaths.has(path);
+  });
+  if (resource === undefined) return undefined;
+  return `includes ${resource}, which is not among the files read from its folder`;
+}
+
+/** Finds a file that the command would read, although kustomize leaves it out. */
+function findUnlistedFile(
+  kustomization: Kustomization,
+  manifestPaths: readonly string[],
+): string | undefined {
+  const { folder } = kustomization;
+  // A listed subfolder has a kustomization of its own, which answers for the files in it.
+  const resources = resourcesOf(kustomization).map((name) => resolve(folder, name));
+  const isListed = (path: string): boolean =>
+    resources.some((resource) => resource === path || isInside(resource, path));
+
+  const unlisted = manifestPaths
+    .filter((path) => isInside(folder, path) && !isListed(path))
+    .map((path) => relative(folder, path))
+    // Hidden files, such as .sops.yaml, are the settings of other tools.
+    .find((name) => !name.startsWith('.'));
+  return unlisted === undefined ? undefined : `leaves out ${unlisted}`;
+}
+
+const resourcesOf = ({ fields }: Kustomization): readonly string[] =>
+  [fields['resources'] ?? [], fields['bases'] ?? []].flat().map(String);
+
+const isInside = (folder: string, path: string): boolean => path.startsWith(join(folder, sep));
+
+const notRendered = ({ name, path }: ListedFile, detail: string, command: string): Problem =>
+  new Problem('NOT_RENDERED', {
+    where: name,
+    detail,
+    help: `pass the output of \`${command} ${dirname(path)}\`, as a file or as - for stdin`,
+  });
