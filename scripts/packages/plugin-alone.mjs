@@ -13,11 +13,13 @@ import { typeCheckConsumers } from './type-check-consumers.mjs';
 const pluginCeiling = 20_000;
 
 const shoot = inRoot('examples/quickstart/shoot.yaml');
+const profile = inRoot('examples/quickstart/cloudprofile.yaml');
 
 const userTest = `const { readManifests, renderTimeline, run } = require('@gardener-inplace/cli');
 const shoot = ${JSON.stringify(shoot)};
+const profile = ${JSON.stringify(profile)};
 it.each([
-  [['validate', '-f', shoot], 'shoot/demo valid'],
+  [['validate', '-f', shoot, '--cloudprofile', profile], 'shoot/demo valid'],
   [['manifests', 'controller', '--image', 'image:1', '-n', 'demo'], 'kind: Deployment'],
   [['manifests', 'agent', '--pools', 'gpu'], 'kind: ClusterRole'],
 ])('runs %j', async (argv, expected) => {

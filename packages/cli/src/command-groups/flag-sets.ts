@@ -41,6 +41,7 @@ export const nodeFlags = [
 /** For commands that apply Gardener's validation rules. */
 export const ruleFlags = [
   'cloudprofile',
+  'allow-missing-profile',
   'strict',
   'vocabulary',
   'feature-gates',

@@ -11,7 +11,7 @@ export const previewCommands: CommandGroup = {
       positionals: '[FILE…]',
       summary: 'check manifests before they are created or updated',
       about: [
-        'Checks field names and types, versions, pools, images, kubelet settings and rotations. Needs no cluster. Add --old to check an update, and --cloudprofile to check that the versions are offered.',
+        'Checks field names and types, versions, pools, images, kubelet settings and rotations. Needs no cluster. Add --old to check an update. A Shoot needs its CloudProfile, in the same files or from --cloudprofile, unless the update changes nothing that a profile offers.',
         'If the files also contain nodes and pods, an InPlacePool is checked against them.',
       ],
       flags: ['filename', 'recursive', 'old', 'namespace', ...ruleFlags],

@@ -124,6 +124,10 @@ export const flags = {
     value: 'FILE',
     about: 'CloudProfiles and NamespacedCloudProfiles; may be repeated',
   },
+  'allow-missing-profile': {
+    type: 'boolean',
+    about: 'if a CloudProfile is missing, run only the other checks and list what was left out',
+  },
   pod: {
     type: 'string',
     value: 'FILE',

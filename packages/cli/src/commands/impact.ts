@@ -21,7 +21,7 @@ import {
 import { impactBlocks } from '../shoots/impact-blocks.js';
 import { buildSummaryAnswer, isAllowed } from '../shoots/impact-summary.js';
 import { assessShootChange, type ShootChange } from '../shoots/lost-features.js';
-import { type Profiles, readProfiles } from '../shoots/profiles.js';
+import { findUnchecked, type Profiles, readProfiles, withProfileHelp } from '../shoots/profiles.js';
 import {
   chooseShoot,
   describeAssumedVersions,
@@ -29,9 +29,8 @@ import {
   formatShootName,
   isInNamespace,
   listShootVersions,
-  missingProfileHelp,
 } from '../shoots/shoot-files.js';
-import { identityOf, formatObjectName } from '../validation/identity.js';
+import { identityOf } from '../validation/identity.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
 /** The new files, and the rules to judge their Shoots by. */
@@ -89,8 +88,8 @@ async function compareFiles(call: Call, oldPath: string, proposal: Proposal): Pr
   const isAdded = (manifest: FileObject): boolean =>
     !oldShoots.some((old) => mayBeSameShoot(old, manifest));
 
-  // Two files with one Shoot each are compared even if the names differ. In folders, a Shoot with
-  // a new name is a new Shoot.
+  // In folders, a Shoot with a new name is a new Shoot. Two files with one Shoot each are taken
+  // for the same Shoot, so the judge refuses another name.
   const matchesByName = name === undefined && (await areFolders(oldPath, paths));
   const manifests = findSeveralShoots(
     call,
@@ -165,16 +164,11 @@ function assessFromFiles(
       call.stderr,
       'note: no old Shoot has this name and namespace, so its creation is checked',
     );
-  } else if (formatObjectName(old) !== formatObjectName(shoot)) {
-    writeLine(
-      call.stderr,
-      `warning: comparing two different Shoots, ${formatObjectName(old)} and ${formatObjectName(shoot)}`,
-    );
   }
-  if (cloudProfile === undefined) {
-    writeLine(call.stderr, `note: ${missingProfileHelp(review.unresolved)}`);
-  }
-  return assessShootChange(review);
+  return {
+    ...assessShootChange(review, withProfileHelp(review.errors)),
+    ...findUnchecked(review),
+  };
 }
 
 /** Assesses a change by sending it to the garden as a dry run. */
@@ -194,7 +188,7 @@ async function assessInGarden(
   }
 
   // This import is dynamic, so that a run on files does not load the Kubernetes client.
-  const { dryRunShoot } = await import('../shoots/garden.js');
+  const { dryRunShoot, readProfileFromGarden } = await import('../shoots/garden.js');
   const { old, shoot, cloudProfile, namespace, errors } = await dryRunShoot(call, name, manifest);
   if (old === undefined) {
     writeLine(
@@ -203,9 +197,13 @@ async function assessInGarden(
     );
   }
 
+  // The server does not apply the rules of --strict, and one of them needs the profile.
+  const needsProfile = options.strict && errors.length === 0;
+  const profile = needsProfile ? await readProfileFromGarden(call, shoot) : cloudProfile;
+
   // The server fills in the defaults only of a Shoot that it accepts.
   const review = reviewShoot(
-    { old, shoot, cloudProfile },
+    { old, shoot, cloudProfile: profile },
     { ...options, unknownFields: 'ignore', defaults: errors.length > 0 },
   );
   // The server decides whether the change is allowed. Only the errors of --strict are added.

@@ -23,7 +23,7 @@ import {
   type MaintenanceForecast,
   type MaintenanceWindow,
 } from '../shoots/maintenance-blocks.js';
-import { profileReference, readProfiles } from '../shoots/profiles.js';
+import { readProfiles } from '../shoots/profiles.js';
 import { operationLines, scheduledOperations } from '../shoots/scheduled-operations.js';
 import { chooseShoot, describeAssumedVersions } from '../shoots/shoot-files.js';
 
@@ -68,9 +68,10 @@ async function forecastFromGarden(
   // This import is dynamic, so that a run on files does not load the Kubernetes client.
   const { readShootFromGarden, readProfileFromGarden } = await import('../shoots/garden.js');
   const shoot = await readShootFromGarden(call, name);
-  const profilesFromFlag = await readProfiles(call);
   const cloudProfile =
-    profilesFromFlag.ofShoot(shoot) ?? (await readProfileFromGarden(call, shoot));
+    call.flags.cloudprofile === undefined
+      ? await readProfileFromGarden(call, shoot)
+      : (await readProfiles(call)).requireFor(shoot, `shoot ${name}`);
   return forecastMaintenance(call, shoot, cloudProfile);
 }
 
@@ -82,9 +83,7 @@ async function forecastOne(
   const file = chooseShoot(call, objects, name);
   const profiles = await readProfiles(call, objects);
   const shoot = requireStructureAndWarn<Shoot>(call, file, 'Shoot');
-  const cloudProfile = profiles.ofShoot(shoot);
-  if (cloudProfile === undefined) throw usageProblem('--cloudprofile FILE is missing');
-  return forecastMaintenance(call, shoot, cloudProfile);
+  return forecastMaintenance(call, shoot, profiles.requireFor(shoot, file.where()));
 }
 
 /** Forecasts each Shoot. A missing profile is an error only of the Shoots that refer to it. */
@@ -96,15 +95,7 @@ async function forecastSeveral(
   const profiles = await readProfiles(call, objects);
   return forEachShoot(call, files, (shootCall, file) => {
     const shoot = requireStructureAndWarn<Shoot>(shootCall, file, 'Shoot');
-    const cloudProfile = profiles.ofShoot(shoot);
-    if (cloudProfile === undefined) {
-      throw new Problem('PROFILE_UNKNOWN', {
-        where: file.where(),
-        detail: `its profile ${profileReference(shoot).name} was not found`,
-        help: 'add it with --cloudprofile',
-      });
-    }
-    return forecastMaintenance(shootCall, shoot, cloudProfile);
+    return forecastMaintenance(shootCall, shoot, profiles.requireFor(shoot, file.where()));
   });
 }
 

@@ -104,14 +104,7 @@ async function startFromShoot(
   const shoot = requireStructureAndWarn<Shoot>(call, file, 'Shoot');
 
   const profiles = await readProfiles(call, objects);
-  const cloudProfile = profiles.ofShoot(shoot);
-  if (cloudProfile === undefined) {
-    throw usageProblem(
-      '--cloudprofile',
-      '--cloudprofile FILE is missing',
-      "pass the Shoot's CloudProfile",
-    );
-  }
+  const cloudProfile = profiles.requireFor(shoot, file.where());
   const current = { ...requireSharedVersions(shoot, call.flags.pool), ...from };
   return { current, cloudProfile, shoot };
 }

@@ -4,12 +4,13 @@ import type { FieldError, JudgeShootOptions } from '@gardener-inplace/validation
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { recognizeKind } from '../files/kinds.js';
+import { displayName } from '../files/list-files.js';
 import { visitObjects } from '../files/visit-objects.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { type Profiles, readProfiles } from '../shoots/profiles.js';
+import { type Profiles, readProfiles, type Unchecked } from '../shoots/profiles.js';
 import { isShootOrProfile } from '../shoots/read-shoots.js';
 import { checkObject, type ObjectCheck } from '../validation/check-object.js';
 import { formatObjectName } from '../validation/identity.js';
@@ -20,7 +21,7 @@ import { PoolSurroundings } from '../validation/pool-surroundings.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
 /** One entry of `objects` in the JSON output. */
-interface ObjectReport {
+interface ObjectReport extends Unchecked {
   readonly where: string;
   /** Such as `shoot/demo`. */
   readonly object: string;
@@ -105,7 +106,7 @@ function requireFiles({ flags, positionals }: Call): readonly string[] {
 function requireCheckedObject(files: readonly string[], reports: readonly ObjectReport[]): void {
   if (reports.some((report) => report.checked !== 'nothing' || !isValid(report))) return;
   throw new Problem('WRONG_KIND', {
-    where: files.join(', '),
+    where: files.map(displayName).join(', '),
     detail: 'the files contain no object of a kind that is checked',
     help: 'pass a Shoot, a CloudProfile, an InPlacePool or another object of a node update',
   });
@@ -186,11 +187,12 @@ function warnAboutNodeConfig(call: Call, object: FileObject): void {
   printConfigWarnings(call, object, [...errors, ...relevantWarnings]);
 }
 
-function buildReport(object: FileObject, { errors, depth }: ObjectCheck): ObjectReport {
+function buildReport(object: FileObject, { errors, depth, unchecked }: ObjectCheck): ObjectReport {
   return {
     where: object.where(),
     object: formatObjectName(object.value),
     checked: depth,
+    ...unchecked,
     errors: errors
       .map((error) => ({
         ...error,
@@ -201,7 +203,14 @@ function buildReport(object: FileObject, { errors, depth }: ObjectCheck): Object
   };
 }
 
-function noteUncheckedParts({ stderr }: Call, reports: readonly ObjectReport[]): void {
+function noteUncheckedParts({ flags, stderr }: Call, reports: readonly ObjectReport[]): void {
+  // A list of names has no place for what was left out.
+  if (flags.output === 'name') {
+    for (const { object, warnings = [] } of reports) {
+      for (const warning of warnings) writeLine(stderr, `warning: ${object}: ${warning}`);
+    }
+  }
+
   const validReports = reports.filter(isValid);
   for (const { objectName, description } of uncheckedParts) {
     if (validReports.some(({ object }) => objectName.test(object))) {
@@ -210,12 +219,13 @@ function noteUncheckedParts({ stderr }: Call, reports: readonly ObjectReport[]):
   }
 }
 
-function formatObjectReport({ object, errors, checked }: ObjectReport): readonly string[] {
+function formatObjectReport({ object, errors, checked, warnings }: ObjectReport): readonly string[] {
   if (errors.length > 0) {
     return errors.map(
       ({ where, field, detail, rule }) => `${where}: ${field}: ${detail} (${rule})`,
     );
   }
+  if (warnings !== undefined) return [`${object} has no errors, but was ${warnings.join('; ')}`];
   return checked === 'nothing' ? [] : [`${object} valid`];
 }
 

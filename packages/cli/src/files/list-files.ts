@@ -138,6 +138,9 @@ async function readSortedEntries(folder: string): Promise<readonly Dirent[]> {
 export const isKustomizationName = (name: string): boolean =>
   ['kustomization.yaml', 'kustomization.yml', 'Kustomization'].includes(name);
 
+/** Returns the name of a path for messages. */
+export const displayName = (path: string): string => (path === '-' ? 'stdin' : path);
+
 const leadsToFolder = async (entry: Dirent, path: string): Promise<boolean> =>
   entry.isSymbolicLink() ? isFolder(path) : entry.isDirectory();
 

@@ -3,6 +3,7 @@
 import { marks } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/internal';
 import type { Call } from '../command-line/command.js';
+import { displayName } from '../files/list-files.js';
 import { Problem } from '../problem/problem.js';
 import type { ClusterObjects, LoadedPools } from './cluster-objects.js';
 import { obeysInPlacePools } from './in-place-facts.js';
@@ -71,7 +72,7 @@ export function isClusterWithoutGardener(objects: ClusterObjects): boolean {
 
 const missingFromFiles = ({ flags }: Flags, kind: string, help: string): Problem =>
   new Problem('NO_OBJECT', {
-    where: flags.filename?.join(', ') ?? '',
+    where: (flags.filename ?? []).map(displayName).join(', '),
     detail: `the files contain no ${kind}`,
     help,
   });

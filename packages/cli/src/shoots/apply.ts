@@ -1,10 +1,9 @@
 // Computes the Shoot that `kubectl apply` makes of a stored Shoot and a manifest.
 import type { Shoot } from '@gardener-inplace/api';
 import { isRecord, parseJson, sameContent } from '@gardener-inplace/api/internal';
-import { check } from '@gardener-inplace/api/check';
 import { checkStructure } from '@gardener-inplace/validation';
 import { stringAt } from '../validation/identity.js';
-import { mergeShoot, memberOf } from './three-way-merge.js';
+import { mergeShoot } from './three-way-merge.js';
 
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -50,7 +49,7 @@ export function shootAfterApply(old: unknown, manifest: unknown): unknown {
   if (isEditedCopy) return manifest;
   if (!isWellFormed(old) || !isWellFormed(manifest)) return manifest;
 
-  const applied = applyManifest(dropUnknownFieldsAndStatus(old), manifest);
+  const applied = applyManifest(old, manifest);
   return applied === undefined ? manifest : withManifestPoolsFirst(applied, manifest);
 }
 
@@ -59,28 +58,6 @@ const lastAppliedText = (shoot: unknown): string =>
 
 const isWellFormed = (shoot: unknown): shoot is Shoot =>
   checkStructure('Shoot', shoot, { unknownFields: 'ignore' }).length === 0;
-
-/**
- * Drops the status and unknown fields. A newer Gardener may have written them, and they would count
- * as mistakes of the manifest.
- */
-function dropUnknownFieldsAndStatus({ status: _status, ...stored }: Shoot): Shoot {
-  const copy = structuredClone(stored);
-  for (const { problem, path } of check('Shoot', stored, 'error')) {
-    if (problem !== 'unknown') continue;
-    const names = path.map((step) => String(typeof step === 'object' ? step.key : step));
-    deleteField(copy, names);
-  }
-  return copy;
-}
-
-function deleteField(root: unknown, path: readonly string[]): void {
-  let parent = root;
-  for (const name of path.slice(0, -1)) {
-    parent = Array.isArray(parent) ? parent[Number(name)] : memberOf(parent, name);
-  }
-  if (isRecord(parent)) Reflect.deleteProperty(parent, path.at(-1) ?? '');
-}
 
 /**
  * Moves the pools of the manifest to the front. An error names a pool by its index, which must lead

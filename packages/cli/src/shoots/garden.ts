@@ -12,7 +12,7 @@ import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { applyManifest } from './apply.js';
-import { profileReference } from './profiles.js';
+import { profileFromStatus, profileReference } from './profiles.js';
 import { parseRefusal } from './refusal.js';
 
 /** What the garden's API server says about a manifest. */
@@ -137,12 +137,13 @@ async function fetchProfile({ control, options }: Cluster, shoot: Shoot): Promis
     return requireSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));
   }
 
-  const { status } = await control.get<NamespacedCloudProfile>(
+  const namespaced = await control.get<NamespacedCloudProfile>(
     resources.namespacedCloudProfiles,
     { namespace, name },
     options,
   );
-  if (status?.cloudProfileSpec) return { spec: status.cloudProfileSpec };
+  const spec = namespaced.status?.cloudProfileSpec;
+  if (spec) return profileFromStatus(namespaced, spec);
   throw new Problem('PROFILE_UNKNOWN', {
     where: `namespacedcloudprofile ${namespace}/${name}`,
     detail: 'Gardener has not merged the profile with its parent yet',

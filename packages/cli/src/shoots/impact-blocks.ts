@@ -40,7 +40,7 @@ type NoteLine = Pick<ImpactNote, 'path' | 'detail'>;
 
 /** Formats a table of the pools, followed by one section for each kind of detail. */
 export function impactBlocks(change: ShootChange, isWide: boolean): readonly Block[] {
-  const { pools, errors } = change;
+  const { pools, errors, warnings = [] } = change;
   const refusal = section(
     'The change is not allowed:',
     errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`),
@@ -64,27 +64,29 @@ export function impactBlocks(change: ShootChange, isWide: boolean): readonly Blo
       pools.flatMap(providerLines),
     ),
     ...section('Other changes:', noteLines(pools, listOtherChanges)),
+    ...section('The check is incomplete:', warnings.map((warning) => `  ${warning}`)),
     ...refusal,
   ];
 }
 
 /** Whether the change is allowed, and there is nothing to report about any pool. */
-export const isUntouched = ({ allowed, pools }: ShootChange): boolean =>
-  allowed && pools.every(isPoolUntouched);
+export const isUntouched = ({ allowed, pools, warnings }: ShootChange): boolean =>
+  allowed && warnings === undefined && pools.every(isPoolUntouched);
 
 function isPoolUntouched(pool: PoolChange): boolean {
   if (pool.fate !== 'untouched') return false;
   return listReasons(pool, describeTrigger).length === 0 && listOtherChanges(pool).length === 0;
 }
 
-function poolTable({ pools, errors }: ShootChange): Block {
+function poolTable({ pools, errors, warnings }: ShootChange): Block {
   // An error that belongs to no pool blocks all of them.
   const poolErrors = pools.flatMap(({ blockedBy }) => blockedBy);
   const hasShootError = errors.length > poolErrors.length;
+  const withoutError = warnings === undefined ? 'true' : 'unknown';
 
   const rows = pools.map(({ pool, fate, drains, blockedBy }) => {
-    const isAllowed = blockedBy.length === 0 && !hasShootError;
-    return [pool, fateDescriptions[fate], String(drains), String(isAllowed)];
+    const isRefused = blockedBy.length > 0 || hasShootError;
+    return [pool, fateDescriptions[fate], String(drains), isRefused ? 'false' : withoutError];
   });
   return table(['NAME', 'EFFECT', 'DRAINS', 'ALLOWED'], rows);
 }

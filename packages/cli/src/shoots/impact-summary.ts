@@ -52,6 +52,7 @@ function summaryLines(
     withPool((pool) => hasNote(pool, code));
 
   const refused = titlesOf(shoots.filter((shoot) => !isAllowed(shoot)));
+  const incomplete = titlesOf(shoots.filter(({ answer }) => answer?.warnings !== undefined));
   const shrinking = withPool(({ shrinks }) => shrinks !== undefined);
   const losingFeatures = withPool(({ lostFeatures }) => lostFeatures !== undefined);
   const drained = withPool(({ drains }) => drains);
@@ -61,6 +62,7 @@ function summaryLines(
     ...listIfAny('No effect on the nodes of', untouched),
     ...listIfAny('No longer in the files', removed),
     ...listIfAny('Not allowed or not checked', refused),
+    ...listIfAny('Not checked against a CloudProfile', incomplete),
     ...listIfAny('Machines may be deleted in', shrinking),
     ...listIfAny('Declared features are lost in', losingFeatures),
     ...listIfAny('A taint evicts pods in', withNote('evictsPods')),

@@ -3,13 +3,14 @@ import type { FieldError } from '@gardener-inplace/validation';
 import type { PoolImpact, ShootImpact, ShootReview } from '@gardener-inplace/worker-pool';
 import { type LostFeature, lostFeaturesOf } from '@gardener-inplace/worker-pool/features';
 import { type Block, section } from '../output/block.js';
+import type { Unchecked } from './profiles.js';
 
 export interface PoolChange extends PoolImpact {
   /** The declared features that the nodes lose. Absent if there are none. */
   readonly lostFeatures?: readonly LostFeature[];
 }
 
-export interface ShootChange extends ShootImpact {
+export interface ShootChange extends ShootImpact, Unchecked {
   readonly pools: readonly PoolChange[];
 }
 

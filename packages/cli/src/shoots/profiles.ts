@@ -2,7 +2,8 @@
 // NamespacedCloudProfile with its parent.
 import { isDeepStrictEqual } from 'node:util';
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
-import { checkStructure, mergeCloudProfile } from '@gardener-inplace/validation';
+import { checkStructure, type FieldError, mergeCloudProfile, type ShootJudgement } from '@gardener-inplace/validation';
+import { profileErrors } from '@gardener-inplace/validation/internal';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind, requireStructureAndWarn } from '../files/kinds.js';
@@ -20,14 +21,23 @@ import { readShootsAndProfiles } from './read-shoots.js';
 /** Looks up profiles in the files of a call. A `Problem` names what is missing from them. */
 export interface Profiles {
   /**
-   * Returns the profile that a Shoot refers to. Without `--cloudprofile`, the result is undefined
-   * unless the profile is in the files of the Shoot.
+   * Returns the profile to pass to the judge, which refuses one that the Shoot does not name. That
+   * is the named profile, or else the only one from `--cloudprofile`.
    */
   readonly ofShoot: (shoot: unknown) => CloudProfile | undefined;
   /** Does the same for the parent of a NamespacedCloudProfile. */
   readonly parentOf: (namespaced: unknown) => CloudProfile | undefined;
+  /** Returns the profile that a Shoot names, for an answer that cannot do without it. */
+  readonly requireFor: (shoot: unknown, where: string) => CloudProfile;
   /** Returns the profile of that name from `--cloudprofile`, or without a name the only one. */
   readonly choose: (name: string | undefined) => CloudProfile;
+}
+
+/** What a verdict has left out for lack of a profile. The fields are absent if it is complete. */
+export interface Unchecked {
+  readonly unresolved?: readonly string[];
+  /** The same in words. */
+  readonly warnings?: readonly string[];
 }
 
 /** The profiles in the files of a call. */
@@ -67,6 +77,7 @@ export async function readProfiles(
   return {
     ofShoot: (shoot) => lookUpProfile(catalog, profileReference(shoot)),
     parentOf: (namespaced) => lookUpProfile(catalog, parentReference(namespaced)),
+    requireFor: (shoot, where) => requireNamedProfile(catalog, shoot, where),
     choose: (name) => chooseProfile(catalog, name),
   };
 }
@@ -82,35 +93,24 @@ function findOnlyProfile(
   return withoutParents.length === 1 ? withoutParents[0] : undefined;
 }
 
-/**
- * Finds the profile that a reference names. A single profile from the flag is used even if its name
- * differs.
- */
 function lookUpProfile(catalog: Catalog, reference: Identity): CloudProfile | undefined {
-  const { call, fromFlag, all, onlyProfile } = catalog;
+  const { fromFlag, all, onlyProfile } = catalog;
   const match = findObject(all, reference);
-  if (match !== undefined) {
-    warnOfDifferingCopy(catalog, match, reference);
-    return fromFlag.length > 0 ? requireProfile(catalog, match) : resolveProfile(catalog, match);
-  }
-  if (fromFlag.length === 0) return undefined;
+  if (match === undefined) return onlyProfile && resolveProfile(catalog, onlyProfile);
 
-  const wantedTitle = formatProfileTitle(reference);
-  if (onlyProfile === undefined) {
-    throw profileUnknown(
-      catalog,
-      `${wantedTitle} was not found`,
-      'add it with --cloudprofile, or correct its name',
-    );
-  }
-  if (reference.name !== '') {
-    const usedTitle = formatProfileTitle(identityOf(onlyProfile.value));
-    writeLine(
-      call.stderr,
-      `warning: ${wantedTitle} is named, but ${usedTitle} was given and is used instead; add the right one with --cloudprofile`,
-    );
-  }
-  return requireProfile(catalog, onlyProfile);
+  warnOfDifferingCopy(catalog, match, reference);
+  return fromFlag.length > 0 ? requireProfile(catalog, match) : resolveProfile(catalog, match);
+}
+
+function requireNamedProfile(catalog: Catalog, shoot: unknown, where: string): CloudProfile {
+  const profile = lookUpProfile(catalog, profileReference(shoot));
+  const [error] = profileErrors(shoot, profile);
+  if (profile !== undefined && error === undefined) return profile;
+  throw new Problem('PROFILE_UNKNOWN', {
+    where,
+    detail: error?.detail ?? '',
+    help: "pass the Shoot's profile with --cloudprofile",
+  });
 }
 
 function warnOfDifferingCopy(
@@ -176,7 +176,7 @@ function buildEffectiveProfile(catalog: Catalog, object: FileObject): CloudProfi
   if (parent !== undefined) return mergeCloudProfile(requireProfile(catalog, parent), namespaced);
 
   const spec = namespaced.status?.cloudProfileSpec;
-  return spec && { spec };
+  return spec && profileFromStatus(namespaced, spec);
 }
 
 function profileUnknown({ call, fromFlag }: Catalog, detail: string, help: string): Problem {
@@ -187,6 +187,28 @@ function profileUnknown({ call, fromFlag }: Catalog, detail: string, help: strin
     help,
   });
 }
+
+/** The name and namespace stay, so that the judge can tell which profile this is. */
+export const profileFromStatus = (
+  { metadata }: NamespacedCloudProfile,
+  spec: CloudProfile['spec'],
+): CloudProfile => ({ metadata: { ...metadata, namespace: metadata?.namespace ?? '' }, spec });
+
+/** Adds the flags that help to the errors about a missing or wrong profile. */
+export const withProfileHelp = (errors: readonly FieldError[]): readonly FieldError[] =>
+  errors.map((error) => {
+    if (!error.rule.startsWith('PROFILE-')) return error;
+    const help = isProfileMissing(error)
+      ? 'add --cloudprofile, or --allow-missing-profile to run only the other checks'
+      : 'pass the right one with --cloudprofile';
+    return { ...error, detail: `${error.detail}; ${help}` };
+  });
+
+export const findUnchecked = ({ unresolved, warnings }: ShootJudgement): Unchecked =>
+  warnings === undefined ? {} : { unresolved, warnings };
+
+export const isProfileMissing = ({ rule, params }: FieldError): boolean =>
+  rule.startsWith('PROFILE-') && params['problem'] === 'missing';
 
 /** Returns the identity of the profile that a Shoot refers to. */
 export const profileReference = (shoot: unknown): Identity => ({

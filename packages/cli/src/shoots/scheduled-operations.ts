@@ -1,7 +1,6 @@
 // Describes the operations in a Shoot's maintenance annotation, for the command `next`.
 import { operations, type Shoot } from '@gardener-inplace/api';
 import type { FieldError } from '@gardener-inplace/validation';
-import { runUpdateRules } from '@gardener-inplace/validation/internal';
 import { type PoolFate, type PoolImpact, reviewShoot } from '@gardener-inplace/worker-pool';
 import { operationsIn } from '@gardener-inplace/worker-pool/internal';
 
@@ -30,7 +29,8 @@ export function operationLines(
   // since the server accepted it.
   const old = withAnnotations(shoot, {});
   const scheduled = withAnnotations(shoot, { [operations.maintenanceAnnotation]: names.join(';') });
-  const errors = runUpdateRules(old, scheduled).filter((error) => refusesOperation(shoot, error));
+  const review = reviewShoot({ old, shoot: scheduled }, { now });
+  const errors = review.errors.filter((error) => refusesOperation(shoot, error));
 
   const refusals = [...errors.filter((error) => !isUnknownOperation(error)), ...updateErrors];
   if (refusals.length > 0) {
@@ -47,7 +47,6 @@ export function operationLines(
     ];
   }
 
-  const review = reviewShoot({ old, shoot: scheduled }, { now, unknownFields: 'ignore' });
   const { pools } = review.impact();
   return [
     ...names.map((name) => `${name}: ${describeEffect(name, pools, shoot)}`),

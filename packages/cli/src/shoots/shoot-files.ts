@@ -1,6 +1,5 @@
 // Picks the Shoot that a command is about from its files, and says what such a file leaves open.
 import type { Shoot } from '@gardener-inplace/api';
-import { listed } from '@gardener-inplace/api/internal';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind } from '../files/kinds.js';
@@ -9,7 +8,6 @@ import { Problem } from '../problem/problem.js';
 import { findObject, identityKey, identityOf, stringAt } from '../validation/identity.js';
 
 const maxListedShoots = 20;
-const maxListedFields = 3;
 
 /**
  * Returns the Shoot of that name. Without a name, it returns the only Shoot that fits `-n`.
@@ -93,15 +91,6 @@ export function formatShootName({ value }: FileObject): string {
 
 const formatShootNames = (shoots: readonly FileObject[]): string =>
   shoots.slice(0, maxListedShoots).map(formatShootName).join(', ');
-
-/** Says what a check without a CloudProfile cannot decide. */
-export function missingProfileHelp(unresolvedFields: readonly string[]): string {
-  const advice =
-    'add --cloudprofile to check that the versions, images and machine types are offered';
-  if (unresolvedFields.length === 0) return advice;
-  const fields = listed(unresolvedFields, maxListedFields);
-  return `the server completes ${fields} from the CloudProfile; ${advice}`;
-}
 
 /** Lists the Kubernetes version of a Shoot, then the Kubernetes and image versions of each pool. */
 export function listShootVersions(shoot: Shoot | undefined): readonly string[] {

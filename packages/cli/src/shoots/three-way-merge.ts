@@ -122,7 +122,7 @@ function itemSides(lists: Sides, desired: unknown, mergeKey: MergeKey): Sides {
   };
 }
 
-export const memberOf = (value: unknown, name: string): unknown =>
+const memberOf = (value: unknown, name: string): unknown =>
   isRecord(value) ? own(value, name) : undefined;
 
 const memberNamesOf = (value: unknown): readonly string[] =>

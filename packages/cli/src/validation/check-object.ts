@@ -17,6 +17,7 @@ import {
   validateOperatingSystemConfig,
   validateWorkerResource,
   type JudgeShootOptions,
+  type ValidationOptions,
 } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import {
@@ -26,11 +27,10 @@ import {
   type UncheckedObject,
 } from '../files/kinds.js';
 import { shootAfterApply } from '../shoots/apply.js';
-import type { Profiles } from '../shoots/profiles.js';
+import { findUnchecked, isProfileMissing, type Profiles, type Unchecked, withProfileHelp } from '../shoots/profiles.js';
 import {
   describeAssumedVersions,
   listShootVersions,
-  missingProfileHelp,
 } from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
 import { checkFileModes } from './node-config.js';
@@ -40,7 +40,9 @@ export interface ObjectCheck {
   /** How far the check went. It is `structure` if the rules need an object that is missing. */
   readonly depth: 'nothing' | 'structure' | 'rules';
   readonly errors: readonly FieldError[];
-  /** What was not checked, and why. */
+  /** What was left out for lack of a profile. */
+  readonly unchecked?: Unchecked;
+  /** What was skipped or assumed. */
   readonly note?: string | undefined;
   /** What is allowed, but probably not intended. */
   readonly warnings?: readonly string[];
@@ -52,20 +54,19 @@ interface RuleInput {
   readonly old: unknown;
   /** The parent of a NamespacedCloudProfile, if it is in the files. */
   readonly parent: CloudProfile | undefined;
-  readonly options: JudgeShootOptions;
+  readonly options: ValidationOptions;
 }
 
-/** Applies the rules of one kind. Returns undefined if they need an object that is missing. */
-type Rules = (input: RuleInput) => readonly FieldError[] | undefined;
+/** Applies the rules of one kind. */
+type Rules = (input: RuleInput) => readonly FieldError[];
 
 const rulesByKind: Partial<Readonly<Record<CheckedKind, Rules>>> = {
   CloudProfile: ({ object, old, options }) =>
     validateCloudProfile(object as CloudProfile, { ...options, old: old as CloudProfile }),
   NamespacedCloudProfile: ({ object, old, parent, options }) => {
-    if (parent === undefined) return undefined;
     const profile = object as NamespacedCloudProfile;
     return validateNamespacedCloudProfile(
-      { profile, parent, ...oldIfAny(old as NamespacedCloudProfile) },
+      { profile, parent: parent as CloudProfile, ...oldIfAny(old as NamespacedCloudProfile) },
       options,
     );
   },
@@ -100,17 +101,18 @@ export function checkObject(
 
   const rules = rulesByKind[kind];
   const parent = kind === 'NamespacedCloudProfile' ? profiles?.parentOf(object) : undefined;
-  const errors = rules === undefined ? [] : rules({ object, old, parent, options });
-  if (errors === undefined) {
-    const note = 'only the structure is checked; its parent is needed too (--cloudprofile)';
-    return { depth: 'structure', errors: [], note };
+  const { allowMissingProfile, ...ruleOptions } = options;
+  const errors = rules === undefined ? [] : rules({ object, old, parent, options: ruleOptions });
+  if (allowMissingProfile && errors.some(isProfileMissing)) {
+    const unchecked = { unresolved: ['spec'], warnings: ['not checked against its parent: spec'] };
+    return { depth: 'structure', errors: [], unchecked };
   }
 
   const warnings =
     kind === 'MachineDeployment'
       ? deploymentDrainWarnings(object as unknown as MachineDeployment)
       : [];
-  return { depth: 'rules', errors, warnings };
+  return { depth: 'rules', errors: withProfileHelp(errors), warnings };
 }
 
 /** Whether a kind has rules, which may need the whole old object to judge a change. */
@@ -133,11 +135,9 @@ function checkShoot(
 ): ObjectCheck {
   const review = reviewShoot({ old, shoot: shootAfterApply(old, object), cloudProfile }, options);
   const warnings = review.allowed ? poolDrainWarnings(review.shoot) : [];
-  const note =
-    review.allowed && cloudProfile === undefined
-      ? missingProfileHelp(review.unresolved)
-      : describeAssumedVersions(old as Shoot | undefined, listShootVersions(review.old));
-  return { depth: 'rules', errors: review.errors, warnings, note };
+  const note = describeAssumedVersions(old as Shoot | undefined, listShootVersions(review.old));
+  const errors = withProfileHelp(review.errors);
+  return { depth: 'rules', errors, unchecked: findUnchecked(review), warnings, note };
 }
 
 /** Returns `{ old }` for an update, and leaves the key out for a creation. */

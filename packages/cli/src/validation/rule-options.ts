@@ -17,6 +17,7 @@ export function ruleOptions(call: Call): JudgeShootOptions {
     vocabulary: parseVocabulary(call),
     now: nowOf(call),
     strict: call.flags.strict ?? false,
+    allowMissingProfile: call.flags['allow-missing-profile'] ?? false,
   };
 }
 
