@@ -12,6 +12,7 @@ export const profile = (name = 'metal') => ({
   kind: 'CloudProfile',
   metadata: { name },
   spec: {
+    type: 'metal',
     kubernetes: { versions: [{ version: '1.33.4' }, { version: '1.34.2' }] },
     machineImages: [
       {
@@ -37,8 +38,10 @@ export const shoot = (spec: object = {}, pool: object = {}) => ({
   metadata: { name: 'shop', namespace: 'garden-dev' },
   spec: {
     cloudProfile: { name: 'metal' },
+    region: 'west',
     kubernetes: { version: '1.33.4' },
     provider: {
+      type: 'metal',
       workers: [
         {
           name: 'a',

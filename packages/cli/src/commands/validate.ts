@@ -219,7 +219,12 @@ function noteUncheckedParts({ flags, stderr }: Call, reports: readonly ObjectRep
   }
 }
 
-function formatObjectReport({ object, errors, checked, warnings }: ObjectReport): readonly string[] {
+function formatObjectReport({
+  object,
+  errors,
+  checked,
+  warnings,
+}: ObjectReport): readonly string[] {
   if (errors.length > 0) {
     return errors.map(
       ({ where, field, detail, rule }) => `${where}: ${field}: ${detail} (${rule})`,

@@ -2,11 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { decodeText, streamAsUtf8, TextError } from '@gardener-inplace/kube-runtime/internal';
 import { Problem } from '../problem/problem.js';
-import {
-  type FileSource,
-  type ListedFile,
-  unreadableFileProblem,
-} from './list-files.js';
+import { type FileSource, type ListedFile, unreadableFileProblem } from './list-files.js';
 import { mebibyte, requireRoomToParse } from './memory.js';
 
 /** A file, or a part of one, with its text. */

@@ -12,7 +12,7 @@ type Flags = Pick<Call, 'flags'>;
 
 const howToSavePools = 'save the cluster with `kubectl get inplacepools,nodes,pods,pdb -A -o json`';
 const whereNodesAre =
-  "add `kubectl get nodes,pods,pdb -A -o json` from the cluster that has the nodes, with another -f";
+  'add `kubectl get nodes,pods,pdb -A -o json` from the cluster that has the nodes, with another -f';
 const whereMachinesAre =
   'add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
 
@@ -44,7 +44,8 @@ export function requirePools(call: Flags, { pools, objects }: LoadedPools): void
     const help = 'check the namespace (-n) and the context (--context)';
     throw missingFromCluster('no in-place pools were found', help);
   }
-  if (isClusterWithoutGardener(objects)) throw missingFromFiles(call, 'InPlacePool', howToSavePools);
+  if (isClusterWithoutGardener(objects))
+    throw missingFromFiles(call, 'InPlacePool', howToSavePools);
 
   const help = `${whereMachinesAre}; without Gardener, ${howToSavePools}`;
   throw missingFromFiles(call, 'MachineDeployment of an in-place pool', help);

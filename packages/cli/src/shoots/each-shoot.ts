@@ -3,7 +3,12 @@ import { groupBy } from '@gardener-inplace/api/internal';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
-import { findKindError, hasLostKind, requireObjectsOfKind, structureProblem } from '../files/kinds.js';
+import {
+  findKindError,
+  hasLostKind,
+  requireObjectsOfKind,
+  structureProblem,
+} from '../files/kinds.js';
 import { readWantedObjects } from '../files/read-objects.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';

@@ -64,7 +64,10 @@ export function impactBlocks(change: ShootChange, isWide: boolean): readonly Blo
       pools.flatMap(providerLines),
     ),
     ...section('Other changes:', noteLines(pools, listOtherChanges)),
-    ...section('The check is incomplete:', warnings.map((warning) => `  ${warning}`)),
+    ...section(
+      'The check is incomplete:',
+      warnings.map((warning) => `  ${warning}`),
+    ),
     ...refusal,
   ];
 }

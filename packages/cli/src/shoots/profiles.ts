@@ -2,7 +2,12 @@
 // NamespacedCloudProfile with its parent.
 import { isDeepStrictEqual } from 'node:util';
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
-import { checkStructure, type FieldError, mergeCloudProfile, type ShootJudgement } from '@gardener-inplace/validation';
+import {
+  checkStructure,
+  type FieldError,
+  mergeCloudProfile,
+  type ShootJudgement,
+} from '@gardener-inplace/validation';
 import { profileErrors } from '@gardener-inplace/validation/internal';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
@@ -191,7 +196,7 @@ function profileUnknown({ call, fromFlag }: Catalog, detail: string, help: strin
 /** The name and namespace stay, so that the judge can tell which profile this is. */
 export const profileFromStatus = (
   { metadata }: NamespacedCloudProfile,
-  spec: CloudProfile['spec'],
+  spec: NonNullable<CloudProfile['spec']>,
 ): CloudProfile => ({ metadata: { ...metadata, namespace: metadata?.namespace ?? '' }, spec });
 
 /** Adds the flags that help to the errors about a missing or wrong profile. */

@@ -27,11 +27,14 @@ import {
   type UncheckedObject,
 } from '../files/kinds.js';
 import { shootAfterApply } from '../shoots/apply.js';
-import { findUnchecked, isProfileMissing, type Profiles, type Unchecked, withProfileHelp } from '../shoots/profiles.js';
 import {
-  describeAssumedVersions,
-  listShootVersions,
-} from '../shoots/shoot-files.js';
+  findUnchecked,
+  isProfileMissing,
+  type Profiles,
+  type Unchecked,
+  withProfileHelp,
+} from '../shoots/profiles.js';
+import { describeAssumedVersions, listShootVersions } from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
 import { checkFileModes } from './node-config.js';
 

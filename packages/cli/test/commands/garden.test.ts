@@ -67,6 +67,13 @@ describe('impact with a garden', () => {
     });
   });
 
+  it('reads the profile for --strict, whose rules the server does not apply', async () => {
+    const words = ['impact', '-f', [shoot()], '--strict'];
+    const { code, requests } = await withGarden([stored, stored, profile()], ...words);
+    expect([code, requests[2]?.line]).toEqual([0, expect.stringContaining('cloudprofiles/metal')]);
+    expect(await withGarden([stored, stored], ...words)).toMatchObject({ code: 1, stdout: '' });
+  });
+
   it('sends a strict dry run that keeps what Gardener assigned, and nothing else', async () => {
     const { line = '', body = '' } = (await impact(stored, stored)).requests[1] ?? {};
     expect(line).toMatch(

@@ -57,14 +57,6 @@ describe('impact', () => {
     expect(stdout).toMatch(/^  spec\.provider\.workers\[0\]\.machine\.type: .* \(V-SHOOT-06\)$/m);
   });
 
-  it('says what is left unchecked without a CloudProfile', async () => {
-    expect(
-      (await withFixtures(['impact', '--old', 'shoot.yaml', '--new', 'shoot-next.yaml'])).stderr,
-    ).toBe(
-      'note: add --cloudprofile to check that the versions, images and machine types are offered\n',
-    );
-  });
-
   it('needs both sides', async () => {
     expect((await withFixtures(['impact', '--old', 'shoot.yaml'])).stderr).toBe(
       lines(

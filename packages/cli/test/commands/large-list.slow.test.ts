@@ -10,5 +10,6 @@ it('validates a list that is longer than a call takes arguments', async () => {
   const items = stdin.replaceAll(/\b0\b/g, '{"kind":"A"}');
   const { code, stdout, stderr } = await runCommand(['validate', '-f', '-'], { stdin: items });
   expect(stderr.split('\n')[0]).toMatch(/^note: stdin:1: a\/<unnamed>: this kind is not checked$/);
-  expect([code, stdout]).toEqual([0, '']);
+  expect([code, stdout]).toEqual([1, '']);
+  expect(stderr).toContain('the files contain no object of a kind that is checked');
 });

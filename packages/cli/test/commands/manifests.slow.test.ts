@@ -180,7 +180,7 @@ describe('several Shoots', () => {
     ],
   ])('impact names %s', async (_, old, changed, said) => {
     const { code, stdout, stderr } = await withFiles('impact', '--old', { folder: old }, '--new', {
-      folder: changed,
+      folder: [...changed, profile()],
     });
     expect([code, stderr + stdout]).toEqual([0, expect.stringMatching(said)]);
   });
@@ -301,18 +301,18 @@ describe('profiles', () => {
       'its parent, CloudProfile metal, with a second',
     ],
     [
-      'not replaced by the parent in silence',
+      'not replaced by the parent',
       onLonger,
       [profile()],
       1,
-      'warning: NamespacedCloudProfile longer is named',
+      'so it cannot be checked against CloudProfile metal',
     ],
     [
-      'used under another name with a warning',
+      'not used under another name',
       shoot(),
       [profile('aws')],
-      0,
-      'CloudProfile metal is named, but CloudProfile aws was given',
+      1,
+      'the Shoot uses CloudProfile metal, so it cannot be checked against CloudProfile aws',
     ],
     [
       'not guessed among several',
@@ -382,7 +382,7 @@ describe('the kind of an object', () => {
     ['cluster.x-k8s.io/v1beta1', 'Machine'],
     ['core.gardener.cloud/v1beta1', 'Seed'],
   ])('is left alone for %s %s', async (apiVersion, kind) => {
-    expect(await withFiles('validate', [{ apiVersion, kind }])).toMatchObject({
+    expect(await withFiles('validate', [{ apiVersion, kind }, profile()])).toMatchObject({
       code: 0,
       stderr: expect.stringContaining('not checked'),
     });
@@ -400,6 +400,7 @@ describe('files that hold only a part', () => {
       { apiVersion: 'machine.sapcloud.io/v1alpha1', kind, name: uid, uid, controller: true },
     ],
   });
+  const node = { kind: 'Node', metadata: { name: 'rack-1' } };
   const seed = [
     {
       kind: 'MachineDeployment',
@@ -429,10 +430,10 @@ describe('files that hold only a part', () => {
   ];
 
   it.each([
-    ['plan', [shoot()], 'no MachineDeployment'],
-    ['simulate', seed.slice(0, 1), 'no MachineSet'],
-    ['status', seed, 'no Node for rack-7'],
-    ['lint', seed, 'no Node.'],
+    ['plan', [shoot(), node], 'no MachineDeployment'],
+    ['simulate', [...seed.slice(0, 1), node], 'no MachineSet'],
+    ['status', [...seed, node], 'no Node for rack-7'],
+    ['lint', seed, 'no Node ('],
   ])('make %s name what is missing', async (command, objects, missing) => {
     expect((await withFiles(command, '-f', objects)).stderr).toContain(
       `the files contain ${missing}`,
@@ -440,7 +441,7 @@ describe('files that hold only a part', () => {
   });
 
   it('still show the names of the nodes', async () => {
-    expect((await withFiles('status', '-f', seed)).stdout).toMatch(
+    expect((await withFiles('status', '-f', [...seed, node])).stdout).toMatch(
       /^rack-7 [^]*: rack-7\n +the Node object rack-7 was not found; if this lasts, check the status of the Machine$/m,
     );
   });
@@ -469,7 +470,7 @@ describe('next', () => {
   it('needs the profile of a file', async () => {
     expect(await withFiles('next', '-f', [shoot()])).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining('--cloudprofile FILE is missing'),
+      stderr: expect.stringContaining('CloudProfile metal was not found'),
     });
   });
 });

@@ -148,9 +148,9 @@ describe('status', () => {
 
   it('says where there is no pool', async () => {
     expect(await landscape.inplace('status', '-n', 'elsewhere')).toEqual({
-      code: 0,
+      code: 1,
       stdout: '',
-      stderr: 'No in-place pools found.\n',
+      stderr: expect.stringContaining('error: no in-place pools were found (NO_OBJECT)'),
     });
   });
 

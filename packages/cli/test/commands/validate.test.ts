@@ -30,7 +30,8 @@ describe('validate', () => {
   });
 
   it('takes files as arguments too', async () => {
-    expect((await withFixtures(['validate', 'shoot.yaml'])).stdout).toBe('shoot/demo valid\n');
+    const { stdout } = await withFixtures(['validate', 'shoot.yaml', 'cloudprofile.yaml']);
+    expect(stdout).toBe(lines('shoot/demo valid', 'cloudprofile/metal valid'));
   });
 
   it('allows the next minor with an image that can be reached', async () => {
@@ -58,6 +59,7 @@ describe('validate', () => {
       'shoot-skipping.yaml',
       '--old',
       'shoot.yaml',
+      '--allow-missing-profile',
     ]);
     expect(code).toBe(1);
     expect(stderr).toBe('');
@@ -78,6 +80,7 @@ describe('validate', () => {
       'shoot-skipping.yaml',
       '--old',
       'shoot.yaml',
+      '--allow-missing-profile',
       '-o',
       'json',
     ]);
@@ -111,7 +114,6 @@ describe('validate', () => {
 
   it('looks at what the CloudProfile offers when there is one', async () => {
     const words = ['validate', '-f', 'shoot-unknown-image.yaml', '--old', 'shoot.yaml'];
-    expect((await withFixtures(words)).code).toBe(0);
     const { code, stdout } = await withFixtures([...words, '--cloudprofile', 'cloudprofile.yaml']);
     expect(code).toBe(1);
     expect(stdout).toContain('spec.provider.workers[0].machine.image');
@@ -134,24 +136,34 @@ describe('validate', () => {
   it('says of which kinds it knows nothing', async () => {
     expect(
       await withFixtures(['validate', '-f', '-'], {
-        stdin: 'kind: Service\nmetadata: {name: web}\n',
+        stdin:
+          'kind: Node\napiVersion: v1\nmetadata: {name: a}\n---\nkind: Service\nmetadata: {name: web}\n',
       }),
     ).toEqual({
       code: 0,
-      stdout: '',
-      stderr: 'note: stdin:1: service/web: this kind is not checked\n',
+      stdout: 'node/a valid\n',
+      stderr: 'note: stdin:5: service/web: this kind is not checked\n',
     });
   });
 
   it('says when the old file has an object that the new one lacks', async () => {
-    const { stderr } = await withFixtures([
-      'validate',
-      '-f',
-      'cloudprofile.yaml',
-      '--old',
-      'shoot.yaml',
-    ]);
-    expect(stderr).toContain('note: shoot.yaml:1: shoot/demo: no file has the new object\n');
+    const { stderr } = await withFixtures(['validate', '-f', 'cloudprofile.yaml', '--old', '-'], {
+      stdin: 'kind: Shoot\nmetadata: {name: demo}\n---\nkind: CloudProfile\nmetadata: {name: aws}',
+    });
+    expect(stderr).toContain('note: stdin:1: shoot/demo: no file has the new object\n');
+  });
+
+  it.each([
+    ['only other kinds', 'kind: Service', 'the old files contain no Shoot (WRONG_KIND)'],
+    ['a Shoot without its kind', 'metadata: {name: demo}\nspec: {}', 'must be set'],
+    ['a misspelt kind', 'kind: Sohot', 'did you mean Shoot?'],
+  ])('does not take an update for a creation if --old has %s', async (_title, stdin, message) => {
+    const words = ['validate', 'shoot.yaml', '--cloudprofile', 'cloudprofile.yaml', '--old', '-'];
+    expect(await withFixtures(words, { stdin })).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining(message),
+    });
   });
 
   it('needs a file', async () => {

@@ -129,8 +129,7 @@ it.each([
   [[workers], 'Node'],
   [[plainNode('w1', workers, 'outdated')], 'InPlacePool'],
 ])('says what the files lack', async (items, kind) => {
-  const note = `note: the files contain no ${kind}. Save the cluster with \`kubectl get inplacepools,nodes,pods,pdb -A -o json\``;
-  expect((await fromFiles('status', items)).stderr).toContain(note);
+  expect((await fromFiles('status', items)).stderr).toContain(`the files contain no ${kind} (`);
 });
 
 it('forecasts a pool after the control plane that it waits for', async () => {
