@@ -12,6 +12,7 @@ import { writeLine } from '../output/sanitize.js';
 import { wayBackBlocks } from '../output/way-back.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { loadPlannablePools, printVisibilityNotes } from '../pools/load-pools.js';
+import { requirePools } from '../pools/missing-objects.js';
 import type { PoolPlan, ReportedPool } from '../pools/pool.js';
 import { nowOf } from '../run-options.js';
 
@@ -27,6 +28,7 @@ export async function execute(call: Call): Promise<void> {
   const now = nowOf(call);
   const loaded = narrowPools(await loadPlannablePools(call), call.names?.[0]);
   printVisibilityNotes(call, loaded);
+  requirePools(call, loaded);
 
   const reports = reportPools(call, loaded, policy, now);
   const plans: PlannedPool[] = [];

@@ -34,8 +34,8 @@ export async function execute(call: Call): Promise<void> {
   const minutesPerNode = parseMinutesPerNode(call);
   const policy = await readPolicy(call);
   const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.names?.[0]);
-  requirePools(call, loaded);
   printVisibilityNotes(call, loaded);
+  requirePools(call, loaded);
 
   const assumptions = { now, ...(minutesPerNode !== undefined && { minutesPerNode }) };
   const pools = forecastPools(call, loaded, policy, assumptions);

@@ -39,9 +39,10 @@ export async function execute(call: Call): Promise<void> {
 
   const { loaded, problem } = await loadOrAwaitPools(call, policy);
   const answer = buildStatusAnswer(call, loaded, policy, await contextName(call));
-  if (problem === undefined && findOtherPools(loaded).length === 0) requirePools(call, loaded);
 
   printVisibilityNotes(call, loaded);
+  if (problem === undefined && findOtherPools(loaded).length === 0) requirePools(call, loaded);
+
   // A list of names has no place for the pools that are not updated in place.
   if (format === 'name') {
     for (const line of otherPoolLines(findOtherPools(loaded))) writeLine(call.stderr, line);

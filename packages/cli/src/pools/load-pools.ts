@@ -20,7 +20,6 @@ import {
   describeMissingNodes,
   isClusterWithoutGardener,
   requireNodes,
-  requirePools,
   requireWholePools,
 } from './missing-objects.js';
 import { findStrandedNodes } from './stranded-nodes.js';
@@ -59,10 +58,10 @@ export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
 
   const plannable = { ...loaded, pools: loaded.pools.filter((pool) => 'plan' in pool) };
   reportGaps(call, plannable);
-  requirePools(call, plannable);
 
   const skippedNames = loaded.pools.filter((pool) => !('plan' in pool)).map(({ name }) => name);
-  if (skippedNames.length > 0 && call.positionals.length === 0) {
+  const skipsOnlySome = skippedNames.length > 0 && plannable.pools.length > 0;
+  if (skipsOnlySome && call.positionals.length === 0) {
     writeLine(
       call.stderr,
       `note: skipping ${listed(skippedNames)}, whose machines are not visible`,
