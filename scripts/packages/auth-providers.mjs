@@ -58,8 +58,8 @@ const kubeconfig = (server, user) =>
   });
 
 /**
- * Lets the installed plugin log in to a cluster of one node with each `auth-provider`. The library
- * for them must be loaded only then.
+ * Lets the installed plugin log in to an empty cluster with each `auth-provider`. The library for
+ * them must be loaded only then.
  * @param {(
  *   ...args: string[]
  * ) => Promise<{ ok: boolean, stderr: string, loaded: Set<string> }>} runPlugin
@@ -72,9 +72,7 @@ export const checkAuthProviders = async (runPlugin, folder) => {
     const isIssuer = request.url.startsWith('/issuer');
     if (!isIssuer) sent.add(request.headers.authorization ?? 'no token');
     response.writeHead(isIssuer ? 404 : 200, { 'content-type': 'application/json' });
-    const isNodeList = /^\/api\/v1\/nodes(\?|$)/.test(request.url);
-    const items = isNodeList ? [{ metadata: { name: 'node-1' } }] : [];
-    response.end(JSON.stringify({ metadata: { resourceVersion: '1' }, items }));
+    response.end(JSON.stringify({ metadata: { resourceVersion: '1' }, items: [] }));
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = `http://127.0.0.1:${server.address().port}`;

@@ -64,7 +64,7 @@ it('does not take a cluster with nodes for a garden, and asks it nothing about G
   garden.cluster.onRequest(({ resource }) => {
     asked.add(resource);
   });
-  expect((await garden.inplace('status')).stderr).toContain('no in-place pools were found');
+  expect(await garden.inplace('status')).toMatchObject({ code: 0 });
   expect((await garden.inplace('hold', 'gpu-2')).stderr).toContain('(NODE_UNKNOWN)');
   expect(asked).toContain('nodes');
   expect(asked).not.toContain('cloudprofiles');

@@ -75,7 +75,8 @@ async function readNodes(call: Call, { loaded }: PoolsOrRefusal): Promise<readon
     const { nodes } = await loadNodes(call);
     return nodes;
   }
-  requireNodes(call, loaded.objects);
+  // An empty list is a server's whole answer, as for `kubectl get`. Files may be incomplete.
+  if (call.flags.filename !== undefined) requireNodes(call, loaded.objects);
   return loaded.objects.nodes;
 }
 
@@ -98,6 +99,8 @@ async function describeAllClear(
   pools: PoolsOrRefusal,
   nodes: readonly Node[],
 ): Promise<Block> {
+  if (nodes.length === 0) return ['The cluster has no nodes, so nothing was checked.'];
+
   const problems = [...(await findPoolProblems(call, pools))];
 
   // If the pools report a problem, their report is taken to cover the failed nodes.

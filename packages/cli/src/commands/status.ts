@@ -28,6 +28,8 @@ import { contextName, historyPage } from '../timeline/pools.js';
 /** With more nodes than this, a terminal or a watch gets a summary. */
 const maxListedNodes = 100;
 
+const noPoolsMessage = 'No in-place pools found.';
+
 /** Moves the cursor to the top left corner, and erases everything after it. */
 const clearScreen = '\u001B[H\u001B[J';
 
@@ -41,7 +43,7 @@ export async function execute(call: Call): Promise<void> {
   const answer = buildStatusAnswer(call, loaded, policy, await contextName(call));
 
   printVisibilityNotes(call, loaded);
-  if (problem === undefined && findOtherPools(loaded).length === 0) requirePools(call, loaded);
+  if (problem === undefined && loaded.pools.length === 0) reportNoPools(call, loaded);
 
   // A list of names has no place for the pools that are not updated in place.
   if (format === 'name') {
@@ -49,6 +51,13 @@ export async function execute(call: Call): Promise<void> {
   }
   print(call, answer);
   if (problem !== undefined) throw problem;
+}
+
+/** An empty list is a server's whole answer, as for `kubectl get`. Files may be incomplete. */
+function reportNoPools(call: Call, loaded: LoadedPools): void {
+  const hasOtherPools = findOtherPools(loaded).length > 0;
+  if (call.flags.filename !== undefined && !hasOtherPools) requirePools(call, loaded);
+  writeLine(call.stderr, noPoolsMessage);
 }
 
 function checkFlags({ flags }: Call): void {
@@ -175,7 +184,7 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
       const isFirst = previousText === undefined;
       if (isFirst) {
         printVisibilityNotes(call, loaded);
-        if (text === '') writeLine(call.stderr, 'No in-place pools found.');
+        if (text === '') writeLine(call.stderr, noPoolsMessage);
       }
 
       if (view !== undefined) {

@@ -148,9 +148,9 @@ describe('status', () => {
 
   it('says where there is no pool', async () => {
     expect(await landscape.inplace('status', '-n', 'elsewhere')).toEqual({
-      code: 1,
+      code: 0,
       stdout: '',
-      stderr: expect.stringContaining('error: no in-place pools were found (NO_OBJECT)'),
+      stderr: 'No in-place pools found.\n',
     });
   });
 

@@ -112,7 +112,7 @@ describe('a cluster', () => {
   afterAll(() => landscape.stop());
 
   it.each([
-    ...aboutNodes,
+    ...aboutNodes.filter((command) => command !== 'status' && command !== 'lint'),
     'status --wait',
     'select --all --yes',
     'select a --yes',
@@ -133,7 +133,13 @@ describe('a cluster', () => {
   });
 
   it.each([
-    ['status', 1],
+    ['status', { stdout: '', stderr: 'No in-place pools found.\n' }],
+    ['lint', { stdout: 'The cluster has no nodes, so nothing was checked.\n', stderr: '' }],
+  ])('without any object makes %s say so', async (command, output) => {
+    expect(await landscape.inplace(command)).toEqual({ code: 0, ...output });
+  });
+
+  it.each([
     ['plan', 1],
     ['simulate', 1],
     ['select --all --yes', 1],
