@@ -7,12 +7,7 @@ import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import {
-  type ClusterObjects,
-  hasVolumeClaims,
-  type LoadedPools,
-  type NeededPods,
-} from './cluster-objects.js';
+import { hasVolumeClaims, type LoadedPools, type NeededPods } from './cluster-objects.js';
 import { membersOf } from './find-node.js';
 import { obeysInPlacePools } from './in-place-facts.js';
 import { buildPools } from './kinds/kinds.js';

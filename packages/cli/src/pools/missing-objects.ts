@@ -1,5 +1,5 @@
-// Refuses files and clusters that lack what a command is about, and says how to export it. An answer
-// about no objects would look like an all-clear.
+// Refuses files and clusters that lack what a command is about, and says how to export it. An
+// answer about no objects would look like an all-clear.
 import { marks } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/internal';
 import type { Call } from '../command-line/command.js';
@@ -44,8 +44,9 @@ export function requirePools(call: Flags, { pools, objects }: LoadedPools): void
     const help = 'check the namespace (-n) and the context (--context)';
     throw missingFromCluster('no in-place pools were found', help);
   }
-  if (isClusterWithoutGardener(objects))
+  if (isClusterWithoutGardener(objects)) {
     throw missingFromFiles(call, 'InPlacePool', howToSavePools);
+  }
 
   const help = `${whereMachinesAre}; without Gardener, ${howToSavePools}`;
   throw missingFromFiles(call, 'MachineDeployment of an in-place pool', help);
