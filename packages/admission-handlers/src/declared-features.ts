@@ -30,7 +30,7 @@ interface HandlerInput extends Omit<DeclaredFeaturesHandlerOptions, 'nodes'> {
  * Names the feature gates that are probably typos of gates that the handlers read. Gates that they
  * don't read are ignored.
  */
-export function featureGateWarnings(featureGates: unknown): readonly string[] {
+export function misspeltGates(featureGates: unknown): readonly string[] {
   const ofFeatures = forVersion('latest').features.flatMap(
     ({ requirements }) => requirements.featureGates ?? [],
   );
@@ -80,7 +80,7 @@ export function declaredFeaturesHandler(options: HandlerInput): Handler {
 
 /** Throws at startup what would otherwise fail every request. */
 function requireServer(server: Component): void {
-  const [typo] = featureGateWarnings(server.featureGates);
+  const [typo] = misspeltGates(server.featureGates);
   if (typo !== undefined) throw new TypeError(typo);
   admit({ operation: 'CREATE', resource: 'pods' }, { nodes: new Map() }, server);
   releaseOf(server.version);

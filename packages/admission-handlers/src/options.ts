@@ -1,4 +1,4 @@
-import { nearMisses, requireKnownKeys, requireTime } from '@gardener-inplace/api/internal';
+import { requireKnownKeys, requireTime } from '@gardener-inplace/api/internal';
 import type { JudgeShootOptions, ShootRule, ValidationOptions } from '@gardener-inplace/validation';
 import { requireKnownOptions } from '@gardener-inplace/validation/internal';
 
@@ -14,12 +14,6 @@ type OptionNames = readonly (keyof ShootOptions)[];
 /** Custom rules are about Shoots, so no other handler takes them. */
 const commonOptionNames: OptionNames = ['now', 'featureGates', 'vocabulary', 'strict'];
 export const shootOptionNames: OptionNames = [...commonOptionNames, 'rules'];
-
-/** A misspelt option would be dropped, and a change admitted that it was meant to refuse. */
-export function refuseNearMisses(options: unknown, known: readonly string[]): void {
-  const [misspelt] = nearMisses(options, known, 'option');
-  if (misspelt !== undefined) throw new TypeError(misspelt);
-}
 
 export function requireFunction(name: string, value: unknown): void {
   if (typeof value !== 'function') {

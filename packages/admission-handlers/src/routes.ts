@@ -3,6 +3,7 @@ import {
   type ClusterNodes,
   extenderFilter,
   type ExtenderArgs,
+  preFilter,
   type Scheduler,
 } from '@gardener-inplace/declared-features';
 import { nestingProblem } from './nesting.js';
@@ -39,16 +40,20 @@ export const reviewRoute =
  * The scheduler extender's filter verb. Responds with 503 until the node cache has synced, so that
  * the scheduler retries soon. Rejecting unknown nodes instead would leave the pod pending for
  * minutes.
+ *
+ * @throws TypeError if an option or a gate of `scheduler` is misspelt.
  */
-export const extenderRoute =
-  (
-    scheduler: Scheduler,
-    nodes?: Pick<ClusterNodes<Input<Node>>, 'get'>,
-    isReady: () => boolean = () => true,
-  ): Route =>
-  (body) => {
+export function extenderRoute(
+  scheduler: Scheduler,
+  nodes?: Pick<ClusterNodes<Input<Node>>, 'get'>,
+  isReady: () => boolean = () => true,
+): Route {
+  // A mistake must stop the program at its start, not fail every request.
+  preFilter({ spec: { containers: [] } }, scheduler);
+  return (body) => {
     const problem = nestingProblem(body, 'the body');
     if (problem !== undefined) return { code: 400, body: { error: problem } };
     if (!isReady()) return { code: 503, body: { error: 'the nodes are not known yet' } };
     return { code: 200, body: extenderFilter(body as ExtenderArgs, scheduler, nodes) };
   };
+}

@@ -4,12 +4,13 @@ import {
   answerReview,
   cloudProfileHandler,
   declaredFeaturesHandler,
+  extenderRoute,
   type Handler,
   machineDeploymentHandler,
   namespacedCloudProfileHandler,
   shootHandler,
 } from '../src/index.js';
-import { featureGateWarnings } from '../src/declared-features.js';
+import { misspeltGates } from '../src/declared-features.js';
 import { cloudProfile, request, review, shoot } from './objects.js';
 
 const cloudProfileOf = () => cloudProfile;
@@ -92,6 +93,10 @@ describe('a mistake in the options', () => {
       () => shootHandler({ cloudProfileOf, allowMissingProfile: true } as never),
       'unknown option "allowMissingProfile"',
     ],
+    [
+      () => extenderRoute({ ...server, featureGates: { NodeDeclaredFeature: true } }),
+      'did you mean "NodeDeclaredFeatures"?',
+    ],
     [() => shootHandler(undefined as never), '"cloudProfileOf" is required'],
     [() => cloudProfileHandler({ strict: true } as never), '"optionsOf" must be a function'],
     [() => namespacedCloudProfileHandler(undefined as never), '"parentOf" is required'],
@@ -161,7 +166,7 @@ describe('a misspelt feature gate', () => {
     ['InPlaceNodeUpdates', 0],
     ['InPlacePodVerticalScaling', 0],
   ])('%s gives %i warnings', (gate, count) => {
-    expect(featureGateWarnings({ [gate]: true })).toEqual(
+    expect(misspeltGates({ [gate]: true })).toEqual(
       Array.from({ length: count }, () => expect.stringContaining(`"${gate}"`)),
     );
   });

@@ -1,4 +1,4 @@
-import { featureGateWarnings } from '@gardener-inplace/admission-handlers/internal';
+import { misspeltGates } from '@gardener-inplace/admission-handlers/internal';
 import { parseVersion } from '@gardener-inplace/api';
 import {
   type ConfigProblem,
@@ -112,7 +112,7 @@ export const versionProblems = (path: string, version: unknown): readonly Config
 
 /** The gate that was meant would keep its default, and so might turn off a check. */
 export const gateProblems = (path: string, featureGates: unknown): readonly ConfigProblem[] =>
-  featureGateWarnings(featureGates).map((detail) => ({ path, detail, help: 'correct the name' }));
+  misspeltGates(featureGates).map((detail) => ({ path, detail, help: 'correct the name' }));
 
 export const defaultPorts = { port: 9443, probePort: 8081 };
 

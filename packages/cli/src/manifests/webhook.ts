@@ -27,7 +27,6 @@ const unreachableWarning =
 /** Generates the objects that install the webhook, and warns if it may be unreachable. */
 export async function generateWebhook(call: Call): Promise<readonly Manifest[]> {
   const { webhookManifests } = await import('@gardener-inplace/admission');
-  const { featureGateWarnings } = await import('@gardener-inplace/admission-handlers/internal');
   const { namespace, 'tls-secret': tlsSecret } = call.flags;
   const authority = await readAuthority(call);
   const generate = (config: ProgramConfig = {}) =>
@@ -40,10 +39,6 @@ export async function generateWebhook(call: Call): Promise<readonly Manifest[]> 
     } as WebhookManifestOptions);
 
   const file = await readProgramConfig(call, generate);
-  for (const warning of featureGateWarnings(file?.value['featureGates'] ?? {})) {
-    writeLine(call.stderr, `warning: ${warning}`);
-  }
-
   const manifests = withProblemLocations(call, file, () => generate(file?.value));
   if (namespace !== 'garden' && manifests.target.some(checksGardenKinds)) {
     writeLine(call.stderr, unreachableWarning);

@@ -79,13 +79,14 @@ describe('kubectl inplace manifests', () => {
     });
   });
 
-  it('warns of a misspelt feature gate', async () => {
-    const { stderr } = await manifests(
+  it('refuses a misspelt feature gate', async () => {
+    const { stdout, stderr } = await manifests(
       'webhook --kubernetes-version 1.36.2 --config -',
       'featureGates: {InPlaceNodeUpdate: false}',
     );
+    expect(stdout).toBe('');
     expect(stderr).toContain(
-      'warning: unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?',
+      'unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?',
     );
   });
 

@@ -50,7 +50,8 @@ it.each<[string, (objects: Objects) => unknown]>([
     ({ node, pod }) =>
       extenderRoute(
         { version: '1.36.1' },
-        new Map([['node-1', node]]),
+        // client-node 1 drops declaredFeatures, so a status of its class would be refused.
+        new Map([['node-1', Object.assign({}, node, { status: Object.assign({}, node.status) })]]),
       )({ Pod: pod, NodeNames: ['node-1'] }),
   ],
   ['assignmentOf', ({ node }) => assignmentOf(node, [pool])],
