@@ -153,7 +153,7 @@ function judgeLastOperation(shoot: ShootView): Code {
   if (isMigrating(type, state)) return 'MIGRATING';
   if (state !== 'Succeeded') return own(unfinishedCodes, state) ?? 'STATUS_UNREADABLE';
 
-  const hasAppliedSpec = ['Create', 'Reconcile', 'Restore'].includes(type);
+  const hasAppliedSpec = ['Create', 'Reconcile', 'Restore', 'LiveMigrate'].includes(type);
   return hasAppliedSpec ? judgeAppliedSpec(shoot) : 'STATUS_UNREADABLE';
 }
 
@@ -169,12 +169,11 @@ function isGenerationObserved(shoot: ShootView): boolean {
 
 /**
  * Whether the control plane is moving to another seed. A successful `Migrate` is only the first
- * half of the move, and `Restore` follows it. A successful `LiveMigrate` is treated the same way.
+ * half of the move, and `Restore` follows it. A `LiveMigrate` is the whole move.
  */
 function isMigrating(type: string, state: string): boolean {
-  if (type === 'Restore') return state === 'Processing';
-  const isMigration = type === 'Migrate' || type === 'LiveMigrate';
-  return isMigration && (state === 'Processing' || state === 'Succeeded');
+  if (type === 'Migrate' && state === 'Succeeded') return true;
+  return ['Migrate', 'Restore', 'LiveMigrate'].includes(type) && state === 'Processing';
 }
 
 /** Decides the code of a Shoot whose current generation Gardener has applied successfully. */

@@ -153,10 +153,11 @@ describe('the progress of a Shoot', () => {
       40,
     ],
     [
-      'one that no reconciliation has followed',
+      'the end of a live migration',
       shoot(operation('Succeeded', 'LiveMigrate')),
-      'waiting MIGRATING',
-      'waiting waiting waiting',
+      'done UP_TO_DATE',
+      'done done done',
+      100,
     ],
     [
       'a failed migration',
