@@ -519,7 +519,7 @@ importers:
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/validation':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../validation
       '@noble/hashes':
         specifier: ^2.4.0

@@ -1,5 +1,10 @@
 import { type Input, type Result, type Shoot, toPlain } from '@gardener-inplace/api';
-import { isRecord, sameContent as sameJson, warnOfKind } from '@gardener-inplace/api/internal';
+import {
+  isRecord,
+  kindProblem,
+  requireKind,
+  sameContent as sameJson,
+} from '@gardener-inplace/api/internal';
 import { fail, ok } from './result.js';
 
 /** JSON has two ways to say that something isn't there. @internal */
@@ -7,12 +12,32 @@ export const isAbsent = (value: unknown): value is null | undefined =>
   value === undefined || value === null;
 
 /**
- * A caller's Shoot as the API server would send it. Anything else has no pools, so it gets a
- * warning. @internal
+ * A caller's Shoot as the API server would send it. Anything else would pass for a Shoot without
+ * pools, so it is a TypeError. @internal
  */
 export function plainShoot(shoot: Input<Shoot>): Shoot {
-  warnOfKind(shoot, 'Shoot');
+  requireKind(shoot, 'Shoot');
   return toPlain<Shoot>(shoot);
+}
+
+/** The result of a function that was given an object of the wrong kind, or none. */
+type Refusal = ReturnType<typeof fail>;
+
+/** The error `WRONG_KIND` unless the value can be an object of this kind. @internal */
+export function refuseKind(value: unknown, kind: string): Refusal | undefined {
+  if (isAbsent(value)) return fail('WRONG_KIND', value, `the ${kind} is missing`);
+  const problem = kindProblem(value, kind);
+  return problem === undefined ? undefined : fail('WRONG_KIND', undefined, `expected ${problem}`);
+}
+
+/** The same for an argument that may be left out. @internal */
+export const refuseOptionalKind = (value: unknown, kind: string): Refusal | undefined =>
+  isAbsent(value) ? undefined : refuseKind(value, kind);
+
+/** The error `NO_SHOOT` unless the value can be a Shoot. @internal */
+export function refuseShoot(shoot: unknown): Refusal | undefined {
+  const refusal = refuseKind(shoot, 'Shoot');
+  return refusal && fail('NO_SHOOT', refusal.error.value, refusal.error.detail);
 }
 
 /**

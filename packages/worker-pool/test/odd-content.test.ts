@@ -1,4 +1,4 @@
-import { describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import type { Shoot } from '@gardener-inplace/api';
 import * as workerPool from '@gardener-inplace/worker-pool';
 import { needsEmptyNode, noFlags } from '../src/diff/in-place-flags.js';
@@ -16,9 +16,6 @@ import { secretChecksum } from '../src/node-config/node-agent-secret.js';
 import { manualPool, pendingStatus, poolWith, shootWith, valueOf } from './shoots.js';
 import { impactOf } from './impact/impact-of.js';
 import { deployment, shoot, worker } from './whole-manifests.js';
-
-// Much of this input is the wrong kind of thing, which gets a warning.
-jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const cyclic: Record<string, unknown> = {};
 cyclic['self'] = [cyclic];
@@ -114,7 +111,9 @@ describe('odd content means what it says', () => {
     },
   );
 
-  it.each(functions.filter(([name]) => name !== 'secretChecksum' && !needOptions.has(name)))(
+  // wrong-arguments.test.ts covers the functions that have no way to return an error.
+  const throwing = new Set(['manualConstraint', 'nodeAgentSecretOf', 'prunePendingPools']);
+  it.each(functions.filter(([name]) => !throwing.has(name) && !needOptions.has(name)))(
     '%s answers whatever it is given',
     (_, ask) => {
       for (const given of [

@@ -28,7 +28,7 @@ describe('typical use', () => {
     const changed = { ...shoot, spec: { ...shoot.spec, kubernetes: { version: '1.33.0' } } };
     const { allowed, pools } = reviewShoot(
       { old: shoot, shoot: changed },
-      { now: new Date() },
+      { now: new Date(), allowMissingProfile: true },
     ).impact();
     console.log(allowed, pools[0]?.fate, pools[0]?.drains); // true inPlaceAuto true
     // [{ item: 'kubernetesMinor', path: 'spec.kubernetes.version', before: '1.32', after: '1.33' }]

@@ -4,10 +4,10 @@ import {
   type OperatingSystemConfig,
   type Result,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/internal';
+import { requireKnownKeys } from '@gardener-inplace/api/internal';
 import { reducedOperatingSystemConfig } from '../node-config/node-agent-secret.js';
 import { map } from '../result.js';
-import { isAbsent, sameContent } from '../values.js';
+import { isAbsent, refuseKind, refuseOptionalKind, sameContent } from '../values.js';
 import { collectFiles, diffFiles, type FileChanges } from './files.js';
 import { classify, needsEmptyNode, type InPlaceFlags, type NodeFacts } from './in-place-flags.js';
 import { diffUnits, mergeUnits, type UnitChanges } from './units.js';
@@ -28,6 +28,14 @@ export interface OperatingSystemConfigChanges {
   readonly units: UnitChanges;
 }
 
+const factNames: readonly (keyof NodeFacts)[] = [
+  'runningOsVersion',
+  'hostName',
+  'parse',
+  'osDrift',
+  'exactOsVersion',
+];
+
 /**
  * Computes the changes from the applied configuration to the desired one, and whether they need a
  * drain. On first boot, with no applied configuration, everything is applied immediately.
@@ -40,9 +48,10 @@ export interface OperatingSystemConfigChanges {
  * if (changes.ok && changes.value.timing === 'whenReady') waitForReadyMark();
  * ```
  * Errors: `OS_VERSION_UNKNOWN`, `OS_VERSION_INCOMPARABLE`, `VERSION_UNPARSABLE`,
- * `KUBELET_CONFIG_MISSING`, `KUBELET_CONFIG_UNREADABLE`, or a reserved resource that is not a
- * quantity.
+ * `KUBELET_CONFIG_MISSING`, `KUBELET_CONFIG_UNREADABLE`, `WRONG_KIND`, or a reserved resource that
+ * is not a quantity.
  *
+ * @throws TypeError if `facts` has an unknown key.
  * @source gardener-node-agent, `computeOperatingSystemConfigChanges`
  */
 export function diffOperatingSystemConfig(
@@ -50,7 +59,12 @@ export function diffOperatingSystemConfig(
   desiredInput: Input<OperatingSystemConfig>,
   facts: NodeFacts,
 ): Result<OperatingSystemConfigChanges> {
-  for (const config of [appliedInput, desiredInput]) warnOfKind(config, 'OperatingSystemConfig');
+  requireKnownKeys(facts, factNames, 'fact');
+  const refusal =
+    refuseOptionalKind(appliedInput, 'OperatingSystemConfig') ??
+    refuseKind(desiredInput, 'OperatingSystemConfig');
+  if (refusal) return refusal;
+
   const applied = toPlain<OperatingSystemConfig | undefined>(appliedInput);
   const desired = toPlain<OperatingSystemConfig>(desiredInput);
   const { hostName } = facts ?? {};

@@ -13,11 +13,15 @@ import {
   type Worker,
   type WorkerPool,
 } from '@gardener-inplace/api';
-import { requireOptions, writeOrchestrationType } from '@gardener-inplace/api/internal';
+import {
+  requireKnownKeys,
+  requireOptions,
+  writeOrchestrationType,
+} from '@gardener-inplace/api/internal';
 import type { Credentials } from '../hash/hash-item.js';
 import { workerPoolHash } from '../hash/worker-pool-hash.js';
 import { chain, map } from '../result.js';
-import { countOf, given, isAbsent, listOf, readText } from '../values.js';
+import { countOf, given, isAbsent, listOf, readText, refuseKind } from '../values.js';
 import { shareOf } from '../zones.js';
 import {
   machineClass,
@@ -51,6 +55,18 @@ export interface BuildMachineDeployments {
   readonly vocabulary?: Vocabulary | undefined;
 }
 
+const optionNames: readonly (keyof BuildMachineDeployments)[] = [
+  'worker',
+  'pool',
+  'technicalID',
+  'credentials',
+  'additionalData',
+  'additionalDataInPlace',
+  'providerSpec',
+  'existing',
+  'vocabulary',
+];
+
 /** The objects that run one pool: a deployment and a class for each zone. */
 export interface MachineDeployments {
   /** One for each zone, in the order of the pool's zones. */
@@ -71,12 +87,17 @@ export interface MachineDeployments {
  *   buildMachineDeployments({ worker, pool, technicalID: 'shoot--dev--a' }),
  * );
  * ```
+ * @throws TypeError if an option is missing or unknown.
  * @source Gardener, `GenerateMachineDeployments` of a provider extension
  */
 export function buildMachineDeployments(
   input: InputOptions<BuildMachineDeployments, 'worker' | 'pool' | 'credentials' | 'existing'>,
 ): Result<MachineDeployments> {
   requireOptions('buildMachineDeployments', input, ['technicalID'], ['worker', 'pool']);
+  requireKnownKeys(input, optionNames, 'option');
+  const refusal = refuseKind(input.worker, 'Worker') ?? refuseKind(input.pool, 'pool');
+  if (refusal) return refusal;
+
   const options = toPlain<BuildMachineDeployments>(input);
   const { pool, credentials, additionalData, additionalDataInPlace } = options;
   const name = readText(pool?.name);

@@ -13,7 +13,15 @@ import {
 import { requireOptions, writePendingWorkers } from '@gardener-inplace/api/internal';
 import { withOperation } from '../operations.js';
 import { all, map, ok } from '../result.js';
-import { entryOf, isAbsent, listOf, plainShoot, sameContent } from '../values.js';
+import {
+  entryOf,
+  isAbsent,
+  listOf,
+  plainShoot,
+  refuseOptionalKind,
+  refuseShoot,
+  sameContent,
+} from '../values.js';
 import {
   createPoolHasher,
   noPools,
@@ -47,6 +55,9 @@ export function releaseManualPools(
   worker: Input<Worker> | undefined,
   options: ReleaseManualPools = {},
 ): Result<Shoot> {
+  const refusal = refuseShoot(shootInput) ?? refuseOptionalKind(worker, 'Worker');
+  if (refusal) return refusal;
+
   const shoot = plainShoot(shootInput);
   const { vocabulary = 'shipped', desiredHashes, seedName } = options ?? {};
   const recorded = recordedHashesOf(worker);
@@ -144,6 +155,7 @@ export interface ManualConstraint {
  * ```ts
  * manualConstraint(shoot)?.message;
  * ```
+ * @throws TypeError if the argument is not a Shoot.
  * @source Gardener, `checkIfManualInPlaceWorkersUpdated`
  */
 export function manualConstraint(shootInput: Input<Shoot>): ManualConstraint | undefined {

@@ -18,7 +18,12 @@ import {
   type Unit,
   type Vocabulary,
 } from '@gardener-inplace/api';
-import { requireOptions, warnOfKind, writeInPlaceSpec } from '@gardener-inplace/api/internal';
+import {
+  requireKind,
+  requireKnownKeys,
+  requireOptions,
+  writeInPlaceSpec,
+} from '@gardener-inplace/api/internal';
 import { agentSecretNameOf } from '../hash/agent-secret-name.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { lastInitiationTime } from '../hash/rotation-time.js';
@@ -28,7 +33,7 @@ import {
   kubeletUnit,
   renderKubeletConfig,
 } from '../node-config/kubelet-files.js';
-import { all, map, ok } from '../result.js';
+import { chain, map, ok } from '../result.js';
 import { given, listOf, shown } from '../values.js';
 
 /**
@@ -68,30 +73,46 @@ export interface BuildOperatingSystemConfig {
   readonly vocabulary?: Vocabulary | undefined;
 }
 
+const optionNames: readonly (keyof BuildOperatingSystemConfig)[] = [
+  'shoot',
+  'pool',
+  'purpose',
+  'type',
+  'namespace',
+  'kubeletConfig',
+  'kubeletImage',
+  'units',
+  'files',
+  'providerConfig',
+  'criConfig',
+  'vocabulary',
+];
+
 /**
  * Builds a pool's OperatingSystemConfig. For `reconcile`, it has the kubelet's unit and
  * configuration, and an in-place pool's target state. For `provision`, it has only the given units
- * and files, for a machine's first boot. Errors: a version, time or quantity that can't be parsed.
+ * and files, for a machine's first boot. Errors: those of `desiredHashOf`.
  *
  * It renders only the kubelet's systemd unit, and does not load files that have a `secretRef`.
  *
  * ```ts
  * const osc = buildOperatingSystemConfig({ shoot, pool, purpose: 'reconcile' });
  * ```
+ * @throws TypeError if an option is missing or unknown.
  * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
  */
 export function buildOperatingSystemConfig(
   input: InputOptions<BuildOperatingSystemConfig, 'shoot' | 'pool'>,
 ): Result<OperatingSystemConfig> {
   requireOptions('buildOperatingSystemConfig', input, [], ['shoot', 'pool']);
+  requireKnownKeys(input, optionNames, 'option');
   const options = toPlain<BuildOperatingSystemConfig>(input);
   const { shoot, pool, purpose = 'reconcile', namespace, vocabulary = 'shipped' } = options;
-  const parts = all<unknown>([
-    agentSecretNameOf(shoot, pool),
-    purpose === 'reconcile' ? kubeletParts(options) : ok({ files: [], units: [] }),
-  ]);
-  return map(parts, ([key, kubelet]) => {
-    const { files, units } = kubelet as KubeletParts;
+  const parts = chain(agentSecretNameOf(input.shoot, input.pool), (key) => {
+    const kubelet = purpose === 'reconcile' ? kubeletParts(options) : ok({ files: [], units: [] });
+    return map(kubelet, ({ files, units }) => ({ key, files, units }));
+  });
+  return map(parts, ({ key, files, units }) => {
     const osc: OperatingSystemConfig = {
       apiVersion: 'extensions.gardener.cloud/v1alpha1',
       kind: 'OperatingSystemConfig',
@@ -155,7 +176,7 @@ export function inPlaceSectionOf(
   pool: Input<ShootWorker>,
   purpose: OperatingSystemConfigSpec['purpose'],
 ): OperatingSystemConfigInPlaceUpdates | undefined {
-  warnOfKind(shoot, 'Shoot');
+  requireKind(shoot, 'Shoot');
   if (purpose !== 'reconcile' || !isInPlace(pool?.updateStrategy)) return undefined;
   const credentialsRotation = rotationTimes(shoot?.status?.credentials, pool.name);
   return {

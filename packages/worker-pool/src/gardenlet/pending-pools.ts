@@ -16,16 +16,24 @@ import {
   type Vocabulary,
   type Worker,
 } from '@gardener-inplace/api';
-import { warnOfKind, writeForce, writePendingWorkers } from '@gardener-inplace/api/internal';
+import { writeForce, writePendingWorkers } from '@gardener-inplace/api/internal';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { inPlaceHash } from '../hash/in-place-hash.js';
 import { all, map } from '../result.js';
-import { entryOf, isAbsent, listOf, plainShoot } from '../values.js';
+import {
+  entryOf,
+  isAbsent,
+  listOf,
+  plainShoot,
+  refuseKind,
+  refuseOptionalKind,
+  refuseShoot,
+} from '../values.js';
 
 /**
  * The hash that a pool's nodes should have reached. Errors: a version, time or quantity that can't
- * be parsed; a non-string in a string field.
+ * be parsed; a non-string in a string field; `NO_SHOOT`; `WRONG_KIND` for what is not a pool.
  *
  * ```ts
  * desiredHashOf(shoot, pool); // { ok: true, value: '89e7871a154fd3d0' }
@@ -33,8 +41,8 @@ import { entryOf, isAbsent, listOf, plainShoot } from '../values.js';
  * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
 export function desiredHashOf(shoot: Input<Shoot>, pool: Input<ShootWorker>): Result<string> {
-  warnOfKind(shoot, 'Shoot');
-  return computePoolHash(shoot, pool, shoot?.status?.credentials);
+  const refusal = refuseShoot(shoot) ?? refuseKind(pool, 'pool');
+  return refusal ?? computePoolHash(shoot, pool, shoot.status?.credentials);
 }
 
 /** The same for one pool after the other. @internal */
@@ -72,7 +80,7 @@ export const noPools: PendingWorkers = { auto: [], manual: [] };
 /**
  * Adds in-place pools to the pending list unless the Worker has recorded their desired hash. Call
  * it before updating the Worker. In a new cluster, all of them are pending. Returns an error if a
- * hash cannot be computed.
+ * hash cannot be computed, or an argument is of another kind.
  *
  * ```ts
  * const pending = addPendingPools(shoot, worker);
@@ -85,6 +93,9 @@ export function addPendingPools(
   worker: Input<Worker> | undefined,
   vocabulary: Vocabulary = 'shipped',
 ): Result<Shoot> {
+  const refusal = refuseShoot(shootInput) ?? refuseOptionalKind(worker, 'Worker');
+  if (refusal) return refusal;
+
   const shoot = plainShoot(shootInput);
   const known = new Set(listOf(worker?.spec?.pools).map(({ name }) => name));
   const recorded = recordedHashesOf(worker) ?? {};
@@ -169,6 +180,7 @@ export function withdrawForceWhenDone(shoot: Shoot, vocabulary: Vocabulary): Sho
  *   ?.inPlaceUpdates;
  * // undefined
  * ```
+ * @throws TypeError if the argument is not a Shoot.
  * @source Gardener, `removeNonExistentPoolsFromPendingWorkersRollouts`
  */
 export function prunePendingPools(

@@ -8,7 +8,7 @@ import {
   type MachineDeployment,
   type MachineSet,
 } from '@gardener-inplace/api';
-import { requireOptions, warnOfKind } from '@gardener-inplace/api/internal';
+import { requireOptions } from '@gardener-inplace/api/internal';
 import { countOf, isAbsent, listOf, shown } from '../values.js';
 
 /**
@@ -59,7 +59,10 @@ export interface RolloutAnswer {
  * @source Gardener, `waitUntilWantedMachineDeploymentsAvailable`
  */
 export function rolloutAnswer(rolloutsInput: readonly Input<DeploymentRollout>[]): RolloutAnswer {
-  if (!Array.isArray(rolloutsInput)) warnOfKind(rolloutsInput, 'array');
+  // Anything else has no deployments to wait for, and would count as done.
+  if (!Array.isArray(rolloutsInput as unknown)) {
+    throw new TypeError('rolloutAnswer: expected an array');
+  }
   for (const rollout of listOf(rolloutsInput)) {
     requireOptions('rolloutAnswer', rollout, [], ['machineDeployment']);
   }

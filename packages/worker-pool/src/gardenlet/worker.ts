@@ -16,17 +16,16 @@ import {
   type WorkerPool,
 } from '@gardener-inplace/api';
 import {
-  kindProblem,
-  offeredProfile,
+  requireKnownKeys,
   requireOptions,
-  warnOfKind,
   writeKubeletConfig,
 } from '@gardener-inplace/api/internal';
 import { buildKeyInput } from '../hash/agent-secret-name.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import { operatingSystemConfigKey } from '../hash/operating-system-config-key.js';
-import { all, fail, map } from '../result.js';
-import { given, listOf } from '../values.js';
+import { readProfile } from '../profile.js';
+import { all, map } from '../result.js';
+import { given, listOf, refuseShoot } from '../values.js';
 
 /** The Shoot that `buildWorker` builds for, and what gardenlet would take from other objects. */
 export interface BuildWorker {
@@ -39,7 +38,10 @@ export interface BuildWorker {
   readonly namespace?: string | undefined;
   /** Credentials of the infrastructure. Default: the Secret `cloudprovider` in that namespace. */
   readonly secretRef?: SecretReference | undefined;
-  /** Machine types' capacity and architecture are taken from here. */
+  /**
+   * The profile that the Shoot names, for the capacity and architecture of machine types. Default:
+   * none, so the pools get no `nodeTemplate`.
+   */
   readonly cloudProfile?: CloudProfile | undefined;
   /** Copied to the Worker's spec, for the provider extension. */
   readonly providerConfig?: unknown;
@@ -55,35 +57,47 @@ export interface BuildWorker {
   readonly vocabulary?: Vocabulary | undefined;
 }
 
+const optionNames: readonly (keyof BuildWorker)[] = [
+  'shoot',
+  'namespace',
+  'secretRef',
+  'cloudProfile',
+  'providerConfig',
+  'infrastructureProviderStatus',
+  'sshPublicKey',
+  'userDataSecretRef',
+  'vocabulary',
+];
+
 /**
- * Builds the Worker for a Shoot's pools, with inherited values filled in. Returns an error if the
- * Shoot is missing, or if a rolling pool has a version, time or quantity that cannot be parsed.
+ * Builds the Worker for a Shoot's pools, with inherited values filled in. Errors: `NO_SHOOT`;
+ * `WRONG_PROFILE`; a version, time or quantity of a rolling pool that cannot be parsed.
  *
  * ```ts
  * const worker = buildWorker({ shoot, namespace: 'shoot--dev--a' });
  * ```
+ * @throws TypeError if an option is missing or unknown.
  * @source Gardener, pkg/component/extensions/worker/worker.go
  */
 export function buildWorker(
   input: InputOptions<BuildWorker, 'shoot' | 'cloudProfile'>,
 ): Result<Worker> {
   requireOptions('buildWorker', input, [], ['shoot']);
+  requireKnownKeys(input, optionNames, 'option');
+  const refusal = refuseShoot(input.shoot);
+  if (refusal) return refusal;
+
+  const profile = readProfile(input.shoot, input.cloudProfile);
+  if (!profile.ok) return profile;
+
   const options = toPlain<BuildWorker>(input);
-  const shoot = options?.shoot;
-  // A Worker of no Shoot would ask for no machines at all.
-  if (typeof shoot !== 'object' || shoot === null) {
-    return fail('NO_SHOOT', shoot, 'a Shoot is required to build a Worker');
-  }
-  const problem = kindProblem(input.shoot, 'Shoot');
-  if (problem !== undefined) return fail('NO_SHOOT', undefined, `the shoot must be ${problem}`);
-  const cloudProfile = offeredProfile(options.cloudProfile) as CloudProfile | undefined;
-  warnOfKind(cloudProfile, 'CloudProfile');
+  const { shoot } = options;
   const technicalID = shoot?.status?.['technicalID'];
   const namespace =
     options.namespace ??
     (typeof technicalID === 'string' ? technicalID : shoot?.metadata?.namespace);
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
-  const machineTypes = indexMachineTypes(cloudProfile);
+  const machineTypes = indexMachineTypes(profile.value);
   const pools = all(
     listOf(shoot?.spec?.provider?.workers).map((pool) =>
       map(operatingSystemConfigKey(buildKeyInput(shoot, pool, credentialsOf(pool.name))), (name) =>

@@ -7,7 +7,7 @@ import {
   type Shoot,
   type ShootWorker,
 } from '@gardener-inplace/api';
-import { plainShoot } from '../values.js';
+import { refuseKind, refuseShoot } from '../values.js';
 import type { Credentials } from './hash-item.js';
 import {
   operatingSystemConfigKey,
@@ -45,7 +45,10 @@ export function agentSecretNameOf(
   shootInput: Input<Shoot>,
   poolInput: Input<ShootWorker>,
 ): Result<string> {
-  const shoot = plainShoot(shootInput);
+  const refusal = refuseShoot(shootInput) ?? refuseKind(poolInput, 'pool');
+  if (refusal) return refusal;
+
+  const shoot = toPlain<Shoot>(shootInput);
   const pool = toPlain<ShootWorker>(poolInput);
   return operatingSystemConfigKey(buildKeyInput(shoot, pool, shoot?.status?.credentials));
 }

@@ -1,6 +1,7 @@
 import { type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
-import { groupBy, offeredProfile } from '@gardener-inplace/api/internal';
+import { groupBy } from '@gardener-inplace/api/internal';
 import type { FieldError, ShootRequest } from '@gardener-inplace/validation';
+import { readProfile } from '../profile.js';
 import { isAbsent } from '../values.js';
 import { hasWorker } from '../gardenlet/pending-pools.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
@@ -46,10 +47,10 @@ export function assessImpact(
   const beforeByName = new Map(before.toReversed().map((each) => [each.pool.name, each]));
   const errorsByPool = byPool(errors);
   const operationEffectsFor = createOperationEffects(old ?? shoot, shoot, toPlain(request.shoot));
-  const cloudProfile = toPlain(offeredProfile(request.cloudProfile));
+  const profile = readProfile(shoot, request.cloudProfile);
   const context = {
     providerData,
-    cloudProfile,
+    cloudProfile: profile.ok ? profile.value : undefined,
     shared: sharedChanges(old ?? shoot, shoot),
     isManaged: hasWorker(shoot),
   };

@@ -7,7 +7,7 @@ import {
   type Secret,
   type Vocabulary,
 } from '@gardener-inplace/api';
-import { writeInPlaceSpec } from '@gardener-inplace/api/internal';
+import { requireKind, requireKnownKeys, writeInPlaceSpec } from '@gardener-inplace/api/internal';
 import { base64, stableJson } from '../encoding.js';
 import { sha256Hex } from '../hash/sha256.js';
 import { given, shown } from '../values.js';
@@ -29,6 +29,14 @@ export interface NodeAgentSecret {
   /** Default `shipped`. */
   readonly vocabulary?: Vocabulary | undefined;
 }
+
+const optionNames: readonly (keyof NodeAgentSecret)[] = [
+  'name',
+  'pool',
+  'namespace',
+  'text',
+  'vocabulary',
+];
 
 /**
  * The part of an OperatingSystemConfig that a node agent sees: the desired units, files, container
@@ -69,14 +77,17 @@ export function reducedOperatingSystemConfig(
  * const secret = nodeAgentSecretOf(osc);
  * secret.metadata?.annotations?.['checksum/data-script']; // 64 hexadecimal digits
  * ```
- * @throws TypeError for a file mode that was probably meant as octal, such as 755. Most YAML
- *   parsers read `0755` as decimal, unlike Gardener.
+ * @throws TypeError for what is not an OperatingSystemConfig, an unknown option, or a file mode
+ *   that was probably meant as octal, such as 755. Most YAML parsers read `0755` as decimal, unlike
+ *   Gardener.
  * @source Gardener, `OperatingSystemConfigSecret`
  */
 export function nodeAgentSecretOf(
   osc: Input<OperatingSystemConfig>,
   options: NodeAgentSecret = {},
 ): Secret {
+  requireKind(osc, 'OperatingSystemConfig');
+  requireKnownKeys(options, optionNames, 'option');
   const [problem] = findLostOctals(toPlain<OperatingSystemConfig>(osc));
   if (problem !== undefined) {
     const { code, field, detail, help } = problem;

@@ -279,4 +279,16 @@ describe('an update never finishes if the hash changes and the values on the nod
     );
     expect(detailOf(impact, 'neverFinishes')?.split(' ')[0]).toBe(firstWord);
   });
+
+  it('the memory of the machine is not taken from a profile that the Shoot does not name', () => {
+    const ofMetal = (evictionHard: object) => {
+      const shoot = kubelet({ evictionHard });
+      return { ...shoot, spec: { ...shoot.spec, cloudProfile: { name: 'metal' } } };
+    };
+    const impact = impactOf(ofMetal({}), ofMetal({ memoryAvailable: '5%' }), {
+      metadata: { name: 'aws' },
+      spec: { machineTypes: [{ name: 'm5.large', memory: '16Gi' }] },
+    });
+    expect(detailOf(impact, 'neverFinishes')).toMatch(/^if /);
+  });
 });
