@@ -2,7 +2,7 @@ import type { UpdateStep } from '@gardener-inplace/validation';
 import type { ImpactNote, PoolFate, PoolImpact, Trigger } from '@gardener-inplace/worker-pool';
 import { h, type VNode } from 'vue';
 import { badge, hint, list, panel } from './elements.js';
-import { describeError, type PoolPath, type Review } from './review-texts.js';
+import { describeError, isProfileError, type PoolPath, type Review } from './review-texts.js';
 
 const fates: Readonly<Record<PoolFate, string>> = {
   inPlaceAuto: 'The nodes are updated in place.',
@@ -15,6 +15,9 @@ const fates: Readonly<Record<PoolFate, string>> = {
 };
 
 function headline({ errors, notes }: Review): (VNode | string)[] {
+  if (errors.length > 0 && errors.every(isProfileError)) {
+    return [badge('Not checked', 'warning'), " Paste the Shoot's CloudProfile to get a verdict:"];
+  }
   if (errors.length > 0) return [badge('Refused', 'bad'), ' The Shoot breaks these rules:'];
   if (notes.length > 0) {
     return [
@@ -80,7 +83,7 @@ const poolImpact = ({
 
 const impact = ({ pools, errors }: Review): VNode =>
   panel('Impact', [
-    errors.length > 0 && hint('A refused change has no effect. If it were accepted:'),
+    !errors.every(isProfileError) && hint('A refused change has no effect. If it were accepted:'),
     list(pools, poolImpact) ?? hint('The Shoot has no worker pool.'),
   ]);
 

@@ -56,6 +56,9 @@ const maxVersions = 100;
 export const describeError = ({ field = '', detail, rule }: FieldError | PathReason): string =>
   `${field === '' ? '' : `${field}: `}${detail} (${rule})`;
 
+/** Whether an error says that the Shoot's CloudProfile is missing, or that this is another one. */
+export const isProfileError = ({ rule }: FieldError): boolean => rule === 'PROFILE-01';
+
 function read<T>(
   field: TextField,
   text: string,
@@ -104,11 +107,11 @@ function inPlaceVersions(shoot: Shoot, name: string): PoolVersions | undefined {
 
 function planPaths(
   pools: readonly PoolImpact[],
-  { old, shoot, allowed }: ShootReview,
+  { old, shoot, allowed, errors }: ShootReview,
   cloudProfile: CloudProfile | undefined,
   now: Date,
 ): Review['paths'] {
-  if (!old || !cloudProfile) {
+  if (!old || !cloudProfile || errors.some(isProfileError)) {
     return 'To see a path, fill in the current Shoot and its CloudProfile.';
   }
   if (hasTooManyVersions(cloudProfile)) {
@@ -144,11 +147,6 @@ function planPaths(
   });
 }
 
-function usesProfile({ spec }: Shoot, { metadata }: CloudProfile): boolean {
-  const { name = spec?.cloudProfileName, kind } = spec?.cloudProfile ?? {};
-  return name === metadata?.name && kind !== 'NamespacedCloudProfile';
-}
-
 /** A manifest may leave out its namespace. */
 function isSameShoot({ metadata: changed }: Shoot, { metadata: current }: Shoot): boolean {
   return (
@@ -158,26 +156,16 @@ function isSameShoot({ metadata: changed }: Shoot, { metadata: current }: Shoot)
 }
 
 /**
- * After a reader has pasted their own Shoot, the other two fields still hold the example. A verdict
- * against those would be wrong.
+ * After a reader has pasted their own Shoot, the current Shoot is still that of the example. A
+ * verdict against that would be wrong.
  */
-function belongingTo(shoot: Shoot, current: Shoot | undefined, profile: CloudProfile | undefined) {
-  const old = current && isSameShoot(shoot, current) ? current : undefined;
-  // The profile of the current Shoot is needed to refuse a move to another profile.
-  const cloudProfile =
-    profile && [shoot, old].some((each) => each && usesProfile(each, profile))
-      ? profile
-      : undefined;
-  const notes: string[] = [];
-  if (!old) {
-    notes.push(
-      `the current Shoot ${current ? 'has another name or namespace' : 'is empty'}, so this was checked as a new cluster`,
-    );
-  }
-  if (profile && !usesProfile(shoot, profile)) {
-    notes.push('the CloudProfile is not the one that the changed Shoot names');
-  }
-  return { old, cloudProfile, notes };
+function selectStoredShoot(shoot: Shoot, current: Shoot | undefined) {
+  if (current && isSameShoot(shoot, current)) return { old: current, notes: [] };
+  const cause = current ? 'has another name or namespace' : 'is empty';
+  return {
+    old: undefined,
+    notes: [`the current Shoot ${cause}, so this was checked as a new cluster`],
+  };
 }
 
 export function reviewTexts(
@@ -190,7 +178,8 @@ export function reviewTexts(
   const problems = [...changed.problems, ...current.problems, ...profile.problems];
   if (changed.value === undefined || problems.length > 0) return { problems };
 
-  const { old, cloudProfile, notes } = belongingTo(changed.value, current.value, profile.value);
+  const cloudProfile = profile.value;
+  const { old, notes } = selectStoredShoot(changed.value, current.value);
   const review = reviewShoot(
     { shoot: changed.value, old, cloudProfile },
     { now, featureGates: { InPlaceNodeUpdates: true } },

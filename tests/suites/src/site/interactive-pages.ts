@@ -40,9 +40,7 @@ export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void
     quickstart(name).replace('name: demo', 'name: secret').replace('name: metal\n', 'name: own\n');
   await open('try/shoot.html');
   await paste(page, 'Changed Shoot', own('shoot.yaml'));
-  expect(await panel('Verdict')).toMatch(
-    /Partly checked.*another name.*CloudProfile is not the one/s,
-  );
+  expect(await panel('Verdict')).toMatch(/Not checked.*uses CloudProfile own.*another name/s);
 
   await click(page, 'Copy to the current Shoot');
   await paste(page, 'CloudProfile', own('cloudprofile.yaml'));
@@ -58,7 +56,7 @@ export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void
   expect(await panel('Impact')).toMatch(/Warning.*taints: a new NoExecute taint/s);
 
   await paste(page, 'Changed Shoot', own('shoot.yaml').replace('name: own', 'name: other'));
-  expect(await panel('Verdict')).toMatch(/Refused.*V-ADM-18/s);
+  expect(await panel('Verdict')).toMatch(/Not checked.*uses CloudProfile other/s);
 
   const versions = Array.from(
     { length: 100 },
