@@ -74,7 +74,3 @@ export function runCustomRules(
   if (applying.length === 0) return [];
   return runRules(applying, { ...change, userInfo } as TypedUpdate, change.settings.strict);
 }
-
-/** Casts custom rules for `runRules`. Their context differs from `ShootUpdate` only in type. */
-export const asUntypedRules = (rules: readonly ShootRule[]) =>
-  rules as readonly Runnable<ShootUpdate>[];

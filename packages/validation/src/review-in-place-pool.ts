@@ -11,9 +11,9 @@ import {
 import {
   groupBy,
   isControlPlaneNode,
-  nearMisses,
+  requireKind,
+  requireKnownKeys,
   selectsNode,
-  warnOfKind,
 } from '@gardener-inplace/api/internal';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type FieldError, runRules } from './rule.js';
@@ -96,15 +96,14 @@ const noRefusals: Refusals = { refusals: {}, versionErrors: [] };
  *   namespace: 'gardener-inplace',
  * });
  * ```
- * @throws TypeError if an option is misspelt
+ * @throws TypeError if an option is unknown, `pools` or `nodes` is not an array, or a node is of
+ *   another kind
  */
 export function reviewInPlacePool(
   input: Input<InPlacePool>,
   surroundings: InPlacePoolSurroundings = {},
 ): InPlacePoolReview {
-  const optionNames = ['pools', 'nodes', 'serverVersion', 'namespace'];
-  const [typo] = nearMisses(surroundings, optionNames, 'option');
-  if (typo !== undefined) throw new TypeError(`reviewInPlacePool: ${typo}`);
+  requireValidSurroundings(surroundings);
 
   const structureErrors = checkStructure('InPlacePool', input).filter(
     (error) => !isUnknownFieldOutsideSpec(error),
@@ -112,8 +111,7 @@ export function reviewInPlacePool(
   if (structureErrors.length > 0) return { errors: structureErrors, warnings: [], ...noRefusals };
 
   const { pools, serverVersion, namespace } = surroundings;
-  warnOfKind(surroundings, 'set of options');
-  const nodes = readNodes(surroundings.nodes);
+  const nodes = (surroundings.nodes ?? []) as readonly Node[];
   const pool = normalizeSelector(input as InPlacePool);
   const name = nameOf(pool);
   const state = { pool, name, others: readOtherPools(pools ?? [], name), namespace };
@@ -134,16 +132,19 @@ export function reviewInPlacePool(
 const isUnknownFieldOutsideSpec = ({ field, params }: FieldError): boolean =>
   params['problem'] === 'unknown' && !/^spec\b/.test(field);
 
-/** Returns the values that can be Nodes, and logs a warning about every other value. */
-function readNodes(input: InPlacePoolSurroundings['nodes']): readonly Node[] {
-  // A caller without types may pass something other than an array, such as a NodeList.
-  const values = [input ?? []].flat();
-  const nodes: Node[] = [];
-  for (const value of values) {
-    const isWrongKind = warnOfKind(value, 'Node');
-    if (!isWrongKind) nodes.push(value as Node);
+/** Anything else would pass for a cluster without nodes, in which no version is refused. */
+function requireValidSurroundings(surroundings: InPlacePoolSurroundings): void {
+  requireKind(surroundings, 'set of options');
+  requireKnownKeys(surroundings, ['pools', 'nodes', 'serverVersion', 'namespace'], 'option');
+
+  for (const name of ['pools', 'nodes'] as const) {
+    if (!Array.isArray(surroundings[name] ?? [])) {
+      throw new TypeError(
+        `reviewInPlacePool: "${name}" must be an array, such as the items of a list`,
+      );
+    }
   }
-  return nodes;
+  for (const node of surroundings.nodes ?? []) requireKind(node, 'Node');
 }
 
 /** Returns the well-formed pools by name, without the reviewed pool. */

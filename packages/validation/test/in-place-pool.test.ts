@@ -159,3 +159,14 @@ it('a pool needs a name', () => {
     { field: 'metadata.name', type: 'Required' },
   ]);
 });
+
+it.each<[string, unknown]>([
+  ['expected a set of options, not a promise', Promise.resolve({})],
+  ['unknown option "nodeList"', { nodeList: [] }],
+  ['"nodes" must be an array', { nodes: { items: [node('a', 'v1.34.1')] } }],
+  ['"pools" must be an array', { pools: Promise.resolve([]) }],
+  ['expected a Node, not the kind "Pod"', { nodes: [{ kind: 'Pod' }] }],
+])('wrong surroundings are a TypeError: %s', (message, surroundings) => {
+  expect(() => reviewInPlacePool(pool(), surroundings as never)).toThrow(TypeError);
+  expect(() => reviewInPlacePool(pool(), surroundings as never)).toThrow(message);
+});

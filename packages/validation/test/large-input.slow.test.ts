@@ -74,7 +74,12 @@ describe('texts of one and of ten megabytes', () => {
       } as never),
       ...checkStructure('Shoot', given),
     ];
-    planUpdatePath({ current: at, target: { ...at, kubernetes: '1.33.2' }, cloudProfile: profile });
+    planUpdatePath({
+      now: new Date(0),
+      current: at,
+      target: { ...at, kubernetes: '1.33.2' },
+      cloudProfile: profile,
+    });
     expect(errors.length).toBeGreaterThan(0);
     expect(errors.filter(({ field, detail }) => field === '' || detail.length > 1000)).toEqual([]);
   });

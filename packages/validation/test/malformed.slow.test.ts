@@ -1,9 +1,8 @@
-import { describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import {
   checkStructure,
   judgeShoot,
-  mergeCloudProfile,
   planUpdatePath,
   toStatus,
   validateCloudProfile,
@@ -22,11 +21,9 @@ import {
 } from '../src/internal.js';
 import { defaultPool, withPoolDefaults } from '../src/defaulting/default-shoot.js';
 import { completeShoot, completeStoredShoot } from '../src/defaulting/complete-shoot.js';
+import { applyOverrides } from '../src/model/profile-overrides.js';
 import { anything, broken } from './any-input.js';
 import { cloudProfile, inPlacePool, shoot } from './builders.js';
-
-// Much of this input is the wrong kind of thing, which gets a warning.
-jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const status = {
   inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } },
@@ -70,6 +67,7 @@ type Ask = (
 ) => readonly FieldError[];
 
 const ends = {
+  now: '2026-01-01T00:00:00Z',
   current: { kubernetes: '1.33.2', image: { name: 'gardenlinux', version: '1.0.0' } },
   target: { kubernetes: '1.34.0', image: { name: 'gardenlinux', version: '1.1.0' } },
 };
@@ -89,7 +87,7 @@ const questions: Readonly<Record<string, Ask>> = {
   checkStructure: (a) => kinds.flatMap((kind: StructureKind) => checkStructure(kind, a)),
   completeShoot: (a, b, c, o) =>
     completeShoot(
-      { shoot: a, old: completeStoredShoot(b, c, o), cloudProfile: mergeCloudProfile(c, b) },
+      { shoot: a, old: completeStoredShoot(b, c, o), cloudProfile: applyOverrides(c, b) },
       o,
     ).errors,
   defaultMachineImages: (a, b, c, o) =>

@@ -50,7 +50,7 @@ const questions = Object.entries<(version: string, profile: CloudProfile) => unk
   validateShootUpdate: (version, profile) =>
     validateShootUpdate(old, at(version), { now, cloudProfile: profile }),
   versionChoices: (_, profile) =>
-    versionChoices({ shoot: old, pool: 'a', cloudProfile: profile }, { now }),
+    versionChoices({ old, shoot: old, pool: 'a', cloudProfile: profile }, { now }),
   nextMaintenance: (_, profile) => nextMaintenance({ shoot: old, cloudProfile: profile, now }),
 });
 

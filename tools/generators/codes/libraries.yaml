@@ -16,20 +16,20 @@
     `versionChoices` reports these problems with its input.
   codes:
     SHOOT_UNREADABLE:
-      meaning: The Shoot is missing, has no `spec`, or has a field of the wrong type.
+      meaning: A Shoot is missing, has no `spec` or has a field of the wrong type, or `old` is another Shoot.
       fix: Pass the whole Shoot.
     NO_POOL:
       meaning: The Shoot has no pool with this name.
       fix: Check the name.
     NO_PROFILE:
-      meaning: The CloudProfile is missing or has no `spec`.
+      meaning: The CloudProfile is missing or lists no versions.
       fix: Pass the whole CloudProfile.
     WRONG_PROFILE:
       meaning: The Shoot uses another profile, or the profile is an unmerged NamespacedCloudProfile.
       fix: Pass the Shoot's profile, merged with `mergeCloudProfile` if it is namespaced.
     PROFILE_UNREADABLE:
-      meaning: A list of versions in the CloudProfile has the wrong type.
-      fix: Correct the field that `detail` names.
+      meaning: A list of versions in the CloudProfile is empty or has the wrong type.
+      fix: Correct the list that `detail` names.
     VERSION_OPEN:
       meaning: The manifest leaves a version for the server to fill in.
       fix: Set the version, or pass the Shoot as the server stores it.
@@ -121,7 +121,11 @@
     [OperatingSystemConfig](#problems-in-an-operatingsystemconfig).
   codes:
     NO_SHOOT:
-      meaning: No Shoot was passed to build a Worker from.
+      meaning: The Shoot is missing, or is a promise, text, a list or another kind.
+    WRONG_KIND:
+      meaning: A pool, Worker or OperatingSystemConfig is missing, or is a promise, text, a list or another kind.
+    WRONG_PROFILE:
+      meaning: The profile is empty or unreadable, or is not the one that the Shoot names.
     NO_AGENT_SECRET_NAME:
       meaning: The worker pool has no `nodeAgentSecretName`.
     OS_VERSION_UNKNOWN:

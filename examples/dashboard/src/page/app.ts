@@ -23,7 +23,7 @@ const selectedPool = ref('workers');
 const pools = computed(() => shoot.value.spec.provider.workers ?? []);
 const choices = computed(() =>
   versionChoices(
-    { shoot: shoot.value, pool: selectedPool.value, cloudProfile },
+    { operation: 'UPDATE', shoot: shoot.value, pool: selectedPool.value, cloudProfile },
     { now: new Date() },
   ),
 );

@@ -226,12 +226,9 @@ function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
  */
 function withProfileReference(shoot: unknown, old: unknown): unknown {
   if (memberAt(shoot, ...deletionPath) !== undefined) return shoot;
-  const comparison = comparisonResult(
+  const allowsName = allowsProfileName(
     textOf(memberAt(shoot, 'spec', 'kubernetes', 'version')) ?? '',
-    '>=',
-    '1.34',
   );
-  const allowsName = !(comparison.ok && comparison.value);
 
   const name = memberAt(shoot, 'spec', 'cloudProfileName');
   const reference =
@@ -250,6 +247,15 @@ function withProfileReference(shoot: unknown, old: unknown): unknown {
   // From 1.34 on, a name that is only left over from the stored Shoot is removed.
   const isLeftOver = name === equivalentName && name === memberAt(old, 'spec', 'cloudProfileName');
   return isLeftOver ? withValueAt(referenced, ['spec', 'cloudProfileName'], undefined) : referenced;
+}
+
+/**
+ * Whether a Shoot with this Kubernetes version may have `cloudProfileName`. No other default
+ * depends on which complete version a Shoot has, and `versionChoices` relies on that.
+ */
+export function allowsProfileName(kubernetesVersion: string): boolean {
+  const comparison = comparisonResult(kubernetesVersion, '>=', '1.34');
+  return !(comparison.ok && comparison.value);
 }
 
 /** Copies the server's metadata, so that an unchanged manifest equals the stored Shoot. */

@@ -31,7 +31,7 @@ import {
   classifyVersion,
 } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
-import { readRequest } from '../rules/kinds.js';
+import { checkKinds, profileErrors, readProfile } from '../rules/kinds.js';
 import {
   completionErrors,
   combineCompletions,
@@ -63,7 +63,7 @@ export interface DefaultedImages {
  * that keeps its image keeps its version. A Shoot being deleted is left alone, and so are the
  * images of a self-hosted Shoot without managed infrastructure. `judgeShoot` does this for you.
  *
- * The newest version may be unreachable from the current one; {@link admitShoot} reports that.
+ * The newest version may be unreachable from the current one; `judgeShoot` reports that.
  *
  * @source Gardener, plugin/pkg/shoot/mutator
  */
@@ -77,11 +77,20 @@ export function defaultMachineImages(
 ): DefaultedImages {
   const settings = resolveSettings(options);
   requireOptions('defaultMachineImages', request, [], ['shoot', 'cloudProfile']);
-  const { cloudProfile = {}, errors: wrongKinds } = readRequest(request);
   const sent = readShoot(request.shoot, settings.vocabulary);
+  const wrongKinds = checkKinds('Shoot', { shoot: request.shoot, old: request.old });
+  const unchanged = (errors: readonly FieldError[]) => ({
+    shoot: toPlain<Shoot>(request.shoot),
+    errors,
+  });
   if (wrongKinds.length > 0 || sent.isInDeletion || sent.pools.length === 0) {
-    return { shoot: toPlain<Shoot>(request.shoot), errors: wrongKinds };
+    return unchanged(wrongKinds);
   }
+
+  const whyNoProfile = profileErrors(request.shoot, request.cloudProfile);
+  if (whyNoProfile.length > 0) return unchanged(whyNoProfile);
+
+  const { cloudProfile } = readProfile(request.cloudProfile);
   const old = request.old ? readShoot(request.old, settings.vocabulary) : undefined;
   const { value, errors } = completeMachines(request.shoot, { sent, old, cloudProfile, settings });
   return { shoot: toPlain<Shoot>(value as Shoot), errors };

@@ -1,27 +1,43 @@
-// Creates the judges of a form: functions that return the reasons against choosing a version. The
-// result is that of `judgeShoot`, but the work that all choices of an update share is done once.
+// Finds the reasons against choosing a version. The result is that of `judgeShoot`, but the work
+// that the choices of an update share is done once.
 //
 // The draft is the Shoot with the edits that the user has made in the form so far. The offers are
 // the versions, machine types and zones of the CloudProfile. A block is a list of rules that run in
 // order until a decisive one fails. A reason is an error of a rule, plus a code for the form.
-import { asUntypedRules, type ShootRule } from '../custom-rule.js';
+import type { CloudProfile, Shoot } from '@gardener-inplace/api';
+import { runCustomRules, type ShootRule, type UserInfo } from '../custom-rule.js';
+import {
+  allowsProfileName,
+  completeShoot,
+  completeStoredShoot,
+  type CompletedShoot,
+} from '../defaulting/complete-shoot.js';
 import {
   buildAdmissionContext,
   changesSpecOrMetadata,
+  regionOf,
   type AdmissionContext,
 } from '../model/admission.js';
-import { resolveSettings, type Settings } from '../model/input.js';
-import type { Offers } from '../model/offers.js';
+import type { ImageCatalog } from '../model/cloud-profile.js';
+import type { Settings } from '../model/input.js';
+import { offersIn, type Offers } from '../model/offers.js';
 import { buildShootUpdate, type ShootUpdate } from '../model/shoot-update.js';
-import type { ShootView } from '../model/shoot.js';
-import { runBlocks, runRules, type FieldError, type Runnable } from '../rule.js';
+import { readShoot, type ShootView } from '../model/shoot.js';
+import { parseVersionPrefix } from '../model/versions.js';
+import { runBlocks, runRules, type FieldError } from '../rule.js';
 import { admissionRules, shootUpdateRules } from '../rules/shoot-rules.js';
 import { providerRules } from '../rules/shoot/providers.js';
 import { forAnyRelease } from '../verdict/any-release.js';
 import type { JudgeShootOptions } from '../verdict/request.js';
-import { creationErrors } from '../verdict/steps.js';
-import { cacheBlocks, runCachedBlocks, runOnDraft, type DraftResult } from './choice-rules.js';
+import { creationErrors, withoutUnfilledFields } from '../verdict/steps.js';
+import {
+  cacheBlocks,
+  runCachedBlocks,
+  type CachedBlock,
+  type VersionKind,
+} from './choice-rules.js';
 import { toChoiceReason, type ChoiceReason } from './reasons.js';
+import type { VersionField } from './version-fields.js';
 
 /** The options of `judgeShoot` that apply to a form. */
 export type ChoiceOptions = Pick<
@@ -29,132 +45,204 @@ export type ChoiceOptions = Pick<
   'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'
 >;
 
-/**
- * Returns the reasons against changing `old` into `shoot`.
- *
- * `shoot` is the draft with the chosen version. `old` is the stored Shoot or, on a path of several
- * updates, the draft with the version of the previous step.
- *
- * Views are compared and cached by identity. Callers must pass the `stored` and `draft` objects of
- * the `DraftUpdate` themselves, not copies, and `draft` itself for the version that it already has.
- */
-export type Judge = (old: ShootView, shoot: ShootView) => readonly ChoiceReason[];
-
-/** The field of the Shoot in which the choices of one list differ. */
-export type VersionField =
-  | { readonly kind: 'image' }
-  | { readonly kind: 'kubernetes'; readonly read: (shoot: ShootView) => string | undefined };
-
-/** The update from the stored Shoot to the draft, with the results that all lists share. */
-export interface DraftUpdate {
-  /** The Shoot as the API server has it. */
-  readonly stored: ShootView;
+/** What all choices of a form are judged with. */
+export interface Form {
+  /** Undefined for a new Shoot. */
+  readonly stored: ShootView | undefined;
   /** The same object as `stored` if the form has no separate draft. */
   readonly draft: ShootView;
-  readonly offers: Offers;
+  readonly cloudProfile: CloudProfile;
+  readonly catalog: ImageCatalog;
+  readonly userInfo: UserInfo | undefined;
+  readonly options: ChoiceOptions;
   readonly settings: Settings;
-  /** One list for each block of `shootUpdateRules`, with one result for each of its rules. */
-  readonly updateResults: readonly DraftResult<ShootUpdate>[][];
-  /** The same for `admissionRules`. */
-  readonly admissionResults: readonly DraftResult<AdmissionContext>[][];
+}
+
+/** The draft with one chosen version. */
+export interface Candidate {
+  readonly shoot: ShootView;
+  /**
+   * Returns the reasons against storing `shoot`.
+   *
+   * @param previous on a path of several updates, the `shoot` of the previous step
+   */
+  readonly judge: (previous?: ShootView) => readonly ChoiceReason[];
+}
+
+/** Creates the function that turns each offer for a field into a candidate. */
+export type CreateChooser = <Offer extends { readonly version: string }>(
+  field: VersionField<Offer>,
+) => (offer: Offer) => Candidate;
+
+/** The stored side of an update, which all lists share. */
+interface StoredSide {
+  readonly form: Form;
+  /** The stored Shoot with its defaults. */
+  readonly stored: ShootView;
+  readonly offers: Offers;
+  /** The errors that each Shoot has without any change. It starts empty. */
+  readonly existingErrors: Map<ShootView, readonly FieldError[]>;
+}
+
+/** The work that is shared by the choices that get the same defaults. */
+interface SharedUpdate extends StoredSide {
+  /** The first of those choices, with the defaults. The others differ only in their version. */
+  readonly first: ShootView;
+  readonly completed: CompletedShoot;
+  readonly updateBlocks: readonly CachedBlock<ShootUpdate>[];
+  readonly admissionBlocks: readonly CachedBlock<AdmissionContext>[];
   readonly providerReasons: readonly ChoiceReason[];
-  readonly customRules: readonly Runnable<ShootUpdate>[];
-  /** The errors that `stored` has without any change. Undefined if there is no separate draft. */
-  readonly storedErrors: readonly FieldError[] | undefined;
-  /** The cache of `findExistingErrors`. It starts empty, and the judges of all lists share it. */
-  readonly existingErrorsCache: Map<ShootView, readonly FieldError[]>;
 }
 
-/** Creates the judge for a new Shoot. Its defaults depend on its versions, so nothing is reused. */
-export function createNewShootJudge(cloudProfile: unknown, options: ChoiceOptions): Judge {
-  return (_old, shoot) => creationErrors(shoot.object, cloudProfile, options).map(toChoiceReason);
+/** Does the work that all lists of a form share. */
+export function prepareForm(form: Form): CreateChooser {
+  if (form.stored === undefined) return (field) => createNewShootChooser(form, field);
+
+  const { cloudProfile, catalog, options, settings } = form;
+  const stored = completeStoredShoot(objectOf(form.stored), cloudProfile, options);
+  const side: StoredSide = {
+    form,
+    stored: readShoot(stored, settings.vocabulary),
+    offers: {
+      ...offersIn(cloudProfile, regionOf(form.draft)),
+      findImage: catalog.find,
+      kubernetes: catalog.kubernetes,
+    },
+    existingErrors: new Map(),
+  };
+  return (field) => createUpdateChooser(side, field);
 }
 
-/** Runs the rules once on the update from the stored Shoot to the draft, for judges to reuse. */
-export function prepareDraftUpdate(
-  stored: ShootView,
-  draft: ShootView,
-  offers: Offers,
-  options: ChoiceOptions,
-): DraftUpdate {
-  const settings = resolveSettings(options);
-  const update = buildShootUpdate(stored, draft, settings);
-  const admission = buildAdmissionContext(update, offers.cloudProfile, offers);
+/** The defaults accept a Shoot of any shape. */
+const objectOf = ({ object }: { readonly object: unknown }): Shoot => object as Shoot;
 
-  // A judge excuses the errors that the stored Shoot already has. Those must not come from the
-  // draft's results: an invalid `maxSurge` that the user has just typed would be excused as well.
-  let storedErrors: readonly FieldError[] | undefined;
-  if (draft !== stored) {
-    const unchanged = buildShootUpdate(stored, stored, settings);
-    storedErrors = runBlocks(shootUpdateRules, unchanged, settings.strict);
-  }
+function createNewShootChooser<Offer>(
+  { draft, cloudProfile, userInfo, options }: Form,
+  field: VersionField<Offer>,
+): (offer: Offer) => Candidate {
+  return (offer) => {
+    const shoot = withOffer(draft, field, offer);
+    const judge = () =>
+      creationErrors({ shoot: shoot.object, cloudProfile, userInfo }, options).map(toChoiceReason);
+    return { shoot, judge };
+  };
+}
+
+/** Leaves a current version as it is, so that a pool that inherits it does not get pinned. */
+const withOffer = <Offer>(draft: ShootView, field: VersionField<Offer>, offer: Offer): ShootView =>
+  field.has(draft, offer) ? draft : field.write(draft, offer);
+
+function createUpdateChooser<Offer extends { readonly version: string }>(
+  side: StoredSide,
+  field: VersionField<Offer>,
+): (offer: Offer) => Candidate {
+  const updatesByDefaults = new Map<unknown, SharedUpdate>();
+
+  return (offer) => {
+    const key = selectDefaultsKey(side, field, offer);
+    const earlier = updatesByDefaults.get(key);
+    const shared =
+      earlier ?? prepareUpdate(side, withOffer(side.form.draft, field, offer), field.kind);
+    updatesByDefaults.set(key, shared);
+
+    const shoot = earlier ? field.write(shared.first, offer) : shared.first;
+    const kubernetes = field.kind === 'kubernetes' ? offer.version : undefined;
+    return { shoot, judge: (old = side.stored) => judgeUpdate(shared, old, shoot, kubernetes) };
+  };
+}
+
+/** Returns the same key for the offers with which the draft gets the same defaults. */
+function selectDefaultsKey<Offer extends { readonly version: string }>(
+  { form, stored }: StoredSide,
+  field: VersionField<Offer>,
+  offer: Offer,
+): unknown {
+  // The server consumes some operations only in an update that leaves the spec as it is.
+  const mayChangeNothing = field.has(form.draft, offer) || field.has(stored, offer);
+  if (mayChangeNothing) return offer;
+  if (field.kind === 'image') return 'image';
+
+  // The server completes or refuses any other Kubernetes version, even if the profile lists it.
+  const isComplete = parseVersionPrefix(offer.version) === 'complete';
+  return isComplete ? allowsProfileName(offer.version) : offer;
+}
+
+/** Fills in the defaults of a choice, and runs the rules that do not depend on its version. */
+function prepareUpdate(side: StoredSide, chosen: ShootView, kind: VersionKind): SharedUpdate {
+  const { form, stored, offers } = side;
+  const { cloudProfile, options, settings } = form;
+  const completed = completeShoot(
+    { shoot: objectOf(chosen), old: objectOf(stored), cloudProfile },
+    options,
+  );
+  const first = readShoot(completed.shoot, settings.vocabulary);
+  const update = buildShootUpdate(stored, first, settings);
+  const admission = buildAdmissionContext(update, cloudProfile, offers);
 
   return {
-    stored,
-    draft,
-    offers,
-    settings,
-    updateResults: runOnDraft(shootUpdateRules, update, settings),
-    admissionResults: runOnDraft(admissionRules, admission, settings),
+    ...side,
+    first,
+    completed,
+    updateBlocks: cacheBlocks(shootUpdateRules, update, kind, settings),
+    admissionBlocks: cacheBlocks(admissionRules, admission, kind, settings),
     providerReasons: runRules(providerRules, update).map(toChoiceReason),
-    customRules: asUntypedRules(options.rules ?? []),
-    storedErrors,
-    existingErrorsCache: new Map(),
   };
 }
 
-/** Creates the judge for updates to the draft with another version in one field. */
-export function createUpdateJudge(draftUpdate: DraftUpdate, field: VersionField): Judge {
-  const { stored, draft, offers, settings, storedErrors, existingErrorsCache } = draftUpdate;
-  const updateBlocks = cacheBlocks(draftUpdate.updateResults, field.kind);
-  const admissionBlocks = cacheBlocks(draftUpdate.admissionResults, field.kind);
+/**
+ * Returns the reasons against changing `old` into `shoot`, in the order of `judgeShoot`.
+ *
+ * @param kubernetes the chosen version, in a list of Kubernetes versions
+ */
+function judgeUpdate(
+  shared: SharedUpdate,
+  old: ShootView,
+  shoot: ShootView,
+  kubernetes: string | undefined,
+): readonly ChoiceReason[] {
+  const { form, completed } = shared;
+  const { userInfo, options, settings } = form;
+  const update = buildShootUpdate(old, shoot, settings);
 
-  /**
-   * Returns the Kubernetes version that a choice has put into the draft, by whose minor some rules
-   * cache their results. Undefined for the draft itself, and in a list of images.
-   */
-  const readChosenKubernetes = (shoot: ShootView): string | undefined =>
-    field.kind === 'kubernetes' && shoot !== draft ? field.read(shoot) : undefined;
+  const ruleReasons = runCachedBlocks(shared.updateBlocks, update, kubernetes, settings);
+  const newReasons = forAnyRelease(ruleReasons, () => findExistingErrors(shared, old));
+  const customErrors = runCustomRules(options.rules ?? [], update, userInfo);
+  const admissionReasons = findAdmissionReasons(shared, update, kubernetes);
 
-  /** Returns the errors that a Shoot has without any change, which `forAnyRelease` excuses. */
-  function findExistingErrors(shoot: ShootView): readonly FieldError[] {
-    if (shoot === stored && storedErrors !== undefined) return storedErrors;
-
-    const cachedErrors = existingErrorsCache.get(shoot);
-    if (cachedErrors !== undefined) return cachedErrors;
-
-    const unchanged = buildShootUpdate(shoot, shoot, settings);
-    const errors = runCachedBlocks(updateBlocks, unchanged, readChosenKubernetes(shoot), settings);
-    existingErrorsCache.set(shoot, errors);
-    return errors;
-  }
-
-  function findAdmissionReasons(old: ShootView, update: ShootUpdate): readonly ChoiceReason[] {
-    const { shoot } = update;
-    const admission = buildAdmissionContext(update, offers.cloudProfile, offers);
-    const chosen = readChosenKubernetes(shoot);
-    const reasons = runCachedBlocks(admissionBlocks, admission, chosen, settings);
-    if (reasons.length === 0) return reasons;
-
-    // Admission accepts an update that changes nothing. Without a separate draft, a different view
-    // is always a change. With one, the contents must be compared: if the draft only raises 1.33.0
-    // to 1.34.0, choosing 1.33.0 gives a new view with the contents of the stored Shoot.
-    const changesShoot =
-      draft === stored ? old !== shoot : changesSpecOrMetadata(old.object, shoot.object);
-    return changesShoot ? reasons : [];
-  }
-
-  return (old, shoot) => {
-    const update = buildShootUpdate(old, shoot, settings);
-    const reasons = runCachedBlocks(updateBlocks, update, readChosenKubernetes(shoot), settings);
-    const updateReasons = forAnyRelease(reasons, () => findExistingErrors(old));
-    const admissionReasons = findAdmissionReasons(old, update);
-    const customErrors = runRules(draftUpdate.customRules, update, settings.strict);
-
-    return updateReasons.concat(
-      draftUpdate.providerReasons,
+  return completed.errors
+    .map(toChoiceReason)
+    .concat(
+      withoutUnfilledFields(newReasons, completed),
+      shared.providerReasons,
+      withoutUnfilledFields(admissionReasons, completed),
       customErrors.map(toChoiceReason),
-      admissionReasons,
     );
-  };
+}
+
+/** Returns the errors that a Shoot has without any change, which `forAnyRelease` excuses. */
+function findExistingErrors(
+  { form: { settings }, existingErrors }: StoredSide,
+  shoot: ShootView,
+): readonly FieldError[] {
+  const errors =
+    existingErrors.get(shoot) ??
+    runBlocks(shootUpdateRules, buildShootUpdate(shoot, shoot, settings), settings.strict);
+  existingErrors.set(shoot, errors);
+  return errors;
+}
+
+function findAdmissionReasons(
+  { form, offers, first, admissionBlocks }: SharedUpdate,
+  update: ShootUpdate,
+  kubernetes: string | undefined,
+): readonly ChoiceReason[] {
+  const admission = buildAdmissionContext(update, form.cloudProfile, offers);
+  const reasons = runCachedBlocks(admissionBlocks, admission, kubernetes, form.settings);
+  if (reasons.length === 0) return reasons;
+
+  // Admission accepts an update that changes nothing. Comparing whole Shoots is slow, and a choice
+  // that may change nothing shares its defaults with no other, so it is always the first.
+  const { old, shoot } = update;
+  const changesShoot = shoot !== first || changesSpecOrMetadata(old.object, shoot.object);
+  return changesShoot ? reasons : [];
 }

@@ -1,8 +1,10 @@
 // Builds the list of choices for one version field of a form. Each offered version is judged, and
 // a version that is too far away for one update gets a path through lower versions.
+import type { KubernetesOffer } from '../model/cloud-profile.js';
 import type { ShootView } from '../model/shoot.js';
-import { compareVersionTexts } from '../model/versions.js';
+import { classifyVersion, compareVersionTexts } from '../model/versions.js';
 import { weights } from '../planning/path-search.js';
+import type { Candidate, Form } from './choice-judges.js';
 import { isOnlyTooFar, type ChoiceReason } from './reasons.js';
 
 /** A version of the CloudProfile, and whether a new Shoot or one update may choose it. */
@@ -29,13 +31,8 @@ export interface VersionChoice {
 /** A version field of a Shoot, the versions on offer for it, and how to judge a change of it. */
 interface ChoiceField<Offer> {
   readonly offers: readonly Offer[];
-  /** Undefined for a new Shoot, which has no version that a path could start from. */
-  readonly stored: ShootView | undefined;
-  readonly draft: ShootView;
-  /** Returns the draft with this version, or `draft` itself if that has the version already. */
-  readonly choose: (offer: Offer) => ShootView;
-  readonly judge: (old: ShootView, shoot: ShootView) => readonly ChoiceReason[];
-  readonly classify: (offer: Offer) => string;
+  readonly isCurrent: (offer: Offer) => boolean;
+  readonly choose: (offer: Offer) => Candidate;
   /**
    * Whether one update could cover the distance from a version to an offer. This quick test keeps
    * most pairs away from the rules. If it holds for `from`, it must hold for every higher `from`.
@@ -55,11 +52,11 @@ interface Waypoint {
 }
 
 /** Judges every offer of a field, and returns the choices in the order of the offers. */
-export function judgeOffers<Offer extends { readonly version: string }>(
+export function judgeOffers<Offer extends KubernetesOffer>(
+  { stored, draft, settings }: Form,
   field: ChoiceField<Offer>,
 ): readonly VersionChoice[] {
-  const { offers, stored, draft, choose, judge, classify } = field;
-  const start = stored ?? draft;
+  const { offers, isCurrent, choose } = field;
   const choices = Array.from<VersionChoice>({ length: offers.length });
   const waypoints: Waypoint[] = [];
 
@@ -70,23 +67,28 @@ export function judgeOffers<Offer extends { readonly version: string }>(
 
   for (const { offer, index } of ascending) {
     const { version } = offer;
-    const shoot = choose(offer);
-    const classification = classify(offer);
-    const reasons = judge(start, shoot);
+    const candidate = choose(offer);
+    const current = isCurrent(offer);
+    const classification = classifyVersion(offer, settings.now);
+    const reasons = candidate.judge();
     const allowed = reasons.length === 0;
 
+    // A new Shoot has no version that a path could start from.
     const needsPath = stored !== undefined && !allowed && isOnlyTooFar(reasons);
-    const previous = needsPath ? findPreviousWaypoint(field, waypoints, offer, shoot) : undefined;
+    const previous = needsPath
+      ? findPreviousWaypoint(field, waypoints, offer, candidate)
+      : undefined;
     const path = previous ? [...previous.path, version] : [];
-    choices[index] = { version, classification, current: shoot === draft, allowed, reasons, path };
+    choices[index] = { version, classification, current, allowed, reasons, path };
 
+    const isStart = current && draft === stored;
     const isReachable = allowed || previous !== undefined;
     const isReleased = classification !== 'preview' && classification !== 'unavailable';
-    if (shoot === start || !isReachable || !isReleased) continue;
+    if (isStart || !isReachable || !isReleased) continue;
 
     const stepCost = weights.update + (classification === 'expired' ? weights.expired : 0);
     const cost = (previous?.cost ?? 0) + stepCost;
-    waypoints.push({ version, shoot, path: previous ? path : [version], cost });
+    waypoints.push({ version, shoot: candidate.shoot, path: previous ? path : [version], cost });
   }
   return choices;
 }
@@ -96,16 +98,16 @@ export function judgeOffers<Offer extends { readonly version: string }>(
  * the highest version wins. `waypoints` must be in ascending order.
  */
 function findPreviousWaypoint<Offer>(
-  { judge, isNear }: ChoiceField<Offer>,
+  { isNear }: ChoiceField<Offer>,
   waypoints: readonly Waypoint[],
   offer: Offer,
-  shootWithOffer: ShootView,
+  candidate: Candidate,
 ): Waypoint | undefined {
   const lastDistantIndex = waypoints.findLastIndex(({ version }) => !isNear(version, offer));
   const nearHighestFirst = waypoints.slice(lastDistantIndex + 1).reverse();
 
   for (const waypoint of nearHighestFirst.sort((a, b) => a.cost - b.cost)) {
-    const reasons = judge(waypoint.shoot, shootWithOffer);
+    const reasons = candidate.judge(waypoint.shoot);
     if (reasons.length === 0) return waypoint;
     // Another waypoint is worth a try only if the distance was the problem.
     if (!isOnlyTooFar(reasons)) return undefined;

@@ -65,53 +65,48 @@ export const dependentRules: Readonly<Record<VersionKind | 'minor', readonly str
   ],
 };
 
-/** A rule, and its result for the form's draft. */
-export interface DraftResult<Context> {
-  readonly rule: Rule<Context>;
-  readonly reasons: readonly ChoiceReason[];
-}
-
 /** A rule, and the results that can be reused for it. Without any, it runs for every version. */
 interface CachedRule<Context> {
   readonly rule: Rule<Context>;
   /** Set if the rule does not depend on the version that changes. */
   readonly constantReasons: readonly ChoiceReason[] | undefined;
-  /** Set if the rule depends only on the minor. The key `undefined` is for the draft's versions. */
+  /** Set if the rule depends only on the minor. */
   readonly reasonsByMinor: Map<number | undefined, readonly ChoiceReason[]> | undefined;
 }
 
-type CachedBlock<Context> = readonly CachedRule<Context>[];
+export type CachedBlock<Context> = readonly CachedRule<Context>[];
 
-/** Runs every rule once on the draft. All lists of a form share these results. */
-export function runOnDraft<Context>(
-  blocks: readonly Block<Context>[],
-  draft: Context,
-  { strict }: Settings,
-): readonly DraftResult<Context>[][] {
-  return blocks.map((block) =>
-    block.map((rule) => ({ rule, reasons: runRules([rule], draft, strict).map(toChoiceReason) })),
-  );
-}
-
-/** Prepares the rules for one list. It drops those that pass for every version of the list. */
+/**
+ * Prepares the rules for one list. It drops those that pass for every version of the list.
+ *
+ * @param context that of any one choice
+ */
 export function cacheBlocks<Context>(
-  draftResults: readonly DraftResult<Context>[][],
+  blocks: readonly Block<Context>[],
+  context: Context,
   kind: VersionKind,
+  settings: Settings,
 ): readonly CachedBlock<Context>[] {
-  return draftResults.map((block) =>
-    block.map((result) => cacheRule(result, kind)).filter((rule) => !alwaysPasses(rule)),
+  return blocks.map((block) =>
+    block
+      .map((rule) => cacheRule(rule, context, kind, settings))
+      .filter((rule) => !alwaysPasses(rule)),
   );
 }
 
 function cacheRule<Context>(
-  { rule, reasons }: DraftResult<Context>,
+  rule: Rule<Context>,
+  context: Context,
   kind: VersionKind,
+  { strict }: Settings,
 ): CachedRule<Context> {
   if (kind === 'kubernetes' && dependentRules.minor.includes(rule.id)) {
     return { rule, constantReasons: undefined, reasonsByMinor: new Map() };
   }
-  const isDependent = dependentRules[kind].includes(rule.id);
-  return { rule, constantReasons: isDependent ? undefined : reasons, reasonsByMinor: undefined };
+  const constantReasons = dependentRules[kind].includes(rule.id)
+    ? undefined
+    : runRules([rule], context, strict).map(toChoiceReason);
+  return { rule, constantReasons, reasonsByMinor: undefined };
 }
 
 const alwaysPasses = <Context>({ constantReasons }: CachedRule<Context>): boolean =>
@@ -120,7 +115,7 @@ const alwaysPasses = <Context>({ constantReasons }: CachedRule<Context>): boolea
 /**
  * Gives the same result as `runBlocks`, but runs only the rules that have no reusable result.
  *
- * @param chosenKubernetes the version that replaces a Kubernetes version of the draft, if any does
+ * @param chosenKubernetes the chosen version, in a list of Kubernetes versions
  */
 export function runCachedBlocks<Context>(
   blocks: readonly CachedBlock<Context>[],

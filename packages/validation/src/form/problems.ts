@@ -3,8 +3,12 @@ import type { ImageCatalog } from '../model/cloud-profile.js';
 import { isMembers, memberAt } from '../model/input.js';
 import { isUnmanaged, type Pool, type ShootView } from '../model/shoot.js';
 import { isTooIncompleteToCompare } from '../model/versions.js';
-import type { FieldError } from '../rule.js';
-import { describeProfileMismatch } from '../rules/kinds.js';
+import {
+  checkKinds,
+  checkStoredShoot,
+  describeArgumentError,
+  profileErrors,
+} from '../rules/kinds.js';
 
 /** Why choices are missing. */
 interface Problem<Code> {
@@ -19,36 +23,33 @@ interface OpenVersions {
   readonly controlPlane?: Problem<'VERSION_OPEN'> | undefined;
 }
 
-/** Describes the first of the errors that say that an argument is an object of the wrong kind. */
-export function findKindProblem(
-  kindErrors: readonly FieldError[],
-  profile: unknown,
-): Problem<'SHOOT_UNREADABLE' | 'NO_PROFILE' | 'WRONG_PROFILE'> | undefined {
-  const [error] = kindErrors;
-  if (error === undefined) return undefined;
-
-  const detail = `${error.field} ${error.detail}`;
-  if (error.field !== 'cloudProfile') return { code: 'SHOOT_UNREADABLE', detail };
-  // A profile without a spec may still be loading, so it counts as missing rather than wrong.
-  return { code: hasSpec(profile) ? 'WRONG_PROFILE' : 'NO_PROFILE', detail };
-}
-
-/** Checks that the Shoot is readable, has the pool, and belongs to the profile. */
+/** Checks that the draft is a readable Shoot that has the pool, and that the profile is its own. */
 export function findRequestProblem(
-  shoot: ShootView,
+  request: { readonly shoot: unknown; readonly old?: unknown; readonly cloudProfile: unknown },
+  draft: ShootView,
   poolName: string | undefined,
-  profile: unknown,
 ): Problem<'SHOOT_UNREADABLE' | 'NO_POOL' | 'NO_PROFILE' | 'WRONG_PROFILE'> | undefined {
-  const shootProblem = findShootProblem(shoot, 'the Shoot');
+  const { shoot, old } = request;
+  const [kindError] = [
+    ...checkKinds('Shoot', { shoot }),
+    ...checkStoredShoot({ shoot, old: old ?? undefined }),
+  ];
+  if (kindError) return { code: 'SHOOT_UNREADABLE', detail: describeArgumentError(kindError) };
+
+  const shootProblem = findShootProblem(draft, 'the Shoot');
   if (shootProblem) return shootProblem;
-  if (poolName !== undefined && !shoot.poolsByName.has(poolName)) {
+  if (poolName !== undefined && !draft.poolsByName.has(poolName)) {
     return { code: 'NO_POOL', detail: `the Shoot has no pool "${poolName}"` };
   }
-  if (!hasSpec(profile)) {
-    return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
-  }
-  const detail = describeProfileMismatch(shoot, profile);
-  return detail === undefined ? undefined : { code: 'WRONG_PROFILE', detail };
+
+  const [profileError] = profileErrors(draft.object, request.cloudProfile);
+  if (profileError === undefined) return undefined;
+  // A profile without a spec may still be loading, so it counts as missing rather than wrong.
+  const isMissing = profileError.type === 'Required' || !hasSpec(request.cloudProfile);
+  return {
+    code: isMissing ? 'NO_PROFILE' : 'WRONG_PROFILE',
+    detail: describeArgumentError(profileError),
+  };
 }
 
 /**
@@ -76,18 +77,28 @@ export function findShootProblem(
 const versionListPath = /^spec\.(?:kubernetes|machineImages(?:\[\d+\])?)(?:\.versions)?$/;
 
 /**
- * Reports a mistyped field of the profile that hides a whole list of versions. A single unreadable
- * entry is not reported, because the other entries can still be listed.
+ * Reports a list of versions that the form needs, but that the profile lacks or hides behind a
+ * mistyped field. A single unreadable entry is not reported, because the others can be listed.
  */
 export function findProfileProblem(
   catalog: ImageCatalog,
+  pool: Pool | undefined,
 ): Problem<'PROFILE_UNREADABLE'> | undefined {
+  const code = 'PROFILE_UNREADABLE';
   const defect = catalog.defects.find(({ path }) => versionListPath.test(path.toString()));
-  if (defect === undefined) return undefined;
-  return {
-    code: 'PROFILE_UNREADABLE',
-    detail: `${defect.path.toString()} of the CloudProfile must be ${defect.expected}`,
-  };
+  if (defect !== undefined) {
+    return {
+      code,
+      detail: `${defect.path.toString()} of the CloudProfile must be ${defect.expected}`,
+    };
+  }
+  if (!catalog.kubernetes.some(({ version }) => version !== '')) {
+    return { code, detail: 'the CloudProfile lists no Kubernetes versions' };
+  }
+  if (pool !== undefined && !catalog.versions.some(({ version }) => version !== '')) {
+    return { code, detail: 'the CloudProfile lists no image versions' };
+  }
+  return undefined;
 }
 
 /**

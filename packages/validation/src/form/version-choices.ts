@@ -1,41 +1,30 @@
 // Lists the image and Kubernetes versions that a form can offer for a Shoot, and says for each
 // whether it may be chosen.
-import { toPlain } from '@gardener-inplace/api';
+import { toPlain, type CloudProfile } from '@gardener-inplace/api';
 import { minorSkipResult } from '@gardener-inplace/api/internal';
-import type { ShootRule } from '../custom-rule.js';
-import { withControlPlaneVersion, withImage, withPoolVersion } from '../defaulting/chosen-shoot.js';
+import type { ShootRule, UserInfo } from '../custom-rule.js';
 import { withValueAt } from '../defaulting/edits.js';
-import { regionOf } from '../model/admission.js';
-import {
-  isReachableFrom,
-  readImageCatalog,
-  type ImageCatalog,
-  type KubernetesOffer,
-} from '../model/cloud-profile.js';
-import { memberAt, resolveSettings } from '../model/input.js';
-import { offersIn } from '../model/offers.js';
-import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
-import { classifyVersion } from '../model/versions.js';
-import { readRequest } from '../rules/kinds.js';
+import { isReachableFrom, readImageCatalog, type KubernetesOffer } from '../model/cloud-profile.js';
+import { memberAt } from '../model/input.js';
+import { readShoot, type Pool } from '../model/shoot.js';
+import { readProfile } from '../rules/kinds.js';
 import { requireValidOptions } from '../verdict/mistakes.js';
 import type { JudgeShootOptions } from '../verdict/request.js';
-import {
-  createNewShootJudge,
-  createUpdateJudge,
-  prepareDraftUpdate,
-  type ChoiceOptions,
-  type Judge,
-  type VersionField,
-} from './choice-judges.js';
+import { prepareForm, type CreateChooser, type Form } from './choice-judges.js';
 import { judgeOffers, type VersionChoice } from './choice-list.js';
-import { requireValidRequest } from './mistakes.js';
+import { requireValidRequest, selectStoredShoot } from './mistakes.js';
 import {
-  findKindProblem,
   findOpenVersions,
   findProfileProblem,
   findRequestProblem,
   findShootProblem,
 } from './problems.js';
+import {
+  controlPlaneField,
+  imageField,
+  poolVersionField,
+  type VersionField,
+} from './version-fields.js';
 
 export type { VersionChoice };
 
@@ -74,33 +63,17 @@ export interface VersionChoices {
     | undefined;
 }
 
-/** The objects of a request, once they are known to be readable. */
-interface FormObjects {
-  /** Undefined for a new Shoot. */
-  readonly stored: ShootView | undefined;
-  readonly draft: ShootView;
-  readonly pool: Pool | undefined;
-  readonly cloudProfile: unknown;
-}
-
-/** What the three lists of choices have in common. */
-interface ListContext {
-  /** Undefined for a new Shoot. */
-  readonly stored: ShootView | undefined;
-  readonly draft: ShootView;
-  readonly catalog: ImageCatalog;
-  readonly now: number | undefined;
-  readonly createJudge: (field: VersionField) => Judge;
-}
-
 /**
  * Lists every image and Kubernetes version of a CloudProfile for a Shoot and one of its pools:
  * whether it may be chosen, why not, and the path if it takes several updates. Each answer is that
  * of `judgeShoot` with `{ unknownFields: 'ignore' }` for `shoot` with that one field changed. The
- * Shoot is not checked against its schema, and only a new Shoot gets the server's defaults.
+ * Shoot is not checked against its schema, which keeps the bundle of a form small.
  *
  * ```ts
- * const { images } = versionChoices({ shoot, pool: 'workers', cloudProfile }, { now: new Date() });
+ * const { images } = versionChoices(
+ *   { old: stored, shoot: draft, pool: 'workers', cloudProfile },
+ *   { now: new Date() },
+ * );
  * images.filter(({ allowed }) => allowed).map(({ name, version }) => `${name} ${version}`);
  *
  * const { controlPlane } = versionChoices(
@@ -109,13 +82,14 @@ interface ListContext {
  * );
  * ```
  * @throws TypeError if `shoot`, `cloudProfile` or `now` is missing, a key or an option is misspelt,
- *   or a new Shoot comes with `old`. Malformed objects never throw.
+ *   a new Shoot comes with `old`, or `operation` is needed. Malformed objects give a `problem`.
  */
 export function versionChoices(
   request: {
     /**
      * `CREATE` says that no Shoot is stored yet, and that `shoot` is the draft of a new one.
-     * Default: `UPDATE`.
+     * Required unless you pass `old`, or `shoot` comes from a server: it has a `uid`, a
+     * `resourceVersion`, a `creationTimestamp` or a status. The default is then `UPDATE`.
      */
     readonly operation?: 'CREATE' | 'UPDATE' | undefined;
     /**
@@ -123,15 +97,14 @@ export function versionChoices(
      * which gives a `problem`.
      */
     readonly shoot: unknown;
-    /**
-     * The stored Shoot, if `shoot` is the draft of an update. Default: `shoot`, so pass no draft
-     * until this has loaded.
-     */
+    /** The stored Shoot, if `shoot` is the draft of an update. */
     readonly old?: unknown;
     /** The name of the pool. Without it, only `controlPlane` has choices. */
     readonly pool?: string | undefined;
     /** The profile that the Shoot names. Undefined while it loads, which gives a `problem`. */
     readonly cloudProfile: unknown;
+    /** Who fills in the form. Only custom rules read it. */
+    readonly userInfo?: UserInfo | undefined;
   },
   options: Pick<
     JudgeShootOptions<ShootRule>,
@@ -139,127 +112,89 @@ export function versionChoices(
   >,
 ): VersionChoices {
   requireValidRequest(request, options);
-  const { vocabulary } = requireValidOptions(options);
+  const settings = requireValidOptions(options);
+  const { vocabulary } = settings;
 
   const old = toPlain(request.old) ?? undefined;
   const shoot = toPlain(request.shoot);
   const poolName = request.pool ?? undefined;
-  const stored = readShoot(old ?? shoot, vocabulary);
   // The draft gets the stored status. Its own is missing, or dates from when the form was opened.
-  const draft =
-    old === undefined
-      ? stored
-      : readShoot(withValueAt(shoot, ['status'], memberAt(old, 'status')), vocabulary);
+  const draft = readShoot(
+    old === undefined ? shoot : withValueAt(shoot, ['status'], memberAt(old, 'status')),
+    vocabulary,
+  );
 
-  const { cloudProfile, errors } = readRequest(request);
-  const problem =
-    findKindProblem(errors, cloudProfile) ??
-    findRequestProblem(draft, poolName, cloudProfile) ??
-    findShootProblem(stored, 'the stored Shoot');
-  if (problem) return { images: [], kubernetes: [], controlPlane: [], problem };
+  const draftProblem = findRequestProblem(request, draft, poolName);
+  if (draftProblem) return { ...noChoices, problem: draftProblem };
 
-  const pool = poolName === undefined ? undefined : draft.poolsByName.get(poolName);
+  const stored = old === undefined ? selectStoredShoot(request, draft) : readShoot(old, vocabulary);
+  const storedProblem = stored && findShootProblem(stored, 'the stored Shoot');
+  if (storedProblem) return { ...noChoices, problem: storedProblem };
+
+  const cloudProfile = readProfile(request.cloudProfile).cloudProfile as CloudProfile;
+  const catalog = readImageCatalog(cloudProfile, settings);
   return listChoices(
-    { stored: request.operation === 'CREATE' ? undefined : stored, draft, pool, cloudProfile },
-    options,
+    { stored, draft, cloudProfile, catalog, userInfo: request.userInfo, options, settings },
+    poolName === undefined ? undefined : draft.poolsByName.get(poolName),
   );
 }
 
-function listChoices(form: FormObjects, options: ChoiceOptions): VersionChoices {
-  const { stored, pool } = form;
-  const context = createListContext(form, options);
+const noChoices = { images: [], kubernetes: [], controlPlane: [] };
+
+function listChoices(form: Form, pool: Pool | undefined): VersionChoices {
+  const { stored, catalog } = form;
+  const createChooser = prepareForm(form);
+  const listKubernetes = (field: VersionField<KubernetesOffer>) =>
+    listKubernetesVersions(form, field, createChooser);
 
   // A list stays empty if the stored Shoot leaves open the version that its choices are compared
   // with. A new Shoot has no such version.
   const storedPool = pool === undefined ? undefined : stored?.poolsByName.get(pool.name);
-  const openVersions = stored === undefined ? {} : findOpenVersions(stored, storedPool);
+  const open = stored === undefined ? {} : findOpenVersions(stored, storedPool);
 
   return {
-    images: pool && !openVersions.images ? listImages(pool, context) : [],
-    kubernetes: pool && !openVersions.kubernetes ? listPoolVersions(pool, context) : [],
-    controlPlane: openVersions.controlPlane ? [] : listControlPlaneVersions(context),
+    images: pool && !open.images ? listImages(form, pool, createChooser) : [],
+    kubernetes: pool && !open.kubernetes ? listKubernetes(poolVersionField(pool)) : [],
+    controlPlane: open.controlPlane ? [] : listKubernetes(controlPlaneField),
     // Only one problem is reported. `kubernetes` also covers an open control plane version.
-    problem: findProfileProblem(context.catalog) ?? openVersions.images ?? openVersions.kubernetes,
+    problem: findProfileProblem(catalog, pool) ?? open.images ?? open.kubernetes,
   };
 }
 
-function createListContext(
-  { stored, draft, cloudProfile }: FormObjects,
-  options: ChoiceOptions,
-): ListContext {
-  const settings = resolveSettings(options);
-  const catalog = readImageCatalog(cloudProfile, settings);
-  const common = { stored, draft, catalog, now: settings.now };
-  if (stored === undefined) {
-    return { ...common, createJudge: () => createNewShootJudge(cloudProfile, options) };
-  }
-
-  const offers = {
-    ...offersIn(cloudProfile, regionOf(draft)),
-    findImage: catalog.find,
-    kubernetes: catalog.kubernetes,
-  };
-  const draftUpdate = prepareDraftUpdate(stored, draft, offers, options);
-  return { ...common, createJudge: (field) => createUpdateJudge(draftUpdate, field) };
-}
-
-function listImages(pool: Pool, context: ListContext): readonly ImageVersionChoice[] {
-  const { stored, draft, catalog, now } = context;
+function listImages(
+  form: Form,
+  pool: Pool,
+  createChooser: CreateChooser,
+): readonly ImageVersionChoice[] {
+  const { draft, catalog } = form;
+  const field = imageField(pool);
   // Of duplicate entries, only the one that the rules look up is listed.
   const offers = catalog.versions
     .filter(({ image, version }) => image !== '' && version !== '')
     .filter((offer) => catalog.find(offer.image, offer.version) === offer);
 
-  const choices = judgeOffers({
+  const choices = judgeOffers(form, {
     offers,
-    stored,
-    draft,
-    judge: context.createJudge({ kind: 'image' }),
-    classify: (offer) => classifyVersion(offer, now),
+    isCurrent: (offer) => field.has(draft, offer),
+    choose: createChooser(field),
     isNear: (from, to) => isReachableFrom(to, from),
-    choose: ({ image: name, version }) => {
-      const isCurrent = name === pool.image?.name && version === pool.image.version;
-      return isCurrent ? draft : withImage(draft, pool, name, version);
-    },
   });
   return choices.map((choice, index) => ({ name: offers[index]?.image ?? '', ...choice }));
 }
 
-function listPoolVersions(pool: Pool, context: ListContext): readonly VersionChoice[] {
-  return listKubernetesVersions(context, {
-    read: (shoot) => shoot.pools[pool.index]?.version,
-    write: (shoot, version) => withPoolVersion(shoot, pool, version),
-  });
-}
-
-function listControlPlaneVersions(context: ListContext): readonly VersionChoice[] {
-  return listKubernetesVersions(context, {
-    read: (shoot) => shoot.version,
-    write: withControlPlaneVersion,
-  });
-}
-
-/** Reads and writes one of the Kubernetes versions of a Shoot. */
-interface KubernetesField {
-  readonly read: (shoot: ShootView) => string | undefined;
-  readonly write: (shoot: ShootView, version: string) => ShootView;
-}
-
 function listKubernetesVersions(
-  { stored, draft, catalog, now, createJudge }: ListContext,
-  { read, write }: KubernetesField,
+  form: Form,
+  field: VersionField<KubernetesOffer>,
+  createChooser: CreateChooser,
 ): readonly VersionChoice[] {
-  return judgeOffers({
-    offers: listDistinctOffers(catalog.kubernetes),
-    stored,
-    draft,
-    judge: createJudge({ kind: 'kubernetes', read }),
-    classify: (offer) => classifyVersion(offer, now),
+  return judgeOffers(form, {
+    offers: listDistinctOffers(form.catalog.kubernetes),
+    isCurrent: (offer) => field.has(form.draft, offer),
+    choose: createChooser(field),
     isNear: (from, to) => {
       const skipsMinor = minorSkipResult(from, to.version);
       return skipsMinor.ok && !skipsMinor.value;
     },
-    choose: ({ version }) => (version === read(draft) ? draft : write(draft, version)),
   });
 }
 

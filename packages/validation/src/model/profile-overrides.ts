@@ -6,7 +6,9 @@ import {
   type Input,
   type NamespacedCloudProfile,
 } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/internal';
+import { requireKind } from '@gardener-inplace/api/internal';
+import { runRules } from '../rule.js';
+import { namedParent } from '../rules/shoot/named-profile.js';
 import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from './input.js';
 import { withProviderFlavors } from './provider-flavors.js';
 import { parseInstant } from './versions.js';
@@ -18,19 +20,25 @@ import { parseInstant } from './versions.js';
  * project's own `providerConfig` are copied to its image versions.
  *
  * ```ts
- * admitShoot(
- *   { operation: 'create', shoot, cloudProfile: mergeCloudProfile(parent, namespaced) },
- *   { now },
- * );
+ * judgeShoot({ shoot, cloudProfile: mergeCloudProfile(parent, namespaced) }, { now });
  * ```
+ * @throws TypeError if an argument is of another kind, or `parent` is not the CloudProfile that
+ *   `namespaced` names.
  * @source gardener-controller-manager, `MergeCloudProfiles`
  */
 export function mergeCloudProfile(
   parent: Input<CloudProfile>,
   namespaced: Input<NamespacedCloudProfile>,
 ): CloudProfile {
-  warnOfKind(parent, 'CloudProfile');
-  warnOfKind(namespaced, 'NamespacedCloudProfile');
+  requireKind(parent, 'CloudProfile');
+  requireKind(namespaced, 'NamespacedCloudProfile');
+  const [error] = runRules([namedParent], { profile: namespaced, parent });
+  if (error) throw new TypeError(`mergeCloudProfile: ${error.detail}`);
+  return applyOverrides(parent, namespaced);
+}
+
+/** Merges two profiles of any shape, whichever parent the second one names. */
+export function applyOverrides(parent: unknown, namespaced: unknown): CloudProfile {
   const inherited = membersOf(memberAt(parent, 'spec'));
   const flavored = withProviderFlavors(namespaced, parent);
 

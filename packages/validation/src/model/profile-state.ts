@@ -1,6 +1,5 @@
 // Prepares the contexts for the rules about a CloudProfile and about a NamespacedCloudProfile,
 // which adds to or overrides the versions of its parent CloudProfile.
-import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
 import {
   type ImageCatalog,
   type ImageVersion,
@@ -15,7 +14,7 @@ import {
   type ValidationOptions,
 } from './input.js';
 import { type Capabilities, capabilitiesIn } from './machine-types.js';
-import { listDefiningFields, mergeCloudProfile } from './profile-overrides.js';
+import { applyOverrides, listDefiningFields } from './profile-overrides.js';
 import { withProviderFlavors } from './provider-flavors.js';
 import { semanticallyEqual } from './semantic-equality.js';
 import type { Expirable } from './versions.js';
@@ -113,15 +112,10 @@ export function namespacedProfileState(
   const isUpdate = isPresent(request.old);
   const own = readImageCatalog(withProviderFlavors(request.profile, request.parent), settings);
   const { versions, kubernetes, defects, contradictions } = own;
-  const merged = mergeCloudProfile(
-    request.parent as CloudProfile,
-    request.profile as NamespacedCloudProfile,
-  );
+  const merged = applyOverrides(request.parent, request.profile);
   const parent = readImageCatalog(request.parent, settings);
   const old = readImageCatalog(withProviderFlavors(request.old, request.parent), settings);
-  const oldMergedProfile = isUpdate
-    ? mergeCloudProfile(request.parent as CloudProfile, request.old as NamespacedCloudProfile)
-    : undefined;
+  const oldMergedProfile = isUpdate ? applyOverrides(request.parent, request.old) : undefined;
   const oldMerged = readImageCatalog(oldMergedProfile, settings);
 
   const versionsAlsoInParent: readonly OverriddenVersion[] = versions

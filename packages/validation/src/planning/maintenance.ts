@@ -1,7 +1,12 @@
 // Forecasts the updates that Gardener's maintenance will make to a Shoot. It simulates one
 // maintenance window after another, and collects the updates of each version that the Shoot uses.
 import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
-import { offeredProfile, requireTime, warnOfKind } from '@gardener-inplace/api/internal';
+import {
+  offeredProfile,
+  requireKind,
+  requireKnownKeys,
+  requireTime,
+} from '@gardener-inplace/api/internal';
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';
 import { readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
 import { memberAt } from '../model/input.js';
@@ -9,6 +14,7 @@ import { immediateOperations } from '../model/operations.js';
 import { readShoot, type ShootView } from '../model/shoot.js';
 import { parseInstant, parseKubernetesMinor } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
+import { describeArgumentError, profileErrors } from '../rules/kinds.js';
 import type { Choice, MaintenanceReason } from './maintenance-choice.js';
 import {
   runMaintenance,
@@ -89,7 +95,8 @@ const maxWindows = 1000;
  * //   }
  * // }
  * ```
- * @throws TypeError if an option is missing, or `now` is not a time.
+ * @throws TypeError if an option is missing or unknown, `now` is not a time, `shoot` is not a
+ *   Shoot, or `cloudProfile` is not the profile that the Shoot names.
  */
 export function nextMaintenance(request: {
   /** The Shoot with its maintenance window and its settings for automatic updates. */
@@ -100,13 +107,9 @@ export function nextMaintenance(request: {
   readonly now: string | Date;
 }): readonly MaintainedVersion[] {
   const now = requireTime(request?.now, 'nextMaintenance: now');
-  if (request.shoot === undefined || request.cloudProfile === undefined) {
-    throw new TypeError('nextMaintenance: shoot and cloudProfile are required.');
-  }
+  requireValidObjects(request);
 
   const cloudProfile = toPlain<CloudProfile>(offeredProfile(request.cloudProfile) as CloudProfile);
-  warnOfKind(request.shoot, 'Shoot');
-  warnOfKind(cloudProfile, 'CloudProfile');
   const catalog = readImageCatalog(cloudProfile, { vocabulary: 'shipped' });
   const stored = completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, {
     now: request.now,
@@ -114,6 +117,25 @@ export function nextMaintenance(request: {
   const today = { shoot: readShoot(stored, 'shipped'), cloudProfile, catalog, time: now };
 
   return forecastVersions(today).map((forecast) => describeForecast(forecast, today));
+}
+
+/** A forecast has no place for an error, and one by another profile would look just as sure. */
+function requireValidObjects(request: {
+  readonly shoot: unknown;
+  readonly cloudProfile: unknown;
+}): void {
+  const { shoot, cloudProfile } = request;
+  requireKnownKeys(request, ['shoot', 'cloudProfile', 'now'], 'option');
+  if (shoot === undefined || cloudProfile === undefined) {
+    throw new TypeError('nextMaintenance: shoot and cloudProfile are required.');
+  }
+  requireKind(shoot, 'Shoot');
+  if (memberAt(shoot, 'spec') === undefined) {
+    throw new TypeError('nextMaintenance: the Shoot has no spec');
+  }
+
+  const [error] = profileErrors(shoot, cloudProfile);
+  if (error) throw new TypeError(`nextMaintenance: ${describeArgumentError(error)}`);
 }
 
 /** Collects the updates of each version, until every forecast is complete or no window is left. */

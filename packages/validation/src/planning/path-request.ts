@@ -1,11 +1,11 @@
 // Reads the argument of `planUpdatePath`. Callers may have no types, so this file checks what is
 // required, and throws a TypeError for a caller's mistake.
 import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
-import { requireTime } from '@gardener-inplace/api/internal';
+import { requireKnownKeys, requireTime } from '@gardener-inplace/api/internal';
 import { readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
 import { isMembers, membersOf, resolveSettings, type Settings } from '../model/input.js';
 import type { FieldError } from '../rule.js';
-import { readRequest } from '../rules/kinds.js';
+import { checkKinds, profileErrors, readProfile } from '../rules/kinds.js';
 import { createPoolWithoutShoot, type PathPools } from './path-pools.js';
 import { createShootPools } from './path-shoot-pools.js';
 import type { PlanUpdatePathOptions, PoolVersions } from './path-types.js';
@@ -14,40 +14,52 @@ import type { PlanUpdatePathOptions, PoolVersions } from './path-types.js';
 interface ParsedRequest {
   readonly options: Partial<Input<PlanUpdatePathOptions>>;
   readonly settings: Settings;
+  readonly now: Date;
   readonly cloudProfile: unknown;
   readonly catalog: ImageCatalog;
   /** The current versions that the caller has stated. A Shoot supplies the missing ones. */
   readonly current: Partial<PoolVersions>;
   /** Has at least one of the two versions. */
   readonly target: Partial<PoolVersions>;
-  /** Reports a Shoot or a CloudProfile that is an object of another kind. */
-  readonly kindErrors: readonly FieldError[];
+  /** Reports an object of another kind, and a profile that is empty or not the Shoot's. */
+  readonly objectErrors: readonly FieldError[];
 }
+
+const optionNames: readonly (keyof PlanUpdatePathOptions)[] = [
+  'shoot',
+  'pool',
+  'current',
+  'target',
+  'cloudProfile',
+  'now',
+  'apiServers',
+];
 
 /** Reads the CloudProfile and the versions at both ends of the path. */
 export function readPathRequest(request: Input<PlanUpdatePathOptions>): ParsedRequest {
   const options: ParsedRequest['options'] = request ?? {};
-  const settings = resolveSettings(options.now === undefined ? {} : { now: options.now });
-  const { cloudProfile, errors: kindErrors } = readRequest({
-    shoot: options.shoot || undefined,
-    cloudProfile: options.cloudProfile,
-  });
-  const catalog = readImageCatalog(cloudProfile, settings);
+  const shoot = options.shoot || undefined;
+  const { cloudProfile } = readProfile(options.cloudProfile);
+  const catalog = readImageCatalog(cloudProfile, { vocabulary: 'shipped' });
 
-  const takesCurrentFromShoot = Boolean(options.shoot) && options.current === undefined;
+  const takesCurrentFromShoot = shoot !== undefined && options.current === undefined;
   const current = takesCurrentFromShoot ? {} : readVersions(options.current, 'current', catalog);
   const target = readVersions(options.target, 'target', catalog);
   if (target.kubernetes === undefined && target.image === undefined) {
     throw missingArgumentError('target.kubernetes or target.image');
   }
   if (cloudProfile === undefined) throw missingArgumentError('cloudProfile');
+  requireKnownKeys(options, optionNames, 'option');
+  const now = new Date(requireTime(options.now, 'planUpdatePath: now'));
+  const settings = resolveSettings({ now });
 
-  return { options, settings, cloudProfile, catalog, current, target, kindErrors };
+  const objectErrors = [...checkKinds('Shoot', { shoot }), ...profileErrors(shoot, cloudProfile)];
+  return { options, settings, now, cloudProfile, catalog, current, target, objectErrors };
 }
 
 /** Returns the pools that the request is about: those of its Shoot, or else a pool without one. */
 export function selectPools(request: ParsedRequest): PathPools {
-  const { options, settings, catalog, current, target } = request;
+  const { options, settings, now, catalog, current, target } = request;
 
   if (!options.shoot) {
     const { kubernetes, image } = current;
@@ -57,7 +69,6 @@ export function selectPools(request: ParsedRequest): PathPools {
   }
 
   if (target.image?.version === '') throw missingArgumentError('target.image.version');
-  const now = new Date(requireTime(options.now, 'planUpdatePath: now'));
   const shoot = toPlain<Shoot>(options.shoot);
   const cloudProfile = toPlain<CloudProfile>(request.cloudProfile as CloudProfile);
   return createShootPools({ shoot, cloudProfile, poolName: options.pool, now, current }, catalog);
@@ -104,5 +115,5 @@ const dropLeadingV = (version: string): string => version.replace(/^v(?=\d)/i, '
 
 const missingArgumentError = (name: string): TypeError =>
   new TypeError(
-    `planUpdatePath: ${name} is required. Pass { current, target, cloudProfile }, with versions such as { kubernetes: '1.34.7', image: { name: 'gardenlinux', version: '1877.3.0' } }.`,
+    `planUpdatePath: ${name} is required. Pass { current, target, cloudProfile, now }, with versions such as { kubernetes: '1.34.7', image: { name: 'gardenlinux', version: '1877.3.0' } }.`,
   );

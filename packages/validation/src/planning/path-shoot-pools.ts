@@ -10,7 +10,6 @@ import { machineTypesIn } from '../model/machine-types.js';
 import { isTrueResult } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import type { FieldError } from '../rule.js';
-import { describeProfileMismatch } from '../rules/kinds.js';
 import { imageRunsKubelet, kubernetesOffered } from '../rules/shoot/offered-software.js';
 import { checkShootStructure } from '../rules/structure.js';
 import { judgeShoot } from '../verdict.js';
@@ -81,7 +80,7 @@ export function createShootPools(request: ShootPoolsRequest, catalog: ImageCatal
       const machineType = machineTypesIn(cloudProfile).find(firstPool.machineType);
       return chooseImage(pool, machineType, catalog.images, now.getTime());
     },
-    warnings: listWarnings(selection, currentBeforeDefaults),
+    warnings: listWarnings(current, currentBeforeDefaults),
   };
 }
 
@@ -106,20 +105,13 @@ function findPools({ pools }: ShootView, name: string | undefined): readonly [Po
 }
 
 function listWarnings(
-  { stored, cloudProfile, current }: PoolSelection,
+  current: PoolVersions,
   currentBeforeDefaults: PoolVersions,
 ): readonly string[] {
-  const warnings: string[] = [];
-
-  const profileMismatch = describeProfileMismatch(stored, cloudProfile);
-  if (profileMismatch !== undefined) warnings.push(profileMismatch);
-
-  if (!areSameVersions(current, currentBeforeDefaults)) {
-    warnings.push(
-      `the Shoot leaves a version open, so the pool is assumed to run ${current.kubernetes} on ${current.image.name} ${current.image.version}`,
-    );
-  }
-  return warnings;
+  if (areSameVersions(current, currentBeforeDefaults)) return [];
+  return [
+    `the Shoot leaves a version open, so the pool is assumed to run ${current.kubernetes} on ${current.image.name} ${current.image.version}`,
+  ];
 }
 
 function judgeUpdate(

@@ -52,9 +52,7 @@ export interface UpdatePath {
   readonly steps: readonly UpdateStep[];
   /** One entry for each rule that a step breaks; empty when possible. */
   readonly reasons: readonly PathReason[];
-  /**
-   * Why Gardener may still refuse a step. Absent if a stored Shoot and its own profile were given.
-   */
+  /** Why Gardener may still refuse a step. Absent if a stored Shoot was given. */
   readonly warnings?: readonly string[];
 }
 
@@ -67,10 +65,10 @@ export interface UpdatePathRequest {
   readonly current: PoolVersions;
   /** The versions to reach. */
   readonly target: PoolVersions;
-  /** Offers the versions in between. */
+  /** Offers the versions in between. With a Shoot, it must be the profile that the Shoot names. */
   readonly cloudProfile: CloudProfile;
-  /** RFC 3339. Without it, no version counts as expired or as not available yet. */
-  readonly now?: string;
+  /** RFC 3339. Decides which versions have expired or are not available yet. */
+  readonly now: string;
   /**
    * Versions of every API server the nodes talk to; a kubelet is never newer than the oldest. By
    * default, this is not checked.
@@ -84,8 +82,8 @@ export interface UpdatePathRequest {
  */
 export interface PlanUpdatePathOptions extends Omit<UpdatePathRequest, 'current' | 'target'> {
   /**
-   * The stored Shoot. With it, `judgeShoot` judges every step, and `now` is required. Default: only
-   * versions are checked.
+   * The stored Shoot. With it, `judgeShoot` judges every step. Default: only versions are checked,
+   * and `warnings` says so.
    */
   readonly shoot?: Shoot;
   /**

@@ -3,6 +3,7 @@
 import type { Input } from '@gardener-inplace/api';
 import { textsOf } from '../model/input.js';
 import type { FieldError } from '../rule.js';
+import { describeArgumentError } from '../rules/kinds.js';
 import type { PathPools } from './path-pools.js';
 import { readPathRequest, selectPools } from './path-request.js';
 import {
@@ -35,6 +36,7 @@ import { findWaypoints } from './path-waypoints.js';
  * A preview version is used only as the target, and a version that is not yet available is never
  * used. Expired versions are avoided even if that makes the path longer; unavoidable ones are
  * listed in `expired`. If no path is allowed, returns the one that comes closest, with the reasons.
+ * With a profile that the Shoot does not name, no path is possible, and there are no steps.
  *
  * If no path exists, the search time is quadratic in the number of versions.
  *
@@ -48,12 +50,12 @@ import { findWaypoints } from './path-waypoints.js';
  * });
  * path.steps.map(({ kubernetes, image }) => `${kubernetes} on ${image.version}`);
  * ```
- * @throws TypeError if `target`, `cloudProfile` or both `shoot` and `current` are missing, the
- *   Shoot lacks the pool, or `now` is not a time.
+ * @throws TypeError if `target`, `cloudProfile`, `now` or both `shoot` and `current` are missing,
+ *   an option is unknown, or the Shoot lacks the pool.
  */
 export function planUpdatePath(request: Input<PlanUpdatePathOptions>): UpdatePath {
   const parsed = readPathRequest(request);
-  if (parsed.kindErrors.length > 0) return refuseRequest(parsed.kindErrors);
+  if (parsed.objectErrors.length > 0) return refuseRequest(parsed.objectErrors);
 
   const { catalog, settings } = parsed;
   const pools = selectPools(parsed);
@@ -67,12 +69,12 @@ export function planUpdatePath(request: Input<PlanUpdatePathOptions>): UpdatePat
   return judgePath(waypoints, pools, context);
 }
 
-/** Builds the answer to a request whose Shoot or CloudProfile is an object of another kind. */
+/** Builds the answer to a request whose Shoot or CloudProfile cannot be used. */
 function refuseRequest(errors: readonly FieldError[]): UpdatePath {
-  const reasons = errors.map(({ rule, field, detail }) => ({
+  const reasons = errors.map((error) => ({
     step: 0,
-    rule,
-    detail: `${field} ${detail}`,
+    rule: error.rule,
+    detail: describeArgumentError(error),
   }));
   return { possible: false, steps: [], reasons };
 }

@@ -2,10 +2,8 @@
 // and a profile must be usable for that Shoot.
 import { kindProblem, offeredProfile } from '@gardener-inplace/api/internal';
 import { memberAt, textOf } from '../model/input.js';
-import type { ShootView } from '../model/shoot.js';
 import { type FieldError, runRules } from '../rule.js';
 import { namedProfile } from './shoot/named-profile.js';
-import { readProfileReference } from './shoot/placement.js';
 import { kindError } from './structure.js';
 
 /** An error for each argument that cannot be of this kind. Its field is the argument's name. */
@@ -49,24 +47,27 @@ export function profileErrors(shoot: unknown, argument: unknown): readonly Field
   return errors.length > 0 ? errors : runRules([namedProfile], { shoot, cloudProfile });
 }
 
-/** Reads the profile as {@link readProfile} does, and also checks the kinds of both Shoots. */
-export function readRequest({
-  shoot,
-  old,
-  cloudProfile,
-}: Partial<Record<'shoot' | 'old' | 'cloudProfile', unknown>>): ProfileReading {
-  const profile = readProfile(cloudProfile);
-  return {
-    cloudProfile: profile.cloudProfile,
-    errors: [...checkKinds('Shoot', { shoot, old }), ...profile.errors],
-  };
-}
+/** Words an error of this file as a sentence. That of a wrong kind begins with its argument. */
+export const describeArgumentError = ({ rule, field, detail }: FieldError): string =>
+  rule === namedProfile.id ? detail : `${field} ${detail}`;
 
-/** Returns a warning if the Shoot names another profile than the one that was passed. */
-export function describeProfileMismatch(shoot: ShootView, profile: unknown): string | undefined {
-  const referencedName = readProfileReference(shoot).name;
-  const passedName = textOf(memberAt(profile, 'metadata', 'name'));
-  if (!referencedName || !passedName) return undefined;
-  if (referencedName === passedName) return undefined;
-  return `the Shoot uses profile ${referencedName}, not ${passedName}`;
+/** Checks that `old`, if there is one, is an earlier version of the same Shoot. */
+export function checkStoredShoot({
+  old,
+  shoot,
+}: {
+  readonly old?: unknown;
+  readonly shoot: unknown;
+}): readonly FieldError[] {
+  if (old === undefined) return [];
+  const wrongKind = checkKinds('Shoot', { old });
+  if (wrongKind.length > 0) return wrongKind;
+  if (!memberAt(old, 'spec')) return [kindError('old', 'the stored Shoot, with its spec')];
+
+  return ['name', 'namespace'].flatMap((field) => {
+    const stored = textOf(memberAt(old, 'metadata', field));
+    const sent = textOf(memberAt(shoot, 'metadata', field));
+    if (!stored || !sent || stored === sent) return [];
+    return [kindError('old', `the same Shoot, but its ${field} is ${stored}, not ${sent}`)];
+  });
 }

@@ -19,7 +19,7 @@ import { knownFeatures } from '../rules/shoot/kubernetes-minors.js';
 import { providerRules } from '../rules/shoot/providers.js';
 import { placeGiven } from '../rules/shoot/whole-shoot.js';
 import { forAnyRelease, withoutStoredNovelties } from './any-release.js';
-import type { JudgeShootOptions, ShootObjects } from './request.js';
+import type { JudgeShootOptions, ShootObjects, ShootRequest } from './request.js';
 
 type Options = JudgeShootOptions<ShootRule>;
 
@@ -107,8 +107,7 @@ export function checkAgainstProfile(
  * of the structure, so that the bundle of a form needs no schemas.
  */
 export function creationErrors(
-  shoot: unknown,
-  cloudProfile: unknown,
+  { shoot, cloudProfile, userInfo }: ShootRequest,
   callerOptions: Options,
 ): readonly FieldError[] {
   const settings = resolveSettings(callerOptions);
@@ -122,7 +121,7 @@ export function creationErrors(
     ...defaulted.errors,
     ...checkRules(subject, defaulted, options),
     ...checkAgainstProfile(subject, defaulted),
-    ...checkCustomRules(subject, options),
+    ...checkCustomRules(subject, options, userInfo),
   ];
 }
 
@@ -176,10 +175,10 @@ function errorsOfStoredShoot(
 }
 
 /** A field that could not be filled in would fail every rule about it, all for the same cause. */
-function withoutUnfilledFields(
-  errors: readonly FieldError[],
-  defaulted: DefaultedObjects,
-): readonly FieldError[] {
+export function withoutUnfilledFields<Found extends FieldError>(
+  errors: readonly Found[],
+  defaulted: Pick<DefaultedObjects, 'unresolved' | 'errors'>,
+): readonly Found[] {
   const unfilledPaths = [...defaulted.unresolved, ...defaulted.errors.map(unfilledPathOf)];
   return errors.filter(({ field }) => !unfilledPaths.some((path) => isAtOrUnder(field, path)));
 }

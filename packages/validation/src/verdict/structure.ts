@@ -2,10 +2,10 @@
 // the bundle of a form can do without.
 import { checkShoot, type StructureProblem } from '@gardener-inplace/api/check';
 import { sameContent } from '@gardener-inplace/api/internal';
-import { entriesOf, memberAt, textOf } from '../model/input.js';
+import { entriesOf, memberAt } from '../model/input.js';
 import type { FieldError } from '../rule.js';
-import { checkKinds } from '../rules/kinds.js';
-import { kindError, toStructureErrors } from '../rules/structure.js';
+import { checkStoredShoot } from '../rules/kinds.js';
+import { toStructureErrors } from '../rules/structure.js';
 import type { JudgeShootOptions, ShootObjects } from './request.js';
 
 /** Checks the Shoot against its schema. The stored Shoot only has to be the same Shoot. */
@@ -52,18 +52,4 @@ function isUnchangedAt(path: StructureProblem['path'], before: unknown, after: u
   }
   const name = typeof step === 'string' ? step : step.key;
   return isUnchangedAt(innerPath, memberAt(before, name), memberAt(after, name));
-}
-
-function checkStoredShoot({ old, shoot }: ShootObjects): readonly FieldError[] {
-  if (old === undefined) return [];
-  const wrongKind = checkKinds('Shoot', { old });
-  if (wrongKind.length > 0) return wrongKind;
-  if (!old.spec) return [kindError('old', 'the stored Shoot, with its spec')];
-
-  return ['name', 'namespace'].flatMap((field) => {
-    const stored = textOf(memberAt(old, 'metadata', field));
-    const sent = textOf(memberAt(shoot, 'metadata', field));
-    if (!stored || !sent || stored === sent) return [];
-    return [kindError('old', `the same Shoot, but its ${field} is ${stored}, not ${sent}`)];
-  });
 }

@@ -1,4 +1,4 @@
-import { deepStrictEqual } from 'node:assert';
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { mapPools, withValueAt } from '../../src/defaulting/edits.js';
@@ -10,7 +10,6 @@ import {
   type VersionChoice,
   type VersionChoices,
 } from '../../src/index.js';
-import { shootUpdate } from '../../src/model/shoot-update.js';
 import { admissionRules, shootUpdateRules } from '../../src/rules/shoot-rules.js';
 import { providerRules } from '../../src/rules/shoot/providers.js';
 import { storedCases } from './stored-shoots.js';
@@ -51,8 +50,8 @@ const fieldsOf = ({ images, kubernetes, controlPlane }: VersionChoices): readonl
 const fieldsIn = ({ shoot, cloudProfile, options }: Case): readonly Field[] =>
   fieldsOf(versionChoices({ shoot, pool: 'a', cloudProfile }, options));
 
-const verdict = ({ cloudProfile, options }: Case, old: unknown, shoot: unknown, defaults = false) =>
-  judgeShoot({ old, shoot, cloudProfile }, { ...options, unknownFields: 'ignore', defaults });
+const verdict = ({ cloudProfile, options }: Case, old: unknown, shoot: unknown) =>
+  judgeShoot({ old, shoot, cloudProfile }, { ...options, unknownFields: 'ignore' });
 
 const canBeStop = ({ classification, current }: VersionChoice): boolean =>
   !current && !['preview', 'unavailable'].includes(classification);
@@ -74,6 +73,16 @@ const drafts: readonly ((
   (one) => ({ shoot: inPool(one, ['kubernetes', 'version'], '1.33.9') }),
   (one) => ({ shoot: withValueAt(one, ['spec', 'kubernetes', 'version'], '1.34.1') }),
   (one, other) => ({ shoot: { ...one, spec: other.spec } }),
+  (one) => ({ shoot: withValueAt(one, ['spec', 'kubernetes', 'version'], '1.34') }),
+  (one) => ({ shoot: inPool(one, ['machine', 'image'], { name: 'unknown' }) }),
+  (one) => {
+    const named = withValueAt(one, ['spec', 'cloudProfileName'], 'metal');
+    return { old: named, shoot: named };
+  },
+  (one) => {
+    const path = ['metadata', 'annotations', 'gardener.cloud/operation'];
+    return { shoot: withValueAt(one, path, 'reconcile;rotate-ca-start;rotate-credentials-start') };
+  },
 ];
 
 describe('the choices of a form', () => {
@@ -141,7 +150,7 @@ describe('the choices of a form', () => {
 
   it('refuse another name for the stored Shoot', () => {
     const request = { oldShoot: {}, shoot: {}, pool: 'a', cloudProfile: {} };
-    expect(() => versionChoices(request, { now: new Date(0) })).toThrow('did you mean "old"');
+    expect(() => versionChoices(request, { now: new Date(0) })).toThrow('unknown key "oldShoot"');
   });
 
   it('show your own rules the same update as judgeShoot does', () => {
@@ -160,35 +169,19 @@ describe('the choices of a form', () => {
           check,
         },
       ];
-      const edited = fieldsIn({ ...given, options: { ...given.options, rules } }).map(
-        ([{ version, current }, , edit]) =>
-          JSON.stringify(current ? given.shoot : edit(given.shoot, version)),
-      );
-      expect(new Set(checkedUpdates.map(({ shoot }) => JSON.stringify(shoot.object)))).toEqual(
-        new Set(edited),
-      );
-      for (const update of checkedUpdates) {
-        deepStrictEqual(update, shootUpdate(update.old.object, update.shoot.object, given.options));
+      const withRule = { ...given, options: { ...given.options, rules } };
+      const fields = fieldsIn(withRule);
+      const updatesOfForm = checkedUpdates.splice(0);
+
+      for (const [{ version, current }, , edit] of fields) {
+        verdict(withRule, given.shoot, current ? given.shoot : edit(given.shoot, version));
       }
+      const unseen = checkedUpdates.filter(
+        (update) => !updatesOfForm.some((each) => isDeepStrictEqual(each, update)),
+      );
+      expect([checkedUpdates.length, unseen]).toEqual([fields.length, []]);
     });
     fc.assert(property, { numRuns: 50 });
-  });
-
-  it('are allowed as with the defaults of judgeShoot, once the Shoot has those', () => {
-    const property = fc.property(storedCases, (manifest) => {
-      const { shoot, refusedBy } = verdict(manifest, manifest.shoot, manifest.shoot, true);
-      fc.pre(refusedBy !== 'defaults');
-      const given = { ...manifest, shoot: shoot as Case['shoot'] };
-      for (const [{ version, current, allowed }, , edit] of fieldsIn(given)) {
-        if (!current) {
-          expect([version, allowed]).toEqual([
-            version,
-            verdict(given, given.shoot, edit(given.shoot, version), true).allowed,
-          ]);
-        }
-      }
-    });
-    fc.assert(property, { numRuns: 100 });
   });
 
   it('have paths whose steps judgeShoot allows in turn', () => {

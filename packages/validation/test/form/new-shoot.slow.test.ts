@@ -42,6 +42,11 @@ const profile = cloudProfile([], {
   ],
 });
 
+/** A new Shoot needs a region and a provider's type. */
+const withPlace = (draft: unknown): unknown =>
+  withValueAt(withValueAt(draft, ['spec', 'region'], 'one'), ['spec', 'provider', 'type'], 'metal');
+const draftOf = (part: ShootPart): unknown => withPlace(shoot(part));
+
 const summarize = (choices: readonly VersionChoice[]) =>
   choices.map(({ version, reasons, path }) =>
     [version, ...new Set(reasons.map(({ code }) => code)), ...path].join(' '),
@@ -62,7 +67,7 @@ describe('a form for a new Shoot', () => {
     ],
   ])('offers lower versions and other images, but nothing expired, if its draft %s', (_, part) => {
     const choices = versionChoices(
-      { operation: 'CREATE', shoot: shoot(part), pool: 'a', cloudProfile: profile },
+      { operation: 'CREATE', shoot: draftOf(part), pool: 'a', cloudProfile: profile },
       options,
     );
     expect(choices.problem).toBeUndefined();
@@ -85,7 +90,7 @@ describe('a form for a new Shoot', () => {
   it('offers nothing for an in-place pool while the feature gate is off', () => {
     const request = {
       operation: 'CREATE',
-      shoot: shoot({ pools: [inPlacePool()] }),
+      shoot: draftOf({ pools: [inPlacePool()] }),
       cloudProfile: profile,
     } as const;
     const { controlPlane } = versionChoices(request, { now: options.now });
@@ -116,7 +121,7 @@ describe('a request without a pool', () => {
     (operation, _, part, expected) => {
       const request = {
         operation,
-        shoot: shoot({ version: '1.33.2', ...part }),
+        shoot: draftOf({ version: '1.33.2', ...part }),
         cloudProfile: profile,
       };
       const { controlPlane, ...others } = versionChoices(request, options);
@@ -147,7 +152,7 @@ describe('the choices for a new Shoot', () => {
   it('have the errors of judgeShoot for its creation as their reasons', () => {
     let allowedChoices = 0;
     const property = fc.property(storedCases, fc.constantFrom(...omissions), (given, omit) => {
-      const draft = omit(given.shoot);
+      const draft = omit(withPlace(given.shoot));
       const caseOptions = { ...given.options, featureGates: options.featureGates };
       const choices = versionChoices(
         { operation: 'CREATE', shoot: draft, pool: 'a', cloudProfile: given.cloudProfile },

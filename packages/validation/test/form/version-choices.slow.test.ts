@@ -25,6 +25,7 @@ const kubernetes = {
 const choices = (part: ShootPart, versions: readonly object[], spec: object = {}) =>
   versionChoices(
     {
+      operation: 'UPDATE',
       shoot: shoot({ pools: [inPlacePool()], ...part }),
       pool: 'a',
       cloudProfile: cloudProfile(versions, { kubernetes, ...spec }),
@@ -167,6 +168,7 @@ describe('what is missing or wrong', () => {
     metadata: { name },
   });
   const good = {
+    operation: 'UPDATE' as const,
     shoot: shoot({ spec: { cloudProfile: { name: 'ours' } } }),
     pool: 'a',
     cloudProfile: named('ours'),
@@ -181,6 +183,13 @@ describe('what is missing or wrong', () => {
     ],
     ['an unknown pool', 'NO_POOL', { pool: 'b' }],
     ['no profile', 'NO_PROFILE', { cloudProfile: undefined }],
+    ['a profile with an empty spec', 'NO_PROFILE', { cloudProfile: { spec: {} } }],
+    ['a stored Shoot that is still loading', 'SHOOT_UNREADABLE', { old: undefined }],
+    [
+      'another stored Shoot',
+      'SHOOT_UNREADABLE',
+      { old: { ...shoot(), metadata: { name: 'other' } } },
+    ],
     ['another profile', 'WRONG_PROFILE', { cloudProfile: named('theirs') }],
     [
       'a NamespacedCloudProfile without its parent',
@@ -255,6 +264,15 @@ describe('what is missing or wrong', () => {
       'must be a list',
       [1, 0, 0],
     ],
+    ['no images', {}, { machineImages: [] }, 'PROFILE_UNREADABLE', 'no image versions', [0, 6, 6]],
+    [
+      'no Kubernetes versions',
+      {},
+      { kubernetes: {} },
+      'PROFILE_UNREADABLE',
+      'no Kubernetes versions',
+      [1, 0, 0],
+    ],
     [
       'one mistyped version',
       {},
@@ -279,9 +297,12 @@ describe('what is missing or wrong', () => {
       named('parent') as never,
       { metadata: { name: 'ours' }, spec: {} } as never,
     );
-    expect(summary(versionChoices({ ...good, cloudProfile: merged }, options).images)).toEqual([
-      '2.0.0',
-    ]);
+    const ours = shoot({
+      spec: { cloudProfile: { kind: 'NamespacedCloudProfile', name: 'ours' } },
+    });
+    expect(
+      summary(versionChoices({ ...good, shoot: ours, cloudProfile: merged }, options).images),
+    ).toEqual(['2.0.0']);
   });
 
   it('in the profile is left out: entries without a version, and repeated ones', () => {
@@ -293,8 +314,11 @@ describe('what is missing or wrong', () => {
   it.each<[string, unknown, unknown]>([
     ['"cloudProfile"', { shoot: good.shoot, pool: 'a', profile: good.cloudProfile }, options],
     ['"pool"', { ...good, pool: pool() }, options],
-    ['"pool"', { shoot: good.shoot, poolName: 'a', cloudProfile: good.cloudProfile }, options],
+    ['"poolName"', { shoot: good.shoot, poolName: 'a', cloudProfile: good.cloudProfile }, options],
     ['"CREATE"', { ...good, operation: 'create' }, options],
+    ['"UPDATE"', { ...good, operation: 'DELETE' }, options],
+    ['"operation"', { ...good, operaton: 'CREATE' }, options],
+    ['"InPlaceNodeUpdates"', good, { ...options, featureGates: { InPlaceNodeUpdate: true } }],
     ['"operation"', good, { ...options, operation: 'CREATE' }],
     ['"old"', { ...good, operation: 'CREATE', old: good.shoot }, options],
     ['options.now', good, undefined],

@@ -100,7 +100,7 @@ describe('a path for a Shoot', () => {
   it.each([
     [{ pool: 'c', now }, 'has no pool "c"'],
     [{ now }, 'run different versions'],
-    [{ pool: 'a' }, 'now'],
+    [{ pool: 'a', now: undefined as never }, 'now'],
   ])('is a TypeError with %j', (rest, message) => {
     const shoot = shootOf('1.34.2', [old, poolOf('b', '2.0.0')]);
     expect(() => planUpdatePath({ shoot, target: os('3'), cloudProfile: chain, ...rest })).toThrow(

@@ -352,6 +352,11 @@ describe('the request', () => {
       'target.kubernetes or target.image is required',
     ],
     [{ current, target, cloudProfile: profile, now: 'today' }, 'is not a time'],
+    [{ current, target, cloudProfile: profile }, 'planUpdatePath: now'],
+    [
+      { current, target, cloudProfile: profile, apiServer: ['1.30.1'] },
+      'did you mean "apiServers"',
+    ],
   ])('is a TypeError when it is incomplete (%#)', (request, message) => {
     expect(() => planUpdatePath(request as never)).toThrow(TypeError);
     expect(() => planUpdatePath(request as never)).toThrow(message);

@@ -61,6 +61,7 @@ export const answers = () => {
   const bad = shoot('1.35.0', '1877.0.0', 'm5.xlarge');
   const now = '2026-03-01T00:00:00Z';
   const path = planUpdatePath({
+    now: '2026-01-01T00:00:00Z',
     cloudProfile,
     current: { kubernetes: '1.32.4', image: { name: 'gardenlinux', version: '1877.1.0' } },
     target: { kubernetes: '1.34.1', image: { name: 'gardenlinux', version: '1877.3.0' } },
