@@ -50,7 +50,7 @@ export const shootOf = (
 ): Shoot =>
   ({
     metadata: { name: 'shop', uid: '1' },
-    spec: { kubernetes: { version }, provider: { type: 'metal', workers }, ...spec },
+    spec: { region: 'one', kubernetes: { version }, provider: { type: 'metal', workers }, ...spec },
     status,
   }) as Shoot;
 
