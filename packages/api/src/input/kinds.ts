@@ -11,6 +11,9 @@ interface Unchecked {
   readonly then?: unknown;
   readonly items?: unknown;
   readonly ok?: unknown;
+  readonly object?: unknown;
+  readonly response?: unknown;
+  readonly headers?: unknown;
   readonly containers?: unknown;
   readonly template?: unknown;
   readonly spec?: { readonly template?: unknown; readonly jobTemplate?: unknown } | null;
@@ -66,19 +69,31 @@ function describeMistake(value: unknown, kind: string): string | undefined {
     return kind === 'array' ? 'a list: pass its items' : 'a list: pass one of its items';
   }
   if (typeof object.ok === 'boolean') return 'a result: pass what it holds';
+  if ('type' in object && isRecord(object.object)) return 'a watch event: pass its object';
+  if (isRecord(object.response) || isRecord(object.headers)) return 'a response: pass its body';
 
   const template = object.template ?? object.spec?.template ?? object.spec?.jobTemplate;
   if (kind === 'Pod' && isRecord(template)) return 'a workload: pass its pod template';
   if (kind === 'Pod' && Array.isArray(object.containers)) return 'its spec: pass { spec }';
 
   const actualKind = detectKind(object) ?? kind;
-  return actualKind === kind
-    ? undefined
-    : `the kind ${JSON.stringify(actualKind.slice(0, maxKindLength))}`;
+  if (actualKind !== kind) return `the kind ${quote(actualKind)}`;
+  return resourceKinds.test(kind) ? describeOtherShape(object) : undefined;
 }
 
-/** Limits how much of an unchecked `kind` a message quotes. */
-const maxKindLength = 63;
+/** The kinds that have `metadata`, `spec` and `status`. Callers also check options and lists. */
+const resourceKinds = /^(Node|Pod|Shoot|\w*CloudProfile|OperatingSystemConfig)$/;
+
+/** Recognizes a part of a resource, such as its metadata, or a wrapper around one. */
+function describeOtherShape(object: object): string | undefined {
+  if ('metadata' in object || 'spec' in object || 'status' in object) return undefined;
+  if (object instanceof Error) return 'an error';
+  const key = Object.keys(object).find((name) => name !== 'apiVersion' && name !== 'kind');
+  return key === undefined ? undefined : `an object with ${quote(key)} but no metadata or spec`;
+}
+
+/** Limits how much of an unchecked string a message quotes. */
+const quote = (text: string): string => JSON.stringify(text.slice(0, 63));
 
 function detectKind(object: Unchecked): string | undefined {
   if (typeof object.kind === 'string' && object.kind !== '') return object.kind;
