@@ -14,10 +14,15 @@ export {
 } from './helpers/selectors.js';
 export { unreplacedVariables } from './helpers/unreplaced-variables.js';
 export { replaceVariables, versionsText, withOlderNames } from './helpers/variables.js';
-export { requireKeptFields, warnOfDroppedFields } from './input/client-classes.js';
+export { readClassFields, requireKeptFields, warnOfDroppedFields } from './input/client-classes.js';
 export { kindProblem, requireKind, warnOfKind } from './input/kinds.js';
 export { editDistance, nearestName, nearMisses } from './input/near-misses.js';
-export { requireKnownKeys, requireOptions } from './input/options.js';
+export {
+  refuseMisspeltOptions,
+  requireKnownKeys,
+  requireOneOf,
+  requireOptions,
+} from './input/options.js';
 export { isMoment, requireTime, requireTimestamp, timeOf } from './input/time.js';
 export type { InPlaceReason } from './marks.js';
 export { kueueAnnotations, kueueGroupKey } from './placement/kueue.js';

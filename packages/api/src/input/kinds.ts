@@ -43,6 +43,14 @@ export function requireKind(value: unknown, kind: string): void {
   }
 }
 
+/**
+ * Throws a TypeError for `undefined`, which is what a search without a match returns. It is for a
+ * part of an object, such as a worker pool. Any other value may be malformed data, not a mistake.
+ */
+export function requireFound(value: unknown, part: string): void {
+  if (value === undefined) throw new TypeError(`expected ${withArticle(part)}, not undefined`);
+}
+
 const withArticle = (kind: string): string => `${/^[aeiou]/i.test(kind) ? 'an' : 'a'} ${kind}`;
 
 /**

@@ -1,6 +1,7 @@
 // Types and checks for the options that callers pass to our functions.
 import type { Input } from './input.js';
-import { nearestName } from './near-misses.js';
+import { requireKind } from './kinds.js';
+import { nearestName, nearMisses } from './near-misses.js';
 
 /**
  * Options whose members `Key` hold objects or times from a client. The other options keep their
@@ -58,6 +59,33 @@ export function requireKnownKeys(
       meant === undefined ? `use one of ${known.join(', ')}` : `did you mean "${meant}"?`;
     throw new TypeError(`unknown ${noun} "${key}": ${help}`);
   }
+}
+
+/**
+ * Throws a TypeError for a key that nearly matches a known one, and for something that is no set of
+ * options, such as a promise. Use it where callers spread larger objects into the argument, and
+ * {@link requireKnownKeys} elsewhere.
+ *
+ * @param caller Name of the function, for the error.
+ */
+export function refuseMisspeltOptions(
+  caller: string,
+  options: object,
+  known: readonly string[],
+): void {
+  requireKind(options, 'set of options');
+  const [misspelling] = nearMisses(options, known, 'option');
+  if (misspelling !== undefined) throw new TypeError(`${caller}: ${misspelling}`);
+}
+
+/**
+ * Throws a TypeError unless the value is one of the choices.
+ *
+ * @param name What the error calls the value, such as `lint: the leader`.
+ */
+export function requireOneOf(value: unknown, choices: readonly string[], name: string): void {
+  if (typeof value === 'string' && choices.includes(value)) return;
+  throw new TypeError(`${name} must be one of ${choices.join(', ')}`);
 }
 
 /** Keeps the error short if a caller passes a large object by mistake. */

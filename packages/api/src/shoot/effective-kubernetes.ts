@@ -1,5 +1,6 @@
 // Resolves the Kubernetes settings that a worker pool may set itself or inherit from its Shoot.
 import { toPlain, type Input } from '../input/input.js';
+import { requireFound, requireKind } from '../input/kinds.js';
 import type { KubeletConfig } from '../kinds/kubelet.js';
 import type { Shoot } from '../kinds/shoot.js';
 import type { ShootWorker } from '../kinds/shoot-worker.js';
@@ -10,10 +11,14 @@ import type { ShootWorker } from '../kinds/shoot-worker.js';
  *
  * @source Gardener, `CalculateEffectiveKubernetesVersion`
  */
-export const effectiveKubernetesVersion = (
+export function effectiveKubernetesVersion(
   shoot: Input<Shoot>,
   worker: Input<ShootWorker>,
-): string => worker?.kubernetes?.version ?? shoot?.spec?.kubernetes?.version ?? '';
+): string {
+  requireKind(shoot, 'Shoot');
+  requireFound(worker, 'worker pool');
+  return worker?.kubernetes?.version ?? shoot.spec?.kubernetes?.version ?? '';
+}
 
 /**
  * The kubelet settings that a pool runs with: its own section as a whole, even an empty one, or
@@ -21,10 +26,13 @@ export const effectiveKubernetesVersion = (
  *
  * @source Gardener, `CalculateEffectiveKubeletConfiguration`
  */
-export const effectiveKubelet = (
+export function effectiveKubelet(
   shoot: Input<Shoot>,
   worker: Input<ShootWorker>,
-): KubeletConfig | undefined =>
-  toPlain<KubeletConfig | undefined>(
-    worker?.kubernetes?.kubelet ?? shoot?.spec?.kubernetes?.kubelet ?? undefined,
+): KubeletConfig | undefined {
+  requireKind(shoot, 'Shoot');
+  requireFound(worker, 'worker pool');
+  return toPlain<KubeletConfig | undefined>(
+    worker?.kubernetes?.kubelet ?? shoot.spec?.kubernetes?.kubelet ?? undefined,
   );
+}

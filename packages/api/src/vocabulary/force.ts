@@ -1,7 +1,7 @@
 // Reads and writes the Shoot annotation that forces a change during an in-place update, in both
 // vocabularies.
 import { toPlain, type Input } from '../input/input.js';
-import { warnOfKind } from '../input/kinds.js';
+import { requireKind } from '../input/kinds.js';
 import type { Shoot } from '../kinds/shoot.js';
 import { operations } from '../marks.js';
 import { formatValue } from './format-value.js';
@@ -20,7 +20,7 @@ import {
  * @source V-SHOOT-18; GEP-0031 "ManualInPlaceUpdate strategy"
  */
 export function forceReading(shoot: Input<Shoot>): Reading<boolean> {
-  warnOfKind(shoot, 'Shoot');
+  requireKind(shoot, 'Shoot');
   const annotations = shoot?.metadata?.annotations ?? {};
   const gepValue = annotations[operations.gepForceAnnotation] ?? undefined;
   const hasForceOperation = annotations[operations.annotation] === operations.force;

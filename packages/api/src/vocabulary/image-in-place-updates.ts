@@ -1,5 +1,6 @@
 // Reads and writes the section of an image version about in-place updates, in both vocabularies.
 import { toPlain, type Input } from '../input/input.js';
+import { requireFound } from '../input/kinds.js';
 import type { ImageInPlaceUpdates, MachineImageVersion } from '../kinds/cloud-profile.js';
 import { formatValue } from './format-value.js';
 import {
@@ -29,6 +30,7 @@ export type InPlaceUpdateConfig = ImageInPlaceUpdates;
 export function inPlaceConfigOf(
   imageVersion: Input<MachineImageVersion>,
 ): Reading<ImageInPlaceUpdates | undefined> {
+  requireFound(imageVersion, 'image version');
   const { inPlaceUpdateConfig, inPlaceUpdates } = (imageVersion ?? {}) as MachineImageVersion;
   const gepSection = inPlaceUpdateConfig ?? undefined;
   const shippedSection = inPlaceUpdates ?? undefined;

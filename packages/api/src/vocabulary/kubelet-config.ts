@@ -1,6 +1,7 @@
 // Reads and writes the kubelet settings of a Worker's pool, in both vocabularies.
 import { sameContent } from '../helpers/json.js';
 import { toPlain, type Input } from '../input/input.js';
+import { requireFound } from '../input/kinds.js';
 import type { KubeletConfig } from '../kinds/kubelet.js';
 import type { WorkerPool } from '../kinds/worker.js';
 import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
@@ -11,6 +12,7 @@ import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
  * @source GEP-0031 "Worker API" (`kubelet`); shipped as `kubeletConfig`
  */
 export function kubeletConfigOf(poolInput: Input<WorkerPool>): Reading<KubeletConfig | undefined> {
+  requireFound(poolInput, 'worker pool');
   const pool = toPlain<WorkerPool>(poolInput);
   const gep = pool?.kubelet ?? undefined;
   const shipped = pool?.kubeletConfig ?? undefined;

@@ -2,6 +2,7 @@
 // versions to reach in its spec, and the update command in its status.
 import { sameContent } from '../helpers/json.js';
 import { toPlain, type Input } from '../input/input.js';
+import { requireKind } from '../input/kinds.js';
 import type {
   OperatingSystemConfig,
   OperatingSystemConfigInPlaceUpdates,
@@ -44,6 +45,7 @@ const readGepFields = (
 export function inPlaceSpecOf(
   configInput: Input<OperatingSystemConfig>,
 ): Reading<OperatingSystemConfigInPlaceUpdates | undefined> {
+  requireKind(configInput, 'OperatingSystemConfig');
   const config = toPlain<OperatingSystemConfig>(configInput);
   const spec: OperatingSystemConfigSpec = config?.spec ?? {};
   const section = spec.inPlaceUpdates;
@@ -94,6 +96,7 @@ const isList = (
 export function osUpdateOf(
   configInput: Input<OperatingSystemConfig>,
 ): Reading<OSUpdate | undefined> {
+  requireKind(configInput, 'OperatingSystemConfig');
   const config = toPlain<OperatingSystemConfig>(configInput);
   const update = config?.status?.inPlaceUpdates?.osUpdate ?? undefined;
   if (!isList(update)) return { value: update, conflicts: [] };

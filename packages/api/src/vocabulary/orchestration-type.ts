@@ -1,5 +1,6 @@
 // Reads and writes the orchestration type of a MachineDeployment, in both vocabularies.
 import { toPlain, type Input } from '../input/input.js';
+import { requireKind } from '../input/kinds.js';
 import type {
   MachineDeployment,
   MachineDeploymentStrategy,
@@ -24,7 +25,8 @@ const gepSpelling = { Auto: 'auto', Manual: 'manual' } as const;
 export function orchestrationTypeOf(
   deployment: Input<MachineDeployment>,
 ): Reading<'Auto' | 'Manual' | undefined> {
-  const written: unknown = deployment?.spec?.strategy?.inPlaceUpdate?.orchestrationType;
+  requireKind(deployment, 'MachineDeployment');
+  const written: unknown = deployment.spec?.strategy?.inPlaceUpdate?.orchestrationType;
   const isKnown = typeof written === 'string' && Object.hasOwn(shippedSpelling, written);
   const value = isKnown ? shippedSpelling[written as OrchestrationType] : undefined;
   return { value, conflicts: [] };

@@ -1,7 +1,7 @@
 // Reads and writes the list of pools with a running update in a Shoot's status, in both
 // vocabularies.
 import { toPlain, type Input } from '../input/input.js';
-import { warnOfKind } from '../input/kinds.js';
+import { requireKind } from '../input/kinds.js';
 import type { Shoot, ShootStatus } from '../kinds/shoot.js';
 import type { ShootWorker } from '../kinds/shoot-worker.js';
 import { isManualInPlace } from '../shoot/update-strategy.js';
@@ -25,7 +25,7 @@ const shippedField = 'status.inPlaceUpdates.pendingWorkerUpdates';
  * @source Gardener, `SetInPlaceUpdatePendingWorkers`
  */
 export function pendingWorkersOf(shoot: Input<Shoot>): Reading<PendingWorkers | undefined> {
-  warnOfKind(shoot, 'Shoot');
+  requireKind(shoot, 'Shoot');
   const gep = readGep(shoot);
   const shipped = readShipped(shoot?.status);
   if (!gep || !shipped) return { value: shipped ?? gep, conflicts: [] };

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import * as api from '../../src/index.js';
 import { requireKind } from '../../src/input/kinds.js';
 
 const node = { metadata: { name: 'metal-1' } };
@@ -34,4 +35,24 @@ describe('requireKind', () => {
   ])('accepts %j as a %s', (value, kind) => {
     expect(() => requireKind(value, kind)).not.toThrow();
   });
+});
+
+it.each<[string, (given: never) => unknown]>([
+  ['effectiveKubelet: Shoot', (shoot) => api.effectiveKubelet(shoot, { name: 'a' } as never)],
+  ['effectiveKubelet: pool', (pool) => api.effectiveKubelet({}, pool)],
+  [
+    'effectiveKubernetesVersion: Shoot',
+    (shoot) => api.effectiveKubernetesVersion(shoot, {} as never),
+  ],
+  ['effectiveKubernetesVersion: pool', (pool) => api.effectiveKubernetesVersion({}, pool)],
+  ['forceReading', api.forceReading],
+  ['inPlaceConfigOf', api.inPlaceConfigOf],
+  ['inPlaceSpecOf', api.inPlaceSpecOf],
+  ['kubeletConfigOf', api.kubeletConfigOf],
+  ['orchestrationTypeOf', api.orchestrationTypeOf],
+  ['osUpdateOf', api.osUpdateOf],
+  ['pendingWorkersOf', api.pendingWorkersOf],
+])('%s reads an empty object, and refuses an absent one', (_, read) => {
+  expect(() => read({} as never)).not.toThrow();
+  expect(() => read(undefined as never)).toThrow(/^expected an? [\w ]+, not undefined$/);
 });

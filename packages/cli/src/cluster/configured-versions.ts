@@ -8,7 +8,7 @@ import {
   resources,
   type Secret,
 } from '@gardener-inplace/api';
-import { versionsText } from '@gardener-inplace/api/internal';
+import { kindProblem, versionsText } from '@gardener-inplace/api/internal';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { type NodePool, nodePools } from '@gardener-inplace/rollout';
 import { readAllObjects } from '../files/read-objects.js';
@@ -93,12 +93,13 @@ function isOutdated(secret: Secret, { members }: NodePool): boolean {
   );
 }
 
-async function parseVersions({ data }: Secret): Promise<ConfiguredVersions> {
+async function parseVersions({ data }: Secret): Promise<ConfiguredVersions | undefined> {
   // The config is passed as stdin, so that it is parsed like any manifest.
   async function* configAsStream() {
     yield Buffer.from(data?.['osc.yaml'] ?? '', 'base64');
   }
   const [{ value }] = await readAllObjects({ stdin: configAsStream() }, '-');
+  if (kindProblem(value, 'OperatingSystemConfig') !== undefined) return undefined;
 
   const spec = inPlaceSpecOf(value as unknown as OperatingSystemConfig).value;
   return {

@@ -1,4 +1,5 @@
 import type { OperatingSystemConfig, Unit } from '@gardener-inplace/api';
+import { kindProblem } from '@gardener-inplace/api/internal';
 import { parseYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { checkConfig } from './check-config.js';
 
@@ -71,4 +72,5 @@ const isConfig = (value: unknown): value is OperatingSystemConfig =>
   value !== null &&
   'spec' in value &&
   typeof value.spec === 'object' &&
-  value.spec !== null;
+  value.spec !== null &&
+  kindProblem(value, 'OperatingSystemConfig') === undefined;
