@@ -58,6 +58,7 @@ export {
   readableMetadata,
   readableNode,
   readingOf,
+  requireNode,
 } from './objects/read.js';
 export {
   amount,

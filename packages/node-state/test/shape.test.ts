@@ -218,11 +218,11 @@ describe('a value with parts', () => {
 describe('a Node from outside', () => {
   const candidate: Node = { metadata: { labels: { [marks.candidate]: 'true' } } };
 
-  it.each([undefined, null])('is reported and counts as Idle if it is %s', (nothing) => {
+  it.each([undefined, null])('is reported in a list, and has no phase, if it is %s', (nothing) => {
     expect(internal.readingOf('Node', nodeShape, nothing).problems).toEqual([
       { path: '', detail: 'expected an object, found nothing' },
     ]);
-    expect(decodeNode(nothing as never).phase).toBe('Idle');
+    expect(() => decodeNode(nothing as never)).toThrow(TypeError);
   });
 
   it('loses a condition without a type and a volume without a name', () => {
@@ -241,15 +241,11 @@ describe('a Node from outside', () => {
     ).toBe('Candidate');
   });
 
-  it('keeps its metadata if the rest was unreadable', () => {
-    expect(
-      decodeNode({
-        [checkedAs]: 'Node',
-        value: undefined,
-        problems: [],
-        metadata: candidate.metadata!,
-      }).phase,
-    ).toBe('Candidate');
+  it('has no phase if it was read before and is unreadable', () => {
+    const problems = [{ path: '', detail: 'expected a Node, not a promise' }];
+    expect(() =>
+      decodeNode({ [checkedAs]: 'Node', value: undefined, problems, metadata: {} }),
+    ).toThrow(new TypeError('expected a Node, not a promise'));
   });
 
   it('is refused if it was read as another kind', () => {

@@ -567,7 +567,6 @@ describe("a caller's mistake", () => {
       'taken-over',
       {},
     ],
-    ['the first argument must be a Node, not text', 'n1', 'drained', {}],
     ['the first argument must be a Node with a name', {}, 'drained', {}],
     ['there is no event "slotGranted"; did you mean "slot-granted"?', node, 'slotGranted', {}],
     [

@@ -1,6 +1,6 @@
 // What a node agent reads from its Node, and the patches with which it reports its attempt.
 import { type Input, marks, type Node } from '@gardener-inplace/api';
-import { redact, requireOptions } from '@gardener-inplace/api/internal';
+import { redact, requireKind, requireOneOf, requireOptions } from '@gardener-inplace/api/internal';
 import { readableMetadata } from '../objects/read.js';
 import { type Attempt, formatAttempt } from './attempt.js';
 import { decodeNode, isReadyMarkCurrent } from './decode.js';
@@ -96,6 +96,8 @@ export function resultPatch(
   outcome: Outcome,
 ): object {
   requireOptions('resultPatch', outcome, ['result', 'attempt']);
+  requireOneOf(vocabulary, ['gep', 'shipped'], 'resultPatch: the vocabulary');
+  requireOneOf(outcome.result, ['successful', 'failed'], 'resultPatch: the result');
 
   const message =
     outcome.result === 'failed' ? redact(outcome.message).slice(0, messageLimit) : null;
@@ -122,6 +124,7 @@ function resultLabels(vocabulary: 'gep' | 'shipped', result: Result): object {
 
 /** Returns the metadata that makes a patch conflict if the node has changed since it was read. */
 function precondition(node: Input<Node>): object {
+  requireKind(node, 'Node');
   const { resourceVersion } = readableMetadata(node);
   return resourceVersion === undefined ? {} : { resourceVersion };
 }

@@ -1,7 +1,7 @@
 // The Node condition `InPlaceUpdate`, through which Gardener's releases report an update's phase.
 import { type Condition, type Input, marks, type Node, toPlain } from '@gardener-inplace/api';
 import type { InPlaceReason } from '@gardener-inplace/api/internal';
-import { readableNode } from '../objects/read.js';
+import { requireNode } from '../objects/read.js';
 import { decodeNode } from './decode.js';
 import { inPlaceCondition } from './marks.js';
 import type { Phase } from './phase.js';
@@ -49,7 +49,7 @@ export const conditionReasonOf = (phase: Exclude<Phase, 'Idle'>): InPlaceReason 
  * @source machine-controller-manager, machine_util.go
  */
 export function conditionOf(input: Input<Node>): Condition | undefined {
-  const node = readableNode(input);
+  const node = requireNode(input);
   const { phase, marks: nodeMarks } = decodeNode(node);
   const existing = inPlaceCondition(node);
 

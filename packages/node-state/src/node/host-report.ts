@@ -1,6 +1,6 @@
 // The annotation in which a node agent reports whether its host is up to date for an InPlacePool.
 import { type Input, marks, type Node } from '@gardener-inplace/api';
-import { parseJson, redact, warnOfKind } from '@gardener-inplace/api/internal';
+import { parseJson, redact, requireKind } from '@gardener-inplace/api/internal';
 import { flag, integer, object, oneOf, text, timestamp } from '../objects/shape.js';
 
 const hostStates = ['up-to-date', 'outdated', 'error'] as const;
@@ -53,7 +53,7 @@ const longestText = 1000;
  * is absent or malformed.
  */
 export function hostReportOf(node: Input<Node>): HostReport | undefined {
-  warnOfKind(node, 'Node');
+  requireKind(node, 'Node');
   const value = parseJson(node.metadata?.annotations?.[marks.hostReport]);
   if (!reportShape.fits(value)) return undefined;
 

@@ -45,7 +45,7 @@ export type NodeTransition =
     }
   | {
       readonly ok: false;
-      /** Why there is nothing to send. `allowed` lists the events of the node's phase. */
+      /** Why there is nothing to send. `allowed` lists the events that the node accepts now. */
       readonly error: {
         readonly code: 'EVENT_NOT_ALLOWED' | 'MARKS_IN_THE_WAY';
         readonly detail: string;
@@ -62,7 +62,7 @@ export interface TransitionContext extends Pick<
   readonly target?: string | undefined;
 }
 
-/** Finds the event's row, checks its guard, builds the patches and verifies the new phase. */
+/** Finds the event's row and follows it, or says why the event is refused. */
 export function transitionNode(
   node: Node,
   event: NodeEvent,
@@ -70,26 +70,39 @@ export function transitionNode(
 ): NodeTransition {
   const { phase, marks: nodeMarks } = decodeNode(node);
   const rows = possibleTransitions(phase).filter(canBeSent);
-  const allowed = rows.map(({ on }) => on);
 
   const row = rows.find(({ on }) => on === event);
-  if (row === undefined) {
-    return refuse(node, allowed, 'EVENT_NOT_ALLOWED', {
-      detail: `is ${phase}, where ${event} cannot happen`,
-      help: `use one of ${allowed.join(', ')}`,
-    });
-  }
+  const outcome = row && followRow(node, nodeMarks, row, context);
+  if (outcome !== undefined && 'ok' in outcome) return outcome;
 
-  const refusal = guards[event]?.(nodeMarks);
-  if (refusal !== undefined) return refuse(node, allowed, 'MARKS_IN_THE_WAY', refusal);
+  // Some events need a target, but none is refused for the one that it gets.
+  const trial = { ...context, target: context.target ?? 'any' };
+  const allowed = rows
+    .filter((other) => 'ok' in followRow(node, nodeMarks, other, trial))
+    .map(({ on }) => on);
+  if (outcome !== undefined) return refuse(node, allowed, 'MARKS_IN_THE_WAY', outcome);
+
+  return refuse(node, allowed, 'EVENT_NOT_ALLOWED', {
+    detail: `is ${phase}, where ${event} cannot happen`,
+    help: allowed.length === 0 ? helpForStaleMarks : `use one of ${allowed.join(', ')}`,
+  });
+}
+
+/** Checks the row's guard, builds the patches and verifies the new phase. */
+function followRow(
+  node: Node,
+  nodeMarks: NodeMarks,
+  row: Transition,
+  context: TransitionContext,
+): Extract<NodeTransition, { ok: true }> | Refusal {
+  const refusal = guards[row.on]?.(nodeMarks);
+  if (refusal !== undefined) return refusal;
 
   const patches = buildPatches(node, nodeMarks, row, context);
   const patchedNode = patches.reduce(applyPatch, node);
 
   const nextPhase = decodeNode(patchedNode).phase;
-  if (!isExpectedPhase(row, nextPhase)) {
-    return refuse(node, allowed, 'MARKS_IN_THE_WAY', explainWrongPhase(row, nextPhase, nodeMarks));
-  }
+  if (!isExpectedPhase(row, nextPhase)) return explainWrongPhase(row, nextPhase, nodeMarks);
 
   return {
     ok: true,

@@ -3,6 +3,7 @@
 // `inplace.gardener.cloud/staging.reboot`.
 import { type Input, marks, type Node, toPlain } from '@gardener-inplace/api';
 import { annotationsOf, fnv32a } from '@gardener-inplace/api/helpers';
+import { requireKind } from '@gardener-inplace/api/internal';
 
 const plainKeys: readonly string[] = [marks.hostReport, marks.staging, marks.stagingRequest];
 
@@ -22,6 +23,7 @@ interface PoolView {
  * @example hostReportOf(poolView(node, 'reboot').node)
  */
 export function poolView(input: Input<Node>, pool: string, isShared?: boolean): PoolView {
+  requireKind(input, 'Node');
   const node = hasDates(input) ? toPlain<Node>(input) : (input as Node);
   const annotations = annotationsOf(node);
   const keysWithSuffix = suffixedKeys(node);

@@ -2,7 +2,8 @@
 // node's marks. `transitionNode` follows this table. Its exceptions, such as the guards that refuse
 // an event, are all listed in event-rules.ts. A caller's own mistakes, such as `slot-granted`
 // without a target, throw before the table is read; see public/transition-arguments.ts.
-import type { Phase } from './phase.js';
+import { requireOneOf } from '@gardener-inplace/api/internal';
+import { type Phase, phases } from './phase.js';
 
 /**
  * One row of `transitions`: in a phase, an actor's event leads to another phase and changes the
@@ -487,8 +488,10 @@ export const transitions: readonly Transition[] = [
 ];
 
 /** Lists what can happen next to a node in a phase, and who would do it. */
-export const possibleTransitions = (phase: Phase): readonly Transition[] =>
-  transitions.filter(({ from }) => from === phase);
+export function possibleTransitions(phase: Phase): readonly Transition[] {
+  requireOneOf(phase, phases, 'the phase');
+  return transitions.filter(({ from }) => from === phase);
+}
 
 /**
  * Returns the transition for an event, or undefined if the event is not allowed. To list all that

@@ -1,7 +1,7 @@
 // Checks a Kubernetes object from outside once, on arrival, and keeps the parts that are usable.
 // After that, its type can be trusted.
 import type { Input, Node, ObjectMeta } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/internal';
+import { kindProblem, requireKind } from '@gardener-inplace/api/internal';
 import {
   flag,
   integer,
@@ -97,8 +97,22 @@ export interface CheckedObject<T> extends Reading<T> {
 export type ObjectInput<T> = Input<T> | CheckedObject<T>;
 
 /**
- * Reads a node for an exported function. A node that cannot be read at all counts as an empty one,
- * with whatever metadata is readable.
+ * Reads the node that an exported function is asked about.
+ *
+ * @throws TypeError if it is no Node.
+ */
+export function requireNode(input: ObjectInput<Node>): Node {
+  const { value, problems } = readingOf<Node>('Node', nodeShape, input);
+  if (value !== undefined) return value;
+
+  requireKind(input, 'Node');
+  // The input is a result of `readObject`, which has kept the reason.
+  throw new TypeError(problems[0]?.detail);
+}
+
+/**
+ * Reads a node of a planner's list. One that cannot be read at all counts as an empty one, with
+ * whatever metadata is readable.
  */
 export const readableNode = (input: ObjectInput<Node>): Node =>
   readingOf<Node>('Node', nodeShape, input).value ?? { metadata: readableMetadata(input) };
@@ -110,7 +124,8 @@ export function readableMetadata(input: unknown): ObjectMeta {
 }
 
 /**
- * Checks an object against the shape of its kind, unless `readObject` has done that already.
+ * Checks an object against the shape of its kind, unless `readObject` has done that already. What is
+ * not of that kind has no value.
  *
  * @throws TypeError if the object was checked as another kind.
  */
@@ -124,8 +139,9 @@ export function readingOf<T>(kind: Kind, shape: Shape, input: unknown): Reading<
 
   const checkedKind = (input as Partial<CheckedObject<unknown>>)[checkedAs];
   if (checkedKind === undefined) {
-    warnOfKind(input, kind);
-    return readAs(input, shape);
+    const problem = kindProblem(input, kind);
+    if (problem === undefined) return readAs(input, shape);
+    return { value: undefined, problems: [{ path: '', detail: `expected ${problem}` }] };
   }
 
   if (checkedKind !== kind) {

@@ -2,7 +2,7 @@
 // a revision and a target.
 import { type InPlacePool, type Input, type Node, orderVersions } from '@gardener-inplace/api';
 import { fnv32a, nameOf } from '@gardener-inplace/api/helpers';
-import { selectsNode, warnOfKind } from '@gardener-inplace/api/internal';
+import { requireKind, selectsNode } from '@gardener-inplace/api/internal';
 import { readMarks } from '../node/marks.js';
 import { isRequestTarget, requestOn } from './requests.js';
 
@@ -44,7 +44,7 @@ export interface Assignment {
  * @example const { pool, revision } = assignmentOf(node, pools);
  */
 export function assignmentOf(input: Input<Node>, pools: readonly InPlacePool[]): Assignment {
-  warnOfKind(input, 'Node');
+  requireKind(input, 'Node');
   const { metadata } = input;
   const node: Node = {
     metadata: { labels: metadata?.labels ?? {}, annotations: metadata?.annotations ?? {} },

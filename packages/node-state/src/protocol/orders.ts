@@ -1,11 +1,11 @@
 // The rules that every agent follows: whether it may start, how it records its attempt, and whether
 // its result still counts.
 import type { Node } from '@gardener-inplace/api';
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import { requireKnownKeys, requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import { attemptPatch, isUnclaimed, type Outcome, resultPatch } from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import { claimId } from '../node/marks.js';
-import { type ObjectInput, readableNode } from '../objects/read.js';
+import { type ObjectInput, requireNode } from '../objects/read.js';
 import { readiness, readMarks } from '../public/nodes.js';
 
 /** The orchestrator's permission to update a drained node, and the attempt that carries it out. */
@@ -31,6 +31,7 @@ export function mayStart(
   node: ObjectInput<Node>,
   options: { readonly despiteResult?: boolean } = {},
 ): boolean {
+  requireKnownKeys(options, ['despiteResult'], 'option');
   const { cordoned, results } = readMarks(node);
   const isBlockedByResult = results.length > 0 && options.despiteResult !== true;
   return readiness(node).ready && cordoned && !isBlockedByResult;
@@ -62,6 +63,7 @@ interface OrderOptions {
  */
 export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   requireOptions('orderOf', options, ['now', 'bootID']);
+  requireKnownKeys(options, ['now', 'bootID', 'checksum', 'digits'], 'option');
   const { bootID, checksum, digits = '' } = options;
   if (typeof bootID !== 'string' || bootID === '') {
     throw new TypeError('orderOf: "bootID" must be a non-empty string.');
@@ -134,7 +136,7 @@ interface OrderView {
  */
 export function orderView(input: ObjectInput<Node>, order: Order): OrderView {
   requireOptions('orderView: order', order, ['vocabulary', 'attempt']);
-  const node = readableNode(input);
+  const node = requireNode(input);
   const { claim, attempt } = readiness(node);
 
   const isRecorded = attempt?.started === order.attempt.started;

@@ -1,7 +1,7 @@
 // The exported forms of functions that the planner also uses. These check the caller's objects
 // first. The planner has checked its own already, and calls the functions in node/ directly.
 import { type InputOptions, type Node, toPlain } from '@gardener-inplace/api';
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import { requireOneOf, requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import * as agent from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import * as decode from '../node/decode.js';
@@ -11,14 +11,14 @@ import * as marks from '../node/marks.js';
 import type { NodePatch } from '../node/patch.js';
 import * as staging from '../node/staging.js';
 import type { Effect } from '../node/transitions.js';
-import { type ObjectInput, readableNode } from '../objects/read.js';
+import { type ObjectInput, requireNode } from '../objects/read.js';
 
 /**
  * Reads the labels, annotations and condition of an in-place update, in either vocabulary.
  * Malformed values count as absent. Prefer `decodeNode`, which returns these marks with the phase.
  */
 export const readMarks = (node: ObjectInput<Node>): marks.NodeMarks =>
-  marks.readMarks(readableNode(node));
+  marks.readMarks(requireNode(node));
 
 /**
  * A `NodeState` whose phase narrows its marks. A claim may be absent in any phase, because
@@ -36,13 +36,13 @@ type NarrowedState = decode.NodeState &
 
 /**
  * Reads the phase of a node. Every combination of marks maps to exactly one phase; `lint` reports
- * the inconsistent ones. An argument that is not a Node, such as a promise, a string or a list, has
- * no marks. It counts as Idle, and causes a `console.warn`.
+ * the inconsistent ones.
  *
+ * @throws TypeError if the argument is no Node, such as `undefined`, a promise or a watch event.
  * @example decodeNode(node).phase // 'Draining'
  */
 export const decodeNode = (node: ObjectInput<Node>): NarrowedState =>
-  decode.decodeNode(readableNode(node)) as NarrowedState;
+  decode.decodeNode(requireNode(node)) as NarrowedState;
 
 /**
  * Finds inconsistent marks on a node.
@@ -50,8 +50,16 @@ export const decodeNode = (node: ObjectInput<Node>): NarrowedState =>
  * @param leader the controller in charge, since some marks are normal under one and stale under the
  *   other. Default: ours.
  */
-export const lint = (node: ObjectInput<Node>, leader?: linter.Leader): readonly linter.Finding[] =>
-  linter.lint(readableNode(node), leader);
+export function lint(node: ObjectInput<Node>, leader?: linter.Leader): readonly linter.Finding[] {
+  if (leader !== undefined) requireOneOf(leader, leaders, 'lint: the leader');
+  return linter.lint(requireNode(node), leader);
+}
+
+const leaders: readonly linter.Leader[] = [
+  'gardener-inplace-controller',
+  'machine-controller-manager',
+  'nobody',
+];
 
 /**
  * Reads a node's ready mark, target, attempt and result, for its agent. `mayStart` says whether the
@@ -60,7 +68,7 @@ export const lint = (node: ObjectInput<Node>, leader?: linter.Leader): readonly 
  * @example if (mayStart(node)) await install(readiness(node).target);
  */
 export const readiness = (node: ObjectInput<Node>): agent.Readiness =>
-  agent.readiness(readableNode(node));
+  agent.readiness(requireNode(node));
 
 /**
  * Reads whether the node's agent has fetched what its update needs, and whether a rollout has asked
@@ -69,7 +77,7 @@ export const readiness = (node: ObjectInput<Node>): agent.Readiness =>
  * @example stagingOf(node).report?.state // 'staged'
  */
 export const stagingOf = (node: ObjectInput<Node>): staging.Staging =>
-  staging.stagingOf(readableNode(node));
+  staging.stagingOf(requireNode(node));
 
 /**
  * Turns the effects of one transition into one patch. Undefined if the node already has them. The
@@ -87,6 +95,6 @@ export function encodeEffects(
     ...toPlain<encode.EncodeContext>(options),
     now: requireTimestamp(options.now, 'encodeEffects: now'),
   };
-  const node = readableNode(input);
+  const node = requireNode(input);
   return encode.encodeEffects(node, marks.readMarks(node), effects, context);
 }

@@ -2,7 +2,6 @@
 // caller's mistake into a TypeError.
 import { marks, type Node, toPlain } from '@gardener-inplace/api';
 import {
-  kindProblem,
   nearestName,
   nearMisses,
   requireOptions,
@@ -12,7 +11,7 @@ import { messageLimit } from '../node/agent.js';
 import { labelsOf, longestTarget } from '../node/marks.js';
 import type { TransitionContext } from '../node/next.js';
 import { type NodeEvent, transitions } from '../node/transitions.js';
-import { type ObjectInput, readableNode } from '../objects/read.js';
+import { type ObjectInput, requireNode } from '../objects/read.js';
 
 /** Options of `transitionNode`. */
 export interface TransitionNodeOptions {
@@ -98,10 +97,7 @@ const hasGepLabel = (node: Node): boolean => gepLabels.some((label) => label in 
 const mistake = (detail: string): TypeError => new TypeError(`transitionNode: ${detail}`);
 
 function checkNode(input: ObjectInput<Node>): Node {
-  const problem = kindProblem(input, 'Node');
-  if (problem !== undefined) throw mistake(`the first argument must be ${problem}`);
-
-  const node = readableNode(input);
+  const node = requireNode(input);
   if (!node.metadata?.name) throw mistake('the first argument must be a Node with a name');
   return node;
 }
