@@ -1,5 +1,5 @@
 // Sends the writes of a plan for a caller who runs the planner in a controller of their own.
-import { nearMisses } from '@gardener-inplace/api/internal';
+import { refuseMisspeltOptions } from '@gardener-inplace/api/internal';
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import { type ClusterConnection, resolveClient } from './cluster-connection.js';
@@ -95,8 +95,7 @@ function checkArguments(writes: readonly Write[], options: SendWritesOptions): v
       'sendWrites: the first argument must be the `writes` of a plan or of a decision',
     );
   }
-  const [misspelling] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
-  if (misspelling !== undefined) throw new TypeError(`sendWrites: ${misspelling}`);
+  refuseMisspeltOptions('sendWrites', options, ['target', 'evictions', 'signal']);
 }
 
 /** Returns the result for a refused eviction, or undefined if the eviction was accepted. */

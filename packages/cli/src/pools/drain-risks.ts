@@ -1,5 +1,5 @@
 // Checks what would block, disrupt or delay the drain of some nodes, and formats the result.
-import type { Pod } from '@gardener-inplace/api';
+import type { Input, Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
 import {
   checkDrain,
@@ -60,8 +60,8 @@ export function findDrainRisks(
     ({ status }) => (status?.declaredFeatures?.length ?? 0) > 0,
   );
 
-  const errorsByPod = new Map<Pod, string>();
-  function requiredFeatures(pod: Pod): readonly string[] {
+  const errorsByPod = new Map<Input<Pod>, string>();
+  function requiredFeatures(pod: Input<Pod>): readonly string[] {
     const required = requiredForScheduling(pod, version);
     if (required.ok) return required.value;
     errorsByPod.set(pod, required.error.detail);

@@ -55,8 +55,7 @@ export function refuseCommands(caller: string, policy: Actions, help?: string): 
 }
 
 /**
- * Refuses a policy with a misspelt key. `planPool` ignores unknown keys, so a typo would drop a
- * window or a check without notice. Keys that resemble none of ours are accepted.
+ * Refuses a policy with a misspelt key before anything starts, and names the key that was meant.
  *
  * @throws TypeError if a key of the policy, or of one of its checks or hooks, is misspelt.
  */

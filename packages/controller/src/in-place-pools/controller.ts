@@ -1,6 +1,6 @@
 // The entry point of the controller for InPlacePools, which needs none of Gardener's resources.
 import { type InPlacePool, resources } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import { refuseMisspeltOptions, requireOptions } from '@gardener-inplace/api/internal';
 import { createInformer, type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';
@@ -37,6 +37,7 @@ export async function runInPlacePools(
   cancelled?: AbortSignal,
 ): Promise<void> {
   requireOptions('runInPlacePools', options, ['client', 'namespace', 'log']);
+  refuseMisspeltOptions('runInPlacePools', options, ['clock', 'recorder', 'metrics', 'onWatching']);
   const { client, log, clock = systemClock, metrics, recorder, onWatching } = options;
 
   // The loop keeps its default concurrency of one pool at a time, so that each plan sees the slots

@@ -3,6 +3,7 @@
 //
 // machine-controller-manager is the "competing controller" here; exported names call it "rival".
 // The provider's "machine controller" is another program, which may run beside this one.
+import { refuseMisspeltOptions } from '@gardener-inplace/api/internal';
 import {
   type Clock,
   type EventRecorder,
@@ -16,6 +17,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { Decision, PoolPolicy } from '@gardener-inplace/rollout';
+import { requireKnownPolicyKeys } from '@gardener-inplace/rollout/internal';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';
@@ -91,6 +93,23 @@ const defaultLeasePollMilliseconds = 4000;
 /** With the default interval, these attempts outlast a restart of the API server. */
 const leaseReadAttemptsAtStart = 15;
 
+const optionNames: readonly (keyof ControllerOptions)[] = [
+  'control',
+  'target',
+  'namespace',
+  'policy',
+  'log',
+  'holdStrandedPods',
+  'concurrency',
+  'clock',
+  'rivalCheckMilliseconds',
+  'onDecision',
+  'onReconciled',
+  'recorder',
+  'metrics',
+  'onWatching',
+];
+
 /**
  * Rolls out pools with the strategy `InPlaceUpdate` until the signal aborts. Resolves when all work
  * has stopped. A new process continues where this one left off.
@@ -108,6 +127,7 @@ export async function runPoolController(
   signal: AbortSignal,
   cancelled?: AbortSignal,
 ): Promise<void> {
+  refuseMisspeltOptions('runPoolController', options, optionNames);
   const {
     control,
     target = control,
@@ -174,6 +194,7 @@ function refuseInvalidPolicy(policy: PoolPolicy): void {
       "runPoolController: policy.drainPodSelector is not allowed for Gardener's pools.",
     );
   }
+  requireKnownPolicyKeys(policy);
 }
 
 /** Logs what the caches have found. A namespace without pools is valid, but usually a mistake. */

@@ -1,7 +1,7 @@
 // `runConductor` and its options: runs the loop for a Shoot's manual pool, and takes its marks back
 // when it ends.
 import { marks } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import { refuseMisspeltOptions, requireOptions } from '@gardener-inplace/api/internal';
 import type {
   Check,
   Clock,
@@ -149,8 +149,29 @@ export async function runConductor(
 }
 
 /** @throws TypeError for the first mistake. */
+const optionNames: readonly (keyof ConductorOptions)[] = [
+  'target',
+  'pool',
+  'policy',
+  'allowCommands',
+  'describeTarget',
+  'isFinal',
+  'dryRun',
+  'clock',
+  'recorder',
+  'metrics',
+  'onWatching',
+  'onStart',
+  'onPlan',
+  'onWrite',
+  'onApplied',
+  'onAnswer',
+  'onWarning',
+];
+
 function requireValidOptions(options: ConductorOptions): void {
   requireOptions('runConductor', options, ['target', 'pool']);
+  refuseMisspeltOptions('runConductor', options, optionNames);
   const { pool, dryRun = 'client' } = options;
   if (pool === '' || !isLabel([marks.pool, pool])) {
     throw new TypeError('runConductor: "pool" must be the name of one pool.');

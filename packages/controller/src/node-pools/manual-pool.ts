@@ -55,8 +55,14 @@ export function createManualPool(
     facts: PassFacts,
   ): Promise<PlannerResult<ConductorPlan, ConductorSnapshot>> {
     const replicas = await facts.replicas(objects);
+    // A conductor keeps running while its pool is scaled to zero. Among the nodes of other pools
+    // alone, the planner would take the pool's name for a mistake.
+    const hasMembers = objects.nodes.some(
+      ({ metadata }) => metadata?.labels?.[marks.pool] === pool,
+    );
     const snapshot = {
       ...objects,
+      nodes: hasMembers || objects.lease !== undefined ? objects.nodes : [],
       pool,
       isAfterGap: facts.isAfterGap,
       unwritable: facts.unwritable,

@@ -1,12 +1,20 @@
 // The drain check, which predicts what the drain of a node would do to its pods. This file runs the
 // checks of `risks.ts`, `room/` and `jobs.ts` on the facts from `facts.ts`.
 import type { Input, Node, Pod } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import {
+  readClassFields,
+  refuseMisspeltOptions,
+  requireKeptFields,
+  requireKnownKeys,
+  requireOneOf,
+  requireOptions,
+} from '@gardener-inplace/api/internal';
 import { groupByNonEmptyKey, podName } from '../objects/helpers.js';
-import { warnOfDroppedFeatures } from '../objects/read.js';
+import { readablePod } from '../objects/read.js';
+import { acceptedKeys } from '../policy/check.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import type { PoolPolicy } from '../policy/policy.js';
-import { type NodeObjects, readNodeObjects } from './cluster.js';
+import { type NodeObjects, requireNodeObjects } from './cluster.js';
 import { gatherDrainFacts, noFeatures, podNodeName } from './facts.js';
 import { findJobRisks } from './jobs.js';
 import { readVolumes } from './local-volumes.js';
@@ -44,9 +52,10 @@ export interface DrainCheckOptions {
   readonly now?: string | Date | undefined;
   /**
    * Returns the declared features that a pod needs; see `requiredForScheduling` in
-   * `declared-features`. Default: features are not checked.
+   * `declared-features`. A pod of `@kubernetes/client-node` is passed as it is. Default: features are
+   * not checked.
    */
-  readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
+  readonly requiredFeatures?: ((pod: Input<Pod>) => readonly string[]) | undefined;
   /**
    * The cluster's PersistentVolumes, to find pods that are tied to their node. Default: the
    * `volumes` of the objects.
@@ -64,7 +73,8 @@ export interface DrainCheckOptions {
  * objects of the whole cluster, since replicas, jobs, features and free capacity on other nodes
  * count.
  *
- * @throws TypeError if `nodeNames` contains a node that is not among the objects.
+ * @throws TypeError if `nodeNames` contains a node that is not among the objects, an entry is of
+ *   another kind, or a pod needs features and the client has dropped those of the nodes.
  * @example
  * checkDrain({ nodes, pods, budgets }, { nodeNames: ['worker-1'] }).filter(
  *   ({ effect }) => effect === 'blocks',
@@ -76,12 +86,11 @@ export function checkDrain(
 ): readonly DrainRisk[] {
   requireOptions('checkDrain', options, ['nodeNames']);
   requireOptions('checkDrain', objects, ['nodes', 'pods', 'budgets']);
-  const { persistentVolumes, policy, requiredFeatures = noFeatures, onNote } = options;
+  requireValidOptions(options);
+  const { persistentVolumes, policy, onNote } = options;
 
-  const checkedObjects = readNodeObjects('checkDrain', objects);
-  if (options.requiredFeatures !== undefined) {
-    for (const node of objects.nodes) warnOfDroppedFeatures(node);
-  }
+  const checkedObjects = requireNodeObjects('checkDrain', objects);
+  const requiredFeatures = askAboutOriginals(objects, options.requiredFeatures);
   const cluster = {
     ...checkedObjects,
     pods: replaceOversizedPods(checkedObjects.pods, onNote),
@@ -89,7 +98,7 @@ export function checkDrain(
   };
   requireKnownNodes(options.nodeNames, cluster.nodes);
 
-  const facts = gatherDrainFacts(cluster, options);
+  const facts = gatherDrainFacts(cluster, { ...options, requiredFeatures });
   const nodeNames = new Set(options.nodeNames);
   const drains = listLeavingPodsByNode(nodeNames, cluster.pods, policy?.drainPodSelector);
 
@@ -109,6 +118,46 @@ export function checkDrain(
     // large pod, and those name the devices that a job uses.
     ...findJobRisks(checkedObjects.pods, isInterrupted, facts.now),
   ];
+}
+
+const optionNames: readonly (keyof DrainCheckOptions)[] = [
+  'nodeNames',
+  'drainTimeoutMilliseconds',
+  'policy',
+  'podHolds',
+  'now',
+  'requiredFeatures',
+  'persistentVolumes',
+  'onNote',
+];
+
+function requireValidOptions(options: DrainCheckOptions): void {
+  requireKnownKeys(options, optionNames, 'option');
+  requireOneOf(options.podHolds ?? 'none', ['all', 'marked', 'none'], 'checkDrain: "podHolds"');
+  refuseMisspeltOptions('checkDrain: policy', options.policy ?? {}, acceptedKeys());
+}
+
+/**
+ * Makes `requiredFeatures` see the caller's own pods, if they come from client-node. Only their
+ * classes show that a field was dropped, and a checked copy has lost its class.
+ */
+function askAboutOriginals(
+  { nodes, pods = [] }: Input<NodeObjects>,
+  requiredFeatures: DrainCheckOptions['requiredFeatures'],
+): (pod: Pod) => readonly string[] {
+  if (requiredFeatures === undefined) return noFeatures;
+
+  const typedPods = pods.filter((pod) => readClassFields(pod) !== undefined);
+  const originals = new Map(typedPods.map((pod) => [podName(readablePod(pod)), pod]));
+  let areNodesChecked = false;
+  return (pod) => {
+    const features = requiredFeatures(originals.get(podName(pod)) ?? pod);
+    if (features.length > 0 && !areNodesChecked) {
+      for (const node of nodes) requireKeptFields(node, [['status', 'declaredFeatures']]);
+      areNodesChecked = true;
+    }
+    return features;
+  };
 }
 
 /** Throws for a name that no node has. A misspelt node has no pods, and would pass the check. */

@@ -1,9 +1,15 @@
 // Reads the nodes, pods, PodDisruptionBudgets and volumes that a caller passes in. They may come
 // from saved files, so they can be malformed, listed twice, or lack a status.
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import { refuseMisspeltOptions, requireOptions } from '@gardener-inplace/api/internal';
 import { readableNode } from '@gardener-inplace/node-state/internal';
-import { readableBudget, readablePod, sortByNamespaceAndName } from '../objects/read.js';
+import {
+  readableBudget,
+  readablePod,
+  requireListOf,
+  sortByNamespaceAndName,
+  withoutStrays,
+} from '../objects/read.js';
 import { withEstimatedStatus } from './budget-status.js';
 import { readVolumes } from './local-volumes.js';
 
@@ -21,8 +27,8 @@ export interface NodeObjects {
 
 /**
  * Checks a caller's objects, and sorts the nodes and budgets by name. Malformed fields count as
- * absent, nodes without a name are left out, and a budget that has no current status gets an
- * estimated one.
+ * absent, nodes without a name and entries of another kind are left out, and a budget that has no
+ * current status gets an estimated one.
  *
  * @param caller the public function that error messages name
  * @throws TypeError if `nodes` is missing, or if one of the lists is not an array
@@ -35,9 +41,13 @@ export function readNodeObjects(
   const { nodes, pods = [], budgets = [], volumes = [] } = objects;
   requireArrays(caller, { nodes, pods, budgets, volumes });
 
-  const distinctPods = withoutDuplicates(pods.map(readablePod));
-  const namedNodes = nodes.map(readableNode).filter(({ metadata }) => metadata?.name);
-  const distinctBudgets = withoutDuplicates(budgets.map(readableBudget));
+  const distinctPods = withoutDuplicates(withoutStrays('Pod', pods).map(readablePod));
+  const namedNodes = withoutStrays('Node', nodes)
+    .map(readableNode)
+    .filter(({ metadata }) => metadata?.name);
+  const distinctBudgets = withoutDuplicates(
+    withoutStrays('PodDisruptionBudget', budgets).map(readableBudget),
+  );
   return {
     nodes: sortByNamespaceAndName(withoutDuplicates(namedNodes)),
     pods: distinctPods,
@@ -47,6 +57,28 @@ export function readNodeObjects(
     volumes: readVolumes(volumes),
   };
 }
+
+/**
+ * Works like `readNodeObjects`, for a function that cannot say what it has left out.
+ *
+ * @throws TypeError also if a list is misspelt, or has an entry of another kind
+ */
+export function requireNodeObjects(
+  caller: string,
+  objects: Input<NodeObjects>,
+): Required<NodeObjects> {
+  const checked = readNodeObjects(caller, objects);
+  refuseMisspeltOptions(caller, objects, ['nodes', 'pods', 'budgets', 'volumes']);
+  for (const [name, kind] of objectLists) requireListOf(kind, objects[name] ?? [], name);
+  return checked;
+}
+
+/** The lists of Kubernetes objects in `NodeObjects`, each with its kind. */
+export const objectLists = [
+  ['nodes', 'Node'],
+  ['pods', 'Pod'],
+  ['budgets', 'PodDisruptionBudget'],
+] as const;
 
 /**
  * Whether the nodes can be taken for the whole cluster. A single node may be all that the caller

@@ -1,6 +1,7 @@
 // Reads pods into a form that takes little memory. The reader starts from the result of `trimPod`,
 // adds back the fields that its options ask for, and lets replicas share their equal parts.
 import type { Input, ObjectMeta, Pod, PodVolume } from '@gardener-inplace/api';
+import { requireKnownKeys } from '@gardener-inplace/api/internal';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { plainList, readObject } from '../objects/read.js';
 import { createInterner, type Interner } from './interner.js';
@@ -72,6 +73,7 @@ type Annotations = ObjectMeta['annotations'];
 export function createPodReader(
   options: PodReaderOptions = {},
 ): (pod: Input<Pod>) => CheckedObject<Pod> {
+  requireKnownKeys(options, ['keepsLocalVolumes', 'keepsPlacement', 'needsFeatures'], 'option');
   const { keepsLocalVolumes, keepsPlacement = keepsLocalVolumes, needsFeatures } = options;
   const reader: ReaderState = {
     keepsLocalVolumes,

@@ -6,6 +6,7 @@ import { isMoment, requireTimestamp } from '@gardener-inplace/api/internal';
 import type { NodeMarks, ObjectInput } from '@gardener-inplace/node-state';
 import { integer, object, readableNode, readAs, text } from '@gardener-inplace/node-state/internal';
 import { isReady, nameOf, own } from '../objects/helpers.js';
+import { requireListOf } from '../objects/read.js';
 import { minute, parseTime } from '../objects/time.js';
 
 /**
@@ -61,6 +62,7 @@ export function observeLeases(
   time: string | Date,
 ): Heartbeats {
   const now = requireTimestamp(time, 'observeLeases: now');
+  requireListOf('Node', nodes, 'nodes');
   const readyNodes = new Set(nodes.map(readableNode).filter(isReady).map(nameOf));
 
   const heartbeats = new Map<string, Heartbeat>();

@@ -1,6 +1,6 @@
 // Reads and writes a hold: the annotation with which a user leaves a node out of rollouts.
 import type { Input, Node } from '@gardener-inplace/api';
-import { requireTime, timeOf, warnOfKind } from '@gardener-inplace/api/internal';
+import { requireKind, requireKnownKeys, requireTime, timeOf } from '@gardener-inplace/api/internal';
 import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
 import { formatTime, timestamp } from '../objects/time.js';
@@ -36,9 +36,9 @@ export interface Hold {
  */
 export function holdOf(node: Input<Node>, now: string | Date): Hold | undefined {
   const time = requireTime(now, 'holdOf: now');
-  warnOfKind(node, 'Node');
+  requireKind(node, 'Node');
 
-  const text = node?.metadata?.annotations?.[holdAnnotation];
+  const text = node.metadata?.annotations?.[holdAnnotation];
   if (typeof text !== 'string') return undefined;
 
   const hold = parseHold(text) ?? { reason: text.slice(0, maximumHoldReasonLength) };
@@ -71,6 +71,9 @@ function parseHold(text: string): Hold | undefined {
 export function holdPatch(hold: Input<Hold> | undefined): {
   readonly metadata: { readonly annotations: Readonly<Record<string, string | null>> };
 } {
+  if (hold !== undefined) requireKind(hold, 'hold');
+  requireKnownKeys(hold, ['until', 'reason', 'cancelDrain'], 'key');
+
   const until =
     hold?.until === undefined ? undefined : timestamp(requireTime(hold.until, 'holdPatch: until'));
   const text =

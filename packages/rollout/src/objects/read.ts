@@ -12,7 +12,7 @@ import {
   type PodDisruptionBudget,
   toPlain,
 } from '@gardener-inplace/api';
-import { warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/internal';
+import { kindProblem, requireKind } from '@gardener-inplace/api/internal';
 import type { CheckedObject, ObjectInput } from '@gardener-inplace/node-state';
 import { checkedAs, readableMetadata, readingOf } from '@gardener-inplace/node-state/internal';
 import { compareStrings } from './helpers.js';
@@ -71,9 +71,7 @@ export function readList<Kind extends keyof Kinds>(
   inputs: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
   name: string = kind,
 ): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
-  if (!isListOrWarn(inputs)) {
-    return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
-  }
+  requireArray(inputs, name);
 
   const objects: Kinds[Kind][] = [];
   const unreadable: Unreadable[] = [];
@@ -88,18 +86,30 @@ export function readList<Kind extends keyof Kinds>(
   return { objects, unreadable };
 }
 
-/**
- * Returns whether an input is an array, and warns if it is not. A promise, a string or a Kubernetes
- * list would otherwise be taken for an empty list without notice.
- */
-function isListOrWarn<T>(input: readonly T[] | undefined): input is readonly T[] {
-  if (Array.isArray(input)) return true;
-  warnOfKind(input, 'array');
-  return false;
+/** A promise, a string or a Kubernetes list would otherwise be taken for an empty list. */
+export function requireArray(input: unknown, name: string): void {
+  if (Array.isArray(input)) return;
+  throw new TypeError(`"${name}" must be ${kindProblem(input, 'array') ?? 'an array'}`);
 }
 
-// The `readable...` functions are for the public functions that take a single object. If such an
-// object cannot be read at all, it counts as an empty one.
+/**
+ * Throws a TypeError unless the input is an array of this kind. It is for functions that cannot say
+ * that they have skipped an entry.
+ */
+export function requireListOf(kind: keyof Kinds, input: readonly unknown[], name: string): void {
+  requireArray(input, name);
+  for (const entry of input) requireKind(entry, kind);
+}
+
+/** Whether an entry of a list is absent or not of this kind, so that a planner skips it. */
+export const isStray = (kind: keyof Kinds, entry: unknown): boolean =>
+  entry === undefined || entry === null || kindProblem(entry, kind) !== undefined;
+
+export const withoutStrays = <T>(kind: keyof Kinds, entries: readonly T[]): readonly T[] =>
+  entries.filter((entry) => !isStray(kind, entry));
+
+// The `readable...` functions read one entry of a list. If it cannot be read at all, it counts as an
+// empty one.
 
 const emptyTemplate: MachineTemplate = { spec: { class: {} } };
 const emptyMachine: Machine = { spec: { class: {} } };
@@ -137,25 +147,30 @@ function readOrEmpty<Kind extends keyof Kinds>(
 }
 
 /**
- * Warns if a client has dropped the declared features of a node. Call this with the caller's own
- * object, because a checked copy has lost its class.
- */
-export function warnOfDroppedFeatures(node: ObjectInput<Node>): void {
-  warnOfDroppedFields(node, [['status', 'declaredFeatures']]);
-}
-
-/**
  * Converts objects that are returned to the caller into plain data, in which Dates are strings.
  * Unreadable parts stay, so that a later plan reports them.
  */
 export function plainList<T>(
   kind: keyof Kinds,
-  objects: readonly Input<T>[] | undefined,
+  objects: readonly Input<T>[] = [],
+  name: string = kind,
 ): readonly T[] {
-  if (!isListOrWarn(objects)) return [];
+  requireArray(objects, name);
   return objects.map((object: Input<T>) =>
-    shapes[kind].fits(object) ? (object as T) : toPlain<T>(object),
+    shapes[kind].fits(object) || isStray(kind, object) ? (object as T) : toPlain<T>(object),
   );
+}
+
+/** Separates the entries of a list that are of its kind, as plain data, from the others. */
+export function splitStrays<Kind extends keyof Kinds>(
+  kind: Kind,
+  inputs: readonly Input<Kinds[Kind]>[] | undefined,
+  name: string,
+): Readonly<Record<'objects' | 'strays', readonly Kinds[Kind][]>> {
+  const entries = plainList<Kinds[Kind]>(kind, inputs, name);
+  const strays = entries.filter((entry) => isStray(kind, entry));
+  const objects = strays.length === 0 ? entries : withoutStrays(kind, entries);
+  return { objects, strays };
 }
 
 type Named = { readonly metadata?: ObjectMeta };

@@ -1,5 +1,5 @@
 // Checks a policy. A user's policy gets a list of errors, and a planner's caller gets a TypeError.
-import { isRecord } from '@gardener-inplace/api/internal';
+import { isRecord, requireKind, requireKnownKeys } from '@gardener-inplace/api/internal';
 import { actionErrors } from './action-errors.js';
 import {
   invalid,
@@ -10,6 +10,7 @@ import {
   type Unchecked,
 } from './errors.js';
 import { meaningErrors, plainObjectErrors, timeZoneErrors } from './key-errors.js';
+import { policyKeys } from './keys.js';
 import { type CanonicalPolicy, millisecondKeys, type PoolPolicy } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
 
@@ -56,6 +57,11 @@ export function checkPolicyInUse(value: unknown): CheckResult {
 }
 
 function check(written: unknown, source: PolicySource): CheckResult {
+  // A promise has no keys, and would pass as the default policy.
+  const isPromise = isRecord(written) && typeof written['then'] === 'function';
+  if (isPromise)
+    return { ok: false, errors: [invalid('', 'must be a policy, not a promise: await it first')] };
+
   const spellingErrors: PolicyError[] = [];
   const policy = canonicalPolicy(written, (field, detail) => {
     if (spellingErrors.length < maximumErrors) spellingErrors.push(invalid(field, detail));
@@ -89,10 +95,26 @@ function keepFirstOfEachField(errors: readonly PolicyError[]): readonly PolicyEr
  * window or a soak without notice.
  */
 export function requireValidPolicy(caller: string, policy: PoolPolicy): void {
+  requireKind(policy, 'policy');
   const entries = Object.entries(policy).filter(([key, value]) => !isExemptFromCheck(key, value));
   const checked = checkPolicyInUse(Object.fromEntries(entries));
   if (!checked.ok) throw new TypeError(`${caller}: ${formatErrors(checked.errors)}`);
 }
+
+/**
+ * Throws a TypeError for a key that no policy has, but leaves the values to the caller. A pool with
+ * Machines goes on with a default for a limit that it cannot read, and reports that.
+ */
+export function requireKnownPolicyKeys(policy: PoolPolicy): void {
+  requireKind(policy, 'policy');
+  requireKnownKeys(policy, acceptedKeys(), 'policy key');
+}
+
+/** The keys of a policy, and of the result of `resolvePolicy`. */
+export const acceptedKeys = (): readonly string[] => [
+  ...Object.keys(policyKeys),
+  'isDrainTimeoutStated',
+];
 
 const durationsWithMillisecondKey: ReadonlySet<string> = new Set(millisecondKeys.keys());
 

@@ -9,9 +9,14 @@ import {
   type PodDisruptionBudget,
   toPlain,
 } from '@gardener-inplace/api';
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import {
+  refuseMisspeltOptions,
+  requireKind,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api/internal';
 import type { ObjectInput } from '@gardener-inplace/node-state';
-import { readableNode } from '@gardener-inplace/node-state/internal';
+import { requireNode } from '@gardener-inplace/node-state/internal';
 import * as budgetStatus from '../drain/budget-status.js';
 import * as budgetRules from '../drain/budgets.js';
 import * as force from '../drain/force.js';
@@ -20,11 +25,17 @@ import * as plan from '../drain/plan.js';
 import * as podRules from '../drain/pods.js';
 import * as volumes from '../drain/volumes.js';
 import { isDrainForced } from '../drivers/machines/context.js';
-import { readableBudget, readableMachine, readablePod } from '../objects/read.js';
+import { readableBudget, readableMachine, readablePod, requireListOf } from '../objects/read.js';
 import { selectedPods } from '../policy/pod-selector.js';
 
 type Pods = readonly ObjectInput<Pod>[];
 type BudgetInput = ObjectInput<PodDisruptionBudget>;
+
+/** A pod that is skipped would count as gone, so an entry that is no pod is a TypeError. */
+function requirePods(pods: Pods): readonly Pod[] {
+  requireListOf('Pod', pods, 'pods');
+  return pods.map(readablePod);
+}
 
 /** Returns a Date as a string, and undefined for anything that is neither a Date nor a string. */
 function toTimestamp(time: string | Date | undefined): string | undefined {
@@ -40,15 +51,19 @@ function toTimestamp(time: string | Date | undefined): string | undefined {
  *   out.
  * @param podSelector if given, only pods that it selects, as for the policy's `drainPodSelector`.
  */
-export const podsToDrain = (
+export function podsToDrain(
   pods: Pods,
   cordonedSince?: string | Date,
   podSelector?: string,
-): readonly Pod[] =>
-  podRules.podsToDrain(
-    selectedPods(pods.map(readablePod), typeof podSelector === 'string' ? podSelector : undefined),
+): readonly Pod[] {
+  if (podSelector !== undefined && typeof podSelector !== 'string') {
+    throw new TypeError('podsToDrain: the pod selector must be a string, such as "app=web".');
+  }
+  return podRules.podsToDrain(
+    selectedPods(requirePods(pods), podSelector),
     toTimestamp(cordonedSince),
   );
+}
 
 /**
  * Returns whether a disruption budget allows no eviction even though all its pods are healthy, so
@@ -61,11 +76,13 @@ export const isImpossible = (budget: BudgetInput): boolean =>
  * Returns the pods that cannot be evicted until their disruption budgets are changed. `checkDrain`
  * reports these too, with a remedy.
  */
-export const drainBlockers = (
+export function drainBlockers(
   pods: Pods,
   budgets: readonly BudgetInput[],
-): readonly budgetRules.DrainBlocker[] =>
-  budgetRules.drainBlockers(pods.map(readablePod), budgets.map(readableBudget));
+): readonly budgetRules.DrainBlocker[] {
+  requireListOf('PodDisruptionBudget', budgets, 'budgets');
+  return budgetRules.drainBlockers(requirePods(pods), budgets.map(readableBudget));
+}
 
 /** What `forceReason` needs to know about a node and its drain. */
 export interface ForceInput extends Omit<force.ForceFacts, 'isRequested' | 'isForcedIfBroken'> {
@@ -85,13 +102,14 @@ export function forceReason(input: Input<ForceInput>): force.ForceReason | undef
     ['timeoutMilliseconds', 'isMeltdown'],
     ['machine', 'node', 'since'],
   );
+  requireKind(input.machine, 'Machine');
   const now = requireTimestamp(input.now, 'forceReason: now');
   const since = toTimestamp(input.since) ?? now;
   return force.forceReason({
     ...input,
     isRequested: isDrainForced(readableMachine(input.machine)),
     isForcedIfBroken: true,
-    node: readableNode(input.node),
+    node: requireNode(input.node),
     since,
     now,
   });
@@ -105,11 +123,12 @@ export function planDrain(
   options: InputOptions<DrainInput, 'pods' | 'evictions' | 'now' | 'time'>,
 ): DrainPlan {
   requireOptions('planDrain', options, ['pods', 'evictions', 'limits', 'maximumParallel']);
+  refuseMisspeltOptions('planDrain', options, ['force', 'volumes', 'time', 'isForgetful', 'held']);
   const { pods, ...rest } = options;
   const now = requireTimestamp(options.now, 'planDrain: now');
   return plan.planDrain({
     ...toPlain<Omit<DrainInput, 'pods'>>(rest),
-    pods: pods.map(readablePod),
+    pods: requirePods(pods),
     now,
   });
 }
@@ -121,7 +140,7 @@ export function planDrain(
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
  */
 export const exclusiveClaims = (pods: Pods): ReadonlyMap<string, readonly string[]> =>
-  volumes.exclusiveClaims(pods.map(readablePod));
+  volumes.exclusiveClaims(requirePods(pods));
 
 /**
  * Returns the volumes that are still attached to a node although none of its pods uses them.
@@ -133,5 +152,4 @@ export const leftAttached = (
   node: ObjectInput<Node>,
   pods: Pods,
   attachedNames: Readonly<Record<string, string>>,
-): readonly string[] =>
-  volumes.leftAttached(readableNode(node), pods.map(readablePod), attachedNames);
+): readonly string[] => volumes.leftAttached(requireNode(node), requirePods(pods), attachedNames);

@@ -1,13 +1,18 @@
 // Forecasts the rollout of any kind of pool: it chooses the driver and the policy to simulate, and
 // lists the caveats of the result.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import {
+  refuseMisspeltOptions,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api/internal';
 import type { RolloutAssumptions } from '../core/forecast/assumptions.js';
 import { forecastInput } from '../core/forecast/input.js';
 import { simulate } from '../core/forecast/simulate.js';
 import type { RolloutForecast } from '../core/forecast/types.js';
 import { withEstimatedStatus } from '../drain/budget-status.js';
 import { type NodeObjects, readNodeObjects } from '../drain/cluster.js';
+import { explainOptionNames } from '../drivers/conductor/explain.js';
 import { isBudgetRaised } from '../drivers/machines/budget.js';
 import { planRollout } from '../drivers/machines/forecast.js';
 import { isLedByManager, type PoolView, viewPool } from '../drivers/machines/view.js';
@@ -22,6 +27,7 @@ import { forecastInPlacePool } from '../drivers/nodes/in-place-pool/forecast.js'
 import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { readableBudget } from '../objects/read.js';
 import { parseTimeout } from '../objects/time.js';
+import { requireKnownPolicyKeys } from '../policy/check.js';
 import {
   type CanonicalPolicy,
   type PoolPolicy,
@@ -51,6 +57,16 @@ export interface ForecastPoolOptions
    */
   readonly afterEndsAt?: string | Date | undefined;
 }
+
+const optionNames: readonly (keyof ForecastPoolOptions)[] = [
+  ...explainOptionNames,
+  'changes',
+  'assumeConductor',
+  'pods',
+  'afterEndsAt',
+  'minutesPerNode',
+  'maximumRounds',
+];
 
 /** A forecast, and what it is based on. */
 export interface PoolForecast {
@@ -95,6 +111,7 @@ export function forecastPool(
   options: ForecastPoolOptions,
 ): PoolForecast {
   requireOptions('forecastPool', options, ['now']);
+  refuseMisspeltOptions('forecastPool', options, optionNames);
   const now = requireTimestamp(options.now, 'forecastPool: now');
 
   // Each kind of pool has a key that tells it from those below. A `NodePool` is what remains.
@@ -133,6 +150,7 @@ function buildNodesForecast(
 ): PoolForecast {
   const objects = { ...snapshot, ...readPodsAndBudgets(snapshot, options) };
   const policy = withParsedWindow({ ...(options.policy ?? poolPolicy), ...options.changes });
+  requireKnownPolicyKeys(policy);
   const { rollout } = createNodesRollout(objects, resolvePolicy(policy), now, poolOptions);
 
   return {

@@ -1,11 +1,19 @@
 // Reconstructs the timeline of a pool's current or last rollout, for every kind of pool.
 // history-rows.ts builds the row of each node.
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import {
+  refuseMisspeltOptions,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api/internal';
 import { soakInterval } from '../core/proof/state.js';
 import { parseProgress } from '../core/record/progress-format.js';
 import type { RolloutProgress } from '../core/record/progress.js';
 import type { NodeReport } from '../core/status/report.js';
-import { explainNodePool, type ExplainNodePoolOptions } from '../drivers/conductor/explain.js';
+import {
+  explainNodePool,
+  type ExplainNodePoolOptions,
+  explainOptionNames,
+} from '../drivers/conductor/explain.js';
 import type { NodePool } from '../drivers/conductor/node-pools.js';
 import { type ConductorRecord, readConductorRecord } from '../drivers/conductor/record.js';
 import { explain } from '../drivers/machines/explain.js';
@@ -51,6 +59,7 @@ export function rolloutHistory(
   options: ExplainNodePoolOptions,
 ): Timeline {
   requireOptions('rolloutHistory', options, ['now']);
+  refuseMisspeltOptions('rolloutHistory', options, explainOptionNames);
   const now = requireTimestamp(options.now, 'rolloutHistory: now');
 
   const facts = readPoolFacts(pool, options, now);

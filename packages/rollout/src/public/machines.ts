@@ -1,9 +1,9 @@
 // The exported forms of the functions in `drivers/machines/`. Each one checks the caller's objects
 // and then calls the function of the same name, which the planner uses without that check.
 import type { Input, Machine, MachineDeployment, Node } from '@gardener-inplace/api';
-import { requireTimestamp } from '@gardener-inplace/api/internal';
+import { requireKind, requireTimestamp } from '@gardener-inplace/api/internal';
 import type { ObjectInput } from '@gardener-inplace/node-state';
-import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
+import { readableMetadata, requireNode } from '@gardener-inplace/node-state/internal';
 import type { PoolRecord } from '../core/record/record.js';
 import * as deletion from '../drivers/machines/deletion-order.js';
 import * as record from '../drivers/machines/record.js';
@@ -94,5 +94,7 @@ export const recordedNodes = (deployments: readonly Deployment[]): readonly stri
  *
  * @example nodes.filter((node) => isAwayForUpdate(node, machineOf(node)))
  */
-export const isAwayForUpdate = (node: ObjectInput<Node>, machine?: ObjectInput<Machine>): boolean =>
-  view.isAwayForUpdate(readableNode(node), machine && readableMachine(machine));
+export function isAwayForUpdate(node: ObjectInput<Node>, machine?: ObjectInput<Machine>): boolean {
+  if (machine !== undefined) requireKind(machine, 'Machine');
+  return view.isAwayForUpdate(requireNode(node), machine && readableMachine(machine));
+}

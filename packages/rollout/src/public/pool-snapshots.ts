@@ -15,7 +15,13 @@ import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { mayAdopt } from '../drivers/machines/ownership.js';
 import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
 import { compareStrings } from '../objects/helpers.js';
-import { plainList, readableDeployment, readableMachine, readableSet } from '../objects/read.js';
+import {
+  plainList,
+  readableDeployment,
+  readableMachine,
+  readableSet,
+  splitStrays,
+} from '../objects/read.js';
 import {
   type ClusterIndex,
   indexCluster,
@@ -80,20 +86,36 @@ type SharedData = Pick<PoolObjects, 'shootInfo' | 'volumes'>;
  */
 export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[] {
   requireLists(objects);
+  const deployments = splitStrays('MachineDeployment', objects.deployments, 'deployments');
+  const machineSets = splitStrays('MachineSet', objects.machineSets, 'machineSets');
+  const machines = splitStrays('Machine', objects.machines, 'machines');
+  const nodes = splitStrays('Node', objects.nodes, 'nodes');
+  const pods = splitStrays('Pod', objects.pods, 'pods');
   const cluster = indexCluster({
-    deployments: plainList<MachineDeployment>('MachineDeployment', objects.deployments),
-    machines: plainList<Machine>('Machine', objects.machines),
-    nodes: plainList<Node>('Node', objects.nodes),
-    budgets: plainList<PodDisruptionBudget>('PodDisruptionBudget', objects.budgets),
-    machineSets: plainList<MachineSet>('MachineSet', objects.machineSets),
-    pods: plainList<Pod>('Pod', objects.pods),
+    deployments: deployments.objects,
+    machineSets: machineSets.objects,
+    machines: machines.objects,
+    nodes: nodes.objects,
+    pods: pods.objects,
+    budgets: plainList<PodDisruptionBudget>('PodDisruptionBudget', objects.budgets, 'budgets'),
   });
 
   const pools = [...cluster.deploymentsByPool].sort(([a], [b]) => compareStrings(a, b));
-  return pools.map(([key, deployments]) => {
+  return pools.map(([key, ownDeployments]) => {
     const [namespace = '', name = ''] = key.split('/');
-    const own = findOwnObjects(cluster, name, deployments);
-    return { namespace, name, snapshot: buildSnapshot(cluster, own, objects as SharedData) };
+    const own = findOwnObjects(cluster, name, ownDeployments);
+    const ofPool = buildSnapshot(cluster, own, objects as SharedData);
+
+    // An entry that is not of its list's kind may stand for an object of any pool. Each pool gets
+    // it, so that its plan skips it and says why.
+    const snapshot = {
+      ...ofPool,
+      machineSets: [...ofPool.machineSets, ...machineSets.strays],
+      machines: [...ofPool.machines, ...machines.strays],
+      nodes: [...ofPool.nodes, ...nodes.strays],
+      pods: [...(ofPool.pods ?? []), ...pods.strays],
+    };
+    return { namespace, name, snapshot };
   });
 }
 

@@ -1,7 +1,11 @@
 // Checks a user's decision to set a node or a workload aside, and builds the write that stores it.
 // `core/record/set-aside.ts` reads these decisions.
 import type { Result } from '@gardener-inplace/api';
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import {
+  refuseMisspeltOptions,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api/internal';
 import type { Phase } from '@gardener-inplace/node-state';
 import {
   isWorkloadName,
@@ -78,6 +82,7 @@ export function setAsideWrite(
   options: Partial<Pick<ConductorSnapshot, 'lease'>> & { readonly now: string | Date },
 ): Result<Write | undefined> {
   requireOptions('setAsideWrite', options, ['now']);
+  refuseMisspeltOptions('setAsideWrite', options, ['lease']);
   const at = truncateToSeconds(requireTimestamp(options.now, 'setAsideWrite: now'));
   if (decision !== undefined && !Object.hasOwn(setAsideKinds, decision.as)) {
     const kinds = Object.keys(setAsideKinds).join(', ');

@@ -4,6 +4,7 @@
 // Callers pass a part of their planner's snapshot, and its key shows where the record is: `lease`
 // for `planConductor`, `record` for `planNodes` and InPlacePools, `deployments` for `planPool`.
 import type { MachineDeployment } from '@gardener-inplace/api';
+import { requireKind } from '@gardener-inplace/api/internal';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { type AwaitedWorkload, workloadsToRead } from '../core/observe/evicted-workloads.js';
 import { namespacesWithStops } from '../core/record/failed-workload.js';
@@ -55,6 +56,7 @@ export function awaitedNamespaces(
     | Pick<NodesSnapshot, 'record'>
     | { readonly deployments: readonly ObjectInput<MachineDeployment>[] },
 ): readonly string[] {
+  requireKind(pool, 'snapshot');
   if ('deployments' in pool) {
     return namespacesWithStops(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
   }

@@ -10,7 +10,7 @@ import {
   type Transition,
   transitionFor,
 } from '@gardener-inplace/node-state';
-import { encodeEffects, nodePatch, readableNode } from '@gardener-inplace/node-state/internal';
+import { encodeEffects, nodePatch, requireNode } from '@gardener-inplace/node-state/internal';
 import type { NodePatch } from '@gardener-inplace/node-state/marks';
 import { strategyMistakes } from '../drivers/nodes/input.js';
 import type { NodesOptions } from '../drivers/nodes/types.js';
@@ -231,7 +231,7 @@ function readArguments(
   ];
   if (mistakes.length > 0) throw new TypeError(`${caller}: ${mistakes[0]}`);
 
-  const { node, name, phase, marks: nodeMarks } = readPoolNode(readableNode(given));
+  const { node, name, phase, marks: nodeMarks } = readPoolNode(requireNode(given));
   if (name === '') throw new TypeError(`${caller}: the first argument must be a Node with a name`);
 
   return {

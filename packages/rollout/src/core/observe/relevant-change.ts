@@ -1,9 +1,8 @@
 // Lets a caller skip the plan after a change to a Node that does not matter, such as a heartbeat.
 import { marks, type Node } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
-import { readableNode, readMarks, suffixedKeys } from '@gardener-inplace/node-state/internal';
+import { readMarks, requireNode, suffixedKeys } from '@gardener-inplace/node-state/internal';
 import { holdAnnotation } from '../../node/hold.js';
-import { warnOfDroppedFeatures } from '../../objects/read.js';
 import { allocatableDevices } from './baseline.js';
 
 /** As in machine-controller-manager, the values of these labels do not matter. */
@@ -17,9 +16,8 @@ const presenceOnlyMarks: readonly string[] = [marks.candidate, marks.selected];
  * @example if (hasRelevantChange(before, after)) queue.add(pool);
  */
 export function hasRelevantChange(before: ObjectInput<Node>, after: ObjectInput<Node>): boolean {
-  for (const node of [before, after]) warnOfDroppedFeatures(node);
   return (
-    serializeRelevantFields(readableNode(before)) !== serializeRelevantFields(readableNode(after))
+    serializeRelevantFields(requireNode(before)) !== serializeRelevantFields(requireNode(after))
   );
 }
 

@@ -1,9 +1,12 @@
 // Lists the codes of the warnings about a pool, and builds the warnings that are the same for every
 // kind of pool.
-import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { type Input, marks, type Node, type Pod } from '@gardener-inplace/api';
+import { kindProblem } from '@gardener-inplace/api/internal';
+import { type NodeObjects, objectLists } from '../../drain/cluster.js';
 import { closedBy } from '../../node/closed.js';
 import { successTime } from '../../node/history.js';
 import { groupByNonEmptyKey, listed, nameOf } from '../../objects/helpers.js';
+import { isStray } from '../../objects/read.js';
 import type { RolloutNode } from '../node.js';
 import { diagnosePod, nothingStarts } from '../observe/pod-problems.js';
 import { isActiveAndReady } from '../observe/pods.js';
@@ -65,6 +68,11 @@ export interface PoolWarning {
      * Events of the pods. If the update is the cause and the rollout is still running, stop it.
      */
     | 'NOTHING_STARTS'
+    /**
+     * A program has passed a planner something that is no node, pod or PodDisruptionBudget, such as
+     * a watch event. The plan is made without it. Fix: Correct the list that the message names.
+     */
+    | 'OBJECT_SKIPPED'
     /**
      * The plugin does not know the controller's policy, or cannot read the policy that `roll` has
      * stored. Nodes may wait for reasons that are not shown. Fix: Pass the policy with `--policy`.
@@ -201,5 +209,21 @@ export function closedWarnings(
       detail: `tainted NoSchedule by ${owner || 'an unknown owner'}: ${listed(names)}`,
       help: `if that rollout is no longer running, ${remedy}`,
     };
+  });
+}
+
+/** Names the first entry of each list that a planner has skipped, because it is of another kind. */
+export function strayWarnings(objects: Input<NodeObjects>): readonly PoolWarning[] {
+  return objectLists.flatMap(([name, kind]) => {
+    const entries: readonly unknown[] = objects[name] ?? [];
+    const index = entries.findIndex((entry) => isStray(kind, entry));
+    if (index === -1) return [];
+
+    const expected = kindProblem(entries[index], kind) ?? `a ${kind}`;
+    return {
+      code: 'OBJECT_SKIPPED',
+      detail: `${name}[${index}] is skipped: it must be ${expected}`,
+      help: `pass only objects of the kind ${kind} as "${name}"`,
+    } as const;
   });
 }

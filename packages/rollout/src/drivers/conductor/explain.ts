@@ -1,6 +1,10 @@
 // Reports on a Shoot's pool from its nodes alone. The report comes from the plan that a conductor
 // would make now, without what would only be true after that plan's writes.
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import {
+  refuseMisspeltOptions,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api/internal';
 import { isAskedToStage } from '../../core/gates/staging.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { parseProgress } from '../../core/record/progress-format.js';
@@ -39,6 +43,16 @@ export interface ExplainNodePoolOptions extends Partial<
   /** Default: the policy that a conductor recorded in the Lease, if any. */
   readonly policy?: PoolPolicy | undefined;
 }
+
+/** The keys of `ExplainNodePoolOptions`. */
+export const explainOptionNames: readonly (keyof ExplainNodePoolOptions)[] = [
+  'now',
+  'policy',
+  'lease',
+  'shootInfo',
+  'replicas',
+  'resourceSlices',
+];
 
 /** The state of a pool as far as its nodes show it. */
 export interface NodePoolReport {
@@ -99,6 +113,7 @@ interface PoolFacts {
  */
 export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions): NodePoolReport {
   requireOptions('explainNodePool', options, ['now']);
+  refuseMisspeltOptions('explainNodePool', options, explainOptionNames);
   const now = requireTimestamp(options.now, 'explainNodePool: now');
 
   const facts = observePool(pool, options, now);
@@ -122,7 +137,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     ...(checks && { checks }),
     limit,
     unknown: listUnknownSettings(limit),
-    warnings: listWarnings(facts, poolStatus),
+    warnings: [...listWarnings(facts, poolStatus), ...(pool.skipped ?? [])],
     nodes,
   };
 }

@@ -1,5 +1,7 @@
 // Groups the nodes of a Shoot into pools, for callers that cannot see its Machines.
 import { type Input, marks } from '@gardener-inplace/api';
+import { refuseMisspeltOptions } from '@gardener-inplace/api/internal';
+import { type PoolWarning, strayWarnings } from '../../core/status/warnings.js';
 import { type NodeObjects, readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/pods.js';
 import { type PoolNode, readPoolNode } from '../../node/pool-node.js';
@@ -17,6 +19,8 @@ export interface NodePool {
    * Everything that was read, including other pools: workloads and disruption budgets span pools.
    */
   readonly cluster: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>;
+  /** Why entries of the lists were left out. `explainNodePool` reports them. Absent if none was. */
+  readonly skipped?: readonly PoolWarning[];
 }
 
 /**
@@ -28,6 +32,8 @@ export interface NodePool {
  */
 export function nodePools(objects: Input<NodeObjects>): readonly NodePool[] {
   const cluster = readNodeObjects('nodePools', objects);
+  refuseMisspeltOptions('nodePools', objects, ['pods', 'budgets', 'volumes']);
+  const skipped = strayWarnings(objects);
   const podsOn = indexPods(cluster.pods);
   const nodesByPool = groupByNonEmptyKey(
     cluster.nodes,
@@ -37,7 +43,10 @@ export function nodePools(objects: Input<NodeObjects>): readonly NodePool[] {
   const pools = [...nodesByPool].map(([name, nodes]): NodePool => {
     const members = nodes.map((node) => readPoolNode(node, podsOn(nameOf(node))));
     const isRolling = members.some(({ phase }) => phase !== 'Idle');
-    return { name, members, isRolling, cluster };
+    return { name, members, isRolling, cluster, ...(skipped.length > 0 && { skipped }) };
   });
+
+  // Without a pool, the result has no place for the reason.
+  if (pools.length === 0 && skipped[0]) throw new TypeError(`nodePools: ${skipped[0].detail}`);
   return pools.sort(byName);
 }

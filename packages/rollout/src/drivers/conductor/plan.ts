@@ -1,8 +1,9 @@
 // Makes a conductor's plan for a manual pool. Begin here: `view.ts` reads the snapshot, the core
 // decides which nodes start, `drain.ts` continues the drains, `next-record.ts` updates the record,
 // and `plan-writes.ts` puts the writes in order.
-import { requireTimestamp } from '@gardener-inplace/api/internal';
+import { refuseMisspeltOptions, requireTimestamp } from '@gardener-inplace/api/internal';
 import { requeueDelay } from '../../core/finish-plan.js';
+import { strayWarnings } from '../../core/status/warnings.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { blocked } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
@@ -64,7 +65,8 @@ const selectsOnlyWarning = {
  * If the state stored on the Lease is missing, it finds the running updates from the nodes, and
  * repeats the canary step.
  *
- * @throws TypeError if a field of the snapshot is missing, or the policy or the time is invalid
+ * @throws TypeError if a field of the snapshot is missing or misspelt, the policy or the time is
+ *   invalid, or the pool has neither a Lease nor one of the nodes
  * @example
  * const plan = planConductor(
  *   { pool: 'gpu', lease, nodes, pods, budgets },
@@ -102,13 +104,40 @@ export function planConductor(
   const now = requireTimestamp(time, 'planConductor: now');
 
   const { plan, view } = decideConductor(snapshot, policy, now, { stages, drains });
+  refuseMisspeltOptions('planConductor', snapshot, optionalFields);
+  requireKnownPool(snapshot, view);
 
   const selectsWithoutDrain = !drains && view.nodes.some(awaitsSelection);
+  const warnings = [
+    ...(plan.warnings ?? []),
+    ...(selectsWithoutDrain ? [selectsOnlyWarning] : []),
+    ...strayWarnings(snapshot),
+  ];
   return {
     ...plan,
-    ...(selectsWithoutDrain && { warnings: [...(plan.warnings ?? []), selectsOnlyWarning] }),
+    ...(warnings.length > 0 && { warnings }),
     nodes: withEvidence(view, plan.nodes),
   };
+}
+
+const optionalFields: readonly (keyof DrainingSnapshot)[] = [
+  'otherNodes',
+  'volumes',
+  'heartbeats',
+  'resourceSlices',
+  'shootInfo',
+  'replicas',
+  'answers',
+  'isAfterGap',
+  'unwritable',
+  'isStagingDenied',
+  'evictions',
+];
+
+/** A misspelt pool has no nodes, and would be done. A Lease shows that the pool has existed. */
+function requireKnownPool({ pool, lease }: DrainingSnapshot, view: ConductorView): void {
+  if (lease || view.nodes.length > 0 || view.otherNodes.length === 0) return;
+  throw new TypeError(`planConductor: none of the nodes is in the pool ${JSON.stringify(pool)}.`);
 }
 
 function requireEvictionAnswers(evictions: object): void {

@@ -7,7 +7,7 @@ import {
   type PodDisruptionBudget,
   type Result,
 } from '@gardener-inplace/api';
-import { requireOptions } from '@gardener-inplace/api/internal';
+import { requireKind, requireOptions } from '@gardener-inplace/api/internal';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
@@ -78,6 +78,7 @@ export function viewConductor(
   now: string,
 ): ConductorView {
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
+  if (snapshot.lease) requireKind(snapshot.lease, 'Lease');
   requireValidPolicy(caller, policy);
   refuseDrainPodSelector(policy);
 

@@ -8,7 +8,7 @@ import { blocked, type Cause } from '../../objects/blocker.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
 import { parseTimeout } from '../../objects/time.js';
-import { refuseDrainPodSelector } from '../../policy/check.js';
+import { refuseDrainPodSelector, requireKnownPolicyKeys } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createPoolDisruptions, createRollout } from '../../core/create.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
@@ -89,6 +89,7 @@ function createContext(
   configuredPolicy: PoolPolicy,
   now: string,
 ): StepContext {
+  requireKnownPolicyKeys(configuredPolicy);
   refuseDrainPodSelector(configuredPolicy);
   const view = viewPool(snapshot);
   const policy = resolvePolicy(configuredPolicy);

@@ -1,6 +1,6 @@
 // The entry points that plan a pool of MachineDeployments. A plan runs the core's steps for the
 // nodes, and the steps in steps/ for the Machines, MachineSets and MachineDeployments.
-import { requireTimestamp } from '@gardener-inplace/api/internal';
+import { requireKind, requireTimestamp } from '@gardener-inplace/api/internal';
 import { dropConflictingDecisions, requeueDelay } from '../../core/finish-plan.js';
 import { planCanceledDrains } from '../../core/steps/give-back.js';
 import type { DrainPlan } from '../../drain/plan-types.js';
@@ -79,8 +79,6 @@ const planningSteps: readonly PlanningStep[] = [
  * Use each decision's `reliesOn` and the function `requeueAfter` as you would with `planNodes`. To
  * delay a node for a reason of your own, add the reason to `snapshot.blockers`.
  *
- * - Validate the policy with `checkPolicy`. `planPool` ignores unknown keys, and
- *   `runPoolController` rejects only keys that look like a misspelling of a known key.
  * - A malformed MachineDeployment stops the rollout of its pool. Any other malformed object is
  *   skipped, and `explain(…).unreadable` lists it.
  * - Plans delete, preserve and adopt Machines. They do not create machines, or mark a Machine
@@ -92,6 +90,8 @@ const planningSteps: readonly PlanningStep[] = [
  * - Pods with volumes are evicted in parallel. A drain waits for a volume to detach only if
  *   `snapshot.attachedNames` lists the volume.
  *
+ * @throws TypeError if a list of the snapshot is missing, the policy has an unknown key, or the
+ *   time is invalid
  * @source GEP-0031 "Machine Controller Manager"
  * @example
  * for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);
@@ -149,6 +149,7 @@ export function dueCalls(
   time: string | Date,
 ): readonly Call[] {
   const now = requireTimestamp(time, 'dueCalls: now');
+  requireKind(policy, 'policy');
   if (!policy.checks?.length && !policy.hooks?.length) return [];
 
   const context = getOrCreateContext(snapshot, policy, now);

@@ -9,7 +9,7 @@ import type {
   Pod,
   PodDisruptionBudget,
 } from '@gardener-inplace/api';
-import { requireOptions, warnOfKind } from '@gardener-inplace/api/internal';
+import { refuseMisspeltOptions, requireKind, requireOptions } from '@gardener-inplace/api/internal';
 import type { Leader, ObjectInput } from '@gardener-inplace/node-state';
 import {
   flag,
@@ -183,37 +183,34 @@ export type SnapshotInput = SnapshotObjects | CheckedSnapshot;
  * objects into pools, use `poolSnapshots`.
  *
  * @throws TypeError if one of the lists `deployments`, `machineSets`, `machines` and `nodes` is
- *   missing.
+ *   missing, a list is no array, or a field is misspelt.
  * @example const pool = readSnapshot({ deployments, machineSets, machines, nodes, pods });
  */
 export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
-  const objects: Partial<SnapshotObjects> | CheckedSnapshot =
-    typeof input === 'object' && input !== null ? input : {};
-  if (isChecked in objects) return objects;
+  requireKind(input, 'snapshot');
+  if (isChecked in input) return input;
 
-  // A string is passed on, so that a caller who forgot to parse it gets a warning.
-  requireLists(typeof input === 'string' ? input : objects);
-  return checkObjects(objects);
+  requireLists(input);
+  return checkObjects(input);
 }
 
-/**
- * Throws if only some of the required lists are there, because a forgotten or misspelt list would
- * mean that all of its objects are gone. Without any list, the pool is empty and nothing is
- * decided.
- */
-export function requireLists(objects: Partial<SnapshotObjects>): void {
-  warnOfKind(objects, 'snapshot');
+const fieldNames = [
+  ...requiredLists,
+  'pods',
+  'otherPods',
+  'otherNodes',
+  'budgets',
+  ...Object.keys(snapshotFactShapes),
+];
 
-  // A copy of a `CheckedSnapshot` has its lists one level down, and must not pass as an empty pool.
-  const isCopyOfChecked =
-    (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
-  const hasSomeList = requiredLists.some((name) => objects?.[name] !== undefined);
-  if (isCopyOfChecked || hasSomeList) {
-    requireOptions('The objects of a pool', objects, [], requiredLists);
-  }
+/** Throws for a forgotten or misspelt list, which would mean that all of its objects are gone. */
+export function requireLists(objects: Pick<SnapshotObjects, (typeof requiredLists)[number]>): void {
+  requireKind(objects, 'snapshot');
+  requireOptions('The objects of a pool', objects, requiredLists);
+  refuseMisspeltOptions('The objects of a pool', objects, fieldNames);
 }
 
-function checkObjects(objects: Partial<SnapshotObjects>): CheckedSnapshot {
+function checkObjects(objects: SnapshotObjects): CheckedSnapshot {
   const deployments = readList('MachineDeployment', objects.deployments, 'deployments');
   const machineSets = readList('MachineSet', objects.machineSets, 'machineSets');
   const machines = readList('Machine', objects.machines, 'machines');

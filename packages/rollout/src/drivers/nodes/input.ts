@@ -1,5 +1,5 @@
 // Checks the snapshot and the options that a caller passes to `planNodes`.
-import { isRecord, nearMisses, requireOptions } from '@gardener-inplace/api/internal';
+import { isRecord, nearMisses, requireKind, requireOptions } from '@gardener-inplace/api/internal';
 import type { Shape } from '@gardener-inplace/node-state/internal';
 import { factShapes } from '../../objects/shapes.js';
 import { setAsideKinds } from '../../core/record/set-aside.js';
@@ -54,6 +54,7 @@ const mapFields: readonly MapField[] = [
  */
 export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions): void {
   requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
+  requireKind(options, 'set of options');
 
   const mistakes = [...snapshotMistakes(snapshot), ...optionMistakes(options)];
   const [mistake] = mistakes;

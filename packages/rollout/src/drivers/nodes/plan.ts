@@ -2,6 +2,7 @@
 // decisions in the order of their steps.
 import { marks } from '@gardener-inplace/api';
 import { requireTimestamp } from '@gardener-inplace/api/internal';
+import { strayWarnings } from '../../core/status/warnings.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
@@ -72,6 +73,7 @@ export function planNodes(
 
   return {
     ...report,
+    warnings: [...report.warnings, ...strayWarnings(snapshot)],
     isComplete: summary.isComplete,
     blocker: poolStatus.blocker,
     poolStatus,

@@ -19,6 +19,7 @@ import type { RolloutContext } from '../../../core/types.js';
 import { isHalfUpdated } from '../../../node/history.js';
 import { isExclusionLeftOver } from '../../../node/load-balancers.js';
 import { nameOf } from '../../../objects/helpers.js';
+import { withoutStrays } from '../../../objects/read.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../../objects/write.js';
 import { resolvePolicy } from '../../../policy/policy.js';
 
@@ -72,7 +73,7 @@ export function planOrphanedNodes(
     releasesFailed,
   };
 
-  return decideEach(nodes.map(readableNode), (node) =>
+  return decideEach(withoutStrays('Node', nodes).map(readableNode), (node) =>
     isInRolloutOfDeletedPool(cleanup, node)
       ? planGiveBack(cleanup, { node, ...decodeNode(node) })
       : planLeftoverRemoval(cleanup, node),

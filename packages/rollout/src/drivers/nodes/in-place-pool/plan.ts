@@ -1,5 +1,9 @@
 // The entry to this folder: makes one plan for an InPlacePool.
-import { requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import {
+  refuseMisspeltOptions,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api/internal';
 import { parseTarget } from '@gardener-inplace/node-state/internal';
 import { dropConflictingDecisions } from '../../../core/finish-plan.js';
 import { needsSlot } from '../../../core/observe/nodes.js';
@@ -7,6 +11,7 @@ import type { Call } from '../../../core/record/calls.js';
 import { countUnavailableNodes } from '../../../core/status/report.js';
 import type { PoolStatus } from '../../../core/status/status.js';
 import { type PoolVersions, poolVersions } from '../../../core/status/versions.js';
+import { strayWarnings } from '../../../core/status/warnings.js';
 import type { Selection } from '../../../core/steps/select.js';
 import { minute } from '../../../objects/time.js';
 import { buildNodesPlan } from '../plan.js';
@@ -20,6 +25,15 @@ import { createInPlacePoolRollout, type PoolRollout } from './rollout.js';
 import { buildStatus, summarizeInPlacePool } from './status.js';
 
 const requiredFields = ['pool', 'pools', 'nodes', 'pods', 'budgets', 'review'] as const;
+const optionalFields: readonly (keyof InPlacePoolSnapshot)[] = [
+  'volumes',
+  'replicas',
+  'resourceSlices',
+  'answers',
+  'heartbeats',
+  'evictions',
+  'unwritable',
+];
 
 /**
  * Decides what to do next in an InPlacePool, and what its status is. It is `planNodes` with the
@@ -40,6 +54,7 @@ export function planInPlacePool(
 ): InPlacePoolPlan {
   const now = requireTimestamp(time, 'planInPlacePool: now');
   requireOptions('planInPlacePool', snapshot, requiredFields);
+  refuseMisspeltOptions('planInPlacePool', snapshot, optionalFields);
   return buildPoolPlan(createInPlacePoolRollout(snapshot, now));
 }
 
@@ -81,7 +96,11 @@ function buildPoolPlan(poolRollout: PoolRollout): InPlacePoolPlan {
     },
     get warnings() {
       const { nodes, warnings } = summary.report();
-      return [...warnings, ...requestWarnings(context.requests, nodes)];
+      return [
+        ...warnings,
+        ...requestWarnings(context.requests, nodes),
+        ...strayWarnings(context.snapshot),
+      ];
     },
   };
 }

@@ -11,7 +11,7 @@ import {
 import type { PoolMemory } from '../../../core/record/progress.js';
 import type { SetAsideNodes } from '../../../core/record/set-aside.js';
 import { findCondition, nameOf } from '../../../objects/helpers.js';
-import { sortByNamespaceAndName } from '../../../objects/read.js';
+import { sortByNamespaceAndName, withoutStrays } from '../../../objects/read.js';
 import type { NodesRecord } from '../record.js';
 import type { InPlacePoolSnapshot } from '../types.js';
 import type { WantedState } from './host-reports.js';
@@ -61,7 +61,7 @@ export function readPoolFacts(snapshot: InPlacePoolSnapshot, now: string): PoolF
   const name = nameOf(pool);
   const otherPools = pools.filter((each) => nameOf(each) !== name);
   const allPools = [pool, ...otherPools];
-  const allNodes = sortByNamespaceAndName(nodes.map(readableNode));
+  const allNodes = sortByNamespaceAndName(withoutStrays('Node', nodes).map(readableNode));
   const selectedNodes = allNodes.filter((node) => selectsNode(pool, node));
 
   const revision = revisionOf(pool);
