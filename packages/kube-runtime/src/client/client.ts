@@ -1,5 +1,6 @@
 import { type Clock, systemClock } from '../clock/clock.js';
 import { startTimeLimit } from '../clock/time-limit.js';
+import { refuseMisspeltOptions } from '../process/demand-options.js';
 import type { KubeConfigShape } from './access/kube-config.js';
 import { type KubeconfigSource, openAccess } from './access/open-access.js';
 import type { ServerOptions } from './access/server.js';
@@ -67,10 +68,53 @@ const pods: Resource = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', 
 const metadataOrWhole =
   'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
 
+/** The options of all requests. */
+const requestOptionNames = [
+  'signal',
+  'timeoutMilliseconds',
+  'namespace',
+  'labelSelector',
+  'fieldSelector',
+  'limit',
+  'continue',
+  'resourceVersion',
+  'resourceVersionMatch',
+  'metadataOnly',
+  'timeoutSeconds',
+  'idleMilliseconds',
+  'retry',
+  'fieldManager',
+  'dryRun',
+  'fieldValidation',
+  'subresource',
+  'preconditions',
+  'gracePeriodSeconds',
+  'propagationPolicy',
+  'uid',
+];
+
+const checkRequest = (options: object | undefined): void =>
+  refuseMisspeltOptions('KubeClient', options, requestOptionNames);
+
 /** A watch that names no end gets one: a half-open connection must not stay unnoticed forever. */
 const defaultWatchSeconds = 600;
 /** The server ends the watch first; this much later, the client considers the connection dead. */
 const watchGraceMilliseconds = 15_000;
+
+const optionNames: readonly (keyof KubeClientOptions)[] = [
+  'kubeconfig',
+  'context',
+  'server',
+  'env',
+  'fetch',
+  'userAgent',
+  'fieldManager',
+  'onWarning',
+  'onRequest',
+  'maximumResponseBytes',
+  'maximumRequestsInFlight',
+  'clock',
+];
 
 /**
  * Opens a client for one API server. Connections are made on first use and kept alive. Within its
@@ -94,6 +138,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       message: 'a client needs a userAgent, the name and version of its program',
     });
   }
+  refuseMisspeltOptions('createKubeClient', options, optionNames);
   const clock = options.clock ?? systemClock;
   const { fetch: send, maximumRequestsInFlight = 10, env = process.env } = options;
   const access = send === undefined ? await openAccess({ ...options, env }) : undefined;
@@ -103,15 +148,11 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       : createTransport(access, { maximumRequestsInFlight, env });
   const caller = createCaller(transport, { ...options, clock });
 
-  const writeQuery = ({
-    fieldManager = options.fieldManager,
-    dryRun,
-    fieldValidation,
-  }: WriteOptions) => ({
-    fieldManager,
-    dryRun: dryRun ? 'All' : undefined,
-    fieldValidation,
-  });
+  function writeQuery(write: WriteOptions) {
+    checkRequest(write);
+    const { fieldManager = options.fieldManager, dryRun, fieldValidation } = write;
+    return { fieldManager, dryRun: dryRun ? 'All' : undefined, fieldValidation };
+  }
 
   return {
     contextNamespace: access?.namespace,
@@ -127,6 +168,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
         { namespace, signal, timeoutMilliseconds, metadataOnly, ...query } = {},
       ]: Parameters<KubeClient['list']>
     ) => {
+      checkRequest(query);
       const path = withQuery(collectionPath(resource, namespace), { ...query });
       const accept = metadataOnly === true ? metadataOrWhole : undefined;
       const { metadata, items } = (await caller.json({
@@ -144,6 +186,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
     },
 
     async *watch<T extends KubeObject>(...[resource, watch = {}]: Parameters<KubeClient['watch']>) {
+      checkRequest(watch);
       const { namespace, signal, timeoutMilliseconds, retry, ...rest } = watch;
       const { timeoutSeconds = defaultWatchSeconds, idleMilliseconds = Infinity, ...query } = rest;
       // An answer's head comes at once, even when there is nothing to tell yet.
@@ -229,18 +272,10 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       })) as T;
     },
 
-    delete: async (
-      resource,
-      reference,
-      {
-        signal,
-        timeoutMilliseconds,
-        dryRun,
-        preconditions,
-        gracePeriodSeconds,
-        propagationPolicy,
-      } = {},
-    ) => {
+    delete: async (resource, reference, call = {}) => {
+      checkRequest(call);
+      const { signal, timeoutMilliseconds, dryRun } = call;
+      const { preconditions, gracePeriodSeconds, propagationPolicy } = call;
       const path = withQuery(objectPath(resource, reference), {
         dryRun: dryRun ? 'All' : undefined,
       });
@@ -255,10 +290,9 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       await caller.json({ signal, timeoutMilliseconds, method: 'DELETE', path, body });
     },
 
-    evict: async (
-      reference,
-      { signal, timeoutMilliseconds, uid, gracePeriodSeconds, dryRun } = {},
-    ) => {
+    evict: async (reference, call = {}) => {
+      checkRequest(call);
+      const { signal, timeoutMilliseconds, uid, gracePeriodSeconds, dryRun } = call;
       const path = withQuery(objectPath(pods, reference, 'eviction'), {
         dryRun: dryRun ? 'All' : undefined,
       });

@@ -14,7 +14,7 @@ import {
   type Occurrence,
   seriesKey,
 } from './event.js';
-import { demandOptions, has, isText } from '../process/demand-options.js';
+import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
 import { createSpamFilter } from './spam-filter.js';
 
 /** The client that sends Events, and the names that they are reported under. */
@@ -90,6 +90,12 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
     client: has('create', 'patch'),
     reportingController: isText,
   });
+  refuseMisspeltOptions('createEventRecorder', options, [
+    'reportingInstance',
+    'onDropped',
+    'clock',
+    'random',
+  ]);
   const { client, clock = systemClock, random = Math.random, onDropped } = options;
   const reporter = {
     controller: options.reportingController,

@@ -2,6 +2,7 @@ import { isKubeError, KubeError } from '../client/error.js';
 import { type Clock, systemClock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
+import { refuseMisspeltOptions } from '../process/demand-options.js';
 import type { InformerHealth } from './health.js';
 
 /** The program becomes unready if its credentials are refused for longer than this. */
@@ -58,6 +59,7 @@ export const waitForSync = async (
     readonly clock?: Clock | undefined;
   } = {},
 ): Promise<boolean> => {
+  refuseMisspeltOptions('waitForSync', options, ['signal', 'timeoutMilliseconds', 'clock']);
   const { signal, timeoutMilliseconds = 120_000, clock = systemClock } = options;
   const over = new AbortController();
   const stopListening = onAbort(signal, () => over.abort());

@@ -1,6 +1,6 @@
 import type { KubeClient, KubeObject, Resource } from '../client/port.js';
 import { type Clock, systemClock } from '../clock/clock.js';
-import { demandOptions, has, isText } from '../process/demand-options.js';
+import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
 import { createApplier, isSameObject, isSameVersion } from './apply.js';
 import { type ChangeHandlers, createHandlerSet } from './handlers.js';
 import { createHealthTracker, type InformerHealth } from './health.js';
@@ -111,6 +111,23 @@ const isResource = (value: unknown): boolean =>
 const twoBookmarksAndAHalf = 150_000;
 const tenHours = 10 * 60 * 60 * 1000;
 
+const optionNames: readonly (keyof InformerOptions<KubeObject>)[] = [
+  'namespace',
+  'labelSelector',
+  'fieldSelector',
+  'indexers',
+  'transform',
+  'freeze',
+  'pageSize',
+  'relistMilliseconds',
+  'idleMilliseconds',
+  'relistAfterFailure',
+  'onHandlerError',
+  'onFailure',
+  'clock',
+  'random',
+];
+
 /**
  * Creates a cache of one resource that a list and a watch keep up to date, and that reports
  * changes. Nothing happens before `start`.
@@ -136,6 +153,7 @@ export const createInformer = <T extends KubeObject>(
     { client: has('list', 'watch'), resource: isResource },
   );
   const options = given ?? {};
+  refuseMisspeltOptions('createInformer', options, optionNames);
   const {
     clock = systemClock,
     random = Math.random,

@@ -13,17 +13,24 @@ export interface Store<T extends KubeObject> {
   delete(key: string): void;
 }
 
-/** `namespace/name`, or `name` where there is no namespace. */
-export const keyOf = ({
-  metadata,
-}:
-  | KubeObject
-  | {
-      readonly metadata?: Pick<NonNullable<KubeObject['metadata']>, 'name' | 'namespace'>;
-    }): string =>
-  metadata?.namespace === undefined || metadata.namespace === ''
-    ? (metadata?.name ?? '')
-    : `${metadata.namespace}/${metadata.name ?? ''}`;
+/**
+ * `namespace/name`, or `name` where there is no namespace.
+ *
+ * @throws TypeError for a watch event or a promise, whose key would be empty.
+ */
+export function keyOf(
+  object:
+    | KubeObject
+    | { readonly metadata?: Pick<NonNullable<KubeObject['metadata']>, 'name' | 'namespace'> },
+): string {
+  const { metadata } = object;
+  const isWrapped = !('kind' in object) && ('object' in object || 'then' in object);
+  if (metadata === undefined && isWrapped) {
+    throw new TypeError('keyOf: expected an object with metadata, not a watch event or a promise');
+  }
+  const name = metadata?.name ?? '';
+  return metadata?.namespace ? `${metadata.namespace}/${name}` : name;
+}
 
 type Index = Map<string, Set<string>>;
 

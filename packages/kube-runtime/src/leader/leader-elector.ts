@@ -4,7 +4,7 @@ import type { KubeClient } from '../client/port.js';
 import { type Clock, systemClock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
-import { demandOptions, has, isText } from '../process/demand-options.js';
+import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
 import { createLeaseLock } from './lease-lock.js';
 
 /** The Lease that candidates compete for, and the timing of renewals. */
@@ -68,6 +68,19 @@ export interface LeaderElector {
 const jitterFactor = 1.2;
 const healthGraceMilliseconds = 20_000;
 
+const optionNames: readonly (keyof LeaderElectorOptions)[] = [
+  'client',
+  'namespace',
+  'name',
+  'identity',
+  'leaseMilliseconds',
+  'renewDeadlineMilliseconds',
+  'retryMilliseconds',
+  'onFailure',
+  'clock',
+  'random',
+];
+
 /**
  * Creates a leader elector on a coordination.k8s.io/v1 Lease.
  *
@@ -87,6 +100,7 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
     namespace: isText,
     name: isText,
   });
+  refuseMisspeltOptions('createLeaderElector', options, optionNames);
   const {
     leaseMilliseconds = 15_000,
     renewDeadlineMilliseconds = 10_000,

@@ -1,5 +1,6 @@
 import { pino } from 'pino';
 import { isKubeError } from '../client/error.js';
+import { refuseMisspeltOptions } from './demand-options.js';
 
 /** The structured fields of a log line. */
 export type LogFields = Readonly<Record<string, unknown>>;
@@ -72,6 +73,7 @@ const errorFields = (error: unknown): unknown => {
  * log.info({ node: 'worker-1' }, 'Node cordoned');
  */
 export const createLogger = (options: LoggerOptions = {}): Logger => {
+  refuseMisspeltOptions('createLogger', options, ['level', 'fields', 'destination']);
   const { level = 'info', fields = {}, destination } = options ?? {};
   return pino(
     {

@@ -3,7 +3,7 @@ import type { RequestFacts } from '../client/call.js';
 import type { InformerHealth } from '../informer/health.js';
 import type { ReconcileReport } from '../queue/controller.js';
 import type { QueueObserver } from '../queue/queue-observer.js';
-import { demandOptions, isText } from './demand-options.js';
+import { demandOptions, isText, refuseMisspeltOptions } from './demand-options.js';
 import { type WebhookObserver, webhookMetrics } from './webhook-metrics.js';
 
 /** The labels of `build_info`, and whether the process itself is measured. */
@@ -85,6 +85,7 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     program: isText,
     version: isText,
   });
+  refuseMisspeltOptions('createMetrics', options, ['withProcess']);
   const { program, version, withProcess = true } = options;
   const registry = new Registry();
   const registers = [registry];

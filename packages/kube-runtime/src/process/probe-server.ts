@@ -1,5 +1,6 @@
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
+import { refuseMisspeltOptions } from './demand-options.js';
 
 /**
  * A health check. Returns undefined if it passes, otherwise the reason. It also fails if it throws
@@ -67,6 +68,15 @@ const send = (
   response.end(text);
 };
 
+const optionNames: readonly (keyof ProbeServerOptions)[] = [
+  'port',
+  'host',
+  'healthz',
+  'readyz',
+  'metrics',
+  'checkTimeoutMilliseconds',
+];
+
 /**
  * Serves /healthz, /readyz and /metrics. `?verbose` lists the checks, and a path such as
  * /readyz/caches runs a single one. `runProgram` starts it for you.
@@ -77,6 +87,7 @@ const send = (
  * });
  */
 export const startProbeServer = async (options: ProbeServerOptions = {}): Promise<ProbeServer> => {
+  refuseMisspeltOptions('startProbeServer', options, optionNames);
   const {
     port = 8081,
     host,

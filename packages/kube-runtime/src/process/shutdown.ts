@@ -1,7 +1,7 @@
 import { type Clock, systemClock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { startTimeLimit } from '../clock/time-limit.js';
-import { demandOptions, has } from './demand-options.js';
+import { demandOptions, has, refuseMisspeltOptions } from './demand-options.js';
 import type { Logger } from './logger.js';
 
 /** One step of a shutdown. */
@@ -74,6 +74,7 @@ export const onShutdown = (options: ShutdownOptions): Shutdown => {
     steps: Array.isArray,
     log: has('info', 'error', 'fatal'),
   });
+  refuseMisspeltOptions('onShutdown', options, ['budgetMilliseconds', 'clock', 'process']);
   const {
     steps,
     log,

@@ -4,7 +4,7 @@ import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
 import { startTimeLimit } from '../clock/time-limit.js';
 import { waitForSync } from '../informer/informer-check.js';
-import { demandOptions, has, isText } from '../process/demand-options.js';
+import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
 import { type ReconcileResult, retryFor } from './outcome.js';
 import type { WorkQueue } from './work-queue.js';
 
@@ -69,6 +69,21 @@ export interface ControllerOptions {
   readonly clock?: Clock | undefined;
 }
 
+const optionNames: readonly (keyof ControllerOptions)[] = [
+  'name',
+  'queue',
+  'reconcile',
+  'signal',
+  'cancelled',
+  'informers',
+  'syncTimeoutMilliseconds',
+  'concurrency',
+  'deadlineMilliseconds',
+  'drainMilliseconds',
+  'onReconciled',
+  'clock',
+];
+
 /**
  * Reconciles the keys of a queue until the signal aborts. Resolves when the last reconcile has
  * ended.
@@ -93,6 +108,7 @@ export const runController = async (options: ControllerOptions): Promise<void> =
     reconcile: (value) => typeof value === 'function',
     signal: has('addEventListener', 'removeEventListener'),
   });
+  refuseMisspeltOptions('runController', options, optionNames);
   const {
     queue,
     signal,

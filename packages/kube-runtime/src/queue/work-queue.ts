@@ -1,4 +1,5 @@
 import { type Clock, systemClock, type Timer } from '../clock/clock.js';
+import { refuseMisspeltOptions } from '../process/demand-options.js';
 import { createFifo } from './fifo.js';
 import type { QueueObserver } from './queue-observer.js';
 import { createFailureDelays, type FailureDelayOptions } from './rate-limit.js';
@@ -54,6 +55,15 @@ interface Waiting {
   readonly since: number;
 }
 
+const optionNames: readonly (keyof WorkQueueOptions)[] = [
+  'clock',
+  'observer',
+  'baseMilliseconds',
+  'maximumMilliseconds',
+  'perSecond',
+  'burst',
+];
+
 /**
  * Creates a queue of keys that holds each key once, and never hands one out twice at the same time.
  * Pass it to `runController`.
@@ -65,6 +75,7 @@ interface Waiting {
  */
 export const createWorkQueue = (given: WorkQueueOptions = {}): WorkQueue => {
   const options = given ?? {};
+  refuseMisspeltOptions('createWorkQueue', options, optionNames);
   const { clock = systemClock, observer } = options;
   const delays = createFailureDelays(clock, options);
   const lanes = { normal: createFifo<string>(), low: createFifo<string>() };
