@@ -175,7 +175,7 @@ describe('9: the observer of progress', () => {
 
   it('gives verdicts on every promise, in their order', () => {
     expect(
-      createObserver(pools)
+      createObserver([])
         .conclude(now)
         .verdicts.map(({ number, broken }) => [number, broken]),
     ).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((number) => [number, 0]));

@@ -1,3 +1,4 @@
+import { refuseMisspeltOptions } from '@gardener-inplace/api/internal';
 import { webhookAdmission } from './admission/webhook-admission.js';
 import type { WriteRecord } from './audit/write-record.js';
 import { runDisruptionController } from './eviction/disruption-controller.js';
@@ -24,6 +25,16 @@ import { createWatchHub } from './watch/watch-hub.js';
  * await cluster.stop();
  */
 export async function startTestCluster(options: TestClusterOptions = {}): Promise<TestCluster> {
+  refuseMisspeltOptions('startTestCluster', options, [
+    'port',
+    'tls',
+    'resources',
+    'namespaces',
+    'webhookServices',
+    'compactAfter',
+    'bookmarkIntervalMilliseconds',
+    'now',
+  ]);
   const now = options.now ?? (() => new Date());
   const served = servedResources(options.resources);
   const store = createStore(served, { compactAfter: options.compactAfter ?? 10_000, now });

@@ -1,3 +1,5 @@
+import { refuseMisspeltOptions } from '@gardener-inplace/api/internal';
+
 type Check = (value: unknown) => boolean;
 
 const has =
@@ -27,9 +29,11 @@ export function demandGiven(
   options: object,
   needed: Readonly<Record<string, Check>>,
   signal: AbortSignal,
+  optional: readonly string[] = [],
 ): void {
   const fields = (options ?? {}) as Readonly<Record<string, unknown>>;
   const missing = Object.entries(needed).find(([name, isGiven]) => !isGiven(fields[name]));
   if (missing !== undefined) throw new TypeError(`${starter} needs the option ${missing[0]}`);
   if (!isSignal(signal)) throw new TypeError(`${starter} needs an AbortSignal to stop it`);
+  refuseMisspeltOptions(starter, options, ['clock', ...optional]);
 }

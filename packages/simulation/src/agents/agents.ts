@@ -52,6 +52,7 @@ export function startAgents(
     options,
     { client: isClient, log: isLog, hosts: isFunction, update: isFunction },
     signal,
+    ['staging', 'rebootMilliseconds', 'concurrency'],
   );
   const {
     client,

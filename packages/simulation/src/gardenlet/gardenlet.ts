@@ -37,6 +37,7 @@ export function startGardenlet(
       operatingSystem: isFunction,
     },
     signal,
+    ['cloudProfile', 'minReadySeconds'],
   );
   const { control, technicalID, log, clock } = options;
   const shoots = createInformer<Shoot>(control, resources.shoots);

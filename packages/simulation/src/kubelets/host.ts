@@ -1,4 +1,5 @@
 import type { Pod, Taint } from '@gardener-inplace/api';
+import { refuseMisspeltOptions } from '@gardener-inplace/api/internal';
 import { type Clock, systemClock } from '@gardener-inplace/kube-runtime';
 import { sleep } from '@gardener-inplace/kube-runtime/internal';
 
@@ -87,6 +88,19 @@ export interface MemoryHost extends Host {
 export function memoryHost(
   start: Partial<HostFacts> & Pick<HostFacts, 'osImage' | 'kubeletVersion'>,
 ): MemoryHost {
+  refuseMisspeltOptions('memoryHost', start, [
+    'isUp',
+    'bootID',
+    'osImage',
+    'kubeletVersion',
+    'featureGates',
+    'runtimeFeatures',
+    'cpuManagerPolicy',
+    'allocatable',
+    'conditions',
+    'taints',
+    'podBehavior',
+  ]);
   let current: HostFacts = { isUp: true, bootID: 'boot-1', ...start };
   let boots = 1;
   let reboots = 0;

@@ -88,7 +88,13 @@ interface Seat {
  * );
  */
 export function startKubelets(options: KubeletsOptions, signal: AbortSignal): StartedKubelets {
-  demandGiven('startKubelets', options, { client: isClient, log: isLog }, signal);
+  demandGiven('startKubelets', options, { client: isClient, log: isLog }, signal, [
+    'podStartMilliseconds',
+    'podStopMilliseconds',
+    'concurrency',
+    'tellsDown',
+    'leases',
+  ]);
   const {
     client,
     log,

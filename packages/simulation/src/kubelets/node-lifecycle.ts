@@ -29,7 +29,9 @@ export function startNodeLifecycle(
   options: NodeLifecycleOptions,
   signal: AbortSignal,
 ): { readonly stopped: Promise<void> } {
-  demandGiven('startNodeLifecycle', options, { client: isClient, log: isLog }, signal);
+  demandGiven('startNodeLifecycle', options, { client: isClient, log: isLog }, signal, [
+    'graceSeconds',
+  ]);
   const { client, log, clock = systemClock, graceSeconds = 50 } = options;
   const nodes = createInformer<Node>(client, resources.nodes);
   const leases = createInformer<NodeLease>(client, resources.leases, { namespace: leaseNamespace });

@@ -1,3 +1,4 @@
+import { requireKnownKeys } from '@gardener-inplace/api/internal';
 import { createFigures, type PoolFigures } from './figures.js';
 import { findViolations, invariants } from './invariants/invariants.js';
 import { progressTitle, unfinished } from './invariants/progress.js';
@@ -8,6 +9,7 @@ import {
   type Observed,
   type ObservedWrite,
   type PoolExpectation,
+  poolOf,
   type Violation,
   type World,
 } from './world.js';
@@ -35,6 +37,7 @@ export interface Observer {
   /**
    * Checks the final state: every pool must be fully updated, with no marks left.
    * @param now RFC 3339
+   * @throws TypeError if no write was about one of the pools.
    */
   conclude(now: string): Conclusion;
   /**
@@ -63,6 +66,7 @@ export function createObserver(
   pools: readonly PoolExpectation[],
   judged: JudgedPrograms = {},
 ): Observer {
+  requireKnownKeys(judged, ['controller', 'nodeAgent', 'admission'], 'program');
   const programs = programsNamed(judged);
   demandPools(pools);
   const tables = new Map<string, Map<string, Observed>>();
@@ -74,6 +78,7 @@ export function createObserver(
   };
   const isRepeated = createRestartJudge();
   const tainted = new Set<string>();
+  const seenPools = new Set<string | undefined>();
   let figures = createFigures(world);
   let writes = 0;
   return {
@@ -90,6 +95,7 @@ export function createObserver(
       const after = write.after as Observed | undefined;
       if (after === undefined) table.delete(key);
       else table.set(key, after);
+      if (after !== undefined) seenPools.add(poolOf(after));
       if (plural === 'nodes' && !hasSoftTaint(after)) {
         tainted.delete(write.name);
       } else if (plural === 'nodes' && !hasSoftTaint(before) && programs.isOurs(write.userAgent)) {
@@ -107,6 +113,12 @@ export function createObserver(
     },
     violations,
     conclude: (now) => {
+      // A misspelt pool has no objects, and would pass every check.
+      const unseen = pools.find(({ name }) => !seenPools.has(name));
+      if (unseen !== undefined) {
+        throw new TypeError(`the observer has seen no object of the pool "${unseen.name}"`);
+      }
+
       const all = [
         ...violations,
         ...unfinished(world, pools, tainted).map((complaint) => ({

@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn, setTimeout as realSleep } from 'node:timers/promises';
+import { refuseMisspeltOptions } from '@gardener-inplace/api/internal';
 import { type Clock, createManualClock, type KubeClient } from '@gardener-inplace/kube-runtime';
 import { type Activity, createActivity } from './activity.js';
 
@@ -49,6 +50,12 @@ const maximumIdleStalls = 30;
  * await time.runUntil(() => isRolledOut());
  */
 export function createVirtualTime(options: VirtualTimeOptions = {}): VirtualTime {
+  refuseMisspeltOptions('createVirtualTime', options, [
+    'now',
+    'quietMilliseconds',
+    'stallMilliseconds',
+    'stepMilliseconds',
+  ]);
   const {
     now = Date.now(),
     quietMilliseconds = 2,

@@ -1,3 +1,4 @@
+import { requireKnownKeys } from '@gardener-inplace/api/internal';
 import type { Fault, FaultEffect, FaultMatch, RequestFacts, Verb } from './fault.js';
 
 const reads: readonly Verb[] = ['get', 'list'];
@@ -16,7 +17,15 @@ const wantedVerbs = ({ verb }: FaultMatch): readonly Verb[] | undefined =>
   verb === undefined ? undefined : [verb].flat();
 
 /** A fault that can hit nothing, or cannot be carried out, is a mistake in the test. */
-export function checkFault({ match = {}, effect }: Fault): void {
+export function checkFault(fault: Fault): void {
+  const { match = {}, effect } = fault;
+  requireKnownKeys(fault, ['match', 'times', 'effect'], 'key');
+  requireKnownKeys(
+    match,
+    ['verb', 'resource', 'subresource', 'namespace', 'name', 'userAgent'],
+    'key',
+  );
+
   const lack = findUnmetRequirement(effect);
   if (lack) throw new TypeError(`a fault of type ${effect.type} needs ${lack}`);
   const possible = applicableVerbs(effect);
