@@ -24,14 +24,18 @@ const noClockOrRandomness = {
   }),
 };
 
+/** Every runtime has these, and they touch nothing outside. */
+const encodings = ['TextEncoder', 'TextDecoder', 'atob', 'btoa'];
+
 const noDeclaredGlobals = {
   create(context) {
     const refuse = (node) => {
-      if (node.declare) {
-        context.report({ node, message: 'A pure package uses no global that it has to declare.' });
-      }
+      if (!node.declare) return;
+      if (node.declarations?.every(({ id }) => encodings.includes(id.name))) return;
+      const message = `A pure package declares no global other than ${encodings.join(', ')}.`;
+      context.report({ node, message });
     };
-    return { VariableDeclaration: refuse, TSDeclareFunction: refuse };
+    return { VariableDeclaration: refuse, TSDeclareFunction: refuse, TSModuleDeclaration: refuse };
   },
 };
 
