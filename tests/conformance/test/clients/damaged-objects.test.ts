@@ -1,8 +1,5 @@
-import { describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { states } from './entries.js';
-
-// Much of this input is the wrong kind of thing, which gets a warning.
-jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const now = '2026-11-30T12:00:00Z';
 const cycle: Record<string, unknown> = { kind: 'Node' };
@@ -29,11 +26,10 @@ for (const key of [
   cycle[key] = [cycle];
 }
 
-/** One value in every place where an object or a list may stand. */
+/** One value in every place of an object where an object or a list may stand. */
 const around = (value: unknown): readonly unknown[] => [
-  value,
   { metadata: value },
-  { spec: value },
+  { spec: value === cycle ? { ...cycle, template: undefined } : value },
   { status: value },
   {
     metadata: {
@@ -46,7 +42,6 @@ const around = (value: unknown): readonly unknown[] => [
   },
   {
     spec: {
-      template: value,
       taints: value,
       volumes: value,
       selector: value,
@@ -57,7 +52,6 @@ const around = (value: unknown): readonly unknown[] => [
   },
   {
     spec: {
-      template: { metadata: value, spec: value },
       selector: { matchLabels: value, matchExpressions: value },
       volumes: [value],
     },
@@ -80,6 +74,13 @@ const around = (value: unknown): readonly unknown[] => [
   },
 ];
 
+/** With a template, an object is no pod. */
+const aroundTemplate = (value: unknown): readonly unknown[] => [
+  { spec: { template: value } },
+  { spec: { template: { metadata: value, spec: value } } },
+];
+const takesPods = /^(drainBlockers|planDrain|podsToDrain|exclusiveClaims|leftAttached)$/;
+
 const values: readonly (readonly [string, unknown])[] = [
   ['nothing', null],
   ['no value', undefined],
@@ -101,6 +102,14 @@ const context = { vocabulary: 'shipped', now, owner: 'us', claim } as const;
 const effects = [...new Set(states.transitions.flatMap(({ then }) => then))];
 const attempt = { bootID: 'b', started: now };
 const limits = { attemptMilliseconds: 1, evictions: 1 };
+const listing = (odd: never) => ({
+  deployments: [odd],
+  machineSets: [odd],
+  machines: [odd],
+  nodes: [odd],
+  pods: [odd],
+  budgets: [odd],
+});
 const selectsAll = { metadata: { name: 'b' }, spec: { selector: {} } };
 
 /** Every public function that is handed an object of a cluster. */
@@ -150,21 +159,26 @@ const questions: Readonly<Record<string, (odd: never) => unknown>> = {
   recordedNodes: (odd) => states.recordedNodes([odd, odd]),
   recordHolder: (odd) => states.recordHolder([odd, odd]),
   templateHashOf: (odd) => states.templateHashOf(odd),
-  viewPool: (odd) => states.viewPool(odd),
-  planPool: (odd) => states.planPool(odd, {}, now),
-  explain: (odd) => states.explain(odd, {}, now),
-  requeueAfter: (odd) => states.requeueAfter(odd, now),
-  planRollout: (odd) => states.planRollout(odd, {}, { now }),
+  viewPool: (odd) => states.viewPool(listing(odd)),
+  planPool: (odd) => states.planPool(listing(odd), {}, now),
+  explain: (odd) => states.explain(listing(odd), {}, now),
+  requeueAfter: (odd) => states.requeueAfter(listing(odd), now),
+  planRollout: (odd) => states.planRollout(listing(odd), {}, { now }),
 };
 
-describe.each(Object.entries(questions))('%s', (_, ask) => {
-  it.each(values)('does not throw where %s stands', (__, value) => {
-    for (const odd of around(value)) expect(() => ask(odd as never)).not.toThrow();
+describe.each(Object.entries(questions))('%s', (name, ask) => {
+  it.each(values)('does not throw where %s stands', (_, value) => {
+    const objects = [...around(value), ...(takesPods.test(name) ? [] : aroundTemplate(value))];
+    for (const odd of objects) expect(() => ask(odd as never)).not.toThrow();
   });
 });
 
 it('poolSnapshots does not throw whatever its objects are', () => {
-  const odd = values.flatMap(([, value]) => around(value)) as never;
+  const odd = values.flatMap(([, value]) => [
+    value,
+    ...around(value),
+    ...aroundTemplate(value),
+  ]) as never;
   expect(() =>
     states.poolSnapshots({
       deployments: odd,
@@ -175,4 +189,8 @@ it('poolSnapshots does not throw whatever its objects are', () => {
       budgets: odd,
     }),
   ).not.toThrow();
+});
+
+it.each(values)('a planner skips %s in its lists', (_, value) => {
+  expect(() => states.explain(listing(value as never), {}, now)).not.toThrow();
 });

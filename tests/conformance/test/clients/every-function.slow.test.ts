@@ -1,12 +1,9 @@
 import { decodeNode } from '@gardener-inplace/node-state';
-import { describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { featureCalls, stateMachineCalls } from './node-calls.js';
 import { fromClient, fromYaml, now, type Objects, plain, quotedTime, rollout } from './objects.js';
 import { apiCalls, validationCalls, workerPoolCalls } from './shoot-calls.js';
-
-// Much of this input is the wrong kind of thing, which gets a warning.
-jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 type Call = (objects: Objects) => unknown;
 
@@ -128,15 +125,9 @@ describe('whatever an object holds', () => {
       const thrown = new Map<string, string>();
       for (const name of argumentsOf(call).filter((each) => each !== 'now')) {
         for (const [object, place] of sampleOf(damaged(draining[name], name))) {
-          // A missing object is the caller's mistake, and may be a TypeError.
-          if (
-            typeof object !== 'object' ||
-            object === null ||
-            Array.isArray(object) ||
-            object instanceof Date
-          ) {
-            continue;
-          }
+          // A missing object, or one of another kind, is the caller's mistake and may be a
+          // TypeError.
+          if (place.startsWith(`${name} =`) || place.startsWith(`${name}.kind =`)) continue;
           try {
             call({ ...draining, [name]: object });
           } catch (error) {

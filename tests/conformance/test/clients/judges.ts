@@ -32,22 +32,18 @@ export const rightObjects = {
   Pod: pod,
 };
 
-/**
- * `saysYes` is true for "allowed", "fits" and "no effect". `throws` marks functions that document a
- * TypeError for such an argument.
- */
+/** `saysYes` is true for "allowed", "fits" and "no effect". */
 export type Judge = readonly [
   call: string,
   kind: keyof typeof rightObjects,
   saysYes: (given: never) => boolean | Promise<boolean>,
-  throws?: 'throws' | undefined,
 ];
 
 const options = { now: '2026-06-01T00:00:00Z', featureGates: { InPlaceNodeUpdates: true } };
 const request = { old: shoot, shoot, cloudProfile };
 const isEmpty = (list: readonly unknown[]): boolean => list.length === 0;
 
-/** For a function that has no way to say no: it must warn. */
+/** For a function that has no way to say no: it must throw. */
 const hasAnswered = (_answer: unknown): boolean => true;
 
 /** One row for each member of a request about a Shoot. */
@@ -379,19 +375,14 @@ const handlerJudges: readonly Judge[] = [
 
 const cluster = { nodes: [node], pods: [pod], budgets: [budget] };
 
+/** A planner skips a wrong entry of a list, and says why. */
+const namesNoMistake = (answer: unknown): boolean =>
+  !/a (Node|Pod), not /.test(JSON.stringify(answer));
+
 /** One row with a wrong node among the objects of a cluster, and one with a wrong pod. */
-const ofCluster = (
-  name: string,
-  ask: (objects: typeof cluster) => unknown,
-  throws?: 'throws',
-): readonly Judge[] => [
-  [
-    `${name}: node`,
-    'Node',
-    (given) => hasAnswered(ask({ ...cluster, nodes: [given, node] })),
-    throws,
-  ],
-  [`${name}: pod`, 'Pod', (given) => hasAnswered(ask({ ...cluster, pods: [given] })), throws],
+const ofCluster = (name: string, ask: (objects: typeof cluster) => unknown): readonly Judge[] => [
+  [`${name}: node`, 'Node', (given) => namesNoMistake(ask({ ...cluster, nodes: [given, node] }))],
+  [`${name}: pod`, 'Pod', (given) => namesNoMistake(ask({ ...cluster, pods: [given] }))],
 ];
 
 const machines = snapshotOf(plain);
@@ -426,25 +417,24 @@ const stateJudges: readonly Judge[] = [
     'transitionNode',
     'Node',
     (given) => states.transitionNode(given, 'template-changed', { now }).ok,
-    'throws',
   ],
-  ['selectWrite', 'Node', (given) => hasAnswered(states.selectWrite(given, { now })), 'throws'],
-  ['retryWrite', 'Node', (given) => hasAnswered(states.retryWrite(given, { now })), 'throws'],
+  ['selectWrite', 'Node', (given) => hasAnswered(states.selectWrite(given, { now }))],
+  ['retryWrite', 'Node', (given) => hasAnswered(states.retryWrite(given, { now }))],
   ['podsToDrain', 'Pod', (given) => hasAnswered(states.podsToDrain([given]))],
   ['drainBlockers', 'Pod', (given) => hasAnswered(states.drainBlockers([given], [budget]))],
   ...ofCluster('checkDrain', (objects) => states.checkDrain(objects, { nodeNames: ['node-1'] })),
   ...ofCluster('nodePools', (objects) => states.nodePools(objects)),
-  ...ofCluster('poolSnapshots', (objects) => states.poolSnapshots({ ...machines, ...objects })),
-  ...ofCluster('planPool', (objects) => states.planPool({ ...machines, ...objects }, {}, now)),
-  ...ofCluster('explain', (objects) => states.explain({ ...machines, ...objects }, {}, now)),
-  ...ofCluster('requeueAfter', (objects) => states.requeueAfter({ ...machines, ...objects }, now)),
-  ...ofCluster('planConductor', (objects) =>
-    states.planConductor({ ...objects, pool: 'a', lease: undefined }, {}, now),
+  ...ofCluster('poolSnapshots', (objects) =>
+    states
+      .poolSnapshots({ ...machines, ...objects })
+      .map(({ snapshot }) => states.explain(snapshot, {}, now)),
   ),
-  ...ofCluster(
-    'planNodes',
-    (objects) => states.planNodes({ ...objects, target: 'v2', record: undefined }, {}, now),
-    'throws',
+  ...ofCluster('explain', (objects) => states.explain({ ...machines, ...objects }, {}, now)),
+  ...ofCluster('planConductor', (objects) =>
+    states.planConductor({ ...objects, pool: 'a', lease: {} }, {}, now),
+  ),
+  ...ofCluster('planNodes', (objects) =>
+    states.planNodes({ ...objects, target: 'v2', record: undefined }, {}, now),
   ),
 ];
 

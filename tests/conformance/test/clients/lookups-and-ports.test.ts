@@ -6,11 +6,8 @@ import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-sta
 import { createPodReader } from '@gardener-inplace/rollout/reading';
 import { readNeededPods } from '@gardener-inplace/rollout/internal';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
-import { expect, it, jest } from '@jest/globals';
+import { expect, it } from '@jest/globals';
 import { fromClient, now, type Objects, plain, snapshotOf } from './objects.js';
-
-// client-node 1 drops declaredFeatures, which this node does not have.
-jest.spyOn(console, 'warn').mockReturnValue();
 
 const annotations = {
   [marks.hostReport]: JSON.stringify({ revision: 'pool:a:1', state: 'outdated', at: now }),

@@ -5,17 +5,11 @@ import * as rollout from '@gardener-inplace/rollout';
 import * as validation from '@gardener-inplace/validation';
 import * as pools from '@gardener-inplace/worker-pool';
 import { rolloutAnswer } from '@gardener-inplace/worker-pool/internal';
-import { afterAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { ObjectSerializer } from '@kubernetes/client-node/dist/gen/models/ObjectSerializer.js';
 import { dump } from 'js-yaml';
 import { type Judge, judges, rightObjects } from './judges.js';
 import { now, plain, snapshotOf } from './objects.js';
-
-const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
-beforeEach(() => {
-  warn.mockClear();
-});
-afterAll(() => warn.mockRestore());
 
 /** What callers pass by mistake in place of an object. */
 const mistakes: Readonly<Record<string, (object: object) => unknown>> = {
@@ -29,15 +23,19 @@ const mistakes: Readonly<Record<string, (object: object) => unknown>> = {
   'an item of a typed list of another kind': () =>
     ObjectSerializer.deserialize({ metadata: { name: 'a' } }, 'V1Service', ''),
   'the result that holds it': (value) => ({ ok: true, value }),
+  'a watch event': (object) => ({ type: 'MODIFIED', object }),
+  'the response that holds it': (body) => ({ response: { statusCode: 200 }, body }),
   'the function that loads it': (object) => () => object,
 };
 
-async function isSilentYes([, , saysYes, throws]: Judge, given: unknown): Promise<boolean> {
-  warn.mockClear();
+async function isYes([, , saysYes]: Judge, given: unknown): Promise<boolean> {
   try {
-    return (await saysYes(given as never)) && warn.mock.calls.length === 0;
+    return await saysYes(given as never);
   } catch (error) {
-    if (throws && error instanceof TypeError) return false;
+    // Our own errors name the mistake. Those of the engine are accidents.
+    const isNamed =
+      error instanceof TypeError && !/Cannot read|is not (a function|iterable)/.test(error.message);
+    if (isNamed) return false;
     throw error;
   }
 }
@@ -45,18 +43,15 @@ async function isSilentYes([, , saysYes, throws]: Judge, given: unknown): Promis
 describe.each(judges.map((judge) => [judge[0], judge] as const))('%s', (_, judge) => {
   const right = rightObjects[judge[1]];
 
-  it('says yes quietly to the right object, also without its kind', async () => {
+  it('says yes to the right object, also without its kind', async () => {
     const { kind: _kind, ...partial } = right;
-    expect([await isSilentYes(judge, right), await isSilentYes(judge, partial)]).toEqual([
-      true,
-      true,
-    ]);
+    expect([await isYes(judge, right), await isYes(judge, partial)]).toEqual([true, true]);
   });
 
-  it('gives no silent yes to the wrong kind of thing', async () => {
+  it('says no, or throws a TypeError, for the wrong kind of thing', async () => {
     const passed: string[] = [];
     for (const [mistake, make] of Object.entries(mistakes)) {
-      if (await isSilentYes(judge, make(right))) passed.push(mistake);
+      if (await isYes(judge, make(right))) passed.push(mistake);
     }
     expect(passed).toEqual([]);
   });
@@ -71,7 +66,7 @@ const otherFunctions = `
   releaseOf reportedFeatures requirementsOf retiredFeatures staleFeatures storedFeatures
   validateDeclaredFeatures answerReview extenderRoute inPlacePoolHandler machineDeploymentHandler
   reviewRoute possibleTransitions transitionFor checkPolicy explainNodePool forecastPool holdPatch
-  rolloutHistory setAsideWrite buildMachineDeployments buildOperatingSystemConfig
+  planPool requeueAfter rolloutHistory setAsideWrite buildMachineDeployments buildOperatingSystemConfig
   diffOperatingSystemConfig nodeAgentSecretOf reviewNodeConfig`;
 
 it('a new function at these roots needs a row in the table, or an entry in the list of the others', () => {
@@ -143,9 +138,8 @@ describe('a slip in another argument', () => {
       () => validation.reviewInPlacePool(pool, { nodes: 'kind: Node' as never }),
     ],
     ['nodes that are text', () => features.createNodeFeatureIndex('kind: Node' as never)],
-  ])('gets one warning: %s', (_, call) => {
-    call();
-    expect(warn.mock.calls).toEqual([[expect.any(TypeError)]]);
+  ])('is a TypeError: %s', (_, call) => {
+    expect(call).toThrow(TypeError);
   });
 });
 
@@ -161,7 +155,7 @@ it('declaredFeaturesHandler warns if it is asked about Shoots', () => {
 });
 
 it('a member named constructor is data like any other', () => {
-  const odd = { constructor: { getAttributeTypeMap: 1 } };
+  const odd = { metadata: {}, constructor: { getAttributeTypeMap: 1 } };
   expect(nodeState.decodeNode(odd as never).phase).toBe('Idle');
 });
 
