@@ -116,11 +116,11 @@ const shootJudges: readonly Judge[] = [
     'Shoot',
     (given) => hasAnswered(pools.generationChange(shoot, given)),
   ],
-  ['desiredHashOf', 'Shoot', (given) => hasAnswered(pools.desiredHashOf(given, plain.pool))],
+  ['desiredHashOf', 'Shoot', (given) => pools.desiredHashOf(given, plain.pool).ok],
   [
     'agentSecretNameOf',
     'Shoot',
-    (given) => hasAnswered(pools.agentSecretNameOf(given, plain.pool)),
+    (given) => pools.agentSecretNameOf(given, plain.pool).ok,
   ],
   [
     'inPlaceSectionOf',
@@ -130,11 +130,11 @@ const shootJudges: readonly Judge[] = [
   ['pendingWorkersOf', 'Shoot', (given) => hasAnswered(api.pendingWorkersOf(given))],
   ['forceReading', 'Shoot', (given) => hasAnswered(api.forceReading(given))],
   ['manualConstraint', 'Shoot', (given) => hasAnswered(pools.manualConstraint(given))],
-  ['addPendingPools', 'Shoot', (given) => hasAnswered(pools.addPendingPools(given, plain.worker))],
+  ['addPendingPools', 'Shoot', (given) => pools.addPendingPools(given, plain.worker).ok],
   [
     'releaseManualPools',
     'Shoot',
-    (given) => hasAnswered(pools.releaseManualPools(given, plain.worker)),
+    (given) => pools.releaseManualPools(given, plain.worker).ok,
   ],
   ['prunePendingPools', 'Shoot', (given) => hasAnswered(pools.prunePendingPools(given))],
   [

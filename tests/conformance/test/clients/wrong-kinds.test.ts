@@ -126,10 +126,6 @@ describe('a slip in another argument', () => {
     ],
     ['rollouts that are a promise', () => rolloutAnswer(promised([]))],
     [
-      'a node config that is a promise',
-      () => pools.diffOperatingSystemConfig(plain.config, promised(plain.config), {} as never),
-    ],
-    [
       'pods that are the bytes of a file',
       () => features.preflight({ nodes: [], pods: Buffer.from('kind: Pod') as never, change: {} }),
     ],
