@@ -39,12 +39,12 @@ describe('requireKind', () => {
 
 it.each<[string, (given: never) => unknown]>([
   ['effectiveKubelet: Shoot', (shoot) => api.effectiveKubelet(shoot, { name: 'a' } as never)],
-  ['effectiveKubelet: pool', (pool) => api.effectiveKubelet({}, pool)],
+  ['effectiveKubelet: pool', (pool) => api.effectiveKubelet({ spec: {} }, pool)],
   [
     'effectiveKubernetesVersion: Shoot',
     (shoot) => api.effectiveKubernetesVersion(shoot, {} as never),
   ],
-  ['effectiveKubernetesVersion: pool', (pool) => api.effectiveKubernetesVersion({}, pool)],
+  ['effectiveKubernetesVersion: pool', (pool) => api.effectiveKubernetesVersion({ spec: {} }, pool)],
   ['forceReading', api.forceReading],
   ['inPlaceConfigOf', api.inPlaceConfigOf],
   ['inPlaceSpecOf', api.inPlaceSpecOf],

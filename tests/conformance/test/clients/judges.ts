@@ -94,7 +94,7 @@ const shootJudges: readonly Judge[] = [
     isEmpty(validation.validateShootUpdate(old, given, { ...options, cloudProfile: profile })),
   ),
   ...ofShoot('validateShootCreate', (given) =>
-    isEmpty(validation.validateShootCreate(given.shoot, { ...options, ...given })),
+    isEmpty(validation.validateShootCreate(given.shoot, { ...options, cloudProfile: given.cloudProfile })),
   ),
   ...ofShoot(
     'planUpdatePath',
@@ -162,7 +162,7 @@ const profileJudges: readonly Judge[] = [
   [
     'validateCloudProfile: old',
     'CloudProfile',
-    (given) => isEmpty(validation.validateCloudProfile(cloudProfile, { old: given })),
+    (given) => isEmpty(validation.validateCloudProfile(cloudProfile, { old: given, now })),
   ],
   [
     'validateNamespacedCloudProfile: profile',
