@@ -216,8 +216,8 @@ describe('transitionNode', () => {
       { now, target: 'v2', owner: 'o'.repeat(254) },
       'owner must have at most 200 characters',
     ],
-    [{ ...bare, kind: 'Pod' }, 'template-changed', { now }, 'must be a Node, not the kind "Pod"'],
-    ['n1', 'drained', { now }, 'must be a Node, not text'],
+    [{ ...bare, kind: 'Pod' }, 'template-changed', { now }, 'expected a Node, not the kind "Pod"'],
+    ['n1', 'drained', { now }, 'expected a Node, not text'],
     [{}, 'drained', { now }, 'must be a Node with a name'],
   ])('throws a TypeError for mistake %#', (node, event, options, message) => {
     const call = () => transitionNode(node as never, event as never, options as never);

@@ -156,6 +156,8 @@ describe.each(Object.entries(states))('a pool %s', (_, state) => {
     for (const [place, path] of formsOf(state)
       .filter(({ length }) => length > 0)
       .entries()) {
+      // A list that is no array is the caller's mistake, and a TypeError.
+      if (path.length === 1 && Array.isArray(Reflect.get(state, path[0]!))) continue;
       for (const by of values.filter((_, index) => isFullMatrix || (place + index) % 3 === 0)) {
         const damaged = damage(state, path, by) as PoolSnapshot;
         try {

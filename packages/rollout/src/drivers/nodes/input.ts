@@ -54,14 +54,16 @@ const mapFields: readonly MapField[] = [
  */
 export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions): void {
   requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
-  requireKind(options, 'set of options');
 
   const mistakes = [...snapshotMistakes(snapshot), ...optionMistakes(options)];
   const [mistake] = mistakes;
-  if (mistake === undefined) return;
+  if (mistake !== undefined) {
+    const sentence = mistake.endsWith('?') ? mistake : `${mistake}.`;
+    throw new TypeError(`planNodes: ${sentence}`);
+  }
 
-  const sentence = mistake.endsWith('?') ? mistake : `${mistake}.`;
-  throw new TypeError(`planNodes: ${sentence}`);
+  // A promise has no keys, and would pass for a call without gates.
+  requireKind(options, 'set of options');
 }
 
 function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
