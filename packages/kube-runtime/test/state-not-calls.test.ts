@@ -20,8 +20,6 @@ const files = ['packages', 'tests', 'tests/cluster', 'tools', 'examples']
 const listensToCalls =
   /\bjest\s*\.\s*(?:fn|mock|unstable_mockModule|spyOn|replaceProperty)\b|\btoHaveBeen[A-Z]\w*\(|\.mock\.calls\b/;
 
-const muted = 'warnings on the console, which are only muted';
-
 /** What leaves no state behind that a test could look at. */
 const leavesNoState: Readonly<Record<string, string>> = {
   'packages/admission/test/server.slow.test.ts':
@@ -36,8 +34,6 @@ const leavesNoState: Readonly<Record<string, string>> = {
     'what is written to standard error',
   'packages/controller/test/planner-facts.slow.test.ts':
     'what the planners are given, and how often they are asked',
-  'packages/declared-features/test/hostile.slow.test.ts': muted,
-  'packages/declared-features/test/malformed.test.ts': muted,
   'packages/declared-features/test/usage/usage.test.ts': 'what an example prints',
   'packages/kube-runtime/test/client/connection-options.slow.test.ts':
     'how long a socket tries one address, which can not be read',
@@ -45,15 +41,7 @@ const leavesNoState: Readonly<Record<string, string>> = {
     'the keep-alive of a socket, which can not be read',
   'packages/node-update/test/pools/reports.test.ts': 'the random part of a pause',
   'packages/test-cluster/test/cluster.slow.test.ts': 'a warning of the process',
-  'packages/validation/test/malformed.slow.test.ts': muted,
-  'packages/worker-pool/test/malformed-input.slow.test.ts': muted,
-  'packages/worker-pool/test/odd-content.test.ts': muted,
   'tests/bench/test/measure.test.ts': 'the clock and the processor time of the process',
-  'tests/conformance/test/clients/damaged-objects.test.ts': muted,
-  'tests/conformance/test/clients/dropped-fields.test.ts': 'a warning on the console',
-  'tests/conformance/test/clients/every-function.slow.test.ts': muted,
-  'tests/conformance/test/clients/lookups-and-ports.test.ts': muted,
-  'tests/conformance/test/clients/wrong-kinds.test.ts': 'a warning on the console',
 };
 
 describe('the state of the world is asserted, not the calls', () => {
