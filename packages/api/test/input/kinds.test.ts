@@ -39,12 +39,12 @@ describe('requireKind', () => {
 
 it.each<[string, (given: never) => unknown]>([
   ['effectiveKubelet: Shoot', (shoot) => api.effectiveKubelet(shoot, { name: 'a' } as never)],
-  ['effectiveKubelet: pool', (pool) => api.effectiveKubelet({ spec: {} }, pool)],
+  ['effectiveKubelet: pool', (pool) => api.effectiveKubelet({} as never, pool)],
   [
     'effectiveKubernetesVersion: Shoot',
     (shoot) => api.effectiveKubernetesVersion(shoot, {} as never),
   ],
-  ['effectiveKubernetesVersion: pool', (pool) => api.effectiveKubernetesVersion({ spec: {} }, pool)],
+  ['effectiveKubernetesVersion: pool', (pool) => api.effectiveKubernetesVersion({} as never, pool)],
   ['forceReading', api.forceReading],
   ['inPlaceConfigOf', api.inPlaceConfigOf],
   ['inPlaceSpecOf', api.inPlaceSpecOf],

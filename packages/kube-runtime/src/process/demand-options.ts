@@ -41,9 +41,9 @@ export function demandOptions(
 }
 
 /**
- * Throws a TypeError for an option that nearly matches a known one. A misspelt `labelSelector` would
- * select everything, and a misspelt `dryRun` would write. Other unknown keys are allowed, because
- * callers spread their own settings into the options.
+ * Throws a TypeError for an option that nearly matches a known one. A misspelt `labelSelector`
+ * would select everything, and a misspelt `dryRun` would write. Other unknown keys are allowed,
+ * because callers spread their own settings into the options.
  */
 export function refuseMisspeltOptions(
   caller: string,

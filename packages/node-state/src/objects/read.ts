@@ -124,8 +124,8 @@ export function readableMetadata(input: unknown): ObjectMeta {
 }
 
 /**
- * Checks an object against the shape of its kind, unless `readObject` has done that already. What is
- * not of that kind has no value.
+ * Checks an object against the shape of its kind, unless `readObject` has done that already. An
+ * object of another kind has no value.
  *
  * @throws TypeError if the object was checked as another kind.
  */

@@ -52,8 +52,8 @@ export interface DrainCheckOptions {
   readonly now?: string | Date | undefined;
   /**
    * Returns the declared features that a pod needs; see `requiredForScheduling` in
-   * `declared-features`. A pod of `@kubernetes/client-node` is passed as it is. Default: features are
-   * not checked.
+   * `declared-features`. A pod of `@kubernetes/client-node` is passed as it is. Default: features
+   * are not checked.
    */
   readonly requiredFeatures?: ((pod: Input<Pod>) => readonly string[]) | undefined;
   /**

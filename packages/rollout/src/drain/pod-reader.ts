@@ -64,7 +64,8 @@ type Annotations = ObjectMeta['annotations'];
 
 /**
  * Returns a function that checks and trims pods for a cache or a long list. Replicas share their
- * equal parts, so do not modify a result.
+ * equal parts, so do not modify a result. A result does not show which fields a client has dropped,
+ * so read raw JSON if you check declared features.
  *
  * @example
  * const read = createPodReader();

@@ -108,8 +108,8 @@ export const isStray = (kind: keyof Kinds, entry: unknown): boolean =>
 export const withoutStrays = <T>(kind: keyof Kinds, entries: readonly T[]): readonly T[] =>
   entries.filter((entry) => !isStray(kind, entry));
 
-// The `readable...` functions read one entry of a list. If it cannot be read at all, it counts as an
-// empty one.
+// The `readable...` functions read one entry of a list. If it cannot be read at all, it counts as
+// an empty one.
 
 const emptyTemplate: MachineTemplate = { spec: { class: {} } };
 const emptyMachine: Machine = { spec: { class: {} } };

@@ -59,8 +59,9 @@ export function checkPolicyInUse(value: unknown): CheckResult {
 function check(written: unknown, source: PolicySource): CheckResult {
   // A promise has no keys, and would pass as the default policy.
   const isPromise = isRecord(written) && typeof written['then'] === 'function';
-  if (isPromise)
+  if (isPromise) {
     return { ok: false, errors: [invalid('', 'must be a policy, not a promise: await it first')] };
+  }
 
   const spellingErrors: PolicyError[] = [];
   const policy = canonicalPolicy(written, (field, detail) => {

@@ -2,6 +2,7 @@
 // it is written, used and stored.
 import { toPlain } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
+import { requireKind } from '@gardener-inplace/api/internal';
 import { own } from '../objects/helpers.js';
 import { type DriverName, type KeyRow, type KeyName, keyRows, policyKeys } from './keys.js';
 import { canonicalPolicy } from './spellings.js';
@@ -45,6 +46,7 @@ export const resolvedDefaults: Partial<ResolvedPolicy> = Object.fromEntries(
 
 /** Fills in the defaults, and converts the timeouts to milliseconds. */
 export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
+  requireKind(policy, 'policy');
   const resolved: Record<string, unknown> = Object.assign({}, resolvedDefaults);
   for (const [durationKey, millisecondKey] of millisecondKeys) {
     if (policy[durationKey] === undefined) continue;

@@ -1,4 +1,5 @@
 // Warns of keys in a valid policy that do not do what a user may expect.
+import { requireKind, requireOneOf } from '@gardener-inplace/api/internal';
 import { type DriverName, type KeyName, keyRows } from './keys.js';
 import { matchesEntry } from './patterns.js';
 import { millisecondKeys, type PoolPolicy, resolvedDefaults, resolvePolicy } from './policy.js';
@@ -39,9 +40,9 @@ export function policyWarnings(
   readonly detail: string;
   readonly help: string;
 }[] {
-  if (!drivers.includes(driver)) {
-    throw new TypeError(`policyWarnings: driver must be one of ${drivers.join(', ')}`);
-  }
+  requireKind(policy, 'policy');
+  requireOneOf(driver, drivers, 'policyWarnings: driver');
+  requireOneOf(orchestrationType, ['Auto', 'Manual'], 'policyWarnings: orchestrationType');
   if (driver === 'by-hand') return ignoredKeys(policy, driver).map(describeIgnoredKey);
 
   const ignored =

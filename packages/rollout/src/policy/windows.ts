@@ -1,9 +1,10 @@
 // Answers questions about the maintenance windows of a policy: when they are open, and whether a
 // node's update fits into the current one.
-import { durationText, requireTime } from '@gardener-inplace/api/internal';
+import { durationText, refuseMisspeltOptions, requireTime } from '@gardener-inplace/api/internal';
 import { blocked, type Blocker } from '../objects/blocker.js';
 import { day, type Interval, timestamp } from '../objects/time.js';
 import type { Span } from './calendar.js';
+import { policyKeys } from './keys.js';
 import { type RolloutSchedule, settingOf } from './policy.js';
 import { type Rules, resolveRules } from './rules.js';
 import {
@@ -146,6 +147,7 @@ export function windowIntervals(
   range: { readonly from: string | Date; readonly to: string | Date },
   shootInfo?: ShootInfo,
 ): readonly Interval[] {
+  refuseMisspeltOptions('windowIntervals: policy', policy, Object.keys(policyKeys));
   const zone = settingOf(policy, 'timeZone');
   if (isAmbiguousZone(zone)) {
     throw new TypeError(

@@ -16,6 +16,7 @@ import {
   poolSnapshots,
 } from '../../src/index.js';
 import { planInPlacePool } from '../../src/nodes.js';
+import { policyWarnings, resolvePolicy, windowIntervals } from '../../src/policy.js';
 import { createPodReader } from '../../src/reading.js';
 
 const now = '2026-11-30T12:00:00Z';
@@ -54,6 +55,14 @@ it.each<[string, (value: never) => unknown, right: unknown, wrong: unknown]>([
   ],
   ['an unknown policy key', (key) => planPool(machines, { [key]: '1h' }, now), 'soak', 'bakeTime'],
   ['a promised policy', (policy) => planNodes(plain, policy, now), {}, Promise.resolve({})],
+  ['a promise to resolve', (policy) => resolvePolicy(policy), {}, Promise.resolve({})],
+  ['an unknown orchestration', (type) => policyWarnings({}, 'nodes', type), 'Manual', 'manual'],
+  [
+    'a misspelt key of a window',
+    (key) => windowIntervals({ [key]: 'UTC' }, { from: now, to: now }),
+    'timeZone',
+    'timezone',
+  ],
   ['promised options', (options) => planNodes(plain, {}, now, options), {}, Promise.resolve({})],
   [
     'a promised Lease',

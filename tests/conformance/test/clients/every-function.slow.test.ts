@@ -132,7 +132,9 @@ describe('whatever an object holds', () => {
             call({ ...draining, [name]: object });
           } catch (error) {
             // So is an object of another kind, or a profile that is not the one that it should be.
-            if (/^TypeError: (expected an? |mergeCloudProfile:|nextMaintenance:)/.test(String(error))) {
+            if (
+              /^TypeError: (expected an? |mergeCloudProfile:|nextMaintenance:)/.test(String(error))
+            ) {
               continue;
             }
             thrown.set(String((error as Error).stack?.split('\n', 4).join(' ')), place);

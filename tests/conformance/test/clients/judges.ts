@@ -94,7 +94,9 @@ const shootJudges: readonly Judge[] = [
     isEmpty(validation.validateShootUpdate(old, given, { ...options, cloudProfile: profile })),
   ),
   ...ofShoot('validateShootCreate', (given) =>
-    isEmpty(validation.validateShootCreate(given.shoot, { ...options, cloudProfile: given.cloudProfile })),
+    isEmpty(
+      validation.validateShootCreate(given.shoot, { ...options, cloudProfile: given.cloudProfile }),
+    ),
   ),
   ...ofShoot(
     'planUpdatePath',
@@ -117,11 +119,7 @@ const shootJudges: readonly Judge[] = [
     (given) => hasAnswered(pools.generationChange(shoot, given)),
   ],
   ['desiredHashOf', 'Shoot', (given) => pools.desiredHashOf(given, plain.pool).ok],
-  [
-    'agentSecretNameOf',
-    'Shoot',
-    (given) => pools.agentSecretNameOf(given, plain.pool).ok,
-  ],
+  ['agentSecretNameOf', 'Shoot', (given) => pools.agentSecretNameOf(given, plain.pool).ok],
   [
     'inPlaceSectionOf',
     'Shoot',
@@ -131,11 +129,7 @@ const shootJudges: readonly Judge[] = [
   ['forceReading', 'Shoot', (given) => hasAnswered(api.forceReading(given))],
   ['manualConstraint', 'Shoot', (given) => hasAnswered(pools.manualConstraint(given))],
   ['addPendingPools', 'Shoot', (given) => pools.addPendingPools(given, plain.worker).ok],
-  [
-    'releaseManualPools',
-    'Shoot',
-    (given) => pools.releaseManualPools(given, plain.worker).ok,
-  ],
+  ['releaseManualPools', 'Shoot', (given) => pools.releaseManualPools(given, plain.worker).ok],
   ['prunePendingPools', 'Shoot', (given) => hasAnswered(pools.prunePendingPools(given))],
   [
     'clearPendingAfterWorkerReady',
