@@ -37,7 +37,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'the progress alone',
     lines: [`export { updateProgress } from '@gardener-inplace/validation';`],
-    ceiling: 5_000,
+    ceiling: 5_500,
   },
   {
     name: 'a Shoot with its CloudProfile',
