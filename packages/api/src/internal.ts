@@ -14,8 +14,8 @@ export {
 } from './helpers/selectors.js';
 export { unreplacedVariables } from './helpers/unreplaced-variables.js';
 export { replaceVariables, versionsText, withOlderNames } from './helpers/variables.js';
-export { readClassFields, requireKeptFields, warnOfDroppedFields } from './input/client-classes.js';
-export { kindProblem, requireKind, warnOfKind } from './input/kinds.js';
+export { readClassFields, requireKeptFields } from './input/client-classes.js';
+export { kindProblem, requireKind } from './input/kinds.js';
 export { editDistance, nearestName, nearMisses } from './input/near-misses.js';
 export {
   refuseMisspeltOptions,

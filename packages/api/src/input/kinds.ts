@@ -3,7 +3,6 @@
 // an empty object of the right kind.
 import { isRecord } from '../values/record.js';
 import { readClassFields } from './client-classes.js';
-import { warn } from './warn.js';
 
 /** The members by which the usual mistakes are recognized. */
 interface Unchecked {
@@ -52,18 +51,6 @@ export function requireFound(value: unknown, part: string): void {
 }
 
 const withArticle = (kind: string): string => `${/^[aeiou]/i.test(kind) ? 'an' : 'a'} ${kind}`;
-
-/**
- * Calls `console.warn` if the value has a {@link kindProblem}. It is for functions whose result has
- * no place for an error.
- *
- * @returns whether it has warned
- */
-export function warnOfKind(value: unknown, kind: string): boolean {
-  const problem = kindProblem(value, kind);
-  if (problem !== undefined) warn(new TypeError(`expected ${problem}`));
-  return problem !== undefined;
-}
 
 /** Says what a value is, if it is clearly not of the expected kind. */
 function describeMistake(value: unknown, kind: string): string | undefined {
