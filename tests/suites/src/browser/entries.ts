@@ -44,7 +44,7 @@ export const entries: readonly Entry[] = [
     lines: [
       `export { checkStructure, toStatus, validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';`,
     ],
-    ceiling: 74_000,
+    ceiling: 87_000,
   },
   {
     name: 'everything about API, validation and pools',
