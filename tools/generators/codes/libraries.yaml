@@ -104,6 +104,8 @@
       meaning: The function that decides whether a pod needs a feature has thrown an error.
     WRONG_KIND:
       meaning: A promise, text, a list or another kind was passed in place of a pod or a node.
+    FIELD_DROPPED:
+      meaning: The pod or node comes from a class of client-node that drops a field that the answer needs.
     NODE_MISSING:
       meaning: Features are required, but no node was passed.
     PodFeatureUnsupported:
