@@ -102,7 +102,7 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
     if (passes(request)) return allowed;
     const shoot = (request.object ?? null) as Shoot;
     const old = request.operation === 'CREATE' ? undefined : (request.oldObject ?? {});
-    const change = { old, shoot, userInfo: request.userInfo };
+    const change = { old: old ?? null, shoot, userInfo: request.userInfo };
     const settings = { ...readOptions(), causes: 'first', unknownFields: 'ignore' } as const;
     const answer = (errors: readonly FieldError[]) =>
       firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);

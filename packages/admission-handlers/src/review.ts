@@ -101,6 +101,9 @@ export async function answerReview(
 ): Promise<AdmissionReview> {
   const request = review?.request ?? undefined;
   const uid = request?.uid ?? '';
+  if (request === undefined) {
+    onFailure?.(new TypeError('answerReview needs a parsed AdmissionReview with a request'), uid);
+  }
   const verdict = request === undefined ? failed : await judge(request, handler, onFailure);
   const warnings = verdict.warnings?.map(shortenWarning);
   return {
@@ -132,13 +135,16 @@ async function judge(
   }
 }
 
-/** An object that is too deep can still be deleted. */
+/** An object that is too deep can still be deleted, and lose its finalizers. */
 function findNestingProblem({
   operation,
   object,
   oldObject,
 }: AdmissionRequest): string | undefined {
-  if (operation === 'DELETE') return undefined;
+  const stored = oldObject as {
+    readonly metadata?: { readonly deletionTimestamp?: unknown };
+  } | null;
+  if (operation === 'DELETE' || stored?.metadata?.deletionTimestamp) return undefined;
   return nestingProblem(object, 'the object') ?? nestingProblem(oldObject, 'the stored object');
 }
 

@@ -17,9 +17,13 @@ export function judgeWithMissingDefaults(
   if ((shoot as Unchecked<Shoot>)?.metadata?.deletionTimestamp) return judgeAsSent();
 
   // The server's release and settings may give other defaults than ours.
-  if (hasServerDefaults(shoot) && (old === undefined || hasServerDefaults(old))) {
+  if (hasServerDefaults(shoot) && (!old || hasServerDefaults(old))) {
     return judgeAsSent();
   }
+
+  // A plain CRD stores what it is sent. If a version could be dropped and later set again, the step
+  // between the two would never be judged.
+  if (old && opensOrClosesVersion(old, shoot)) return judgeAsSent();
 
   // Gardener reads a version such as 1.37.0-rc.1 as "any 1.x", and replaces it. A plain CRD stores
   // it, so a verdict on the replacement would be about another Shoot.
@@ -32,10 +36,7 @@ export function judgeWithMissingDefaults(
 export function hasServerDefaults(shoot: unknown): boolean {
   const spec = (shoot as Unchecked<Shoot>)?.spec;
   if (!spec?.['purpose']) return false;
-
-  const version: unknown = spec.kubernetes?.version;
-  const hasPatchVersion = typeof version === 'string' && version.split('.').length >= 3;
-  return hasPatchVersion && poolsOf(shoot).every(isDefaultedPool);
+  return isComplete(spec.kubernetes?.version) && poolsOf(shoot).every(isDefaultedPool);
 }
 
 function isDefaultedPool(pool: Unchecked<ShootWorker>): boolean {
@@ -45,6 +46,26 @@ function isDefaultedPool(pool: Unchecked<ShootWorker>): boolean {
   const hasLimits = pool.maxSurge !== undefined && pool.maxUnavailable !== undefined;
   return hasLimits || isManualInPlace(pool.updateStrategy);
 }
+
+/** Whether one of the two Shoots has a version that the other leaves to the server. */
+function opensOrClosesVersion(old: unknown, shoot: unknown): boolean {
+  const controlPlaneOf = (each: unknown) => (each as Unchecked<Shoot>)?.spec?.kubernetes?.version;
+  const storedPools = new Map(poolsOf(old).map((pool) => [pool?.name, pool]));
+  const steps = [[controlPlaneOf(old), controlPlaneOf(shoot)]];
+  for (const pool of poolsOf(shoot)) {
+    const before = storedPools.get(pool?.name);
+    if (!before) continue;
+    steps.push([before.machine?.image?.version, pool?.machine?.image?.version]);
+    steps.push([
+      before.kubernetes?.version ?? controlPlaneOf(old),
+      pool?.kubernetes?.version ?? controlPlaneOf(shoot),
+    ]);
+  }
+  return steps.some(([from, to]) => from !== to && !(isComplete(from) && isComplete(to)));
+}
+
+const isComplete = (version: unknown): boolean =>
+  typeof version === 'string' && version.split('.').length >= 3;
 
 /** Whether the defaults have at most completed the versions that were sent. */
 function keepsVersions(sent: unknown, defaulted: unknown): boolean {

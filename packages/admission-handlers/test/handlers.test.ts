@@ -390,6 +390,24 @@ describe('an AdmissionReview', () => {
     expect(response?.status?.message.split(':')[0]).toBe(reason);
   });
 
+  it('of a Shoot in deletion reaches the handler, however deep it is', async () => {
+    const object = { metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' }, spec: nested(600) };
+    const facts = { operation: 'UPDATE', object, oldObject: object } as const;
+    const { response } = await answerReview(review(facts), () => ({ allowed: true }));
+    expect(response?.allowed).toBe(true);
+  });
+
+  it('that is not parsed is denied, and the listener learns why', async () => {
+    const failures: unknown[] = [];
+    const text = JSON.stringify(review({})) as never;
+    const { response } = await answerReview(
+      text,
+      () => ({ allowed: true }),
+      (error) => failures.push(error),
+    );
+    expect([response?.allowed, String(failures)]).toEqual([false, expect.stringMatching(/parsed/)]);
+  });
+
   it.each([
     [null, 'the body is not a JSON object'],
     [

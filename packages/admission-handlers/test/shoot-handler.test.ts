@@ -60,6 +60,17 @@ describe('shootHandler', () => {
     );
   });
 
+  it.each([
+    ['keeps its image version open', undefined, undefined, true],
+    ['keeps its image version', '2.0.0', '2.0.0', true],
+    ['drops its image version', '2.0.0', undefined, false],
+    ['sets an image version that was open', undefined, '2.0.0', false],
+  ])('on a plain CRD, judges a pool that %s', (_, from, to, allowed) => {
+    const oldObject = creation(from as string).object;
+    const update = { ...creation(to as string, { maximum: 3 }), operation: 'UPDATE' } as const;
+    expect(handler({ ...update, oldObject })).toMatchObject({ allowed });
+  });
+
   it('admits nothing when the lookup fails', async () => {
     await expect(
       shootHandler({ cloudProfileOf: () => Promise.reject(new Error('down')) })(creation('2.0.0')),

@@ -48,7 +48,7 @@ export { programOf } from './redaction/commands.js';
 export { redactingLogger } from './redaction/log.js';
 export { dropCutOffLine, redact, redactMessage } from './redaction/redact.js';
 export { inPlacePoolDefinition } from './schemas/in-place-pool-definition.generated.js';
-export { offeredProfile } from './shoot/offered-profile.js';
+export { markAsMerged, mergedAnnotation, offeredProfile } from './shoot/offered-profile.js';
 export { formatDuration } from './values/duration.js';
 export { isIntOrPercent } from './values/int-or-percent.js';
 export { canonicalQuantity, formatQuantity } from './values/quantity.js';

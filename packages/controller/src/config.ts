@@ -31,7 +31,7 @@ export interface ControllerConfig {
   readonly policy?: Omit<CheckedPolicy, 'order'> & {
     readonly order?: Extract<PoolPolicy['order'], string>;
   };
-  /** Skip a node if one of its pods needs features that no other node declares. Default: off. */
+  /** Skip a node if one of its pods needs features, and fits no other node. Default: off. */
   readonly holdStrandedPods?: { readonly kubernetesVersion: string };
   /** Default: `info`. */
   readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
@@ -60,7 +60,7 @@ export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSch
     'Path of the kubeconfig for the cluster with the nodes. Default: the same cluster.',
   ),
   holdStrandedPods: object(
-    'Skip a node if one of its pods needs features that no other node declares. Default: off.',
+    'Skip a node if one of its pods needs features, and fits no other node. Default: off.',
     { kubernetesVersion: string('Version of the cluster with the nodes, for example 1.36.2.') },
     ['kubernetesVersion'],
   ),

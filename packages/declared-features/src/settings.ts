@@ -34,7 +34,7 @@ class SwitchCheck {
 
   require(switches: unknown): void {
     if (switches === undefined || switches === null) return;
-    if (!isRecord(switches) || Symbol.iterator in switches) {
+    if (!isRecord(switches) || Symbol.iterator in switches || 'then' in switches) {
       throw new TypeError(`expected the ${this.noun}s as an object, such as { Name: true }`);
     }
     for (const name in switches) {

@@ -27,7 +27,7 @@ import { judgeShoot } from './verdict.js';
 import { requireKnownOptions } from './verdict/mistakes.js';
 import type { JudgeShootOptions } from './verdict/request.js';
 
-interface ShootValidationOptions extends JudgeShootOptions<ShootRule> {
+interface ShootValidationOptions extends Omit<JudgeShootOptions<ShootRule>, 'allowMissingProfile'> {
   /** The profile that the Shoot names. */
   readonly cloudProfile?: Input<CloudProfile> | Input<NamespacedCloudProfile> | undefined;
 }
@@ -70,7 +70,15 @@ function errorsOfVerdict(
 ): readonly FieldError[] {
   requireKind(options ?? {}, 'set of options');
   const { cloudProfile, ...verdictOptions } = options ?? {};
-  return judgeShoot({ old, shoot: shoot ?? null, cloudProfile }, verdictOptions).errors;
+  if ('allowMissingProfile' in verdictOptions) {
+    throw new TypeError(
+      'a list of errors cannot say what was left out: pass "allowMissingProfile" to judgeShoot',
+    );
+  }
+  return judgeShoot(
+    { ...(old !== undefined && { old }), shoot: shoot ?? null, cloudProfile },
+    verdictOptions,
+  ).errors;
 }
 
 /**

@@ -3,6 +3,7 @@ import { toPlain, type Shoot } from '@gardener-inplace/api';
 import { isMaintenance, type ShootRule } from './custom-rule.js';
 import type { FieldError } from './rule.js';
 import { profileErrors, readProfile } from './rules/kinds.js';
+import { describeAssumedImages } from './verdict/assumed-images.js';
 import { requireValidArguments } from './verdict/mistakes.js';
 import { judgeWithoutProfile } from './verdict/no-profile.js';
 import type { JudgeShootOptions, ShootObjects, ShootRequest } from './verdict/request.js';
@@ -13,7 +14,7 @@ import {
   fillInDefaults,
   readForRules,
 } from './verdict/steps.js';
-import { checkRequestStructure } from './verdict/structure.js';
+import { checkLookup, checkRequestStructure } from './verdict/structure.js';
 
 /** The verdict on a Shoot. */
 export interface ShootJudgement {
@@ -29,7 +30,7 @@ export interface ShootJudgement {
   readonly old: Shoot | undefined;
   /** The fields that were not checked against a CloudProfile, because there was none. */
   readonly unresolved: readonly string[];
-  /** Says in words what the verdict leaves out. Absent if it leaves out nothing. */
+  /** Says in words what the verdict leaves out or assumes. Otherwise absent. */
   readonly warnings?: readonly string[];
 }
 
@@ -75,7 +76,11 @@ export function judgeShoot(
   const builtIn = runSteps(options.causes, [
     {
       name: 'structure',
-      check: () => [...checkRequestStructure(submitted, options), ...wrongKind],
+      check: () => [
+        ...checkRequestStructure(submitted, options),
+        ...checkLookup(request),
+        ...wrongKind,
+      ],
     },
     { name: 'defaults', check: () => defaulted.errors },
     { name: 'rules', check: () => checkRules(subject, defaulted, options) },
@@ -84,6 +89,7 @@ export function judgeShoot(
   const customErrors =
     builtIn.refusedBy === 'structure' ? [] : checkCustomRules(subject, options, userInfo);
   const errors = builtIn.errors.concat(customErrors);
+  const warning = gap ? gap.warning : describeAssumedImages(submitted.old, subject.change);
 
   return {
     allowed: errors.length === 0,
@@ -92,7 +98,7 @@ export function judgeShoot(
     shoot: defaulted.shoot,
     old: defaulted.old,
     unresolved: gap?.unresolved ?? [],
-    ...(gap?.warning !== undefined && { warnings: [gap.warning] }),
+    ...(warning !== undefined && { warnings: [warning] }),
   };
 }
 

@@ -114,7 +114,7 @@ it.each<[string, unknown, unknown]>([
 
 it.each<[string, object]>([
   ['expected a Shoot, not a promise', { shoot: Promise.resolve(ofMetal) }],
-  ['the Shoot has no spec', { shoot: { body: ofMetal } }],
+  ['the Shoot has no spec', { shoot: { metadata: {} } }],
   ['the Shoot cannot be checked without it', { cloudProfile: null }],
   ['unknown option "pool"', { pool: 'a' }],
 ])('nextMaintenance throws: %s', (message, mistake) => {

@@ -1,6 +1,7 @@
 // Which changes can be judged without the Shoot's own profile.
 import { describe, expect, it } from '@jest/globals';
 import {
+  asUpdateOf,
   judgeShoot,
   mergeCloudProfile,
   validateCloudProfile,
@@ -132,6 +133,11 @@ describe('the profile of a Shoot', () => {
 
   it.each([
     ['CloudProfile', 'itself', metal],
+    [
+      'CloudProfile',
+      'given a namespace',
+      { ...metal, metadata: { name: 'metal', namespace: 'a' } },
+    ],
     ['CloudProfile', 'an excerpt without a name', { spec: metal.spec }],
     ['NamespacedCloudProfile', 'itself', namespaced({ namespace: 'garden-dev' })],
     ['NamespacedCloudProfile', 'a manifest without a namespace', namespaced({})],
@@ -144,7 +150,6 @@ describe('the profile of a Shoot', () => {
     ['CloudProfile', 'another one', { ...metal, metadata: { name: 'staging' } }, 'other'],
     ['CloudProfile', 'a namespaced one', merged, 'other'],
     ['CloudProfile', 'an empty one', { ...metal, spec: {} }, 'empty'],
-    ['CloudProfile', 'only its spec', metal.spec, 'empty'],
     ['NamespacedCloudProfile', 'its parent', metal, 'other'],
     ['NamespacedCloudProfile', "another project's", namespaced({ namespace: 'garden-b' }), 'other'],
   ])('a %s may not be %s, even if it may be missing', (kind, _, profile, problem) => {
@@ -171,6 +176,45 @@ describe('the profile of a Shoot', () => {
 it('validateShootUpdate does not take a missing `old` for a creation', () => {
   const errors = validateShootUpdate(undefined as never, step, { now, cloudProfile: metal });
   expect(errors).toMatchObject([{ field: 'old' }]);
+});
+
+it('validateShootUpdate cannot leave the profile out, because it could not say so', () => {
+  const options = { now, allowMissingProfile: true } as never;
+  expect(() => validateShootUpdate(old, step, options)).toThrow('to judgeShoot');
+});
+
+it.each([
+  ['is undefined', { old: undefined }, ['old']],
+  ['is null, as in an AdmissionReview', { old: null }, []],
+  ['is left out', {}, []],
+])('a copy of a stored Shoot, if `old` %s', (_, lookup, fields) => {
+  const copy = { ...old, metadata: { resourceVersion: '7' } };
+  const { errors } = judgeShoot({ ...lookup, shoot: copy, cloudProfile: metal }, { now });
+  expect(errors.map(({ field }) => field)).toEqual(fields);
+});
+
+it.each([
+  [undefined, [expect.stringContaining('assumes that pool a runs 1.1.0')]],
+  ['1.1.0', undefined],
+])('a step from the image version %s of a manifest warns of %j', (version, warnings) => {
+  const inPlaceUpdates = { supported: true, minVersionForUpdate: '1.1.0' };
+  const profile = cloudProfile([
+    { version: '1.1.0', inPlaceUpdates },
+    { version: '1.2.0', inPlaceUpdates, classification: 'preview' },
+  ]);
+  const [stored, changed] = [version, '1.2.0'].map((each) =>
+    withPool({
+      updateStrategy: 'AutoInPlaceUpdate',
+      ...machine({ image: { name: 'gardenlinux', version: each } }),
+    }),
+  );
+  const verdict = judgeShoot({ old: stored, shoot: changed, cloudProfile: profile }, { now });
+  expect([verdict.errors, verdict.warnings]).toEqual([[], warnings]);
+});
+
+it('asUpdateOf refuses the manifest of another Shoot', () => {
+  expect(() => asUpdateOf(old, { ...step, metadata: { name: 'other' } })).toThrow('Shoot other');
+  expect(asUpdateOf(old, { spec: step.spec }).metadata?.name).toBe(old.metadata?.name);
 });
 
 it('a new Shoot needs a region and a provider type', () => {

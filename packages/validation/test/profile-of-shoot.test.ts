@@ -21,7 +21,7 @@ const offered = {
 };
 const merged: CloudProfile = {
   ...cloudProfile([{ version: '1.0.0' }], offered),
-  metadata: { name: 'ours', namespace: '' },
+  metadata: { name: 'ours', namespace: 'garden-dev' },
 };
 const overrides = {
   metadata: merged.metadata,
@@ -100,7 +100,7 @@ it.each([
     { ...old, metadata: { name: 'other' } },
     'the same Shoot, but its name is other, not crazy-botany',
   ],
-  [{ contents: old }, 'the stored Shoot, with its spec'],
+  [{ metadata: {} }, 'the stored Shoot, with its spec'],
 ])('`old` must be the same Shoot: %#', (other, expected) => {
   expect(
     judgeShoot({ old: other, shoot: old, cloudProfile: merged }, { now }).errors,

@@ -148,6 +148,8 @@ describe('the options of judgeShoot', () => {
     [{ unknownFields: 'warn' }, '"unknownFields" must be "error" or "ignore"'],
     [{ featureGates: { InPlaceNodeUpdate: true } }, 'did you mean "InPlaceNodeUpdates"?'],
     [{ featureGates: { InPlaceNodeUpdates: 'true' } }, 'must be true or false'],
+    [{ featureGates: Promise.resolve({}) }, '"featureGates" must look like'],
+    [{ rules: [{ ...noPools, appliesToMaintainance: true }] }, '"appliesToMaintenance"?'],
     [{ featureGates: ['InPlaceNodeUpdates'] }, '"featureGates" must look like'],
   ])('refuse %j, as the other validators do', (mistake, message) => {
     const options = { now, ...mistake } as never;

@@ -9,12 +9,15 @@ type Requirement = NonNullable<LabelSelector['matchExpressions']>[number];
 
 /** Kubernetes' `NodeSelectorTerm`. A node must meet all its requirements. */
 export interface NodeSelectorTerm {
+  /** Requirements on the node's labels. */
   readonly matchExpressions?: readonly Requirement[];
+  /** Requirements on the node's name. */
   readonly matchFields?: readonly Requirement[];
 }
 
 /** Kubernetes' `NodeSelector`. A node must match at least one of its terms. */
 export interface NodeSelector {
+  /** The alternatives. */
   readonly nodeSelectorTerms?: readonly NodeSelectorTerm[];
 }
 

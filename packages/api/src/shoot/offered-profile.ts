@@ -1,5 +1,6 @@
 // Turns either kind of profile into the CloudProfile that applies to a Shoot.
 import type { NamespacedCloudProfile } from '../kinds/cloud-profile.js';
+import type { ObjectMeta } from '../kinds/meta.js';
 import { isRecord } from '../values/record.js';
 
 /**
@@ -21,9 +22,20 @@ export function offeredProfile(profile: unknown): unknown {
   const merged = status?.cloudProfileSpec;
   // The server sends an empty spec until Gardener has merged the profile with its parent.
   const isMerged = Boolean(merged?.kubernetes?.versions?.length || merged?.machineImages?.length);
-  // The member `namespace`, even an empty one, tells the result from a CloudProfile of that name.
-  const namespace = metadata?.namespace ?? '';
   return isMerged
-    ? { kind: 'CloudProfile', metadata: { ...metadata, namespace }, spec: merged }
+    ? { kind: 'CloudProfile', metadata: markAsMerged(metadata), spec: merged }
     : { ...profile, kind: 'NamespacedCloudProfile' };
 }
+
+/**
+ * A NamespacedCloudProfile that is merged with its parent has the kind `CloudProfile`, so this
+ * annotation tells the two apart. A namespace does not: kustomize gives one to every kind that it
+ * does not know. The annotation exists only in memory.
+ */
+export const mergedAnnotation = 'gardener-inplace/merged';
+
+/** The metadata for a NamespacedCloudProfile that is merged with its parent. */
+export const markAsMerged = (metadata: ObjectMeta | undefined): ObjectMeta => ({
+  ...metadata,
+  annotations: { ...metadata?.annotations, [mergedAnnotation]: 'true' },
+});

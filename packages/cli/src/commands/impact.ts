@@ -155,7 +155,10 @@ function assessFromFiles(
     oldFile === undefined ? undefined : requireStructureAndWarn<Shoot>(call, oldFile, 'Shoot');
   const shoot = requireStructure<Shoot>(newFile, 'Shoot');
   const cloudProfile = profiles.ofShoot(newFile.value);
-  const review = reviewShoot({ old, shoot: shootAfterApply(old, shoot), cloudProfile }, options);
+  const review = reviewShoot(
+    { old: old ?? null, shoot: shootAfterApply(old, shoot), cloudProfile },
+    options,
+  );
 
   const assumed = describeAssumedVersions(old, listShootVersions(review.old));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
@@ -203,7 +206,7 @@ async function assessInGarden(
 
   // The server fills in the defaults only of a Shoot that it accepts.
   const review = reviewShoot(
-    { old, shoot, cloudProfile: profile },
+    { old: old ?? null, shoot, cloudProfile: profile },
     { ...options, unknownFields: 'ignore', defaults: errors.length > 0 },
   );
   // The server decides whether the change is allowed. Only the errors of --strict are added.

@@ -2,6 +2,7 @@
 // NamespacedCloudProfile with its parent.
 import { isDeepStrictEqual } from 'node:util';
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
+import { markAsMerged } from '@gardener-inplace/api/internal';
 import {
   checkStructure,
   type FieldError,
@@ -197,7 +198,7 @@ function profileUnknown({ call, fromFlag }: Catalog, detail: string, help: strin
 export const profileFromStatus = (
   { metadata }: NamespacedCloudProfile,
   spec: NonNullable<CloudProfile['spec']>,
-): CloudProfile => ({ metadata: { ...metadata, namespace: metadata?.namespace ?? '' }, spec });
+): CloudProfile => ({ metadata: markAsMerged(metadata), spec });
 
 /** Adds the flags that help to the errors about a missing or wrong profile. */
 export const withProfileHelp = (errors: readonly FieldError[]): readonly FieldError[] =>
@@ -209,8 +210,9 @@ export const withProfileHelp = (errors: readonly FieldError[]): readonly FieldEr
     return { ...error, detail: `${error.detail}; ${help}` };
   });
 
+/** The plugin has its own note for a warning without unresolved fields. */
 export const findUnchecked = ({ unresolved, warnings }: ShootJudgement): Unchecked =>
-  warnings === undefined ? {} : { unresolved, warnings };
+  warnings === undefined || unresolved.length === 0 ? {} : { unresolved, warnings };
 
 export const isProfileMissing = ({ rule, params }: FieldError): boolean =>
   rule.startsWith('PROFILE-') && params['problem'] === 'missing';

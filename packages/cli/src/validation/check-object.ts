@@ -136,7 +136,10 @@ function checkShoot(
   cloudProfile: CloudProfile | undefined,
   options: JudgeShootOptions,
 ): ObjectCheck {
-  const review = reviewShoot({ old, shoot: shootAfterApply(old, object), cloudProfile }, options);
+  const review = reviewShoot(
+    { old: old ?? null, shoot: shootAfterApply(old, object), cloudProfile },
+    options,
+  );
   const warnings = review.allowed ? poolDrainWarnings(review.shoot) : [];
   const note = describeAssumedVersions(old as Shoot | undefined, listShootVersions(review.old));
   const errors = withProfileHelp(review.errors);

@@ -137,9 +137,9 @@ function matchOldObject(
     });
   }
 
-  // If the old file has only objects of other kinds, the user did not expect a match for this one.
-  const hasOnlyOtherKinds = kinds.size > 0 && !kinds.has(kind);
-  if (flags.old !== undefined && !hasOnlyOtherKinds) {
+  // A profile often comes along only for its Shoot, so the user did not expect a match for it.
+  const isCompanion = kind !== 'Shoot' && kinds.size > 0 && !kinds.has(kind);
+  if (flags.old !== undefined && !isCompanion) {
     writeLine(
       stderr,
       `warning: ${where()}: ${name}: no old object has this name and namespace, so its creation is checked`,

@@ -45,7 +45,7 @@ export interface ControllerOptions {
   /** Receives decisions and errors. */
   readonly log: Logger;
   /**
-   * Skips a node if one of its pods needs features that no other node declares. The version is the
+   * Skips a node if one of its pods needs features, and fits no other node. The version is the
    * scheduler's. Default: off, so such a pod stays pending until its node is back.
    */
   readonly holdStrandedPods?: { readonly kubernetesVersion: string } | undefined;

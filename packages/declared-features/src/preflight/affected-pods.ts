@@ -49,6 +49,9 @@ export function findAffectedPods(
   const impact: PodImpact = { refused: [], ignored: [], displaced: [], unreadable: [] };
   for (const pod of requireEach('Pod', pods)) {
     const nodeName = tryRead(() => pod.spec?.nodeName);
+    if (nodeName && plans.size === 0) {
+      throw new TypeError(`"nodes" is empty, but a pod runs on ${nodeName}: pass the nodes too`);
+    }
     const node = nodeName === undefined ? undefined : plans.get(nodeName);
     if (!node?.isChanging || isTerminal(pod)) continue;
 

@@ -59,8 +59,7 @@ export function requireChange(
 }
 
 /**
- * Returns a function that finds the change for a node name. If several changes apply to a node, the
- * last one wins.
+ * Returns a function that finds the change for a node name. Several changes for one node add up.
  *
  * @internal
  */
@@ -68,15 +67,30 @@ export function createChangeLookup(
   changes: readonly NodeChange[],
 ): (nodeName: string) => NodeChange | undefined {
   const changesByNode = new Map<string, NodeChange>();
-  let changeForAllNodes: NodeChange | undefined;
+  let changeForOtherNodes: NodeChange | undefined;
   for (const change of changes) {
-    if (change.nodes === undefined) {
-      // A change for all nodes overrides every change before it.
-      changeForAllNodes = change;
-      changesByNode.clear();
-    } else {
-      for (const name of change.nodes) changesByNode.set(name, change);
+    // Nodes with equal changes share one object, so their features are predicted only once.
+    const sums = new Map<NodeChange | undefined, NodeChange>();
+    for (const name of change.nodes ?? changesByNode.keys()) {
+      const earlier = changesByNode.get(name) ?? changeForOtherNodes;
+      const sum = sums.get(earlier) ?? addUp(earlier, change);
+      sums.set(earlier, sum);
+      changesByNode.set(name, sum);
     }
+    if (change.nodes === undefined) changeForOtherNodes = addUp(changeForOtherNodes, change);
   }
-  return (nodeName) => changesByNode.get(nodeName) ?? changeForAllNodes;
+  return (nodeName) => changesByNode.get(nodeName) ?? changeForOtherNodes;
+}
+
+/** Where both changes have a setting, the later one wins. */
+function addUp(earlier: NodeChange | undefined, later: NodeChange): NodeChange {
+  if (earlier === undefined) return later;
+  const kubeletVersion = later.kubeletVersion ?? earlier.kubeletVersion;
+  const declaredFeatures = later.declaredFeatures ?? earlier.declaredFeatures;
+  return {
+    featureGates: { ...earlier.featureGates, ...later.featureGates },
+    runtimeFeatures: { ...earlier.runtimeFeatures, ...later.runtimeFeatures },
+    ...(kubeletVersion !== undefined && { kubeletVersion }),
+    ...(declaredFeatures !== undefined && { declaredFeatures }),
+  };
 }

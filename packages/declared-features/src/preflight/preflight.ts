@@ -18,7 +18,7 @@ export interface PreflightInput<N = Node, P = Pod> {
   readonly nodes: Iterable<N>;
   /** All pods; those without a node, and those that have ended, are ignored. */
   readonly pods: Iterable<P>;
-  /** One or more changes. If several apply to a node, the last one wins. */
+  /** One or more changes. Those for one node add up, and a later setting wins. */
   readonly change: NodeChange | readonly NodeChange[];
   /**
    * Determines what the scheduler requires. Default: the newest kubelet version among the nodes and

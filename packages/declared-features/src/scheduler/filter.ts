@@ -81,9 +81,10 @@ function filterByFeatures(
 }
 
 /**
- * Returns the nodes that pass PreFilter and Filter. All nodes pass if nothing is required, or if
- * the plugin is off, as it is by default before Kubernetes 1.36. For repeated queries, use
- * `createNodeFeatureIndex`.
+ * Returns the nodes that declare what a pod needs, as the plugin's PreFilter and Filter do.
+ * Selectors, taints and capacity belong to the scheduler's other plugins. All nodes pass if nothing
+ * is required, or if the plugin is off, as it is by default before Kubernetes 1.36. For repeated
+ * queries, use `createNodeFeatureIndex`.
  *
  * ```ts
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);

@@ -33,4 +33,24 @@ describe('several changes for one node', () => {
     const { changes } = preflight({ nodes, pods: [], change });
     expect(changes[0]).toEqual({ node: 'n', gained: [gained], lost: [] });
   });
+
+  const gate = 'RestartAllContainersOnContainerExits';
+  const gateOff = { featureGates: { [gate]: false } };
+  const patchUpdate = { kubeletVersion: '1.37.1' };
+  it.each([
+    [[gateOff, patchUpdate]],
+    [[gateOff, { nodes: ['n'], ...patchUpdate }]],
+    [[{ nodes: ['n'], ...gateOff }, patchUpdate]],
+  ])('a later change keeps the settings that it omits: %j', (change) => {
+    const { changes } = preflight({ nodes: [node('n', [gate], '1.37.0')], pods: [], change });
+    expect(changes[0]?.lost).toEqual([gate]);
+  });
+});
+
+it.each([
+  ['pods without nodes', { nodes: [], change: {} }, '"nodes" is empty'],
+  ['gates that are a promise', { change: { featureGates: Promise.resolve({}) } }, 'as an object'],
+])('preflight gives no all-clear for %s', (_, mistake, message) => {
+  const cluster = { nodes: [node('n', [], '1.37.0')], pods: [{ spec: { nodeName: 'n' } }] };
+  expect(() => preflight({ ...cluster, ...mistake } as never)).toThrow(message);
 });

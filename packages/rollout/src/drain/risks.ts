@@ -406,7 +406,7 @@ function checkFeatures(pod: Pod, facts: DrainFacts): PodRisk | undefined {
   return {
     kind: 'MISSING_FEATURES',
     effect: 'disrupts',
-    detail: `needs ${features.join(' and ')}, which no other available node declares`,
+    detail: `needs ${features.join(' and ')}, which no other node that it may run on declares`,
     help: 'first update or add another node that declares what it needs',
   };
 }

@@ -87,7 +87,7 @@ export function readList<Kind extends keyof Kinds>(
 }
 
 /** A promise, a string or a Kubernetes list would otherwise be taken for an empty list. */
-export function requireArray(input: unknown, name: string): void {
+function requireArray(input: unknown, name: string): void {
   if (Array.isArray(input)) return;
   throw new TypeError(`"${name}" must be ${kindProblem(input, 'array') ?? 'an array'}`);
 }

@@ -109,7 +109,7 @@ function describeIgnoredKey({ key, why }: IgnoredKey): PolicyWarning {
 
 /**
  * Warns that `drainDespiteImpossibleBudgets` deletes pods, which its name does not say. The text is
- * short, because an API server shows only 120 characters of a warning.
+ * short, because an API server may cut a long warning.
  */
 function deletionWarnings(policy: PoolPolicy): readonly PolicyWarning[] {
   if (policy.onDrainTimeout !== undefined || policy.drainPodSelector === 'none') return [];

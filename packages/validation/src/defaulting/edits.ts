@@ -125,9 +125,15 @@ const assignedSpecPaths: readonly (readonly string[])[] = [
  * ```ts
  * await client.replace(resources.shoots, asUpdateOf(stored, manifest), { dryRun: true });
  * ```
+ * @throws TypeError if an argument is no Shoot, or the two have different names.
  */
 export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot {
   for (const shoot of [stored, manifest]) requireKind(shoot, 'Shoot');
+  const [storedName, name] = [stored, manifest].map((shoot) => shoot.metadata?.name);
+  if (storedName && name && storedName !== name) {
+    throw new TypeError(`asUpdateOf: the manifest is for the Shoot ${name}, not ${storedName}`);
+  }
+
   let spec = memberAt(manifest, 'spec');
   for (const path of assignedSpecPaths) {
     const value = memberAt(stored, 'spec', ...path);

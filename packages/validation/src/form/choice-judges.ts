@@ -40,7 +40,7 @@ import { toChoiceReason, type ChoiceReason } from './reasons.js';
 import type { VersionField } from './version-fields.js';
 
 /** The options of `judgeShoot` that apply to a form. */
-export type ChoiceOptions = Pick<
+type ChoiceOptions = Pick<
   JudgeShootOptions<ShootRule>,
   'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'
 >;

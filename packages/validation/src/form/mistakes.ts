@@ -49,8 +49,7 @@ export function selectStoredShoot(
   shoot: ShootView,
 ): ShootView | undefined {
   if (request.operation === 'CREATE') return undefined;
-  if (hasBeenStored(shoot)) return shoot;
-  if (request.operation === undefined) {
+  if (request.operation === undefined && !hasBeenStored(shoot)) {
     throw new TypeError(
       'versionChoices: cannot tell whether "shoot" is stored or a draft: pass operation: "CREATE" for a new Shoot, operation: "UPDATE" for a stored one, or the stored Shoot as "old"',
     );

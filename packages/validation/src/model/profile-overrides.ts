@@ -6,7 +6,7 @@ import {
   type Input,
   type NamespacedCloudProfile,
 } from '@gardener-inplace/api';
-import { requireKind } from '@gardener-inplace/api/internal';
+import { markAsMerged, requireKind } from '@gardener-inplace/api/internal';
 import { runRules } from '../rule.js';
 import { namedParent } from '../rules/shoot/named-profile.js';
 import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from './input.js';
@@ -15,9 +15,10 @@ import { parseInstant } from './versions.js';
 
 /**
  * Merges a NamespacedCloudProfile into its parent: expiration dates, life cycles, images, machine
- * types, volume types and limits. The result has the metadata of the NamespacedCloudProfile.
- * `providerConfig`, which provider extensions merge, is the parent's. The image flavors in the
- * project's own `providerConfig` are copied to its image versions.
+ * types, volume types and limits. The result has the metadata of the NamespacedCloudProfile, and
+ * an annotation that tells it from a CloudProfile of that name. `providerConfig`, which provider
+ * extensions merge, is the parent's. The image flavors in the project's own `providerConfig` are
+ * copied to its image versions.
  *
  * ```ts
  * judgeShoot({ shoot, cloudProfile: mergeCloudProfile(parent, namespaced) }, { now });
@@ -48,12 +49,10 @@ export function applyOverrides(parent: unknown, namespaced: unknown): CloudProfi
     if (override !== undefined) spec[field] = merge(memberAt(inherited, field), override);
   }
 
-  // The member `namespace`, even an empty one, tells the result from a CloudProfile of that name.
-  const metadata = membersOf(memberAt(namespaced, 'metadata'));
   return toPlain<CloudProfile>({
     apiVersion: 'core.gardener.cloud/v1beta1',
     kind: 'CloudProfile',
-    metadata: { ...metadata, namespace: textOf(metadata['namespace']) ?? '' },
+    metadata: markAsMerged(membersOf(memberAt(namespaced, 'metadata'))),
     spec,
   });
 }

@@ -1,6 +1,7 @@
 // A caller's own mistakes in the arguments of a validator. Each throws a TypeError, because going
 // on could allow a forbidden change. Mistakes in the objects are errors of the verdict instead.
 import {
+  kindProblem,
   nearMisses,
   requireKind,
   requireKnownKeys,
@@ -49,6 +50,9 @@ export function requireKnownOptions(
       'the option "rules" must be a list of rules: pass [{ id, sentence, check }]',
     );
   }
+  // A rule may have members of its own, so only near misses count.
+  const [misspelt] = rules.flatMap((rule) => nearMisses(rule, ['appliesToMaintenance'], 'key'));
+  if (misspelt !== undefined) throw new TypeError(misspelt);
 }
 
 const choicesByOption: readonly (readonly [keyof Options, readonly unknown[]])[] = [
@@ -68,7 +72,7 @@ function requireChoice(name: string, value: unknown, choices: readonly unknown[]
 
 /** Gardener has many gates, and a caller may pass them all. Only one matters here. */
 function requireValidGates(gates: unknown): void {
-  if (!isMembers(gates) || Symbol.iterator in gates) {
+  if (!isMembers(gates) || kindProblem(gates, 'set of gates') !== undefined) {
     throw new TypeError('the option "featureGates" must look like { InPlaceNodeUpdates: true }');
   }
   const [misspelt] = nearMisses(gates, ['InPlaceNodeUpdates'], 'feature gate');

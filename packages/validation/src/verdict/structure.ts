@@ -5,8 +5,8 @@ import { sameContent } from '@gardener-inplace/api/internal';
 import { entriesOf, memberAt } from '../model/input.js';
 import type { FieldError } from '../rule.js';
 import { checkStoredShoot } from '../rules/kinds.js';
-import { toStructureErrors } from '../rules/structure.js';
-import type { JudgeShootOptions, ShootObjects } from './request.js';
+import { kindError, toStructureErrors } from '../rules/structure.js';
+import type { JudgeShootOptions, ShootObjects, ShootRequest } from './request.js';
 
 /** Checks the Shoot against its schema. The stored Shoot only has to be the same Shoot. */
 export function checkRequestStructure(
@@ -17,6 +17,13 @@ export function checkRequestStructure(
   const problems =
     unknownFields === 'error' ? findNewProblems(objects) : checkShoot(shoot, 'ignore');
   return [...toStructureErrors('Shoot', shoot, problems), ...checkStoredShoot(objects)];
+}
+
+/** An edited copy of a stored Shoot is no creation. If its `old` is undefined, a lookup has failed. */
+export function checkLookup(request: ShootRequest): readonly FieldError[] {
+  const isCopy = Boolean(memberAt(request.shoot, 'metadata', 'resourceVersion'));
+  if (!isCopy || !('old' in request) || request.old !== undefined) return [];
+  return [kindError('old', 'the stored Shoot, not undefined: for a new Shoot, leave the key out')];
 }
 
 /**

@@ -62,6 +62,15 @@ describe('a Shoot without "old" and "operation"', () => {
     expect(() => ask(part)).toThrow('pass operation: "CREATE"');
   });
 
+  it('does not stand in for an `old` that is still loading, even if it has a uid', () => {
+    const request = {
+      old: undefined,
+      shoot: { ...shoot(), metadata: { uid: '1' } },
+      cloudProfile: profile,
+    };
+    expect(versionChoices(request, options).problem?.code).toBe('SHOOT_UNREADABLE');
+  });
+
   it('gives a problem while it loads', () => {
     const { problem } = versionChoices({ shoot: undefined, cloudProfile: profile }, options);
     expect(problem?.code).toBe('SHOOT_UNREADABLE');

@@ -40,10 +40,16 @@ describe('a recording is settled', () => {
 });
 
 describe('without knowing who wrote, the verdicts find', () => {
-  const node = (revision: number, name: string, annotations: object, spec = {}): StoredChange => ({
+  const node = (
+    revision: number,
+    name: string,
+    annotations: object,
+    spec = {},
+    pool = 'workers',
+  ): StoredChange => ({
     ...change('MODIFIED', name, revision),
     object: {
-      metadata: { name, labels: { [marks.pool]: 'workers' }, annotations },
+      metadata: { name, labels: { [marks.pool]: pool }, annotations },
       spec,
     } as StoredChange['object'],
   });
@@ -55,7 +61,7 @@ describe('without knowing who wrote, the verdicts find', () => {
     ['Availability', names.map((name, index) => node(index, name, claim))],
     ['Order', [node(1, 'n0', claim, { unschedulable: true }), node(2, 'n0', claim)]],
   ])('a violation of %s that was over by the end', async (invariant, history) => {
-    const changes = [...history, ...released];
+    const changes = [...history, ...released, node(200, 'g0', {}, {}, 'gpu')];
     const recording = {
       changes: () => changes,
       settled: () => Promise.resolve(changes),

@@ -75,7 +75,7 @@ function readLeasedPools({
   return { leased, unreadable };
 }
 
-export const isLeaseOfPool = ({ metadata }: Lease): boolean =>
+const isLeaseOfPool = ({ metadata }: Lease): boolean =>
   metadata?.labels?.[marks.nodesPool] !== undefined;
 
 const byName = (a: InPlacePool | Lease, b: InPlacePool | Lease): number =>

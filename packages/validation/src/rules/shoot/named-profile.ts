@@ -1,5 +1,6 @@
 // Decides whether a profile can be used for a Shoot: it must be there, and be the one that the
 // Shoot names.
+import { mergedAnnotation } from '@gardener-inplace/api/internal';
 import { entriesOf, memberAt, textOf } from '../../model/input.js';
 import { fieldPath, invalid, required, type Rule } from '../../rule.js';
 
@@ -10,7 +11,7 @@ interface ShootWithProfile {
 }
 
 /** Which profile is meant. An empty name or namespace is unknown, and matches any other. */
-interface ProfileIdentity {
+export interface ProfileIdentity {
   readonly kind: 'CloudProfile' | 'NamespacedCloudProfile';
   readonly name: string;
   readonly namespace: string;
@@ -33,7 +34,7 @@ export const namedProfile: Rule<ShootWithProfile> = {
   check: ({ shoot, cloudProfile }) => {
     const path = fieldPath('spec', 'cloudProfile');
     const named = identityNamedBy(shoot);
-    const given = identityOf(cloudProfile);
+    const given = identityOf(cloudProfile, named);
     const describe = (problem: string) => ({ problem, named: title(named), given: title(given) });
 
     if (cloudProfile === undefined) {
@@ -61,7 +62,7 @@ export const namedParent: Rule<{ readonly profile: unknown; readonly parent: unk
     if (memberAt(parent, 'spec') === undefined) {
       return [required(path, undefined, { problem: 'missing', named: title(named) })];
     }
-    const given = identityOf(parent);
+    const given = identityOf(parent, named);
     if (isSameProfile(named, given)) return [];
     return [invalid(path, name, { problem: 'other', named: title(named), given: title(given) })];
   },
@@ -78,16 +79,16 @@ export function identityNamedBy(shoot: unknown): ProfileIdentity {
   return { kind: 'NamespacedCloudProfile', name: name ?? '', namespace };
 }
 
-/**
- * A NamespacedCloudProfile that is merged with its parent has the kind `CloudProfile`. It keeps its
- * `metadata.namespace`, which is empty if its manifest had none.
- */
-function identityOf(profile: unknown): ProfileIdentity {
-  const name = textOf(memberAt(profile, 'metadata', 'name')) ?? '';
-  const namespace = textOf(memberAt(profile, 'metadata', 'namespace'));
-  return namespace === undefined
-    ? { kind: 'CloudProfile', name, namespace: '' }
-    : { kind: 'NamespacedCloudProfile', name, namespace };
+/** A profile with a namespace but without our annotation may be either kind, so `named` decides. */
+function identityOf(profile: unknown, named: ProfileIdentity): ProfileIdentity {
+  const metadata = memberAt(profile, 'metadata');
+  const name = textOf(memberAt(metadata, 'name')) ?? '';
+  const namespace = textOf(memberAt(metadata, 'namespace')) ?? '';
+  const isMerged = memberAt(metadata, 'annotations', mergedAnnotation) !== undefined;
+  const mayBeMerged = namespace !== '' && named.kind === 'NamespacedCloudProfile';
+  return isMerged || mayBeMerged
+    ? { kind: 'NamespacedCloudProfile', name, namespace }
+    : { kind: 'CloudProfile', name, namespace: '' };
 }
 
 function isSameProfile(named: ProfileIdentity, given: ProfileIdentity): boolean {

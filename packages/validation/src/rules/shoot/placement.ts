@@ -17,6 +17,7 @@ import {
   type Rule,
 } from '../../rule.js';
 import { collect, type Findings } from '../field-checks.js';
+import { identityNamedBy, type ProfileIdentity } from './named-profile.js';
 import { volumeTypeOf, volumeTypesIn } from './offered-hardware.js';
 
 /**
@@ -201,14 +202,14 @@ export const profileSwitch: Rule<AdmissionContext> = {
       'profile {to} does not offer {lost}; move the Shoot to what it offers before you switch',
   },
   check: (admission) => {
-    const from = readProfileReference(admission.old);
-    const to = readProfileReference(admission.shoot);
+    const from = identityNamedBy(admission.old?.object);
+    const to = identityNamedBy(admission.shoot.object);
     if (!from.name || !to.name) return [];
-    if (from.name === to.name && from.isNamespaced === to.isNamespaced) return [];
+    if (from.name === to.name && from.kind === to.kind) return [];
 
     const path = fieldPath('spec', 'cloudProfile');
     const params = { from: from.name, to: to.name };
-    if (!from.isNamespaced && !to.isNamespaced) {
+    if (from.kind === 'CloudProfile' && to.kind === 'CloudProfile') {
       return [forbidden(path, to.name, { ...params, problem: 'unrelated' })];
     }
     const lost = listLostInSwitch(admission, from);
@@ -218,22 +219,8 @@ export const profileSwitch: Rule<AdmissionContext> = {
   },
 };
 
-/** The CloudProfile or NamespacedCloudProfile that a Shoot uses. */
-interface ProfileReference {
-  readonly name: string | undefined;
-  readonly isNamespaced: boolean;
-}
-
-/** Reads `spec.cloudProfile`, or else the older field `spec.cloudProfileName`. */
-export const readProfileReference = (shoot: ShootView | undefined): ProfileReference => ({
-  name: textOf(
-    memberAt(shoot?.spec, 'cloudProfile', 'name') ?? memberAt(shoot?.spec, 'cloudProfileName'),
-  ),
-  isNamespaced: memberAt(shoot?.spec, 'cloudProfile', 'kind') === 'NamespacedCloudProfile',
-});
-
 /** Lists what the Shoot uses and the new profile does not offer, in words for the message. */
-function listLostInSwitch(admission: AdmissionContext, oldProfile: ProfileReference): string[] {
+function listLostInSwitch(admission: AdmissionContext, oldProfile: ProfileIdentity): string[] {
   const { shoot, pools, machineTypes, cloudProfile, settings } = admission;
   const isUnavailable = (offer: Expirable): boolean =>
     classifyVersion(offer, settings.now) === 'unavailable';
@@ -247,7 +234,7 @@ function listLostInSwitch(admission: AdmissionContext, oldProfile: ProfileRefere
   }
 
   // Only a NamespacedCloudProfile adds images, so only a switch away from one can lose an image.
-  const canLoseImages = oldProfile.isNamespaced && !isUnmanaged(shoot);
+  const canLoseImages = oldProfile.kind === 'NamespacedCloudProfile' && !isUnmanaged(shoot);
   const volumeTypes = volumeTypesIn(admission);
   for (const { pool, offer, machineType } of pools) {
     const isImageLost = offer ? isUnavailable(offer) : canLoseImages;
