@@ -13,7 +13,7 @@ const profile: CloudProfile = {
         name: 'os',
         versions: [
           { version: '1.0.0', expirationDate: '2020-01-01T00:00:00Z' },
-          { version: '2.0.0' },
+          { version: '2.0.0', inPlaceUpdates: { supported: true, minVersionForUpdate: '2.0.0' } },
         ],
       },
     ],
@@ -66,8 +66,12 @@ describe('shootHandler', () => {
     ['drops its image version', '2.0.0', undefined, false],
     ['sets an image version that was open', undefined, '2.0.0', false],
   ])('on a plain CRD, judges a pool that %s', (_, from, to, allowed) => {
-    const oldObject = creation(from as string).object;
-    const update = { ...creation(to as string, { maximum: 3 }), operation: 'UPDATE' } as const;
+    const inPlace = { updateStrategy: 'AutoInPlaceUpdate', maxSurge: 0 };
+    const oldObject = creation(from as string, inPlace).object;
+    const update = {
+      ...creation(to as string, { ...inPlace, maximum: 3 }),
+      operation: 'UPDATE',
+    } as const;
     expect(handler({ ...update, oldObject })).toMatchObject({ allowed });
   });
 
@@ -151,7 +155,11 @@ describe.each([
   ['a profile of another name', { ...cloudProfile, metadata: { name: 'staging' } }],
   [
     'a namespaced profile of that name',
-    { ...cloudProfile, metadata: { name: 'metal', namespace: 'garden-dev' } },
+    {
+      kind: 'NamespacedCloudProfile',
+      metadata: { name: 'metal', namespace: 'garden-dev' },
+      status: { cloudProfileSpec: cloudProfile.spec },
+    } as never,
   ],
 ])('shootHandler with %s', (_, found) => {
   const handler = shootHandler({ cloudProfileOf: () => found, featureGates });

@@ -49,6 +49,9 @@ export async function printMatchingNodes(call: Call, file: string): Promise<numb
     features: shortfall.missing,
     nodes: [...shortfall].map(nameOf),
   }));
+  // The index knows only the features, and would count the excluded nodes as available.
+  const summary =
+    excluded.length > 0 ? `${fitting.length}/${nodes.length} nodes are available.` : message;
   const placement: Placement = {
     kubernetesVersion: version,
     required,
@@ -59,7 +62,7 @@ export async function printMatchingNodes(call: Call, file: string): Promise<numb
 
   print(call, {
     data: placement,
-    blocks: () => [placementLines(placement, message)],
+    blocks: () => [placementLines(placement, summary)],
     names: fitting.map((name) => `node/${name}`),
   });
   return pods.every((pod) => declaring.some((node) => mayRunOn(pod, node, file))) ? 0 : 1;

@@ -130,7 +130,7 @@ describe('features', () => {
     [
       'nodeSelector: {pool: gpu}',
       0,
-      'can run on: gpu\nruled out by a node selector, affinity or taint: a, c\n',
+      '1/6 nodes are available.\ncan run on: gpu\nruled out by a node selector, affinity or taint: a, c\n',
     ],
     [
       'nodeSelector: {pool: none}',

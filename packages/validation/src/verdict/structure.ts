@@ -19,7 +19,7 @@ export function checkRequestStructure(
   return [...toStructureErrors('Shoot', shoot, problems), ...checkStoredShoot(objects)];
 }
 
-/** An edited copy of a stored Shoot is no creation. If its `old` is undefined, a lookup has failed. */
+/** If `old` is undefined beside a copy of a stored Shoot, the caller's lookup has failed. */
 export function checkLookup(request: ShootRequest): readonly FieldError[] {
   const isCopy = Boolean(memberAt(request.shoot, 'metadata', 'resourceVersion'));
   if (!isCopy || !('old' in request) || request.old !== undefined) return [];
