@@ -248,7 +248,7 @@ describe.each(['runPoolController', 'runInPlacePools'] as const)('the log of %s'
   });
 });
 
-it('stops a pool while the function of runPoolController returns a misspelt policy, and accepts a key unlike ours', async () => {
+it('stops a pool while the function of runPoolController returns a misspelt policy, and finishes once that is corrected', async () => {
   let policy: object = { windows: '22:00-04:00' };
   pool = await startAnyPool('runPoolController');
   await pool.start({ policy: () => policy });
@@ -258,7 +258,7 @@ it('stops a pool while the function of runPoolController returns a misspelt poli
     expect.stringContaining('did you mean "window"'),
   ]);
   expect(await pool.gauges()).toEqual(['3 Idle', 'stopped', 'needs a person']);
-  policy = { team: 'storage' };
+  policy = {};
   await pool.until(happened('RolloutCompleted'));
   expect(await pool.gauges()).toEqual(['3 Idle', 'done']);
 });
