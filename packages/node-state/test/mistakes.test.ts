@@ -23,7 +23,7 @@ it.each<[string, (word: never) => unknown, right: string, wrong: string]>([
     'an option of orderOf',
     (key) => orderOf(idle, { now, bootID: 'b', [key]: 'c' }),
     'checksum',
-    'hash',
+    'checkSum',
   ],
 ])('%s that does not exist is a TypeError', (_, call, right, wrong) => {
   expect(() => call(right as never)).not.toThrow();

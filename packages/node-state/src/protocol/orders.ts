@@ -1,7 +1,12 @@
 // The rules that every agent follows: whether it may start, how it records its attempt, and whether
 // its result still counts.
 import type { Node } from '@gardener-inplace/api';
-import { requireKnownKeys, requireOptions, requireTimestamp } from '@gardener-inplace/api/internal';
+import {
+  refuseMisspeltOptions,
+  requireKnownKeys,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api/internal';
 import { attemptPatch, isUnclaimed, type Outcome, resultPatch } from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import { claimId } from '../node/marks.js';
@@ -63,7 +68,8 @@ interface OrderOptions {
  */
 export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   requireOptions('orderOf', options, ['now', 'bootID']);
-  requireKnownKeys(options, ['now', 'bootID', 'checksum', 'digits'], 'option');
+  // An agent may pass all that it knows of its host.
+  refuseMisspeltOptions('orderOf', options, ['now', 'bootID', 'checksum', 'digits']);
   const { bootID, checksum, digits = '' } = options;
   if (typeof bootID !== 'string' || bootID === '') {
     throw new TypeError('orderOf: "bootID" must be a non-empty string.');
