@@ -1,8 +1,8 @@
 // Defines and runs a user's own Shoot rules. Such a rule gets the context of the built-in rules,
 // but with the Shoot's API types instead of `unknown`, and with the user who writes.
 import type { Shoot, ShootWorker } from '@gardener-inplace/api';
-import type { ShootUpdate } from './model/shoot-update.js';
-import type { Pool, ShootView } from './model/shoot.js';
+import { buildShootUpdate, type ShootUpdate } from './model/shoot-update.js';
+import { indexByName, type Pool, type ShootView } from './model/shoot.js';
 import { type FieldError, type Runnable, runRules } from './rule.js';
 
 /** The user who sends a request, as an AdmissionReview names it. */
@@ -13,7 +13,7 @@ export interface UserInfo {
   readonly groups?: readonly string[] | undefined;
 }
 
-interface TypedPool extends Pool {
+interface TypedPool extends Pool, Omit<ShootWorker, keyof Pool> {
   readonly worker: Pool['worker'] & ShootWorker;
 }
 
@@ -72,5 +72,14 @@ export function runCustomRules(
     ? rules.filter(({ appliesToMaintenance }) => appliesToMaintenance)
     : rules;
   if (applying.length === 0) return [];
-  return runRules(applying, { ...change, userInfo } as TypedUpdate, change.settings.strict);
+
+  const { old, shoot, settings } = change;
+  const update = buildShootUpdate(withWorkerFields(old), withWorkerFields(shoot), settings);
+  return runRules(applying, { ...update, userInfo } as TypedUpdate, settings.strict);
+}
+
+/** A rule that read `pool.maximum` as undefined would never find anything to refuse. */
+function withWorkerFields(shoot: ShootView): ShootView {
+  const pools = shoot.pools.map((pool) => ({ ...pool.worker, ...pool }));
+  return { ...shoot, pools, poolsByName: indexByName(pools) };
 }

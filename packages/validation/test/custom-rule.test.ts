@@ -15,7 +15,7 @@ const smallPools: ShootRule = {
   check: ({ shoot, old }) =>
     shoot.spec.kubernetes.version.startsWith('1.36') && old.spec === undefined
       ? shoot.pools
-          .filter(({ worker }) => (worker.maximum ?? 0) > 20)
+          .filter(({ maximum = 0, worker }) => maximum > 20 && worker.maximum === maximum)
           .map(({ path }) => forbidden(path.child('maximum')))
       : [],
 };
