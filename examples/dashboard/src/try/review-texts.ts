@@ -181,7 +181,7 @@ export function reviewTexts(
   const cloudProfile = profile.value;
   const { old, notes } = selectStoredShoot(changed.value, current.value);
   const review = reviewShoot(
-    { shoot: changed.value, old, cloudProfile },
+    { shoot: changed.value, old: old ?? null, cloudProfile },
     { now, featureGates: { InPlaceNodeUpdates: true } },
   );
   // A misspelt field reads as absent, so an impact would mislead.

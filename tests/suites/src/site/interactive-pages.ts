@@ -57,6 +57,7 @@ export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void
 
   await paste(page, 'Changed Shoot', own('shoot.yaml').replace('name: own', 'name: other'));
   expect(await panel('Verdict')).toMatch(/Not checked.*uses CloudProfile other/s);
+  await paste(page, 'Changed Shoot', own('shoot.yaml').replace('1.35.4', '1.36.2'));
 
   const versions = Array.from(
     { length: 100 },
