@@ -123,11 +123,11 @@ describe('the profile of a Shoot', () => {
   });
   const merged = mergeCloudProfile(metal, namespaced({}) as never);
   function problemOf(kind: string, profile: unknown, options = {}) {
-    const [stored, changed] = [old, step].map((each) => ({
+    const naming = (each: typeof old) => ({
       metadata: { namespace: 'garden-dev' },
       spec: { ...each.spec, cloudProfile: { kind, name: 'metal' } },
-    }));
-    const request = { old: stored, shoot: changed, cloudProfile: profile };
+    });
+    const request = { old: naming(old), shoot: naming(step), cloudProfile: profile };
     return judgeShoot(request, { now, ...options }).errors[0]?.params['problem'];
   }
 
@@ -202,13 +202,13 @@ it.each([
     { version: '1.1.0', inPlaceUpdates },
     { version: '1.2.0', inPlaceUpdates, classification: 'preview' },
   ]);
-  const [stored, changed] = [version, '1.2.0'].map((each) =>
+  const shootOn = (each: string | undefined) =>
     withPool({
       updateStrategy: 'AutoInPlaceUpdate',
       ...machine({ image: { name: 'gardenlinux', version: each } }),
-    }),
-  );
-  const verdict = judgeShoot({ old: stored, shoot: changed, cloudProfile: profile }, { now });
+    });
+  const request = { old: shootOn(version), shoot: shootOn('1.2.0'), cloudProfile: profile };
+  const verdict = judgeShoot(request, { now });
   expect([verdict.errors, verdict.warnings]).toEqual([[], warnings]);
 });
 

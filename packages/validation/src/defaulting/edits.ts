@@ -129,7 +129,8 @@ const assignedSpecPaths: readonly (readonly string[])[] = [
  */
 export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot {
   for (const shoot of [stored, manifest]) requireKind(shoot, 'Shoot');
-  const [storedName, name] = [stored, manifest].map((shoot) => memberAt(shoot, 'metadata', 'name'));
+  const storedName = memberAt(stored, 'metadata', 'name');
+  const name = memberAt(manifest, 'metadata', 'name');
   if (typeof storedName === 'string' && typeof name === 'string' && name && storedName !== name) {
     throw new TypeError(`asUpdateOf: the manifest is for the Shoot ${name}, not ${storedName}`);
   }
