@@ -8,7 +8,7 @@
  *   {@link validateNamespacedCloudProfile}, {@link validateMachineDeployment},
  *   {@link reviewInPlacePool}
  * - Plan updates: {@link planUpdatePath}, {@link nextMaintenance}
- * - Prepare the input: {@link asUpdateOf}, {@link mergeCloudProfile}
+ * - Prepare the input: {@link findCloudProfile}, {@link asUpdateOf}
  * - Report errors: {@link toStatus}
  * - Write rules of your own: {@link forbidden}
  *
@@ -69,6 +69,8 @@ export {
 
 // Prepare the input
 export { asUpdateOf } from './defaulting/edits.js';
+export { findCloudProfile } from './find-profile.js';
+export type { ProfileReference } from './rules/shoot/named-profile.js';
 export { mergeCloudProfile } from './model/profile-overrides.js';
 
 // Report errors

@@ -9,5 +9,6 @@ export { type RuleDescription, ruleDescriptions } from './rules/all-rules.js';
 export { profileErrors } from './rules/kinds.js';
 export { pendingLockRules } from './rules/shoot-rules.js';
 export { knownFeatures } from './rules/shoot/kubernetes-minors.js';
+export { profileNamedBy } from './rules/shoot/named-profile.js';
 export { requireKnownOptions } from './verdict/mistakes.js';
 export { runAdmissionRules, runCreateRules, runUpdateRules } from './verdict/single-steps.js';

@@ -1,6 +1,6 @@
 // Checks the arguments of this package's functions before any rule runs: a Shoot must be a Shoot,
 // and a profile must be usable for that Shoot.
-import { kindProblem, offeredProfile } from '@gardener-inplace/api/internal';
+import { kindProblem, mergedAnnotation, offeredProfile } from '@gardener-inplace/api/internal';
 import { memberAt, textOf } from '../model/input.js';
 import { type FieldError, runRules } from '../rule.js';
 import { namedProfile } from './shoot/named-profile.js';
@@ -39,6 +39,13 @@ export function readProfile(argument: unknown): ProfileReading {
       ? [kindError('cloudProfile', expectedMergedProfile)]
       : checkKinds('CloudProfile', { cloudProfile }),
   };
+}
+
+/** Whether a profile is a project's own, merged with its parent or not. */
+export function isNamespacedProfile(profile: unknown): boolean {
+  const offered = offeredProfile(profile);
+  const isMerged = memberAt(offered, 'metadata', 'annotations', mergedAnnotation) !== undefined;
+  return isMerged || memberAt(offered, 'kind') === 'NamespacedCloudProfile';
 }
 
 /** Says why a profile cannot be used for this Shoot: it is missing, unreadable or another one. */

@@ -4,7 +4,7 @@ import { memberAt } from '../model/input.js';
 import { semanticallyEqual } from '../model/semantic-equality.js';
 import type { PoolPair, ShootUpdate } from '../model/shoot-update.js';
 import type { Pool } from '../model/shoot.js';
-import { identityNamedBy } from '../rules/shoot/named-profile.js';
+import { profileNamedBy } from '../rules/shoot/named-profile.js';
 
 const specFields = ['region', 'provider.type', 'kubernetes.version'];
 
@@ -26,8 +26,8 @@ export function changedProfileFields({ old, shoot, pairs }: ShootUpdate): readon
   if (shoot.isInDeletion && !isCreation) return [];
 
   const changed = specFields.filter((field) => differsAt(field, old.spec, shoot.spec));
-  const from = identityNamedBy(old.object);
-  const to = identityNamedBy(shoot.object);
+  const from = profileNamedBy(old.object);
+  const to = profileNamedBy(shoot.object);
   if (isCreation || from.kind !== to.kind || from.name !== to.name) changed.unshift('cloudProfile');
   return [...changed.map((field) => `spec.${field}`), ...pairs.flatMap(changedPoolFields)];
 }

@@ -10,10 +10,13 @@ interface ShootWithProfile {
   readonly cloudProfile: unknown;
 }
 
-/** Which profile is meant. An empty name or namespace is unknown, and matches any other. */
-export interface ProfileIdentity {
+/** Which profile is meant. */
+export interface ProfileReference {
+  /** `CloudProfile` unless the Shoot names the other kind. */
   readonly kind: 'CloudProfile' | 'NamespacedCloudProfile';
+  /** The profile's `metadata.name`. */
   readonly name: string;
+  /** The Shoot's namespace. Empty for a CloudProfile, and if the Shoot has none. */
   readonly namespace: string;
 }
 
@@ -33,7 +36,7 @@ export const namedProfile: Rule<ShootWithProfile> = {
   },
   check: ({ shoot, cloudProfile }) => {
     const path = fieldPath('spec', 'cloudProfile');
-    const named = identityNamedBy(shoot);
+    const named = profileNamedBy(shoot);
     const given = identityOf(cloudProfile, named);
     const describe = (problem: string) => ({ problem, named: title(named), given: title(given) });
 
@@ -57,19 +60,20 @@ export const namedParent: Rule<{ readonly profile: unknown; readonly parent: unk
   },
   check: ({ profile, parent }) => {
     const path = fieldPath('spec', 'parent');
-    const name = textOf(memberAt(profile, 'spec', 'parent', 'name')) ?? '';
-    const named: ProfileIdentity = { kind: 'CloudProfile', name, namespace: '' };
+    const named = parentNamedBy(profile);
     if (memberAt(parent, 'spec') === undefined) {
       return [required(path, undefined, { problem: 'missing', named: title(named) })];
     }
     const given = identityOf(parent, named);
     if (isSameProfile(named, given)) return [];
-    return [invalid(path, name, { problem: 'other', named: title(named), given: title(given) })];
+    return [
+      invalid(path, named.name, { problem: 'other', named: title(named), given: title(given) }),
+    ];
   },
 };
 
 /** Reads `spec.cloudProfile`, or else the older field `spec.cloudProfileName`. */
-export function identityNamedBy(shoot: unknown): ProfileIdentity {
+export function profileNamedBy(shoot: unknown): ProfileReference {
   const reference = memberAt(shoot, 'spec', 'cloudProfile');
   const name = textOf(memberAt(reference, 'name') ?? memberAt(shoot, 'spec', 'cloudProfileName'));
   if (memberAt(reference, 'kind') !== 'NamespacedCloudProfile') {
@@ -79,8 +83,14 @@ export function identityNamedBy(shoot: unknown): ProfileIdentity {
   return { kind: 'NamespacedCloudProfile', name: name ?? '', namespace };
 }
 
+export const parentNamedBy = (namespacedProfile: unknown): ProfileReference => ({
+  kind: 'CloudProfile',
+  name: textOf(memberAt(namespacedProfile, 'spec', 'parent', 'name')) ?? '',
+  namespace: '',
+});
+
 /** A profile with a namespace but without our annotation may be either kind, so `named` decides. */
-function identityOf(profile: unknown, named: ProfileIdentity): ProfileIdentity {
+function identityOf(profile: unknown, named: ProfileReference): ProfileReference {
   const metadata = memberAt(profile, 'metadata');
   const name = textOf(memberAt(metadata, 'name')) ?? '';
   const namespace = textOf(memberAt(metadata, 'namespace')) ?? '';
@@ -91,7 +101,8 @@ function identityOf(profile: unknown, named: ProfileIdentity): ProfileIdentity {
     : { kind: 'CloudProfile', name, namespace: '' };
 }
 
-function isSameProfile(named: ProfileIdentity, given: ProfileIdentity): boolean {
+/** An empty name or namespace is unknown, and matches any other. */
+function isSameProfile(named: ProfileReference, given: ProfileReference): boolean {
   if (!named.name || !given.name) return true;
   if (named.name !== given.name || named.kind !== given.kind) return false;
   return !named.namespace || !given.namespace || named.namespace === given.namespace;
@@ -101,7 +112,7 @@ const listsVersions = (profile: unknown): boolean =>
   entriesOf(memberAt(profile, 'spec', 'machineImages')).length > 0 ||
   entriesOf(memberAt(profile, 'spec', 'kubernetes', 'versions')).length > 0;
 
-function title({ kind, name, namespace }: ProfileIdentity): string {
+function title({ kind, name, namespace }: ProfileReference): string {
   if (!name) return `the ${kind}`;
   return namespace ? `${kind} ${namespace}/${name}` : `${kind} ${name}`;
 }

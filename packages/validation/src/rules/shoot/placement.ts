@@ -17,7 +17,7 @@ import {
   type Rule,
 } from '../../rule.js';
 import { collect, type Findings } from '../field-checks.js';
-import { identityNamedBy, type ProfileIdentity } from './named-profile.js';
+import { profileNamedBy, type ProfileReference } from './named-profile.js';
 import { volumeTypeOf, volumeTypesIn } from './offered-hardware.js';
 
 /**
@@ -202,8 +202,8 @@ export const profileSwitch: Rule<AdmissionContext> = {
       'profile {to} does not offer {lost}; move the Shoot to what it offers before you switch',
   },
   check: (admission) => {
-    const from = identityNamedBy(admission.old?.object);
-    const to = identityNamedBy(admission.shoot.object);
+    const from = profileNamedBy(admission.old?.object);
+    const to = profileNamedBy(admission.shoot.object);
     if (!from.name || !to.name) return [];
     if (from.name === to.name && from.kind === to.kind) return [];
 
@@ -220,7 +220,7 @@ export const profileSwitch: Rule<AdmissionContext> = {
 };
 
 /** Lists what the Shoot uses and the new profile does not offer, in words for the message. */
-function listLostInSwitch(admission: AdmissionContext, oldProfile: ProfileIdentity): string[] {
+function listLostInSwitch(admission: AdmissionContext, oldProfile: ProfileReference): string[] {
   const { shoot, pools, machineTypes, cloudProfile, settings } = admission;
   const isUnavailable = (offer: Expirable): boolean =>
     classifyVersion(offer, settings.now) === 'unavailable';
