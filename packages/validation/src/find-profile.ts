@@ -1,7 +1,7 @@
 // Finds the profile that a Shoot names.
 import type { CloudProfile, Input, NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
 import { requireKind } from '@gardener-inplace/api/internal';
-import { memberAt, textOf } from './model/input.js';
+import { metadataOf } from './model/input.js';
 import { applyOverrides } from './model/profile-overrides.js';
 import { isNamespacedProfile, readProfile } from './rules/kinds.js';
 import {
@@ -67,6 +67,3 @@ export function searchList<Found>(
   const fitting = sameNamed.filter((each) => !namespace || !metadataOf(each, 'namespace'));
   return fitting.length === 1 ? fitting[0] : undefined;
 }
-
-const metadataOf = (object: unknown, field: string): string =>
-  textOf(memberAt(object, 'metadata', field)) ?? '';

@@ -7,7 +7,7 @@
  * - Check other kinds: {@link checkStructure}, {@link validateCloudProfile},
  *   {@link validateNamespacedCloudProfile}, {@link validateMachineDeployment},
  *   {@link reviewInPlacePool}
- * - Plan updates: {@link planUpdatePath}, {@link nextMaintenance}
+ * - Plan updates: {@link planUpdatePath}, {@link nextMaintenance}, {@link cloudProfileImpact}
  * - Prepare the input: {@link findCloudProfile}, {@link asUpdateOf}
  * - Report errors: {@link toStatus}
  * - Write rules of your own: {@link forbidden}
@@ -61,11 +61,17 @@ export type {
   UpdatePathRequest,
   UpdateStep,
 } from './planning/path-types.js';
-export {
-  nextMaintenance,
-  type MaintainedVersion,
-  type MaintenanceUpdate,
-} from './planning/maintenance.js';
+export { nextMaintenance, type MaintainedVersion } from './planning/maintenance.js';
+export type { MaintenanceUpdate } from './planning/maintenance-forecast.js';
+export { cloudProfileImpact } from './impact/cloud-profile-impact.js';
+export type {
+  CloudProfileChange,
+  CloudProfileImpact,
+  ForcedUpdate,
+  Outlook,
+  PoolOutlook,
+  UnansweredShoot,
+} from './impact/impact-types.js';
 
 // Prepare the input
 export { asUpdateOf } from './defaulting/edits.js';

@@ -1,13 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { CloudProfile } from '@gardener-inplace/api';
-import { readImageCatalog } from '../src/model/cloud-profile.js';
-import { machineTypesIn } from '../src/model/machine-types.js';
+import { indexProfile } from '../src/model/indexed-profile.js';
 import { readShoot } from '../src/model/shoot.js';
-import {
-  fitsPool,
-  runMaintenance,
-  type MaintenanceInput,
-} from '../src/planning/maintenance-run.js';
+import { runMaintenance, type MaintenanceInput } from '../src/planning/maintenance-run.js';
+import { fitsPool, VersionChooser } from '../src/planning/maintenance-versions.js';
 
 interface Setup {
   /** Fields of the image version 11.0.0. */
@@ -34,8 +30,7 @@ function buildInput({ offer, pool, status }: Setup): MaintenanceInput {
   const spec = { kubernetes: { version: '1.33.1' }, provider: { workers } };
   return {
     shoot: readShoot({ spec, status }, 'shipped'),
-    cloudProfile,
-    catalog: readImageCatalog(cloudProfile, { vocabulary: 'shipped' }),
+    chooser: new VersionChooser(indexProfile(cloudProfile)),
     time: Date.parse('2027-01-10T12:00:00Z'),
   };
 }
@@ -51,9 +46,10 @@ describe('whether an image version fits a pool', () => {
     { title: 'a minimum that is met', offer: reachableFrom('10.0.0'), pool: inPlace, fits: true },
     { title: 'too high a minimum', offer: reachableFrom('10.5.0'), pool: inPlace, fits: false },
   ])('is $fits with $title', ({ fits, ...setup }) => {
-    const { shoot, catalog, cloudProfile } = buildInput(setup);
+    const { shoot, chooser } = buildInput(setup);
+    const { catalog, machineTypes } = chooser.profile;
     const offer = catalog.versions.find(({ version }) => version === '11.0.0')!;
-    expect(fitsPool(offer, shoot.pools[0]!, machineTypesIn(cloudProfile))).toBe(fits);
+    expect(fitsPool(offer, shoot.pools[0]!, machineTypes)).toBe(fits);
   });
 });
 

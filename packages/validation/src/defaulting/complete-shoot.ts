@@ -124,7 +124,7 @@ function runMutatingPlugins(shoot: unknown, sources: CompletionInputs): Required
  * Makes the server's last changes before validation. For example, a client can neither set the
  * status nor undo a deletion. Gardener: `PrepareForCreate`, `PrepareForUpdate`.
  */
-function prepareForStorage(sent: unknown, old: unknown): unknown {
+export function prepareForStorage(sent: unknown, old: unknown): unknown {
   const shoot = withValueAt(sent, ['status'], memberAt(old, 'status'));
   if (old === undefined) return withProfileReference(shoot, old);
 

@@ -94,6 +94,10 @@ export function textOf(value: unknown): string | undefined {
   return typeof text === 'string' ? text : undefined;
 }
 
+/** A field of an object's metadata, such as its name; empty if that is not a string. */
+export const metadataOf = (object: unknown, field: string): string =>
+  textOf(memberAt(object, 'metadata', field)) ?? '';
+
 /** The strings in a list. */
 export const textsOf = (value: unknown): readonly string[] =>
   entriesOf(value).filter((entry) => typeof entry === 'string');

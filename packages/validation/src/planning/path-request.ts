@@ -2,12 +2,13 @@
 // required, and throws a TypeError for a caller's mistake.
 import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
 import { requireKnownKeys, requireTime } from '@gardener-inplace/api/internal';
-import { readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
+import type { ImageCatalog } from '../model/cloud-profile.js';
+import { indexProfile, type IndexedProfile } from '../model/indexed-profile.js';
 import { isMembers, membersOf, resolveSettings, type Settings } from '../model/input.js';
 import type { FieldError } from '../rule.js';
 import { checkKinds, profileErrors, readProfile } from '../rules/kinds.js';
 import { createPoolWithoutShoot, type PathPools } from './path-pools.js';
-import { createShootPools } from './path-shoot-pools.js';
+import { selectShootPools } from './path-shoot-pools.js';
 import type { PlanUpdatePathOptions, PoolVersions } from './path-types.js';
 
 /** The caller's options, and what has been read from them. */
@@ -15,8 +16,7 @@ interface ParsedRequest {
   readonly options: Partial<Input<PlanUpdatePathOptions>>;
   readonly settings: Settings;
   readonly now: Date;
-  readonly cloudProfile: unknown;
-  readonly catalog: ImageCatalog;
+  readonly profile: IndexedProfile;
   /** The current versions that the caller has stated. A Shoot supplies the missing ones. */
   readonly current: Partial<PoolVersions>;
   /** Has at least one of the two versions. */
@@ -40,7 +40,8 @@ export function readPathRequest(request: Input<PlanUpdatePathOptions>): ParsedRe
   const options: ParsedRequest['options'] = request ?? {};
   const shoot = options.shoot || undefined;
   const { cloudProfile } = readProfile(options.cloudProfile);
-  const catalog = readImageCatalog(cloudProfile, { vocabulary: 'shipped' });
+  const profile = indexProfile(toPlain(cloudProfile) as CloudProfile);
+  const { catalog } = profile;
 
   const takesCurrentFromShoot = shoot !== undefined && options.current === undefined;
   const current = takesCurrentFromShoot ? {} : readVersions(options.current, 'current', catalog);
@@ -54,24 +55,23 @@ export function readPathRequest(request: Input<PlanUpdatePathOptions>): ParsedRe
   const settings = resolveSettings({ now });
 
   const objectErrors = [...checkKinds('Shoot', { shoot }), ...profileErrors(shoot, cloudProfile)];
-  return { options, settings, now, cloudProfile, catalog, current, target, objectErrors };
+  return { options, settings, now, profile, current, target, objectErrors };
 }
 
 /** Returns the pools that the request is about: those of its Shoot, or else a pool without one. */
 export function selectPools(request: ParsedRequest): PathPools {
-  const { options, settings, now, catalog, current, target } = request;
+  const { options, settings, now, profile, current, target } = request;
 
   if (!options.shoot) {
     const { kubernetes, image } = current;
     if (kubernetes === undefined) throw missingArgumentError('current.kubernetes (a string)');
     if (image === undefined) throw missingArgumentError('current.image.name (a string)');
-    return createPoolWithoutShoot({ kubernetes, image }, catalog, settings);
+    return createPoolWithoutShoot({ kubernetes, image }, profile.catalog, settings);
   }
 
   if (target.image?.version === '') throw missingArgumentError('target.image.version');
   const shoot = toPlain<Shoot>(options.shoot);
-  const cloudProfile = toPlain<CloudProfile>(request.cloudProfile as CloudProfile);
-  return createShootPools({ shoot, cloudProfile, poolName: options.pool, now, current }, catalog);
+  return selectShootPools({ shoot, profile, poolName: options.pool, now, current });
 }
 
 /**

@@ -1,4 +1,4 @@
-// The rules PATH-01 to PATH-04, which apply to the steps of an update path in addition to the
+// The rules PATH-01 to PATH-05, which apply to the steps of an update path in addition to the
 // rules for Shoots. The table describes them for the manual, and the functions below check them.
 import { comparisonResult } from '@gardener-inplace/api';
 import { runsKubelet, type ImageCatalog } from '../model/cloud-profile.js';
@@ -47,6 +47,14 @@ export const pathRules = [
     condition: 'A stop whose Kubernetes version is above one of the API servers given.',
     exceptions: 'Not checked when no API servers are given.',
     source: 'Kubernetes version skew policy',
+  },
+  /** `cloudProfileImpact` leads each pool to the newest such version. */
+  {
+    id: 'PATH-05',
+    sentence:
+      "The profile has a version of the pool's image that is neither expired nor a preview.",
+    condition: "No such version exists, and the pool's own has expired or is not listed.",
+    source: 'this project',
   },
 ] as const;
 
@@ -142,3 +150,6 @@ export function classifyImage(
 
 export const isSameImage = (a: Image, b: Image): boolean =>
   a.name === b.name && a.version === b.version;
+
+export const areSameVersions = (a: PoolVersions, b: PoolVersions): boolean =>
+  a.kubernetes === b.kubernetes && isSameImage(a.image, b.image);

@@ -1,86 +1,95 @@
 // Answers the path planner's questions about the pools of a Shoot. It builds copies of the Shoot in
 // which the pools run other versions, and lets `judgeShoot` judge the update between two copies.
-import { comparisonResult, type CloudProfile, type Shoot } from '@gardener-inplace/api';
-import { completeStoredShoot } from '../defaulting/complete-shoot.js';
+import { comparisonResult, type Shoot } from '@gardener-inplace/api';
+import { completeStoredShoot, prepareForStorage } from '../defaulting/complete-shoot.js';
 import { mapPools, withValueAt } from '../defaulting/edits.js';
 import { chooseImage } from '../defaulting/machine-images.js';
-import type { ImageCatalog } from '../model/cloud-profile.js';
+import type { IndexedProfile } from '../model/indexed-profile.js';
 import { membersOf, memberAt } from '../model/input.js';
-import { machineTypesIn } from '../model/machine-types.js';
 import { isTrueResult } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
+import { parseVersionPrefix } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
 import { imageRunsKubelet, kubernetesOffered } from '../rules/shoot/offered-software.js';
 import { checkShootStructure } from '../rules/structure.js';
 import { judgeShoot } from '../verdict.js';
+import { judgeStoredUpdate, type StoredUpdateOptions } from '../verdict/stored-update.js';
 import type { PathPools } from './path-pools.js';
-import { isSameImage, type Image, type Violation } from './path-rules.js';
+import { areSameVersions, isSameImage, type Image, type Violation } from './path-rules.js';
 import type { PoolVersions } from './path-types.js';
+
+/** A Shoot whose pools may take paths. */
+export interface PathShoot extends StoredUpdateOptions {
+  /** The Shoot with the API server's defaults. */
+  readonly stored: ShootView;
+}
 
 interface ShootPoolsRequest {
   readonly shoot: Shoot;
   /** Undefined selects all in-place pools. */
   readonly poolName: string | undefined;
-  readonly cloudProfile: CloudProfile;
+  readonly profile: IndexedProfile;
   readonly now: Date;
   /** Overrides the versions in the Shoot. */
   readonly current: Partial<PoolVersions>;
 }
 
 /** The pools that take the path, and what `judgeShoot` needs to judge their updates. */
-interface PoolSelection {
-  /** The Shoot with the API server's defaults. */
-  readonly stored: ShootView;
+interface PoolSelection extends PathShoot {
   readonly pools: readonly Pool[];
   /** The pools run the same versions, so the first one represents them all. */
   readonly firstPool: Pool;
   readonly current: PoolVersions;
   readonly isPinned: boolean;
-  readonly cloudProfile: CloudProfile;
-  readonly now: Date;
-  readonly unknownFields: 'ignore' | 'error';
 }
 
-/** Describes pools of a Shoot. A path leaves the rest of the Shoot as it is, with its status. */
-export function createShootPools(request: ShootPoolsRequest, catalog: ImageCatalog): PathPools {
-  const { shoot, cloudProfile, now } = request;
+/** Describes the pools that a request names, in a Shoot that may be a manifest. */
+export function selectShootPools(request: ShootPoolsRequest): PathPools {
+  const { shoot, profile, now } = request;
   const requestedPools = findPools(readShoot(shoot, 'shipped'), request.poolName);
-  const stored = readShoot(completeStoredShoot(shoot, cloudProfile, { now }), 'shipped');
-  const pools = requestedPools.map(({ index }) => stored.pools[index]!);
-  const firstPool = pools[0]!;
-  const current = { ...versionsOf(firstPool), ...request.current };
-  const isPinned = pools.every(({ pinnedVersion }) => pinnedVersion !== undefined);
+  const stored = readShoot(completeStoredShoot(shoot, profile.cloudProfile, { now }), 'shipped');
+  const unknownFields = chooseUnknownFields(shoot);
+  const pathShoot = { stored, profile, time: now.getTime(), unknownFields };
 
-  // A Shoot with unknown fields comes from another Gardener release. Like a webhook, the planner
-  // then ignores those fields, because otherwise every step would be refused.
-  const isFromOtherRelease = checkShootStructure(shoot, { unknownFields: 'error' }).length > 0;
-  const selection: PoolSelection = {
-    stored,
-    pools,
-    firstPool,
-    current,
-    isPinned,
-    cloudProfile,
-    now,
-    unknownFields: isFromOtherRelease ? 'ignore' : 'error',
-  };
-  const shootAtStart = buildShootAt(selection, current);
+  const storedPools = requestedPools.map(({ index }) => stored.pools[index]!);
+  const pools = createShootPools(pathShoot, storedPools, request.current);
   const currentBeforeDefaults = { ...versionsOf(requestedPools[0]), ...request.current };
+  return { ...pools, warnings: listWarnings(pools.current, currentBeforeDefaults) };
+}
+
+/**
+ * A Shoot with unknown fields comes from another Gardener release. Like a webhook, the planner then
+ * ignores those fields, because otherwise every step would be refused.
+ */
+export const chooseUnknownFields = (shoot: unknown): 'ignore' | 'error' =>
+  checkShootStructure(shoot, { unknownFields: 'error' }).length > 0 ? 'ignore' : 'error';
+
+/** Describes pools of a Shoot. A path leaves the rest of the Shoot as it is, with its status. */
+export function createShootPools(
+  shoot: PathShoot,
+  pools: readonly Pool[],
+  assumed: Partial<PoolVersions> = {},
+): PathPools {
+  const { profile, time } = shoot;
+  const firstPool = pools[0]!;
+  const current = { ...versionsOf(firstPool), ...assumed };
+  const isPinned = pools.every(({ pinnedVersion }) => pinnedVersion !== undefined);
+  const selection: PoolSelection = { ...shoot, pools, firstPool, current, isPinned };
 
   return {
     current,
     isInPlace: firstPool.isInPlace,
     isPinned,
     judge: (from, to) => judgeUpdate(selection, from, to),
-    refusesImage: (image) => refusesImage(selection, shootAtStart, image),
-    refusesKubernetes: (version) => refusesKubernetes(selection, shootAtStart, version),
+    refusesImage: (image) => refusesImage(selection, image),
+    refusesKubernetes: (version) => refusesKubernetes(selection, version),
     controlPlaneAt: (poolVersion) => chooseControlPlaneVersion(selection, poolVersion),
     completeImage: (image) => {
       const pool = { ...firstPool, image: { ...image, providerConfig: undefined } };
-      const machineType = machineTypesIn(cloudProfile).find(firstPool.machineType);
-      return chooseImage(pool, machineType, catalog.images, now.getTime());
+      const machineType = profile.machineTypes.find(firstPool.machineType);
+      return chooseImage(pool, machineType, profile.catalog.images, time);
     },
-    warnings: listWarnings(current, currentBeforeDefaults),
+    warnings: [],
   };
 }
 
@@ -124,12 +133,16 @@ function judgeUpdate(
   const isCoveredByPathRule = ({ rule, field }: FieldError): boolean =>
     rule === kubernetesOffered.id || (rule === imageRunsKubelet.id && field.startsWith(poolPrefix));
 
-  return findErrors(selection, buildShootAt(selection, from), buildShootAt(selection, to))
+  const changed = buildShootAt(selection, to);
+  const errors = [from, to].every(areComplete)
+    ? findErrors(selection, from, changed)
+    : findErrorsWithDefaults(selection, from, changed);
+  return errors
     .filter((error) => !isCoveredByPathRule(error))
     .map(({ rule, field, detail }) => ({ rule, field, detail }));
 }
 
-function refusesImage(selection: PoolSelection, shootAtStart: unknown, image: Image): boolean {
+function refusesImage(selection: PoolSelection, image: Image): boolean {
   // A rolled pool can get any image in one step, so no error is about the distance to the image.
   const rolling = { updateStrategy: 'AutoRollingUpdate' };
   const changed = buildShootAt(selection, { ...selection.current, image }, rolling);
@@ -137,22 +150,18 @@ function refusesImage(selection: PoolSelection, shootAtStart: unknown, image: Im
   // Whether the kubelet or an expiry is a problem depends on the step, not on the image alone.
   const dependsOnStep = ({ rule, params }: FieldError): boolean =>
     rule === imageRunsKubelet.id || params['problem'] === 'expired';
-  return findErrors(selection, shootAtStart, changed).some(
+  return findErrors(selection, selection.current, changed).some(
     (error) => isAboutImageOrRuntime(selection, error) && !dependsOnStep(error),
   );
 }
 
-function refusesKubernetes(
-  selection: PoolSelection,
-  shootAtStart: unknown,
-  kubernetes: string,
-): boolean {
+function refusesKubernetes(selection: PoolSelection, kubernetes: string): boolean {
   // An update that changes nothing is not checked against the CloudProfile. The label makes sure
   // that the current version is checked like the others.
   const changed = buildShootAt(selection, { ...selection.current, kubernetes });
   const labeled = withValueAt(changed, ['metadata', 'labels', 'touched'], 'for-a-path');
 
-  return findErrors(selection, shootAtStart, labeled).some(
+  return findErrors(selection, selection.current, labeled).some(
     (error) => !isAboutKubernetesDistance(error) && !isAboutImageOrRuntime(selection, error),
   );
 }
@@ -165,13 +174,30 @@ const isAboutImageOrRuntime = ({ pools }: PoolSelection, { field }: FieldError):
     ['machine.image', 'cri'].some((name) => field.startsWith(`${path.toString()}.${name}`)),
   );
 
+/** Judges an update that the server does not have to complete, which is much faster. */
 function findErrors(
-  { cloudProfile, now, unknownFields }: PoolSelection,
-  old: unknown,
+  selection: PoolSelection,
+  from: PoolVersions,
+  changed: unknown,
+): readonly FieldError[] {
+  const { stored, firstPool } = selection;
+  const isAsStored = areSameVersions(from, versionsOf(firstPool));
+  const old = isAsStored ? stored : readShoot(buildShootAt(selection, from), 'shipped');
+  return judgeStoredUpdate(old, prepareForStorage(changed, old.object), selection);
+}
+
+function findErrorsWithDefaults(
+  selection: PoolSelection,
+  from: PoolVersions,
   shoot: unknown,
 ): readonly FieldError[] {
-  return judgeShoot({ old, shoot, cloudProfile }, { now, unknownFields }).errors;
+  const { profile, time, unknownFields } = selection;
+  const request = { old: buildShootAt(selection, from), shoot, cloudProfile: profile.cloudProfile };
+  return judgeShoot(request, { now: new Date(time), unknownFields }).errors;
 }
+
+const areComplete = ({ kubernetes, image }: PoolVersions): boolean =>
+  [kubernetes, image.version].every((version) => parseVersionPrefix(version) === 'complete');
 
 /** Builds a copy of the Shoot in which the selected pools run these versions. */
 function buildShootAt(
@@ -209,10 +235,7 @@ function chooseControlPlaneVersion(
   return passesControlPlane ? poolVersion : stored.version;
 }
 
-const versionsOf = ({ version, image }: Pool): PoolVersions => ({
+export const versionsOf = ({ version, image }: Pool): PoolVersions => ({
   kubernetes: version,
   image: { name: image?.name ?? '', version: image?.version ?? '' },
 });
-
-const areSameVersions = (a: PoolVersions, b: PoolVersions): boolean =>
-  a.kubernetes === b.kubernetes && isSameImage(a.image, b.image);

@@ -34,7 +34,7 @@ export interface PathReason {
   readonly rule: string;
   /**
    * The field of the Shoot that is in the way. Absent without a Shoot, and for the rules `PATH-01`
-   * to `PATH-04`.
+   * to `PATH-05`.
    */
   readonly field?: string;
   /** Human-readable description. */

@@ -8,12 +8,13 @@ import {
   isUsableInPlace,
   type ImageVersion,
 } from '../model/cloud-profile.js';
-import { defaultArchitecture, machineTypesIn } from '../model/machine-types.js';
+import { defaultArchitecture } from '../model/machine-types.js';
 import { isTrueResult } from '../model/shoot-update.js';
 import type { Pool } from '../model/shoot.js';
 import { classifyVersion, compareVersionTexts } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
-import { findRefusals, fitsPool, isAboutSpec, type MaintenanceInput } from './maintenance-run.js';
+import { findRefusals, isAboutSpec, type MaintenanceInput } from './maintenance-run.js';
+import { fitsPool } from './maintenance-versions.js';
 
 /** A newer version of a pool's image, and the reasons why the API server refuses it. */
 export interface UnreachableImage {
@@ -30,7 +31,7 @@ export function findUnreachableImage(
   input: MaintenanceInput,
 ): UnreachableImage | undefined {
   const newer = listNewerVersions(pool, input);
-  const machineTypes = machineTypesIn(input.cloudProfile);
+  const { machineTypes } = input.chooser.profile;
   if (newer.some((offer) => fitsPool(offer, pool, machineTypes))) return undefined;
 
   const nearest = pickNearestVersion(newer, pool);
@@ -44,14 +45,14 @@ export function findUnreachableImage(
 /** Lists the released versions of a pool's image that are newer than its own, lowest first. */
 function listNewerVersions(
   pool: Pool,
-  { catalog, time }: MaintenanceInput,
+  { chooser, time }: MaintenanceInput,
 ): readonly ImageVersion[] {
   const { name = '', version: current = '' } = pool.image ?? {};
   // By this comparison, a version that differs only in its suffix is not newer.
   const isNewer = (offer: ImageVersion) =>
     isTrueResult(comparisonResult(offer.version, '>', current));
 
-  return catalog.versions
+  return chooser.profile.catalog.versions
     .filter((offer) => offer.image === name && isNewer(offer))
     .filter((offer) => !['preview', 'unavailable'].includes(classifyVersion(offer, time)))
     .sort((a, b) => compareVersionTexts(a.version, b.version));

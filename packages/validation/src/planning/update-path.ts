@@ -7,6 +7,7 @@ import { describeArgumentError } from '../rules/kinds.js';
 import type { PathPools } from './path-pools.js';
 import { readPathRequest, selectPools } from './path-request.js';
 import {
+  areSameVersions,
   classifyImage,
   classifyKubernetes,
   findImageViolations,
@@ -57,7 +58,8 @@ export function planUpdatePath(request: Input<PlanUpdatePathOptions>): UpdatePat
   const parsed = readPathRequest(request);
   if (parsed.objectErrors.length > 0) return refuseRequest(parsed.objectErrors);
 
-  const { catalog, settings } = parsed;
+  const { catalog } = parsed.profile;
+  const { settings } = parsed;
   const pools = selectPools(parsed);
   const context: PathContext = {
     target: completeTarget(parsed.target, pools, catalog, settings.now),
@@ -65,8 +67,16 @@ export function planUpdatePath(request: Input<PlanUpdatePathOptions>): UpdatePat
     now: settings.now,
     apiServers: textsOf(request.apiServers),
   };
-  const waypoints = findWaypoints(parsed.target, pools, context);
-  return judgePath(waypoints, pools, context);
+  const directPath = findDirectPath(pools, context);
+  return directPath ?? judgePath(findWaypoints(parsed.target, pools, context), pools, context);
+}
+
+/** No path is better than a single allowed update, so that needs no search. */
+export function findDirectPath(pools: PathPools, context: PathContext): UpdatePath | undefined {
+  const { target } = context;
+  const waypoints = areSameVersions(pools.current, target) ? [] : [target];
+  const path = judgePath(waypoints, pools, context);
+  return path.possible ? path : undefined;
 }
 
 /** Builds the answer to a request whose Shoot or CloudProfile cannot be used. */
@@ -80,7 +90,7 @@ function refuseRequest(errors: readonly FieldError[]): UpdatePath {
 }
 
 /** Judges the update from each waypoint to the next, starting at the pools' current versions. */
-function judgePath(
+export function judgePath(
   waypoints: readonly PoolVersions[],
   pools: PathPools,
   context: PathContext,

@@ -9,6 +9,12 @@ import { operatingSystemConfigRules, workerRules } from './extensions.js';
 import { nodeVersionRules } from './in-place-pool/node-versions.js';
 import { inPlacePoolRules } from './in-place-pool/pool.js';
 import { machineDeploymentRules } from './machine-deployment.js';
+import {
+  childProfileRules,
+  shootInUseRules,
+  usersReadable,
+  versionsKnown,
+} from './profile-in-use.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './shoot-rules.js';
 import { knownFeatures } from './shoot/kubernetes-minors.js';
 import { namedParent, namedProfile } from './shoot/named-profile.js';
@@ -30,6 +36,9 @@ const listRules = (): readonly Omit<Rule<never>, 'check'>[] =>
     ...admissionRules,
     ...cloudProfileRules,
     ...namespacedCloudProfileRules,
+    shootInUseRules,
+    childProfileRules,
+    [usersReadable, versionsKnown],
     ...workerRules,
     ...operatingSystemConfigRules,
     ...machineDeploymentRules,

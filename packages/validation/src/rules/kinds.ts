@@ -1,7 +1,7 @@
 // Checks the arguments of this package's functions before any rule runs: a Shoot must be a Shoot,
 // and a profile must be usable for that Shoot.
 import { kindProblem, mergedAnnotation, offeredProfile } from '@gardener-inplace/api/internal';
-import { memberAt, textOf } from '../model/input.js';
+import { memberAt, metadataOf } from '../model/input.js';
 import { type FieldError, runRules } from '../rule.js';
 import { namedProfile } from './shoot/named-profile.js';
 import { kindError } from './structure.js';
@@ -58,23 +58,27 @@ export function profileErrors(shoot: unknown, argument: unknown): readonly Field
 export const describeArgumentError = ({ rule, field, detail }: FieldError): string =>
   rule === namedProfile.id ? detail : `${field} ${detail}`;
 
-/** Checks that `old`, if there is one, is an earlier version of the same Shoot. */
-export function checkStoredShoot({
-  old,
-  shoot,
-}: {
+/** A request without `old` creates the Shoot. */
+export const checkStoredShoot = (request: {
   readonly old?: unknown;
   readonly shoot: unknown;
-}): readonly FieldError[] {
-  if (old === undefined) return [];
-  const wrongKind = checkKinds('Shoot', { old });
+}): readonly FieldError[] =>
+  request.old === undefined ? [] : checkStoredObject('Shoot', request.old, request.shoot);
+
+/** Checks that `old` is an earlier version of the same object. */
+export function checkStoredObject(
+  kind: string,
+  old: unknown,
+  object: unknown,
+): readonly FieldError[] {
+  const wrongKind = checkKinds(kind, { old });
   if (wrongKind.length > 0) return wrongKind;
-  if (!memberAt(old, 'spec')) return [kindError('old', 'the stored Shoot, with its spec')];
+  if (!memberAt(old, 'spec')) return [kindError('old', `the stored ${kind}, with its spec`)];
 
   return ['name', 'namespace'].flatMap((field) => {
-    const stored = textOf(memberAt(old, 'metadata', field));
-    const sent = textOf(memberAt(shoot, 'metadata', field));
+    const stored = metadataOf(old, field);
+    const sent = metadataOf(object, field);
     if (!stored || !sent || stored === sent) return [];
-    return [kindError('old', `the same Shoot, but its ${field} is ${stored}, not ${sent}`)];
+    return [kindError('old', `the same ${kind}, but its ${field} is ${stored}, not ${sent}`)];
   });
 }

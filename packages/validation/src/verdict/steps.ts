@@ -6,6 +6,7 @@ import { completeShoot, completeStoredShoot } from '../defaulting/complete-shoot
 import { withValueAt } from '../defaulting/edits.js';
 import { buildAdmissionContext, changesSpecOrMetadata } from '../model/admission.js';
 import { resolveSettings, type Settings } from '../model/input.js';
+import type { Offers } from '../model/offers.js';
 import {
   buildShootState,
   buildShootUpdate,
@@ -39,6 +40,8 @@ export interface Subject {
   readonly change: ShootUpdate;
   /** The same as `change` for an update. For a creation, it has no `old`. */
   readonly state: ShootUpdate | (ShootState & { readonly old: undefined });
+  /** What the profile offers, if the caller has read that already. */
+  readonly offers?: Offers;
 }
 
 /** Fills in the defaults of both Shoots, unless the options turn that off. */
@@ -76,7 +79,7 @@ export function readForRules(objects: ShootObjects, settings: Settings): Subject
 export function checkRules(
   subject: Subject,
   defaulted: DefaultedObjects,
-  { unknownFields = 'error' }: Options,
+  { unknownFields = 'error' }: Pick<Options, 'unknownFields'>,
 ): readonly FieldError[] {
   const gardenerErrors =
     unknownFields === 'error' ? checkForKnownRelease(subject) : checkForAnyRelease(subject);
@@ -133,12 +136,12 @@ function runGardenerRules({ state, settings }: Subject): readonly FieldError[] {
 }
 
 /** Runs the rules of Gardener's admission plugin, which compare the Shoot with its CloudProfile. */
-function runProfileRules({ objects, state, settings }: Subject): readonly FieldError[] {
+function runProfileRules({ objects, state, settings, offers }: Subject): readonly FieldError[] {
   const { shoot, old, cloudProfile } = objects;
   if (cloudProfile === undefined) return [];
   const errors = runBlocks(
     admissionRules,
-    buildAdmissionContext(state, cloudProfile),
+    buildAdmissionContext(state, cloudProfile, offers),
     settings.strict,
   );
   if (errors.length === 0) return [];

@@ -107,7 +107,7 @@ function checkZones(
  * The minimums are always running. The maximums may add up to more, because the cluster autoscaler
  * enforces the limit.
  */
-export const withinNodeLimit: Rule<AdmissionContext> = {
+export const withinNodeLimit: Rule<Pick<AdmissionContext, 'shoot' | 'cloudProfile'>> = {
   id: 'V-ADM-15',
   sentence: 'The minimums of all pools add up to no more than the CloudProfile allows.',
   condition: 'Forbidden at spec.provider.workers above limits.maxNodesTotal.',

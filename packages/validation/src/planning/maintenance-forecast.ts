@@ -1,0 +1,167 @@
+// Simulates one maintenance window after another, and collects the updates of each version that a
+// Shoot uses.
+import { memberAt } from '../model/input.js';
+import { immediateOperations } from '../model/operations.js';
+import type { ShootView } from '../model/shoot.js';
+import { parseKubernetesMinor } from '../model/versions.js';
+import type { FieldError } from '../rule.js';
+import type { Choice, MaintenanceReason } from './maintenance-choice.js';
+import {
+  runMaintenance,
+  type MaintenanceInput,
+  type MaintenanceResult,
+} from './maintenance-run.js';
+import { findNextWindow, type Window } from './maintenance-window.js';
+
+/** What maintenance does to one version. */
+export interface MaintenanceUpdate {
+  /**
+   * Undefined if the version must move but no other qualifies: maintenance then reports a failure.
+   */
+  readonly to: string | undefined;
+  readonly reason: MaintenanceReason;
+  /** The earliest window in which it happens, as RFC 3339 times. */
+  readonly window: { readonly begin: string; readonly end: string };
+  /**
+   * Why the API server would refuse that window's updates or scheduled operations. They are one
+   * change, so none of them happens.
+   */
+  readonly blockedBy: readonly FieldError[];
+  /**
+   * Set for a new image or Kubernetes minor of a pool, which drains its nodes. A patch only
+   * restarts the kubelets.
+   */
+  readonly drains?: true;
+}
+
+/** A version of the control plane or of a pool. */
+export interface VersionInUse {
+  /** Absent for the control plane. */
+  readonly pool?: string;
+  /** The name of a machine image; absent for Kubernetes. */
+  readonly image?: string;
+  /** The version that is in use now. */
+  readonly version: string;
+}
+
+export interface ForecastUpdate extends MaintenanceUpdate {
+  /** The version that runs before this update. */
+  readonly from: string;
+  /** Whether the update brings a new image or a new Kubernetes minor. */
+  readonly isBeyondPatch: boolean;
+  /** Whether the previous window has updated this version too. */
+  readonly followsAtOnce: boolean;
+}
+
+/** All updates of one version, in the order of time. */
+export interface Forecast {
+  readonly current: VersionInUse;
+  readonly updates: ForecastUpdate[];
+}
+
+/** A maintenance window, and the result of the maintenance in it. */
+type SimulatedWindow = Window & MaintenanceResult;
+
+/** Bounds the simulation for profiles with thousands of dates. */
+const maxWindows = 1000;
+
+/** Forecasts each version in use, in the same order as the `choices` of a maintenance. */
+export function forecastVersions(today: MaintenanceInput): readonly Forecast[] {
+  const forecasts = listVersionsInUse(today.shoot).map((current): Forecast => ({
+    current,
+    updates: [],
+  }));
+
+  let previous: SimulatedWindow | undefined;
+  for (const window of simulateWindows(today)) {
+    for (const [index, forecast] of forecasts.entries()) {
+      const choice = window.choices[index];
+      if (choice === undefined || isRepeated(choice, window, forecast)) continue;
+
+      const { current, updates } = forecast;
+      const from = updates.findLast(succeeds)?.to ?? current.version;
+      const isBeyondPatch = goesBeyondPatch(current, from, choice.to);
+      const drains = isBeyondPatch && hasNodes(today.shoot, current);
+      updates.push({
+        ...choice,
+        window: { begin: formatTime(window.begin), end: formatTime(window.end) },
+        blockedBy: window.blockedBy,
+        ...(drains && { drains }),
+        from,
+        isBeyondPatch,
+        followsAtOnce: previous?.outcome === 'updated' && previous.choices[index]?.to === from,
+      });
+    }
+    previous = window;
+  }
+  return forecasts;
+}
+
+export const succeeds = ({ to, blockedBy }: MaintenanceUpdate): boolean =>
+  to !== undefined && blockedBy.length === 0;
+
+function listVersionsInUse(shoot: ShootView): readonly VersionInUse[] {
+  const poolVersions = shoot.pools.flatMap(({ name, version, image }) => [
+    { pool: name, version },
+    { pool: name, image: image?.name ?? '', version: image?.version ?? '' },
+  ]);
+  return [{ version: shoot.version }, ...poolVersions];
+}
+
+/**
+ * Yields the result of each maintenance window from today on. It skips the windows that would only
+ * repeat the previous result.
+ */
+function* simulateWindows(today: MaintenanceInput): Generator<SimulatedWindow> {
+  let { shoot } = today;
+  if (shoot.isInDeletion) return;
+
+  const timeWindow = memberAt(shoot.spec, 'maintenance', 'timeWindow');
+  const isRequestedNow = immediateOperations(shoot).some(({ name }) => name === 'maintain');
+  let upcoming = isRequestedNow
+    ? { begin: today.time, end: today.time }
+    : findNextWindow(timeWindow, today.time);
+
+  for (let count = 0; count < maxWindows; count += 1) {
+    const { begin, end } = upcoming;
+    const result = runMaintenance({ ...today, shoot, time: begin });
+    yield { ...result, begin, end };
+
+    // One update can lead to another in the very next window. An update that is blocked in the
+    // first window gets a second try, because today's in-place updates will have ended by then.
+    // Otherwise nothing changes until a version enters another stage of its lifecycle.
+    const getsSecondTry = result.outcome === 'blocked' && count === 0;
+    const isNextWindowDue = result.outcome === 'updated' || getsSecondTry;
+    const nextChange = isNextWindowDue ? end : today.chooser.findNextDate(begin);
+    if (nextChange === undefined) return;
+
+    shoot = result.nextShoot;
+    upcoming = findNextWindow(timeWindow, nextChange);
+  }
+}
+
+/** Whether a choice fails once more in the same way. */
+function isRepeated(
+  choice: Choice,
+  { blockedBy }: SimulatedWindow,
+  { updates }: Forecast,
+): boolean {
+  const last = updates.at(-1);
+  if (last === undefined || last.to !== choice.to || last.reason !== choice.reason) return false;
+  return choice.to === undefined || blockedBy.length > 0;
+}
+
+function goesBeyondPatch({ image }: VersionInUse, from: string, to: string | undefined): boolean {
+  if (to === undefined) return false;
+  return image !== undefined || parseKubernetesMinor(to) !== parseKubernetesMinor(from);
+}
+
+/** Whether a version belongs to a pool that can have nodes. */
+function hasNodes(shoot: ShootView, { pool }: VersionInUse): boolean {
+  const isHibernated = memberAt(shoot.spec, 'hibernation', 'enabled') === true;
+  if (pool === undefined || isHibernated) return false;
+  return memberAt(shoot.poolsByName.get(pool)?.worker, 'maximum') !== 0;
+}
+
+/** Formats a time as RFC 3339, without fractions of a second. */
+const formatTime = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
