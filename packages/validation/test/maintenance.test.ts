@@ -250,6 +250,11 @@ describe('after the next update', () => {
       undefined,
     ],
     [
+      'a second minor if the first has expired too',
+      { kubernetes: { '1.33.1': expired, '1.34.2': expired, '1.35.0': inMarch, '1.36.0': {} } },
+      [['1.35.0', '2027-01-11', true]],
+    ],
+    [
       'nothing after a minor',
       { kubernetes: { '1.33.1': expired, '1.34.2': inMarch, '1.35.0': {} } },
       undefined,

@@ -46,8 +46,8 @@ interface ShootImpact {
  * const { allowed, pools } = cloudProfileImpact(change, { now: new Date() });
  * const newlyStranded = pools.filter(({ worse }) => worse.includes('stranded'));
  * ```
- * @throws TypeError if a profile, `shoots` or `now` is missing, or a key or an option is unknown.
- *   Malformed objects never throw.
+ * @throws TypeError if `shoots` or `now` is missing, or a key or an option is unknown. Malformed
+ *   objects never throw.
  */
 export function cloudProfileImpact(
   change: CloudProfileChange,

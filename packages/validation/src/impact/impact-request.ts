@@ -38,18 +38,30 @@ export function checkReadable(change: CloudProfileChange): readonly FieldError[]
   const kind = kindOf(change);
   const checks = [
     () => checkKinds(kind, { cloudProfile }),
-    () => checkStoredObject(kind, old, cloudProfile),
     () => checkStructure(kind, cloudProfile, { unknownFields: 'ignore' }),
-    () => (kind === 'CloudProfile' ? [] : checkKinds('CloudProfile', { parent })),
-    () =>
-      kind === 'CloudProfile' ? [] : runRules([namedParent], { profile: cloudProfile, parent }),
+    () => checkStoredObject(kind, old, cloudProfile),
+    () => checkArgument('old', kind, old),
   ];
+  if (kind === 'NamespacedCloudProfile') {
+    checks.push(
+      () => runRules([namedParent], { profile: cloudProfile, parent }),
+      () => checkArgument('parent', 'CloudProfile', parent),
+    );
+  }
+
   for (const check of checks) {
     const errors = check();
     if (errors.length > 0) return errors;
   }
   return [];
 }
+
+/** The errors begin with the argument's name, so that they are not taken for the new profile's. */
+const checkArgument = (name: string, kind: StructureKind, object: unknown): readonly FieldError[] =>
+  checkStructure(kind, object, { unknownFields: 'ignore' }).map((error) => ({
+    ...error,
+    field: `${name}.${error.field}`,
+  }));
 
 /** Runs the checks that need no other object of the garden. */
 export function validateChange(
