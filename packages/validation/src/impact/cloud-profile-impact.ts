@@ -17,6 +17,7 @@ import {
 import { checkShootStructure } from '../rules/structure.js';
 import { requireValidOptions } from '../verdict/mistakes.js';
 import type { JudgeShootOptions } from '../verdict/request.js';
+import { isValidAsItIs } from '../verdict/stored-update.js';
 import { AffectedProfiles, whyUnreadable, type Concern } from './affected-profiles.js';
 import { checkReadable, requireValidChange, validateChange } from './impact-request.js';
 import type {
@@ -111,7 +112,9 @@ function assessShoot(
   }
 
   const shoot = toPlain(given) as Shoot;
-  const structureErrors = checkShootStructure(shoot, { unknownFields: 'ignore' });
+  const unknownFields = chooseUnknownFields(shoot);
+  const hasPassed = unknownFields === 'error';
+  const structureErrors = hasPassed ? [] : checkShootStructure(shoot, { unknownFields });
   if (structureErrors.length > 0) return leaveUnanswered(shoot, structureErrors, withdrawal);
   if (concern.kind === 'unknown') return leaveUnanswered(shoot, concern.errors, withdrawal);
 
@@ -122,9 +125,9 @@ function assessShoot(
   if (missingVersions.length > 0) return leaveUnanswered(shoot, missingVersions, withdrawal);
 
   const names = namesOf(shoot);
-  const subject = { stored, unknownFields: chooseUnknownFields(shoot) };
-  const before = concern.before.forecast(subject);
-  const pools = concern.after.forecast(subject).map((outlook, index) => ({
+  const checked = { stored, unknownFields, isValid: isValidAsItIs(stored) };
+  const before = concern.before.forecast(checked);
+  const pools = concern.after.forecast(checked).map((outlook, index) => ({
     ...names,
     pool: stored.pools[index]!.name,
     ...versionsOf(stored.pools[index]!),

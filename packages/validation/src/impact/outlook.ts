@@ -4,8 +4,16 @@ import { indexProfile } from '../model/indexed-profile.js';
 import { forecastVersions, succeeds, type Forecast } from '../planning/maintenance-forecast.js';
 import { choicesOfPool } from '../planning/maintenance-run.js';
 import { VersionChooser } from '../planning/maintenance-versions.js';
+import type { PathShoot } from '../planning/path-shoot-pools.js';
+import { fitsAsItIs } from '../verdict/stored-update.js';
 import type { ForcedUpdate, Outlook, PoolOutlook } from './impact-types.js';
-import { ReachFinder, type ReadShoot } from './reach.js';
+import { ReachFinder } from './reach.js';
+
+/** A Shoot, and what has been checked without a profile. */
+interface CheckedShoot extends Pick<PathShoot, 'stored' | 'unknownFields'> {
+  /** The result of `isValidAsItIs`. */
+  readonly isValid: boolean;
+}
 
 /** Reads a profile once, and answers for all Shoots that use it. */
 export class Forecaster {
@@ -18,13 +26,16 @@ export class Forecaster {
   ) {
     const profile = indexProfile(cloudProfile);
     this.chooser = new VersionChooser(profile);
-    this.reachFinder = new ReachFinder(profile, time);
+    this.reachFinder = new ReachFinder(profile, this.chooser.keys, time);
   }
 
   /** Returns an outlook for each pool of the Shoot. */
-  forecast(shoot: ReadShoot): readonly Outlook[] {
-    const { stored } = shoot;
-    const forecasts = forecastVersions({ shoot: stored, chooser: this.chooser, time: this.time });
+  forecast({ stored, unknownFields, isValid }: CheckedShoot): readonly Outlook[] {
+    const { chooser, time } = this;
+    const { profile } = chooser;
+    const isSound = isValid && fitsAsItIs(stored, profile);
+    const shoot = { stored, profile, time, unknownFields, isSound };
+    const forecasts = forecastVersions({ shoot: stored, chooser, time, isSound });
 
     return stored.pools.map((pool) => {
       const { kubernetes, image } = choicesOfPool(forecasts, pool);

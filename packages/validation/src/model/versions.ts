@@ -74,7 +74,7 @@ const prereleaseKey = ({ prerelease }: Version): string =>
         .map((part) => (digits.test(part) ? `0${part.padStart(20, '0')}` : `1${part}`))
         .join(' ');
 
-const isHigherParsedVersion = (a: Version, b: Version): boolean => {
+export const isHigherParsedVersion = (a: Version, b: Version): boolean => {
   const order = a.major - b.major || a.minor - b.minor || a.patch - b.patch;
   return order === 0 ? prereleaseKey(a) > prereleaseKey(b) : order > 0;
 };

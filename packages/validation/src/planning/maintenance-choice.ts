@@ -1,9 +1,14 @@
 // Chooses the version to which Gardener's maintenance moves a Kubernetes or image version.
 import { parseVersion, type Version } from '@gardener-inplace/api';
-import { highestVersion, classifyVersion, type Expirable } from '../model/versions.js';
+import {
+  classifyVersion,
+  highestVersion,
+  isHigherParsedVersion,
+  type Expirable,
+} from '../model/versions.js';
 
 /** A version in a CloudProfile. */
-export interface Offer extends Expirable {
+interface Offer extends Expirable {
   readonly version: string;
 }
 
@@ -25,12 +30,11 @@ interface ChoiceOptions {
   readonly strategy: string;
   /** Whether the Shoot has turned on automatic updates for this kind of version. */
   readonly autoUpdate: boolean;
-  /** The time of the maintenance, in milliseconds since 1970. */
-  readonly time: number;
 }
 
-/** An offered version that can be parsed. */
-interface Candidate extends Version {
+/** An offered version, and its stage at the time of the maintenance. */
+export interface Candidate<Offered extends Offer = Offer> extends Version {
+  readonly offer: Offered;
   readonly version: string;
   readonly classification: string;
 }
@@ -41,20 +45,19 @@ interface Candidate extends Version {
  */
 export function chooseVersion(
   version: string,
-  offers: readonly Offer[],
+  candidates: readonly Candidate[],
   options: ChoiceOptions,
 ): Choice | undefined {
-  const reason = findReason(version, offers, options);
+  const reason = findReason(version, candidates, options);
   if (reason === undefined) return undefined;
 
   const isForced = reason !== 'autoUpdate';
   const current = parseVersion(version);
   if (!current.ok) return isForced ? { reason, to: undefined } : undefined;
 
-  const { strategy, time } = options;
-  const candidates = parseOffers(offers, time);
+  const { strategy } = options;
   const upgrades = candidates.filter(
-    (each) => each.classification !== 'preview' && isHigherVersion(each.version, version),
+    (each) => each.classification !== 'preview' && isHigherParsedVersion(each, current.value),
   );
 
   const automaticUpdate = chooseAutomaticUpdate(current.value, strategy, upgrades);
@@ -66,22 +69,36 @@ export function chooseVersion(
 /** Returns why maintenance looks for another version, or undefined if it does not. */
 function findReason(
   version: string,
-  offers: readonly Offer[],
-  { autoUpdate, time }: ChoiceOptions,
+  candidates: readonly Candidate[],
+  { autoUpdate }: ChoiceOptions,
 ): MaintenanceReason | undefined {
-  const currentOffer = offers.find((offer) => offer.version === version);
-  if (currentOffer === undefined) return 'notOffered';
-  if (classifyVersion(currentOffer, time) === 'expired') return 'expired';
+  const current = candidates.find((candidate) => candidate.version === version);
+  if (current === undefined) return 'notOffered';
+  if (current.classification === 'expired') return 'expired';
   return autoUpdate ? 'autoUpdate' : undefined;
 }
 
-function parseOffers(offers: readonly Offer[], time: number): readonly Candidate[] {
-  const candidates: Candidate[] = [];
+/** Leaves out what is not a version, which Gardener accepts in no profile. */
+export function listCandidates<Offered extends Offer>(
+  offers: readonly Offered[],
+  time: number,
+): readonly Candidate<Offered>[] {
+  const candidates: Candidate<Offered>[] = [];
   for (const offer of offers) {
     const parsed = parseVersion(offer.version);
     if (!parsed.ok) continue;
     const classification = classifyVersion(offer, time);
-    candidates.push({ ...parsed.value, version: offer.version, classification });
+    const { major, minor, patch, prerelease, build } = parsed.value;
+    candidates.push({
+      major,
+      minor,
+      patch,
+      prerelease,
+      build,
+      offer,
+      version: offer.version,
+      classification,
+    });
   }
   return candidates;
 }

@@ -127,17 +127,26 @@ function* simulateWindows(today: MaintenanceInput): Generator<SimulatedWindow> {
     const result = runMaintenance({ ...today, shoot, time: begin });
     yield { ...result, begin, end };
 
-    // One update can lead to another in the very next window. An update that is blocked in the
-    // first window gets a second try, because today's in-place updates will have ended by then.
-    // Otherwise nothing changes until a version enters another stage of its lifecycle.
+    // An update that is blocked in the first window gets a second try, because today's in-place
+    // updates will have ended by then.
     const getsSecondTry = result.outcome === 'blocked' && count === 0;
-    const isNextWindowDue = result.outcome === 'updated' || getsSecondTry;
-    const nextChange = isNextWindowDue ? end : today.chooser.findNextDate(begin);
+    const nextChange = getsSecondTry ? end : findNextChange(result, upcoming, today);
     if (nextChange === undefined) return;
 
     shoot = result.nextShoot;
     upcoming = findNextWindow(timeWindow, nextChange);
   }
+}
+
+/** Finds the first time at which maintenance may do something else than in this window. */
+function findNextChange(
+  { outcome, nextShoot }: MaintenanceResult,
+  { begin, end }: Window,
+  { chooser }: MaintenanceInput,
+): number | undefined {
+  if (outcome === 'updated') return end;
+  if (outcome === 'blocked') return chooser.findNextDate(begin);
+  return chooser.findNextOccasion(nextShoot, begin);
 }
 
 /** Whether a choice fails once more in the same way. */

@@ -5,7 +5,11 @@ import { memberAt } from '../model/input.js';
 import { maintenanceOperations } from '../model/operations.js';
 import { isUnmanaged, readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import type { FieldError } from '../rule.js';
-import { judgeStoredUpdate } from '../verdict/stored-update.js';
+import {
+  isSurelyAllowed,
+  judgeStoredUpdate,
+  type StoredUpdateOptions,
+} from '../verdict/stored-update.js';
 import { isHigherVersion, type Choice } from './maintenance-choice.js';
 import {
   advanceToLaterWindow,
@@ -15,7 +19,7 @@ import {
 import type { VersionChooser } from './maintenance-versions.js';
 
 /** A Shoot and its CloudProfile at some point in time. */
-export interface MaintenanceInput {
+export interface MaintenanceInput extends Pick<StoredUpdateOptions, 'isSound'> {
   readonly shoot: ShootView;
   readonly chooser: VersionChooser;
   /** In milliseconds since 1970. */
@@ -124,9 +128,11 @@ const migratedFields =
 /** Lists the reasons why the API server would refuse to replace the Shoot with a changed one. */
 export function findRefusals(
   changed: unknown,
-  { shoot, chooser: { profile }, time }: MaintenanceInput,
+  { shoot, chooser, time, isSound = false }: MaintenanceInput,
 ): readonly FieldError[] {
-  const errors = judgeStoredUpdate(shoot, changed, { profile, time, unknownFields: 'ignore' });
+  const options = { profile: chooser.profile, time, isSound, unknownFields: 'ignore' } as const;
+  if (isSurelyAllowed(shoot, changed, options)) return [];
+  const errors = judgeStoredUpdate(shoot, changed, options);
   return errors.filter(({ field }) => !migratedFields.test(field));
 }
 

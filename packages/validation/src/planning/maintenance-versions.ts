@@ -1,116 +1,127 @@
 // Chooses the versions of one CloudProfile to which maintenance moves a control plane or a pool.
 import {
-  findRuntimes,
-  isOfferedFor,
   isReachableFrom,
   isUsableInPlace,
   runsKubelet,
-  runtimeTypesOf,
-  type ImageCatalog,
   type ImageVersion,
 } from '../model/cloud-profile.js';
 import type { IndexedProfile } from '../model/indexed-profile.js';
-import { memberAt } from '../model/input.js';
-import { defaultArchitecture, type MachineTypes } from '../model/machine-types.js';
+import type { MachineTypes } from '../model/machine-types.js';
 import { remember } from '../model/remember.js';
-import type { Pool } from '../model/shoot.js';
-import { parseInstant } from '../model/versions.js';
-import { chooseVersion, type Choice } from './maintenance-choice.js';
+import type { Pool, ShootView } from '../model/shoot.js';
+import { parseInstant, type Expirable } from '../model/versions.js';
+import {
+  chooseVersion,
+  listCandidates,
+  type Candidate,
+  type Choice,
+} from './maintenance-choice.js';
+import { fitsMachine, PoolKeys } from './pool-keys.js';
 
-/**
- * A choice stays the same from one lifecycle date to the next. So each is made once, and is then
- * shared by all windows of that period and by all equal pools.
- */
+/** The time between two dates of the profile, in which no version changes its stage. */
+interface Period {
+  readonly kubernetes: readonly Candidate[];
+  /** The image versions that fit a node, by its key. */
+  readonly images: Map<string, readonly Candidate<ImageVersion>[]>;
+  readonly choices: Map<string, Choice | undefined>;
+}
+
+/** Makes each choice once for a period, and shares it among all equal pools. */
 export class VersionChooser {
+  readonly keys: PoolKeys;
   /** Every time at which a version expires or enters another stage, in ascending order. */
-  private readonly lifecycleDates: readonly number[];
-  private readonly choices = new Map<string, Choice | undefined>();
+  private readonly dates: readonly number[];
+  /** The dates in `lifecycle` lists alone. */
+  private readonly stageDates: readonly number[];
+  private readonly expiries = new Map<Expirable | undefined, number>();
+  private readonly periods = new Map<number | undefined, Period>();
+  private readonly offersByNode = new Map<string, readonly ImageVersion[]>();
 
   constructor(readonly profile: IndexedProfile) {
-    this.lifecycleDates = listLifecycleDates(profile.catalog);
+    const offers = [...profile.catalog.kubernetes, ...profile.catalog.versions];
+    const starts = offers.flatMap(({ lifecycle }) => lifecycle.map(({ start }) => start));
+    this.keys = new PoolKeys(profile);
+    this.stageDates = sortDates(starts);
+    this.dates = sortDates([...starts, ...offers.map(({ expirationDate }) => expirationDate)]);
   }
 
-  /** The first time after this one at which a choice can change. */
+  /** The first time after this one at which any choice can change. */
   findNextDate(time: number): number | undefined {
-    return this.lifecycleDates.find((date) => date > time);
+    return this.dates.find((date) => date > time);
+  }
+
+  /**
+   * The first time after this one at which a Shoot without a pending choice can get one. It takes
+   * a new version, or the expiry of one that the Shoot uses.
+   */
+  findNextOccasion(shoot: ShootView, time: number): number | undefined {
+    const { catalog } = this.profile;
+    const kubernetes = new Set([shoot.version, ...shoot.pools.map(({ version }) => version)]);
+    const inUse = [
+      ...catalog.kubernetes.filter(({ version }) => kubernetes.has(version)),
+      ...shoot.pools.map(({ image }) => image && catalog.find(image.name, image.version)),
+    ];
+    const expiries = inUse.map((offer) => remember(this.expiries, offer, () => endOf(offer)));
+    const nextStage = this.stageDates.find((date) => date > time) ?? Infinity;
+    const occasion = Math.min(nextStage, ...expiries.filter((date) => date > time));
+    return occasion === Infinity ? undefined : occasion;
   }
 
   chooseKubernetes(version: string, autoUpdate: boolean, time: number): Choice | undefined {
-    const offers = this.profile.catalog.kubernetes;
-    if (offers.length === 0) return undefined;
-    return this.chooseOnce(version, autoUpdate, time, () =>
-      chooseVersion(version, offers, { strategy: 'kubernetes', autoUpdate, time }),
+    if (this.profile.catalog.kubernetes.length === 0) return undefined;
+    const { choices, kubernetes } = this.periodAt(time);
+    return remember(choices, `${autoUpdate} ${version}`, () =>
+      chooseVersion(version, kubernetes, { strategy: 'kubernetes', autoUpdate }),
     );
   }
 
   chooseImage(pool: Pool, autoUpdate: boolean, time: number): Choice | undefined {
-    return this.chooseOnce(poolKeyOf(pool), autoUpdate, time, () => {
-      const { catalog, machineTypes } = this.profile;
-      const image = catalog.images.find(({ name }) => name === pool.image?.name);
-      const offers = image?.versions.filter((offer) => fitsPool(offer, pool, machineTypes)) ?? [];
+    const { choices, images } = this.periodAt(time);
+    const { name, version = '' } = pool.image ?? {};
+    const nodeKey = this.keys.nodeKeyOf(pool);
+
+    return remember(choices, `${autoUpdate} ${version} ${pool.isInPlace} ${nodeKey}`, () => {
+      const image = this.profile.catalog.images.find((each) => each.name === name);
+      const offers = remember(this.offersByNode, nodeKey, () =>
+        (image?.versions ?? []).filter((offer) => fitsNode(offer, pool, this.profile.machineTypes)),
+      );
+      const candidates = remember(images, nodeKey, () => listCandidates(offers, time));
+      const fitting = candidates.filter(({ offer }) => fitsStrategy(offer, pool));
       const strategy = image?.updateStrategy ?? 'major';
-      return chooseVersion(pool.image?.version ?? '', offers, { strategy, autoUpdate, time });
+      return chooseVersion(version, fitting, { strategy, autoUpdate });
     });
   }
 
-  private chooseOnce(
-    subject: string,
-    autoUpdate: boolean,
-    time: number,
-    choose: () => Choice | undefined,
-  ): Choice | undefined {
-    return remember(this.choices, `${this.findNextDate(time)} ${autoUpdate} ${subject}`, choose);
+  private periodAt(time: number): Period {
+    return remember(this.periods, this.findNextDate(time), () => ({
+      kubernetes: listCandidates(this.profile.catalog.kubernetes, time),
+      images: new Map(),
+      choices: new Map(),
+    }));
   }
 }
 
-function listLifecycleDates({ kubernetes, versions }: ImageCatalog): readonly number[] {
-  const dates = [...kubernetes, ...versions]
-    .flatMap(({ expirationDate, lifecycle }) => [
-      expirationDate,
-      ...lifecycle.map(({ start }) => start),
-    ])
-    .map(parseInstant)
-    .filter(Number.isFinite);
-  return [...new Set(dates)].sort((a, b) => a - b);
-}
+const sortDates = (times: readonly (string | undefined)[]): readonly number[] =>
+  [...new Set(times.map(parseInstant))].filter(Number.isFinite).sort((a, b) => a - b);
 
-/** Has all that `fitsPool` reads of a pool. The same image versions fit pools with the same key. */
-export const poolKeyOf = (pool: Pool): string =>
-  JSON.stringify([
-    pool.isInPlace,
-    pool.version,
-    pool.image?.name,
-    pool.image?.version,
-    pool.machineType,
-    pool.architecture,
-    pool.cri,
-    runtimeTypesOf(memberAt(pool.worker, 'cri')),
-  ]);
+/** NaN if the version has no such date. An `expired` stage is among the dates of the stages. */
+const endOf = (offer: Expirable | undefined): number => parseInstant(offer?.expirationDate);
 
 /**
  * Whether maintenance considers an image version for a pool. Gardener:
  * `FilterMachineImageVersions`.
  */
-export function fitsPool(offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean {
-  if (!isOfferedFor(offer, pool.architecture ?? defaultArchitecture)) return false;
-  if (!runsOnMachineType(offer, pool, machineTypes)) return false;
-  if (!hasContainerRuntimes(offer, pool)) return false;
-  if (!runsKubelet(offer, pool.version)) return false;
-  if (!pool.isInPlace) return true;
+export const fitsPool = (offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean =>
+  fitsNode(offer, pool, machineTypes) && fitsStrategy(offer, pool);
 
+function fitsNode(offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean {
+  // An excerpt of a profile may list no machine types, and then rules out no image.
+  if (machineTypes.areListed && !machineTypes.find(pool.machineType)) return false;
+  return fitsMachine(offer, pool, machineTypes) && runsKubelet(offer, pool.version);
+}
+
+function fitsStrategy(offer: ImageVersion, pool: Pool): boolean {
+  if (!pool.isInPlace) return true;
   const current = pool.image?.version ?? '';
   return offer.version === current ? isUsableInPlace(offer) : isReachableFrom(offer, current);
-}
-
-function runsOnMachineType(offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean {
-  const machineType = machineTypes.find(pool.machineType);
-  // An excerpt of a profile may list no machine types, and then rules out no image.
-  if (machineType === undefined) return !machineTypes.areListed;
-  return machineType.canRun(offer);
-}
-
-function hasContainerRuntimes(offer: ImageVersion, pool: Pool): boolean {
-  const offered = findRuntimes(offer, pool.cri ?? 'containerd');
-  const required = runtimeTypesOf(memberAt(pool.worker, 'cri'));
-  return offered !== undefined && required.every((runtime) => offered.includes(runtime));
 }

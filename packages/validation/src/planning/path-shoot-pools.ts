@@ -13,7 +13,11 @@ import type { FieldError } from '../rule.js';
 import { imageRunsKubelet, kubernetesOffered } from '../rules/shoot/offered-software.js';
 import { checkShootStructure } from '../rules/structure.js';
 import { judgeShoot } from '../verdict.js';
-import { judgeStoredUpdate, type StoredUpdateOptions } from '../verdict/stored-update.js';
+import {
+  isSurelyAllowed,
+  judgeStoredUpdate,
+  type StoredUpdateOptions,
+} from '../verdict/stored-update.js';
 import type { PathPools } from './path-pools.js';
 import { areSameVersions, isSameImage, type Image, type Violation } from './path-rules.js';
 import type { PoolVersions } from './path-types.js';
@@ -183,6 +187,7 @@ function findErrors(
   const { stored, firstPool } = selection;
   const isAsStored = areSameVersions(from, versionsOf(firstPool));
   const old = isAsStored ? stored : readShoot(buildShootAt(selection, from), 'shipped');
+  if (isSurelyAllowed(old, changed, selection)) return [];
   return judgeStoredUpdate(old, prepareForStorage(changed, old.object), selection);
 }
 

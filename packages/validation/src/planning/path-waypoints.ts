@@ -51,6 +51,13 @@ export function findWaypoints(
   return [context.target];
 }
 
+/** Returns the waypoints of the best allowed path on which only the target's versions change. */
+export const findAllowedWaypoints = (
+  pools: PathPools,
+  context: PathContext,
+): readonly PoolVersions[] | undefined =>
+  searchBelow(weights.obstacle, buildSearchSpace(pools, context));
+
 /** Returns the axis for which the request names no target version, if there is one. */
 function findFreeAxis(requested: Partial<PoolVersions>): Axis | undefined {
   if (requested.kubernetes === undefined) return 'kubernetes';

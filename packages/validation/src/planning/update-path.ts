@@ -72,7 +72,7 @@ export function planUpdatePath(request: Input<PlanUpdatePathOptions>): UpdatePat
 }
 
 /** No path is better than a single allowed update, so that needs no search. */
-export function findDirectPath(pools: PathPools, context: PathContext): UpdatePath | undefined {
+function findDirectPath(pools: PathPools, context: PathContext): UpdatePath | undefined {
   const { target } = context;
   const waypoints = areSameVersions(pools.current, target) ? [] : [target];
   const path = judgePath(waypoints, pools, context);
