@@ -48,7 +48,8 @@ export class ReachFinder {
     );
     const { newest } = releases;
     if (newest === undefined) return this.explainMissingTarget(current);
-    if (!isHigherVersion(newest, current.image.version) && this.isOffered(current)) {
+    const isAhead = !isHigherVersion(newest, current.image.version) && this.isOffered(current);
+    if (newest === current.image.version || isAhead) {
       return { reach: 'current', newest, steps: [], reasons: [] };
     }
 

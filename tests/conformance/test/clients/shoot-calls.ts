@@ -129,6 +129,16 @@ export const validationCalls: Calls<typeof validation> = {
     validation.validateWorkerResource({ worker, old: plain.worker }),
   nextMaintenance: ({ shoot, cloudProfile, now }) =>
     validation.nextMaintenance({ shoot, cloudProfile, now }),
+  cloudProfileImpact: ({ shoot, cloudProfile, namespacedProfile, now }) =>
+    validation.cloudProfileImpact(
+      {
+        old: plain.cloudProfile,
+        cloudProfile,
+        namespacedProfiles: [namespacedProfile],
+        shoots: [shoot],
+      },
+      { now },
+    ),
   asUpdateOf: ({ shoot }) => [
     validation.asUpdateOf(shoot, plain.shoot),
     validation.asUpdateOf(plain.shoot, shoot),
