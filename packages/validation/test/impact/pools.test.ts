@@ -143,7 +143,8 @@ describe('how an in-place pool reaches the newest image', () => {
       [],
       '1.0.0',
     ],
-  ])('if %s', (_title, versions, shoot, reach, steps, reason = undefined) => {
+  ])('if %s', (_title, versions, shoot, reach, steps, ...rest) => {
+    const [reason] = rest;
     const [pool] = impactOf({ cloudProfile: profileOf(versions), shoots: [shoot] }).pools;
     expect(pool?.reach).toBe(reach);
     expect(pool?.steps?.map(({ image }) => image.version)).toEqual(steps);
