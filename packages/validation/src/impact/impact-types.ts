@@ -81,7 +81,8 @@ export interface Outlook {
   readonly reasons?: readonly Omit<PathReason, 'step'>[];
   /**
    * The updates that maintenance will force, in the order of time. An automatic update is listed
-   * only if a forced one follows it.
+   * only if a forced one follows it. Each update, and one that is running today, is assumed to have
+   * finished by the following window. In a manual pool, that takes its owner.
    */
   readonly forced: readonly ForcedUpdate[];
 }
