@@ -1,20 +1,26 @@
-// Computes the Shoot that `kubectl apply` makes of a stored Shoot and a manifest.
-import type { Shoot } from '@gardener-inplace/api';
+// Computes what `kubectl apply` makes of a stored Shoot or profile, and a manifest.
+import type { ObjectMeta, Shoot } from '@gardener-inplace/api';
 import { isRecord, parseJson, sameContent } from '@gardener-inplace/api/internal';
 import { checkStructure } from '@gardener-inplace/validation';
 import { stringAt } from '../validation/identity.js';
-import { mergeShoot } from './three-way-merge.js';
+import { mergeObject } from './three-way-merge.js';
 
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration';
 
+/** The fields that a merge treats specially. */
+export interface Applicable {
+  readonly metadata?: ObjectMeta;
+  readonly status?: unknown;
+}
+
 /**
- * Returns the Shoot that `kubectl apply` asks the server to store. It keeps the fields that neither
- * the manifest nor the last applied configuration names.
+ * Returns the object that `kubectl apply` asks the server to store. It keeps the fields that
+ * neither the manifest nor the last applied configuration names.
  *
- * @returns Undefined if the stored Shoot has no last applied configuration, because nothing then
+ * @returns Undefined if the stored object has no last applied configuration, because nothing then
  *   shows which fields came from a manifest.
  */
-export function applyManifest(stored: Shoot, manifest: Shoot): Shoot | undefined {
+export function applyManifest<T extends Applicable>(stored: T, manifest: T): T | undefined {
   const lastApplied = parseJson(lastAppliedText(stored));
   if (!isRecord(lastApplied)) return undefined;
 
@@ -38,23 +44,31 @@ export function applyManifest(stored: Shoot, manifest: Shoot): Shoot | undefined
     },
     status: stored.status,
   };
-  return mergeShoot({ stored, lastApplied, desired }) as Shoot;
+  return mergeObject({ stored, lastApplied, desired }) as T;
 }
 
 /** Returns the Shoot to judge if both the old Shoot and the manifest come from files. */
 export function shootAfterApply(old: unknown, manifest: unknown): unknown {
-  if (lastAppliedText(old) === '') return manifest;
-  // An edited copy of the stored Shoot is complete, so a missing field was removed on purpose.
-  const isEditedCopy = lastAppliedText(manifest) !== '';
-  if (isEditedCopy) return manifest;
+  if (!needsMerge(old, manifest)) return manifest;
   if (!isWellFormed(old) || !isWellFormed(manifest)) return manifest;
 
   const applied = applyManifest(old, manifest);
   return applied === undefined ? manifest : withManifestPoolsFirst(applied, manifest);
 }
 
-const lastAppliedText = (shoot: unknown): string =>
-  stringAt(shoot, 'metadata', 'annotations', lastAppliedKey);
+/** Does the same for a well-formed profile. */
+export const profileAfterApply = <T extends Applicable>(old: T, manifest: T): T =>
+  (needsMerge(old, manifest) ? applyManifest(old, manifest) : undefined) ?? manifest;
+
+/** Whether a file is a manifest that `kubectl apply` would merge into the stored object `old`. */
+function needsMerge(old: unknown, manifest: unknown): boolean {
+  // An edited copy of the stored object is complete, so a missing field was removed on purpose.
+  const isEditedCopy = lastAppliedText(manifest) !== '';
+  return lastAppliedText(old) !== '' && !isEditedCopy;
+}
+
+const lastAppliedText = (object: unknown): string =>
+  stringAt(object, 'metadata', 'annotations', lastAppliedKey);
 
 const isWellFormed = (shoot: unknown): shoot is Shoot =>
   checkStructure('Shoot', shoot, { unknownFields: 'ignore' }).length === 0;

@@ -1,4 +1,4 @@
-// Turns the response with which the garden's API server refuses a Shoot into field errors.
+// Turns the response with which the garden's API server refuses an object into field errors.
 import type { KubeErrorFacts } from '@gardener-inplace/kube-runtime';
 import type { ErrorType, FieldError } from '@gardener-inplace/validation';
 
@@ -28,24 +28,29 @@ const errorTypes: readonly { readonly prefix: string; readonly type: ErrorType }
  * Returns the errors for which the server refused an object. Returns undefined if the failure says
  * nothing about the object, as with a missing permission, a proxy or an outage.
  */
-export function parseRefusal({
-  code,
-  message,
-  causes,
-}: Pick<KubeErrorFacts, 'code' | 'message' | 'causes'>): readonly FieldError[] | undefined {
+export function parseRefusal(
+  { code, message, causes }: Pick<KubeErrorFacts, 'code' | 'message' | 'causes'>,
+  kind = 'Shoot',
+): readonly FieldError[] | undefined {
   if (!refusalCodes.includes(code) || unrelatedMessage.test(message)) return undefined;
-  if (causes.length === 0) return parseMessage(message);
-  return causes.map((cause) => serverError(cause.field || 'Shoot', cause.message ?? message));
+  if (causes.length === 0) return splitList(message).flatMap((each) => parseMessage(each, kind));
+  return causes.map((cause) => serverError(cause.field || kind, cause.message ?? message));
+}
+
+/** Gardener lists the Shoots that are in the way of a profile, each on a line that has a `*`. */
+function splitList(message: string): readonly string[] {
+  const [, ...items] = message.split('\n\t* ');
+  return items.length === 0 ? [message] : items.map((item) => item.trim());
 }
 
 /**
  * Reads field errors from a message such as `[spec.a: Forbidden: …, spec.b: …]`. Admission plugins
  * report them in this form, and send no causes.
  */
-function parseMessage(message: string): readonly FieldError[] {
+function parseMessage(message: string, kind: string): readonly FieldError[] {
   // The pattern captures the field, so fields and details alternate in the result.
   const [introduction = '', ...fieldsAndDetails] = message.split(fieldErrorStart);
-  if (fieldsAndDetails.length === 0) return [serverError('Shoot', message)];
+  if (fieldsAndDetails.length === 0) return [serverError(kind, message)];
 
   const isInBrackets = introduction.endsWith('[');
   const errors: FieldError[] = [];

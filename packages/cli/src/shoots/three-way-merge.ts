@@ -1,9 +1,9 @@
-// The three-way merge that `kubectl apply` performs on a Shoot. It follows `Patcher.patchSimple` in
-// kubectl and `CreateThreeWayMergePatch` in apimachinery.
+// The three-way merge that `kubectl apply` performs on a Shoot or a profile. It follows
+// `Patcher.patchSimple` in kubectl and `CreateThreeWayMergePatch` in apimachinery.
 import { isDeepStrictEqual } from 'node:util';
 import { isRecord, own } from '@gardener-inplace/api/internal';
 
-/** One field in the stored Shoot, in the last applied configuration and in the manifest. */
+/** One field in the stored object, in the last applied configuration and in the manifest. */
 interface Sides {
   readonly stored: unknown;
   readonly lastApplied: unknown;
@@ -14,13 +14,23 @@ interface Sides {
 type MergeKey = (item: unknown) => unknown;
 type MergeKeysByPath = Readonly<Record<string, MergeKey>>;
 
-/** The lists with `patchStrategy: merge`. Every other list is replaced as a whole. */
-const shootMergeKeys: MergeKeysByPath = {
+/**
+ * The lists with `patchStrategy: merge`, in Shoots and in profiles. Every other list is replaced as
+ * a whole.
+ */
+const knownMergeKeys: MergeKeysByPath = {
   '.metadata.finalizers': (item) => item,
   '.metadata.ownerReferences': (item) => memberOf(item, 'uid'),
   '.spec.tolerations': (item) => memberOf(item, 'key'),
   '.spec.kubernetes.kubeAPIServer.admissionPlugins': (item) => memberOf(item, 'name'),
   '.spec.provider.workers': (item) => memberOf(item, 'name'),
+  '.spec.kubernetes.versions': (item) => memberOf(item, 'version'),
+  '.spec.machineImages': (item) => memberOf(item, 'name'),
+  '.spec.machineImages.versions': (item) => memberOf(item, 'version'),
+  '.spec.machineTypes': (item) => memberOf(item, 'name'),
+  '.spec.volumeTypes': (item) => memberOf(item, 'name'),
+  '.spec.regions': (item) => memberOf(item, 'name'),
+  '.spec.regions.zones': (item) => memberOf(item, 'name'),
 };
 
 /**
@@ -31,11 +41,11 @@ const schemalessField =
   /\.((provider|infrastructure|controlPlane)Config|admissionPlugins\.config)$/;
 
 /**
- * Merges the three forms of a Shoot. If the merge would need a schema that does not exist, kubectl
- * sends a JSON merge patch instead, which replaces all lists.
+ * Merges the three forms of an object. If the merge would need a schema that does not exist,
+ * kubectl sends a JSON merge patch instead, which replaces all lists.
  */
-export function mergeShoot(sides: Sides): unknown {
-  const mergeKeys = needsMissingSchema(sides, '') ? {} : shootMergeKeys;
+export function mergeObject(sides: Sides): unknown {
+  const mergeKeys = needsMissingSchema(sides, '') ? {} : knownMergeKeys;
   return mergeField(sides, '', mergeKeys);
 }
 
@@ -87,7 +97,7 @@ function mergeList(
 
 /** Whether an object or a list differs inside a field without a schema. */
 function needsMissingSchema(sides: Sides, path: string): boolean {
-  const mergeKey = own(shootMergeKeys, path);
+  const mergeKey = own(knownMergeKeys, path);
   if (mergeKey !== undefined && Array.isArray(sides.desired)) {
     return sides.desired.some((item) => needsMissingSchema(itemSides(sides, item, mergeKey), path));
   }
