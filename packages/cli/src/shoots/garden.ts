@@ -7,12 +7,13 @@ import {
 } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { asUpdateOf, type FieldError } from '@gardener-inplace/validation';
+import { profileNamedBy } from '@gardener-inplace/validation/internal';
 import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { applyManifest } from './apply.js';
-import { profileFromStatus, profileReference } from './profiles.js';
+import { readMergedProfile } from './profiles.js';
 import { parseRefusal } from './refusal.js';
 
 /** What the garden's API server says about a manifest. */
@@ -36,10 +37,11 @@ export interface ShootDryRun {
  * Conflicts are retried, because gardenlet updates the status of a Shoot every few seconds while it
  * reconciles.
  */
-const dryRunAttempts = 5;
+export const dryRunAttempts = 5;
 
-const notMergedNote =
-  'note: the stored Shoot has no readable last applied configuration, so what the manifest leaves out counts as removed. ' +
+/** Says that a manifest replaces the stored object, because it cannot be merged. */
+export const notMergedNote = (kind: string): string =>
+  `note: the stored ${kind} has no readable last applied configuration, so what the manifest leaves out counts as removed. ` +
   'kubectl apply would keep it.';
 
 /** Lets the server complete and judge a manifest. Nothing is stored. */
@@ -51,7 +53,7 @@ export const dryRunShoot = (call: Call, name: string, manifest: Shoot): Promise<
     for (let attempt = 1; ; attempt += 1) {
       const old = await fetchShoot(cluster, namespace, name);
       const { shoot, dropsOmittedFields } = buildRequest(old, namespaced);
-      if (dropsOmittedFields && attempt === 1) writeLine(call.stderr, notMergedNote);
+      if (dropsOmittedFields && attempt === 1) writeLine(call.stderr, notMergedNote('Shoot'));
 
       try {
         return { namespace, old, shoot: await sendDryRun(cluster, old, shoot), errors: [] };
@@ -132,7 +134,7 @@ async function fetchShoot(
 }
 
 async function fetchProfile({ control, options }: Cluster, shoot: Shoot): Promise<CloudProfile> {
-  const { kind, namespace, name } = profileReference(shoot);
+  const { kind, namespace, name } = profileNamedBy(shoot);
   if (kind !== 'NamespacedCloudProfile') {
     return requireSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));
   }
@@ -142,8 +144,8 @@ async function fetchProfile({ control, options }: Cluster, shoot: Shoot): Promis
     { namespace, name },
     options,
   );
-  const spec = namespaced.status?.cloudProfileSpec;
-  if (spec) return profileFromStatus(namespaced, spec);
+  const merged = readMergedProfile(namespaced);
+  if (merged !== undefined) return merged;
   throw new Problem('PROFILE_UNKNOWN', {
     where: `namespacedcloudprofile ${namespace}/${name}`,
     detail: 'Gardener has not merged the profile with its parent yet',
@@ -152,7 +154,7 @@ async function fetchProfile({ control, options }: Cluster, shoot: Shoot): Promis
 }
 
 /** Refuses a response without a spec, which a proxy or another kind of server may send. */
-function requireSpec<T extends { readonly spec?: unknown }>(response: T): T {
+export function requireSpec<T extends { readonly spec?: unknown }>(response: T): T {
   if (response.spec) return response;
   throw new Problem('STRUCTURE', {
     where: 'API server',

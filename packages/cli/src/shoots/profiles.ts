@@ -1,11 +1,12 @@
 // Finds the CloudProfile of a Shoot among the files of a command, and merges a
 // NamespacedCloudProfile with its parent.
 import { isDeepStrictEqual } from 'node:util';
-import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
-import { markAsMerged } from '@gardener-inplace/api/internal';
+import type { CloudProfile, NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
+import { groupBy, offeredProfile } from '@gardener-inplace/api/internal';
 import {
   checkStructure,
   type FieldError,
+  findCloudProfile,
   mergeCloudProfile,
   type ShootJudgement,
 } from '@gardener-inplace/validation';
@@ -16,16 +17,18 @@ import { requireObjectsOfKind, requireStructureAndWarn } from '../files/kinds.js
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import {
-  findObject,
   type Identity,
   identityOf,
   identityKey,
+  indexObjects,
   stringAt,
 } from '../validation/identity.js';
 import { readShootsAndProfiles } from './read-shoots.js';
 
 /** Looks up profiles in the files of a call. A `Problem` names what is missing from them. */
 export interface Profiles {
+  /** The profiles from `--cloudprofile`, which may name stdin and so is read only once. */
+  readonly fromFlag: readonly FileObject[];
   /**
    * Returns the profile to pass to the judge, which refuses one that the Shoot does not name. That
    * is the named profile, or else the only one from `--cloudprofile`.
@@ -51,8 +54,10 @@ interface Catalog {
   readonly call: Call;
   /** The profiles from `--cloudprofile`. */
   readonly fromFlag: readonly FileObject[];
-  /** Those from the flag, followed by the well-formed profiles in the other files. */
-  readonly all: readonly FileObject[];
+  /** Searches those from the flag, and then the well-formed profiles in the other files. */
+  readonly find: (reference: Identity) => FileObject | undefined;
+  /** The profiles that compete for one identity. The flag overrides the other files. */
+  readonly copies: ReadonlyMap<string, readonly FileObject[]>;
   /** The profile from the flag, if there is only one apart from its parent. */
   readonly onlyProfile: FileObject | undefined;
   /** Each profile is resolved once, so that its warnings are printed once. */
@@ -77,12 +82,21 @@ export async function readProfiles(
       ? []
       : requireObjectsOfKind(await readShootsAndProfiles(call, paths), ...profileKinds);
   const all = [...fromFlag, ...otherObjects.filter(isWellFormedProfile)];
-  const onlyProfile = findOnlyProfile(fromFlag, all);
-  const catalog: Catalog = { call, fromFlag, all, onlyProfile, resolved: new Map() };
+  const find = indexObjects(all);
+  const catalog: Catalog = {
+    call,
+    fromFlag,
+    find,
+    copies: groupBy(fromFlag.length > 0 ? fromFlag : all, ({ value }) => identityKey(value)),
+    onlyProfile: findOnlyProfile(fromFlag, find),
+    resolved: new Map(),
+  };
 
   return {
-    ofShoot: (shoot) => lookUpProfile(catalog, profileReference(shoot)),
-    parentOf: (namespaced) => lookUpProfile(catalog, parentReference(namespaced)),
+    fromFlag,
+    ofShoot: (shoot) => findProfileOfShoot(catalog, shoot),
+    parentOf: (namespaced) =>
+      lookUpProfile(catalog, parentReference(namespaced)) ?? resolveOnlyProfile(catalog),
     requireFor: (shoot, where) => requireNamedProfile(catalog, shoot, where),
     choose: (name) => chooseProfile(catalog, name),
   };
@@ -90,26 +104,33 @@ export async function readProfiles(
 
 function findOnlyProfile(
   fromFlag: readonly FileObject[],
-  all: readonly FileObject[],
+  find: Catalog['find'],
 ): FileObject | undefined {
   const parents = new Set(
-    fromFlag.filter(isNamespaced).map(({ value }) => findObject(all, parentReference(value))),
+    fromFlag.filter(isNamespaced).map(({ value }) => find(parentReference(value))),
   );
   const withoutParents = fromFlag.filter((profile) => !parents.has(profile));
   return withoutParents.length === 1 ? withoutParents[0] : undefined;
 }
 
-function lookUpProfile(catalog: Catalog, reference: Identity): CloudProfile | undefined {
-  const { fromFlag, all, onlyProfile } = catalog;
-  const match = findObject(all, reference);
-  if (match === undefined) return onlyProfile && resolveProfile(catalog, onlyProfile);
-
-  warnOfDifferingCopy(catalog, match, reference);
-  return fromFlag.length > 0 ? requireProfile(catalog, match) : resolveProfile(catalog, match);
+function findProfileOfShoot(catalog: Catalog, shoot: unknown): CloudProfile | undefined {
+  // The lookup returns merged profiles only, so the result is never a NamespacedCloudProfile.
+  const named = findCloudProfile(shoot as Shoot, (reference) => lookUpProfile(catalog, reference));
+  return (named as CloudProfile | undefined) ?? resolveOnlyProfile(catalog);
 }
 
+function lookUpProfile(catalog: Catalog, reference: Identity): CloudProfile | undefined {
+  const match = catalog.find(reference);
+  if (match === undefined) return undefined;
+  const isFlagGiven = catalog.fromFlag.length > 0;
+  return isFlagGiven ? requireProfile(catalog, match) : resolveProfile(catalog, match);
+}
+
+const resolveOnlyProfile = (catalog: Catalog): CloudProfile | undefined =>
+  catalog.onlyProfile && resolveProfile(catalog, catalog.onlyProfile);
+
 function requireNamedProfile(catalog: Catalog, shoot: unknown, where: string): CloudProfile {
-  const profile = lookUpProfile(catalog, profileReference(shoot));
+  const profile = findProfileOfShoot(catalog, shoot);
   const [error] = profileErrors(shoot, profile);
   if (profile !== undefined && error === undefined) return profile;
   throw new Problem('PROFILE_UNKNOWN', {
@@ -119,21 +140,13 @@ function requireNamedProfile(catalog: Catalog, shoot: unknown, where: string): C
   });
 }
 
-function warnOfDifferingCopy(
-  { call, fromFlag, all }: Catalog,
-  profile: FileObject,
-  reference: Identity,
-): void {
-  const key = identityKey(profile.value);
-  const candidates = fromFlag.length > 0 ? fromFlag : all;
-  const copy = candidates.find(
-    ({ value }) => identityKey(value) === key && !isDeepStrictEqual(value, profile.value),
-  );
+function warnOfDifferingCopy({ call, copies }: Catalog, { value }: FileObject): void {
+  const copy = copies
+    .get(identityKey(value))
+    ?.find((each) => !isDeepStrictEqual(each.value, value));
   if (copy === undefined) return;
-  writeLine(
-    call.stderr,
-    `warning: ${copy.where()}: ignoring a second ${formatProfileTitle(reference)}`,
-  );
+  const title = formatProfileTitle(identityOf(value));
+  writeLine(call.stderr, `warning: ${copy.where()}: ignoring a second ${title}`);
 }
 
 function chooseProfile(catalog: Catalog, name: string | undefined): CloudProfile {
@@ -169,7 +182,8 @@ function resolveProfile(catalog: Catalog, object: FileObject): CloudProfile | un
 }
 
 function buildEffectiveProfile(catalog: Catalog, object: FileObject): CloudProfile | undefined {
-  const { call, all } = catalog;
+  const { call, find } = catalog;
+  warnOfDifferingCopy(catalog, object);
   if (!isNamespaced(object)) return requireStructureAndWarn(call, object, 'CloudProfile');
   const namespaced = requireStructureAndWarn<NamespacedCloudProfile>(
     call,
@@ -178,11 +192,9 @@ function buildEffectiveProfile(catalog: Catalog, object: FileObject): CloudProfi
   );
 
   // The parent is preferred, because the status does not show edits that were not applied yet.
-  const parent = findObject(all, parentReference(namespaced));
+  const parent = find(parentReference(namespaced));
   if (parent !== undefined) return mergeCloudProfile(requireProfile(catalog, parent), namespaced);
-
-  const spec = namespaced.status?.cloudProfileSpec;
-  return spec && profileFromStatus(namespaced, spec);
+  return readMergedProfile(namespaced);
 }
 
 function profileUnknown({ call, fromFlag }: Catalog, detail: string, help: string): Problem {
@@ -194,11 +206,11 @@ function profileUnknown({ call, fromFlag }: Catalog, detail: string, help: strin
   });
 }
 
-/** The name and namespace stay, so that the judge can tell which profile this is. */
-export const profileFromStatus = (
-  { metadata }: NamespacedCloudProfile,
-  spec: NonNullable<CloudProfile['spec']>,
-): CloudProfile => ({ metadata: markAsMerged(metadata), spec });
+/** Returns what a stored profile offers, or undefined if Gardener has not merged it yet. */
+export function readMergedProfile(namespaced: NamespacedCloudProfile): CloudProfile | undefined {
+  const offered = offeredProfile(namespaced);
+  return identityOf(offered).kind === 'CloudProfile' ? (offered as CloudProfile) : undefined;
+}
 
 /** Adds the flags that help to the errors about a missing or wrong profile. */
 export const withProfileHelp = (errors: readonly FieldError[]): readonly FieldError[] =>
@@ -217,15 +229,8 @@ export const findUnchecked = ({ unresolved, warnings }: ShootJudgement): Uncheck
 export const isProfileMissing = ({ rule, params }: FieldError): boolean =>
   rule.startsWith('PROFILE-') && params['problem'] === 'missing';
 
-/** Returns the identity of the profile that a Shoot refers to. */
-export const profileReference = (shoot: unknown): Identity => ({
-  kind: stringAt(shoot, 'spec', 'cloudProfile', 'kind') || 'CloudProfile',
-  name:
-    stringAt(shoot, 'spec', 'cloudProfile', 'name') || stringAt(shoot, 'spec', 'cloudProfileName'),
-  namespace: identityOf(shoot).namespace,
-});
-
-const parentReference = (namespaced: unknown): Identity => ({
+/** Returns the identity of the parent of a NamespacedCloudProfile. */
+export const parentReference = (namespaced: unknown): Identity => ({
   kind: 'CloudProfile',
   name: stringAt(namespaced, 'spec', 'parent', 'name'),
   namespace: '',

@@ -1,6 +1,6 @@
 // Identifies objects from files by kind, namespace and name. The objects have not been checked yet,
 // so any field may be missing or have the wrong type.
-import { isRecord } from '@gardener-inplace/api/internal';
+import { groupBy, isRecord } from '@gardener-inplace/api/internal';
 
 /** A part that the object lacks is an empty string. */
 export interface Identity {
@@ -26,31 +26,42 @@ export const identityOf = (object: unknown): Identity => ({
 });
 
 /** Returns a key that is equal for two copies of the same object. */
-export function identityKey(object: unknown): string {
-  const { kind, namespace, name } = identityOf(object);
-  return [kind, namespace, name].join('/');
+export const identityKey = (object: unknown): string => keyOf(identityOf(object));
+
+const keyOf = ({ kind, namespace, name }: Identity): string => [kind, namespace, name].join('/');
+
+interface Unchecked {
+  readonly value: Readonly<Record<string, unknown>>;
 }
 
 /**
- * Finds the object with this identity. Manifests often leave the namespace to `kubectl -n`. Without
- * an exact match, an object that has no namespace therefore fits any identity, and an identity that
- * has none fits the only object of its kind and name.
+ * Returns a function that finds the object with an identity. Manifests often leave the namespace to
+ * `kubectl -n`. Without an exact match, an object that has no namespace therefore fits any
+ * identity, and an identity that has none fits the only object of its kind and name.
  */
-export function findObject<T extends { readonly value: Readonly<Record<string, unknown>> }>(
+export function indexObjects<T extends Unchecked>(
   objects: readonly T[],
-  { kind, namespace, name }: Identity,
-): T | undefined {
-  const sameNamed = objects.filter(
-    ({ value }) => value['kind'] === kind && identityOf(value).name === name,
-  );
-  const findIn = (wanted: string): T | undefined =>
-    sameNamed.find(({ value }) => identityOf(value).namespace === wanted);
+): (identity: Identity) => T | undefined {
+  const byIdentity = groupBy(objects, ({ value }) => identityKey(value));
+  const byName = groupBy(objects, ({ value }) => keyOf({ ...identityOf(value), namespace: '' }));
 
-  const exactMatch = findIn(namespace);
-  if (exactMatch !== undefined) return exactMatch;
-  if (namespace !== '') return findIn('');
-  return sameNamed.length === 1 ? sameNamed[0] : undefined;
+  return (identity) => {
+    const exactMatch = byIdentity.get(keyOf(identity))?.[0];
+    if (exactMatch !== undefined) return exactMatch;
+
+    const nameKey = keyOf({ ...identity, namespace: '' });
+    if (identity.namespace !== '') return byIdentity.get(nameKey)?.[0];
+    const sameNamed = byName.get(nameKey);
+    return sameNamed?.length === 1 ? sameNamed[0] : undefined;
+  };
 }
+
+/** Finds one object. For many searches in one list, use {@link indexObjects}. */
+export const findObject = <T extends Unchecked>(
+  objects: readonly T[],
+  identity: Identity,
+): T | undefined =>
+  indexObjects(objects.filter(({ value }) => identityOf(value).name === identity.name))(identity);
 
 /** Formats the name of an object as kubectl does, such as `shoot/demo`. */
 export function formatObjectName(object: unknown): string {
