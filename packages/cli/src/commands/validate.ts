@@ -44,8 +44,9 @@ interface CheckContext {
   readonly call: Call;
   readonly options: JudgeShootOptions;
   readonly oldObjects: OldObjects;
-  /** Known only when all files have been read, like `checkPool`. */
+  /** Known only when all files have been read, like the next two. */
   readonly profiles?: Profiles;
+  readonly others?: readonly FileObject['value'][];
   readonly checkPool?: PoolCheck | undefined;
 }
 
@@ -59,7 +60,7 @@ const uncheckedParts = [
   {
     objectName: /^(namespaced)?cloudprofile\//,
     description:
-      'anything in a profile but its Kubernetes and image versions, whether Shoots still use a version, and feature gates; run kubectl apply --dry-run=server to check these',
+      'anything in a profile but its Kubernetes and image versions, Shoots that are not in the files, and feature gates; run impact -f FILE to check these on the server',
   },
 ];
 
@@ -73,11 +74,8 @@ export async function execute(call: Call): Promise<number> {
   const { entries, surroundings } = await readEntries(context, files);
   const commands = commandsFor({ flags: { filename: files, recursive: call.flags.recursive } });
   const checkPool = await surroundings.loadPoolCheck(commands);
-  const profiles = await readProfiles(
-    call,
-    entries.filter(isUnchecked).filter((object) => !isPool(object)),
-  );
-  const reports = finishChecks({ ...context, profiles, checkPool }, entries);
+  const { profiles, others } = await readGardenObjects(call, entries);
+  const reports = finishChecks({ ...context, profiles, others, checkPool }, entries);
   requireCheckedObject(files, reports);
   oldObjects.requireComparable();
 
@@ -135,6 +133,15 @@ async function readEntries(
   return { entries, surroundings };
 }
 
+/** Collects the Shoots and profiles, which are checked against each other. */
+async function readGardenObjects(
+  call: Call,
+  entries: readonly Entry[],
+): Promise<Required<Pick<CheckContext, 'profiles' | 'others'>>> {
+  const objects = entries.filter(isUnchecked).filter((object) => !isPool(object));
+  return { profiles: await readProfiles(call, objects), others: objects.map(({ value }) => value) };
+}
+
 /** Checks the objects that have waited, and prints the notes on all objects. */
 function finishChecks(context: CheckContext, entries: Entry[]): readonly ObjectReport[] {
   const reports: ObjectReport[] = [];
@@ -149,7 +156,7 @@ function finishChecks(context: CheckContext, entries: Entry[]): readonly ObjectR
 }
 
 function check(context: CheckContext, object: FileObject): CheckResult {
-  const { call, options, oldObjects, profiles, checkPool } = context;
+  const { call, options, oldObjects, profiles, others, checkPool } = context;
   const notes: string[] = [];
   const bufferedCall = { ...call, stderr: { write: (text: string) => notes.push(text) } };
 
@@ -157,7 +164,7 @@ function check(context: CheckContext, object: FileObject): CheckResult {
   const checked =
     checkPool !== undefined && isPool(object)
       ? checkPool(object.value, old)
-      : checkObject(object.value, old, profiles, options);
+      : checkObject(object.value, old, profiles, options, others);
 
   printWarnings(bufferedCall, object, checked);
   return { report: buildReport(object, checked), notes };

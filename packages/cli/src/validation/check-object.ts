@@ -37,6 +37,7 @@ import {
 import { describeAssumedVersions, listShootVersions } from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
 import { checkFileModes } from './node-config.js';
+import { checkProfileUsers } from './profile-users.js';
 
 /** The result of checking one object. */
 export interface ObjectCheck {
@@ -87,12 +88,17 @@ const rulesByKind: Partial<Readonly<Record<CheckedKind, Rules>>> = {
   },
 };
 
-/** Checks the creation of an object, or its update if `old` is given. Unknown fields are errors. */
+/**
+ * Checks the creation of an object, or its update if `old` is given. Unknown fields are errors.
+ *
+ * @param others The Shoots and profiles in the files, which may use a profile that changes.
+ */
 export function checkObject(
   object: UncheckedObject,
   old: UncheckedObject | undefined,
   profiles: Profiles | undefined,
   options: JudgeShootOptions,
+  others: readonly UncheckedObject[] = [],
 ): ObjectCheck {
   const kind = recognizeKind(object);
   if (kind === undefined) return checkUnrecognizedKind(object);
@@ -109,6 +115,11 @@ export function checkObject(
   if (allowMissingProfile && errors.some(isProfileMissing)) {
     const unchecked = { unresolved: ['spec'], warnings: ['not checked against its parent: spec'] };
     return { depth: 'structure', errors: [], unchecked };
+  }
+
+  const isProfile = kind === 'CloudProfile' || kind === 'NamespacedCloudProfile';
+  if (isProfile && old !== undefined && errors.length === 0) {
+    return checkProfileUsers({ old, profile: object, parent, others }, ruleOptions);
   }
 
   const warnings =
