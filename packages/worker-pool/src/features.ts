@@ -109,9 +109,9 @@ function pickGates(gates: unknown, { features }: Registry): Readonly<Record<stri
 function lostBetween(
   before: Kubelet,
   after: Kubelet,
-  { triggers, atOnce }: PoolImpact,
+  { fate, atOnce }: PoolImpact,
 ): readonly LostFeature[] {
-  const isUndrained = triggers.length === 0 || atOnce.length > 0;
+  const isUndrained = fate === 'undecided' || atOnce.length > 0;
   return after.known
     .filter(({ name }) => before.declared.includes(name) && !after.declared.includes(name))
     .map((feature) => {

@@ -23,6 +23,7 @@ export type { ImpactNote } from './impact/note.js';
 export type { PoolEffect, PoolFate, ProviderData } from './impact/pool-effect.js';
 export { reviewShoot, type ReviewShootOptions, type ShootReview } from './impact/review-shoot.js';
 export type { PoolImpact, ShootImpact } from './impact/shoot-impact.js';
+export type { ImpactTiming } from './impact/timing.js';
 export type { Trigger } from './impact/trigger.js';
 export type { NodeConfigFindings } from './node-config/check-config.js';
 export { reviewNodeConfig } from './node-config/review-config.js';

@@ -81,9 +81,11 @@ const poolImpact = ({
   error && hint(`${JSON.stringify(error.value)} ${error.detail}`),
 ];
 
-const impact = ({ pools, errors }: Review): VNode =>
+const impact = ({ pools, errors, hibernation, waitsForWindow }: Review): VNode =>
   panel('Impact', [
     !errors.every(isProfileError) && hint('A refused change has no effect. If it were accepted:'),
+    hibernation && hint('No node is updated. A hibernated Shoot wakes up with new machines.'),
+    waitsForWindow && hint('The change waits for the next maintenance window.'),
     list(pools, poolImpact) ?? hint('The Shoot has no worker pool.'),
   ]);
 

@@ -14,7 +14,12 @@ import {
   type PoolVersions,
   type UpdatePath,
 } from '@gardener-inplace/validation';
-import { type PoolImpact, reviewShoot, type ShootReview } from '@gardener-inplace/worker-pool';
+import {
+  type ImpactTiming,
+  type PoolImpact,
+  reviewShoot,
+  type ShootReview,
+} from '@gardener-inplace/worker-pool';
 
 /** The fields of the page. Only `shoot` is required. */
 export interface Texts {
@@ -35,7 +40,7 @@ export interface PoolPath extends UpdatePath {
   readonly pool: string;
 }
 
-export interface Review {
+export interface Review extends ImpactTiming {
   readonly errors: readonly FieldError[];
   /** What was not checked, and why. */
   readonly notes: readonly string[];
@@ -190,11 +195,10 @@ export function reviewTexts(
       problems: review.errors.map((each) => ({ field: 'shoot', message: describeError(each) })),
     };
   }
-  const { pools } = review.impact();
+  const { allowed: _allowed, ...impact } = review.impact();
   return {
-    errors: review.errors,
+    ...impact,
     notes: [...notes, ...(review.warnings ?? [])],
-    pools,
-    paths: planPaths(pools, review, cloudProfile, now),
+    paths: planPaths(impact.pools, review, cloudProfile, now),
   };
 }

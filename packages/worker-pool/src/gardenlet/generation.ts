@@ -17,7 +17,8 @@ const startsReconciliation = /^(?:rotate-|rollout-workers)/;
 /**
  * Decides whether a write to a Shoot triggers a reconciliation. A spec change, a deletion and
  * operations that need a reconciliation do; `force-in-place-update` does not. After a failed
- * operation, `retry` is the only operation that counts.
+ * operation, `retry` is the only operation that counts. With `confineSpecUpdateRollout`, the only
+ * spec change that counts is that of `hibernation.enabled`.
  *
  * ```ts
  * generationChange(old, {
@@ -31,24 +32,40 @@ const startsReconciliation = /^(?:rotate-|rollout-workers)/;
 export function generationChange(oldInput: Input<Shoot>, shoot: Input<Shoot>): GenerationChange {
   const old = plainShoot(oldInput);
   const normal = normalizeOperations(shoot);
-  const isChanged = !semanticallyEqual(old?.spec, normal?.spec);
+  const isChanged = isConfined(normal)
+    ? wantsHibernation(old) !== wantsHibernation(normal)
+    : !semanticallyEqual(old?.spec, normal?.spec);
   const isDeleted =
     isAbsent(old?.metadata?.deletionTimestamp) && !isAbsent(normal?.metadata?.deletionTimestamp);
   const operation = operationOf(normal);
-  const entries = operationsIn(operation);
-  if (old?.status?.lastOperation?.state === 'Failed') {
-    const isRetry = operation === 'retry';
-    return {
-      increased: isChanged || isDeleted || isRetry,
-      shoot: isRetry ? withOperation(normal, undefined) : normal,
-    };
+  const isAsked = asksForReconciliation(old, operation);
+  const increased = isChanged || isDeleted || isAsked;
+  if (hasFailed(old)) {
+    return { increased, shoot: isAsked ? withOperation(normal, undefined) : normal };
   }
+
+  const entries = operationsIn(operation);
   const left = entries.filter((entry) => entry !== 'reconcile');
-  const isAsked = entries.some(
-    (entry) => entry === 'reconcile' || startsReconciliation.test(entry),
-  );
   const remainingOperation = left.length > 0 ? left.join(';') : undefined;
   const stored =
     left.length === entries.length ? normal : withOperation(normal, remainingOperation);
-  return { increased: isChanged || isDeleted || isAsked, shoot: stored };
+  return { increased, shoot: stored };
 }
+
+/** Whether the operation annotation of a write triggers a reconciliation. @internal */
+export function asksForReconciliation(old: Shoot, operation: string | undefined): boolean {
+  if (hasFailed(old)) return operation === 'retry';
+  return operationsIn(operation).some(
+    (entry) => entry === 'reconcile' || startsReconciliation.test(entry),
+  );
+}
+
+const hasFailed = (shoot: Shoot): boolean => shoot?.status?.lastOperation?.state === 'Failed';
+
+/** @internal */
+export const isConfined = (shoot: Shoot): boolean =>
+  shoot?.spec?.maintenance?.confineSpecUpdateRollout === true;
+
+/** @internal */
+export const wantsHibernation = (shoot: Shoot): boolean =>
+  shoot?.spec?.hibernation?.enabled === true;

@@ -10,6 +10,7 @@ import type { Credentials } from '../hash/hash-item.js';
 import { operationsIn } from '../operations.js';
 import { entryOf, listOf, valueAt } from '../values.js';
 import { type ImpactNote, note, notKnown } from './note.js';
+import type { ImpactTiming } from './timing.js';
 import { trigger, type Trigger } from './trigger.js';
 
 type Credential = 'certificateAuthorities' | 'serviceAccountKey';
@@ -48,30 +49,35 @@ export function createOperationEffects(
   old: Shoot,
   shoot: Shoot,
   sent: unknown,
+  timing: ImpactTiming,
 ): (pool: ShootWorker) => readonly OperationEffect[] {
   const added = [operations.annotation, operations.maintenanceAnnotation].flatMap((key) => {
     const asked = new Set(operationsIn(old?.metadata?.annotations?.[key]));
     const annotation = valueAt(sent, 'metadata', 'annotations', key);
     return operationsIn(typeof annotation === 'string' ? annotation : undefined)
       .filter((operation) => !asked.has(operation))
-      .map((operation) => createOperationEffect(operation, key, shoot));
+      .map((operation) => createOperationEffect(operation, key, timing));
   });
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
   return (pool) => added.map((effect) => effect(pool, credentialsOf(pool.name)));
 }
 
-function createOperationEffect(operation: string, key: string, shoot: Shoot) {
+function createOperationEffect(operation: string, key: string, timing: ImpactTiming) {
   const path = `metadata.annotations[${key}]`;
   const [verb = '', list = ''] = operation.split('=');
   const names = new Set(list.split(','));
   const isInWindow = key === operations.maintenanceAnnotation;
-  const isLater = isInWindow && shoot?.spec?.maintenance?.confineSpecUpdateRollout !== true;
+  const isLater = isInWindow && !timing.waitsForWindow;
+  // A Shoot that wakes up has nodes by the time of its next window.
+  const hasNodes =
+    timing.hibernation === undefined || (timing.hibernation === 'ends' && isInWindow);
   const title = isInWindow ? `${operation} in the next maintenance window` : operation;
 
   function findTriggeredItems(
     pool: ShootWorker,
     credentials: Credentials | undefined,
   ): readonly Trigger['item'][] {
+    if (!hasNodes) return [];
     const isNamed = names.has(pool.name) || (verb === 'rollout-workers' && list === '*');
     if (verb === 'rotate-rollout-workers' && isNamed) return parkedIn(credentials, pool);
     if (verb === 'rollout-workers' && isNamed) {

@@ -13,7 +13,8 @@ import { hashTriggers, unreachedChanges, type PlacedPool } from './hash-triggers
 import { type ImpactNote, note, notKnown } from './note.js';
 import type { OperationEffect } from './operation-triggers.js';
 import { sameValueNotes } from './same-values.js';
-import { isHibernated, shrinkingChanges, surgeNotes } from './shrinking.js';
+import { shrinkingChanges, surgeNotes } from './shrinking.js';
+import type { ImpactTiming } from './timing.js';
 import { trigger, type Trigger } from './trigger.js';
 
 /**
@@ -37,7 +38,7 @@ export interface PoolEffect {
   readonly atOnce: readonly Trigger[];
   /**
    * Changes that only new machines get, because updating in place doesn't change what a machine was
-   * made with.
+   * made with, or because the Shoot is hibernated.
    */
   readonly unreached: readonly Trigger[];
   /**
@@ -75,14 +76,14 @@ const quiet = { triggers: [], atOnce: [], unreached: [], drains: false } as cons
 export const addedPool: PoolEffect = { ...quiet, fate: 'added' };
 
 /** @internal */
-export const removedPool = (pool: ShootWorker): PoolEffect => ({
+export const removedPool = (pool: ShootWorker, { hibernation }: ImpactTiming): PoolEffect => ({
   ...quiet,
   fate: 'removed',
-  drains: hasMachines(pool),
+  drains: hibernation === undefined && hasMachines(pool),
 });
 
 /** What is the same for all pools of a change. */
-interface ShootContext {
+interface ShootContext extends ImpactTiming {
   readonly providerData: ProviderData | undefined;
   readonly cloudProfile: unknown;
   /** See `sharedChanges`. */
@@ -99,7 +100,7 @@ export function changedPool(
   before: PlacedPool,
   after: PlacedPool,
   operations: readonly OperationEffect[],
-  { providerData, cloudProfile, shared, isManaged }: ShootContext,
+  { providerData, cloudProfile, shared, isManaged, hibernation }: ShootContext,
 ): PoolEffect {
   const operationNotes = operations.map((operation) => operation.note);
   const compared = all([hashTriggers(before, after), unreachedChanges(before, after)]);
@@ -121,16 +122,40 @@ export function changedPool(
     ...hashed,
     ...(providerData ? providerTriggers(before, after, providerData) : []),
   ];
-  const triggers = [...ofSpec, ...operations.flatMap((operation) => operation.triggers)];
+  const ofOperations = operations.flatMap((operation) => operation.triggers);
+  const ofKubelet = atOnceChanges(before, after);
+  const providerDecides =
+    providerData && !isInPlace(after.pool.updateStrategy) ? [] : providerChanges(before, after);
+
+  if (hibernation !== undefined) {
+    const ofMachines = [...ofSpec, ...unreached];
+    const paths = pathsOf(ofMachines);
+    const forNewMachines = [
+      ...ofMachines,
+      ...ofKubelet.filter(({ path }) => !paths.includes(path)),
+    ];
+    const named = [...pathsOf(forNewMachines), ...providerDecides, hibernationPath];
+    const notes = [...fieldNotes(before, after, shared, named).map(withoutPods), ...operationNotes];
+    return {
+      fate: ofOperations.length === 0 ? 'untouched' : classifyPool(after.pool),
+      triggers: ofOperations,
+      atOnce: [],
+      unreached: forNewMachines,
+      ...(hibernation === 'begins' && { shrinks: [hibernationPath] }),
+      ...(providerDecides.length > 0 && { providerDecides }),
+      ...(notes.length > 0 && { notes }),
+      drains: ofOperations.length > 0 && hasMachines(after.pool),
+    };
+  }
+
+  const triggers = [...ofSpec, ...ofOperations];
   const firstTriggers = [
     ...ofSpec,
     ...operations.flatMap((operation) => (operation.isLater ? [] : operation.triggers)),
   ];
   const drains = triggers.length > 0 && hasMachines(before.pool);
 
-  const keepsMachines = [before, after].every(
-    (each) => isInPlace(each.pool.updateStrategy) && !isHibernated(each),
-  );
+  const keepsMachines = [before, after].every(({ pool }) => isInPlace(pool.updateStrategy));
   const updatesMachines = drains && isManaged && keepsMachines;
   const sameValues = updatesMachines
     ? sameValueNotes(before, after, firstTriggers, cloudProfile)
@@ -141,9 +166,6 @@ export function changedPool(
   const isAtOnce =
     sameValues.length > 0 ||
     firstTriggers.every(({ item }) => item === 'rollout' || item === 'providerData');
-  const ofKubelet = atOnceChanges(before, after);
-  const providerDecides =
-    providerData && !isInPlace(after.pool.updateStrategy) ? [] : providerChanges(before, after);
   const shrinks = [...shrinkingChanges(before, after), ...pathsOf(surge)];
 
   const named = pathsOf([...ofSpec, ...unreached]);
@@ -171,6 +193,12 @@ export function changedPool(
     drains,
   };
 }
+
+const hibernationPath = 'spec.hibernation.enabled';
+
+/** A new machine has its taints from the start, so they evict nothing. */
+const withoutPods = (each: ImpactNote): ImpactNote =>
+  each.code === 'evictsPods' ? note('other', each.path, 'is applied to the new nodes') : each;
 
 /**
  * Fields that Gardener leaves out of a pool's hash and extensions add to it; for AWS see

@@ -15,6 +15,7 @@ import {
   type PoolEffect,
   type ProviderData,
 } from './pool-effect.js';
+import { findTiming, type ImpactTiming } from './timing.js';
 
 /** What a Shoot change does to one pool, and the errors that block it. */
 export interface PoolImpact extends PoolEffect {
@@ -26,7 +27,7 @@ export interface PoolImpact extends PoolEffect {
 }
 
 /** What a Shoot change does to each pool, and whether it is allowed. */
-export interface ShootImpact {
+export interface ShootImpact extends ImpactTiming {
   /** In the order of the new Shoot, then removed pools. */
   readonly pools: readonly PoolImpact[];
   /** Whether an API server would accept the change. */
@@ -46,9 +47,12 @@ export function assessImpact(
   const before = old === undefined ? [] : placed(old);
   const beforeByName = new Map(before.toReversed().map((each) => [each.pool.name, each]));
   const errorsByPool = byPool(errors);
-  const operationEffectsFor = createOperationEffects(old ?? shoot, shoot, toPlain(request.shoot));
+  const sent = toPlain(request.shoot);
+  const timing = findTiming(old, shoot, sent);
+  const operationEffectsFor = createOperationEffects(old ?? shoot, shoot, sent, timing);
   const profile = readProfile(shoot, request.cloudProfile);
   const context = {
+    ...timing,
     providerData,
     cloudProfile: profile.ok ? profile.value : undefined,
     shared: sharedChanges(old ?? shoot, shoot),
@@ -73,10 +77,10 @@ export function assessImpact(
     .map(({ pool, path }): PoolImpact => ({
       pool: pool.name,
       path,
-      ...removedPool(pool),
+      ...removedPool(pool, timing),
       blockedBy: [],
     }));
-  return { pools: [...pools, ...removed], allowed: errors.length === 0, errors };
+  return { pools: [...pools, ...removed], allowed: errors.length === 0, errors, ...timing };
 }
 
 /** A change that is refused is not left to the provider, and deletes no machines. */

@@ -5,17 +5,11 @@ import { shareOf, shareOfBudget } from '../zones.js';
 import type { PlacedPool } from './hash-triggers.js';
 import { type ImpactNote, note } from './note.js';
 
-/** @internal */
-export const isHibernated = ({ shoot }: PlacedPool): boolean =>
-  shoot.spec.hibernation?.enabled === true;
-
 /**
  * Paths of changes that leave less room for the machines of a pool, whatever its update
  * strategy. @internal
  */
 export function shrinkingChanges(before: PlacedPool, after: PlacedPool): readonly string[] {
-  if (isHibernated(before)) return [];
-  if (isHibernated(after)) return ['spec.hibernation.enabled'];
   const was = before.pool.maximum;
   const is = after.pool.maximum;
   if (typeof was !== 'number' || typeof is !== 'number') return [];

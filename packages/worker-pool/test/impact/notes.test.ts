@@ -133,7 +133,7 @@ describe('a change without an update', () => {
     ],
     [{}, { spec: { extensions: [{ type: 'registry-cache' }] } }, ['unknown spec.extensions']],
     [{}, { spec: { purpose: 'testing' } }, ['unknown spec.purpose']],
-    [{ spec: { hibernation: { enabled: true } } }, {}, ['unknown spec.hibernation.enabled']],
+    [{ spec: { hibernation: { enabled: true } } }, {}, []],
     [
       {},
       {
