@@ -34,6 +34,16 @@ export function truncateLines(
   return [...lines.slice(0, limit), indent + moreLine(lines.length - limit)];
 }
 
+/**
+ * Joins the first `limit` names, and counts the others.
+ *
+ * @example listSome(['a', 'b', 'c'], 2) // 'a, b and 1 more'
+ */
+export function listSome(names: readonly string[], limit: number): string {
+  const listed = names.slice(0, limit).join(', ');
+  return names.length <= limit ? listed : `${listed} and ${names.length - limit} more`;
+}
+
 export const moreLine = (count: number): string =>
   `and ${count} more; use -o wide to list them all`;
 
