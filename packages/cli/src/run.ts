@@ -87,7 +87,8 @@ async function runCommand(
 
   const { execute } = await command.load();
   try {
-    const typedCall = { ...options, command: command.name, positionals, flags };
+    const { name, formats } = command;
+    const typedCall = { ...options, command: name, positionals, flags, formats };
     const call = await withPlainNames(typedCall, command);
     return (await execute(call, commands)) ?? 0;
   } catch (error) {

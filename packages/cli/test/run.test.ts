@@ -11,7 +11,7 @@ describe('the program', () => {
     const { code, stdout, stderr } = await runCommand([]);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(
-      /^ {2}impact +show what a Shoot change does to the nodes of each pool$/m,
+      /^ {2}impact +show what a change of Shoots or a CloudProfile does to each pool$/m,
     );
     expect((await runCommand(['--help'])).stdout).toBe(stdout);
     expect((await runCommand(['help'])).stdout).toBe(stdout);

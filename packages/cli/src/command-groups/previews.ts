@@ -64,15 +64,25 @@ export const shootCommands: CommandGroup = {
   commands: [
     {
       name: 'impact',
-      positionals: '[SHOOT]',
-      summary: 'show what a Shoot change does to the nodes of each pool',
+      positionals: '[SHOOT|PROFILE]',
+      summary: 'show what a change of Shoots or a CloudProfile does to each pool',
       about: [
         'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read.',
+        'For a CloudProfile, the answer covers every Shoot that uses it: those of the garden, or those of the files and --shoots.',
+        'For a pull request, pass the folders of its two branches. -o markdown prints a comment.',
       ],
-      flags: ['filename', 'recursive', 'old', 'new', ...ruleFlags, ...gardenFlags],
+      flags: ['filename', 'recursive', 'old', 'new', 'shoots', ...ruleFlags, ...gardenFlags],
+      flagHelp: {
+        old: 'the Shoots and profiles before the change; a folder may be empty',
+        new: 'the Shoots and profiles after the change',
+        output: 'table, wide, json, yaml, html or markdown (default: table)',
+      },
+      formats: ['table', 'wide', 'json', 'yaml', 'html', 'markdown'],
       example:
         'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
-      exitCodes: { 1: 'the change is not allowed' },
+      exitCodes: {
+        1: 'the change is not allowed, strands a pool, or a Shoot could not be checked',
+      },
       load: () => import('../commands/impact.js'),
     },
     {

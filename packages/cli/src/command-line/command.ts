@@ -33,6 +33,8 @@ export interface Call extends RunOptions {
   /** The value of `--pool`, with the kind that was typed before it. */
   readonly pool?: Name | undefined;
   readonly flags: FlagValues;
+  /** The formats that `-o` accepts, if the command declares its own. */
+  readonly formats?: readonly string[] | undefined;
 }
 
 /**
@@ -62,7 +64,7 @@ export interface Command extends Switches {
   readonly flags: readonly FlagName[];
   /** Descriptions of flags whose values or defaults differ for this command. */
   readonly flagHelp?: Readonly<Partial<Record<FlagName, string>>>;
-  /** The formats that `-o` accepts. Default: all. */
+  /** The formats that `-o` accepts. Default: `formats` of flags.ts. */
   readonly formats?: readonly string[];
   /** One or more command lines, separated by newlines. The overview may show the first. */
   readonly example: string;

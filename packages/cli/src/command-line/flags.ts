@@ -124,6 +124,12 @@ export const flags = {
     value: 'FILE',
     about: 'CloudProfiles and NamespacedCloudProfiles; may be repeated',
   },
+  shoots: {
+    type: 'string',
+    multiple: true,
+    value: 'FILE',
+    about: 'Shoots and NamespacedCloudProfiles to check a changed profile against; may be repeated',
+  },
   'allow-missing-profile': {
     type: 'boolean',
     about: 'if a CloudProfile is missing, run only the other checks and list what was left out',

@@ -19,6 +19,13 @@ export interface ListedFile {
   readonly isFromFolder: boolean;
 }
 
+interface ListOptions {
+  /** Called if subfolders are left out. */
+  readonly onSkippedFolders?: () => void;
+  /** Whether a folder may be without YAML and JSON files. Default: false. */
+  readonly mayHaveNoFiles?: boolean | undefined;
+}
+
 interface FolderContent {
   readonly files: string[];
   readonly skippedFolders: string[];
@@ -28,13 +35,12 @@ interface FolderContent {
  * Lists the files that the values of a flag name, each file once. As in kubectl, a value is a file,
  * a folder, `-`, or several of these separated by commas.
  *
- * @param onSkippedFolders Called if subfolders are left out.
  * @throws Problem `FILE_UNREADABLE`, or `NO_OBJECT` for a folder without YAML and JSON files.
  */
 export async function listFiles(
   source: FileSource,
   values: readonly string[],
-  onSkippedFolders?: () => void,
+  options: ListOptions = {},
 ): Promise<readonly ListedFile[]> {
   const files: ListedFile[] = [];
   const realPaths = new Set<string>();
@@ -50,7 +56,7 @@ export async function listFiles(
     if (path === '-') {
       files.push({ path, name: 'stdin', isFromFolder: false });
     } else if (await isFolder(path)) {
-      for (const file of await listFolder(source, path, onSkippedFolders)) {
+      for (const file of await listFolder(source, path, options)) {
         await addOnce({ path: file, name: file, isFromFolder: true });
       }
     } else {
@@ -77,12 +83,13 @@ async function splitAtCommas(value: string): Promise<readonly string[]> {
 async function listFolder(
   { flags, stderr }: FileSource,
   folder: string,
-  onSkippedFolders?: () => void,
+  { onSkippedFolders, mayHaveNoFiles }: ListOptions,
 ): Promise<readonly string[]> {
   const isRecursive = Boolean(flags?.recursive);
   const { files, skippedFolders } = await scanFolder(folder, { isRecursive });
   const advice = isRecursive ? 'links to folders are not followed' : 'add -R to read subfolders';
-  if (files.length === 0) {
+  // A folder is not empty if its files may be in the subfolders that were skipped.
+  if (files.length === 0 && (!mayHaveNoFiles || skippedFolders.length > 0)) {
     throw new Problem('NO_OBJECT', {
       where: folder,
       detail: 'the folder contains no file that ends in .yaml, .yml or .json',
@@ -146,6 +153,12 @@ const leadsToFolder = async (entry: Dirent, path: string): Promise<boolean> =>
 
 export const isFolder = async (path: string): Promise<boolean> =>
   (await tryStat(path))?.isDirectory() === true;
+
+/** Whether the values of a flag name at least one folder. */
+export async function hasFolder(values: readonly string[]): Promise<boolean> {
+  const paths = (await Promise.all(values.map(splitAtCommas))).flat();
+  return (await Promise.all(paths.map(isFolder))).includes(true);
+}
 
 const exists = async (path: string): Promise<boolean> => (await tryStat(path)) !== undefined;
 

@@ -9,7 +9,7 @@ import { extractObjects, type FileObject, noObject } from './file-object.js';
 import { type FileSource, listFiles } from './list-files.js';
 import { FileReader, maxPartBytes, type TextFile } from './read-text.js';
 import { requireRendered } from './unrendered.js';
-import { visitObjects } from './visit-objects.js';
+import { visitObjects, type Visitor } from './visit-objects.js';
 
 type NonEmptyObjectList = readonly [FileObject, ...FileObject[]];
 
@@ -38,6 +38,16 @@ export async function readWantedObjects(
   paths: readonly string[],
   isWanted: (value: FileObject['value']) => boolean,
 ): Promise<NonEmptyObjectList> {
+  return requireObjects(await collectObjects(source, paths, isWanted), paths.join(', '));
+}
+
+/** Works like {@link readWantedObjects}, but leaves it to `options` whether there may be none. */
+export async function collectObjects(
+  source: FileSource,
+  paths: readonly string[],
+  isWanted: (value: FileObject['value']) => boolean,
+  options: Omit<Visitor, 'visit'> = {},
+): Promise<readonly FileObject[]> {
   const objects: FileObject[] = [];
   const firstByIdentity = new Map<string, FileObject>();
   const unwantedKinds = new Set<string>();
@@ -62,9 +72,10 @@ export async function readWantedObjects(
   }
 
   await visitObjects(source, paths, {
+    ...options,
     visit: (object) => (isWanted(object.value) ? keepUnlessCopy(object) : keepFirstOfKind(object)),
   });
-  return requireObjects(objects, paths.join(', '));
+  return objects;
 }
 
 /**

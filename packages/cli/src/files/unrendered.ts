@@ -105,12 +105,13 @@ function findUnlistedFile(
 ): string | undefined {
   const { folder } = kustomization;
   // A listed subfolder has a kustomization of its own, which answers for the files in it.
-  const resources = resourcesOf(kustomization).map((name) => resolve(folder, name));
+  const resources = new Set(resourcesOf(kustomization).map((name) => resolve(folder, name)));
   const isListed = (path: string): boolean =>
-    resources.some((resource) => resource === path || isInside(resource, path));
+    resources.has(path) || (path !== folder && isListed(dirname(path)));
+  const prefix = join(folder, sep);
 
   const unlisted = manifestPaths
-    .filter((path) => isInside(folder, path) && !isListed(path))
+    .filter((path) => path.startsWith(prefix) && !isListed(path))
     .map((path) => relative(folder, path))
     // Hidden files, such as .sops.yaml, are the settings of other tools.
     .find((name) => !name.startsWith('.'));

@@ -2,6 +2,7 @@
 // the visitor may keep in memory.
 import { withProgress } from '../output/progress.js';
 import { writeLine } from '../output/sanitize.js';
+import { Problem } from '../problem/problem.js';
 import { extractObjects, type FileObject, noObject } from './file-object.js';
 import { type ListedFile, listFiles, type FileSource } from './list-files.js';
 import { createMemoryGuard, type MemoryGuard } from './memory.js';
@@ -19,6 +20,10 @@ export interface Visitor {
   readonly skip?: (where: string) => void;
   /** Whether the files may consist of empty Lists only. Default: false. */
   readonly mayBeEmpty?: boolean;
+  /** Whether a folder may be without YAML and JSON files. Default: false. */
+  readonly mayHaveNoFiles?: boolean;
+  /** Called if a file from a folder cannot be read to its end. Default: that is an error. */
+  readonly onUnreadable?: (file: string, problem: Problem) => void;
 }
 
 /**
@@ -60,9 +65,10 @@ export async function visitObjects(
 ): Promise<string[]> {
   const { stderr = { write: () => undefined } } = source;
   const reasonsForMissingObjects = new Set<string>();
-  const listedFiles = await listFiles(source, paths, () =>
-    reasonsForMissingObjects.add('subfolders were skipped'),
-  );
+  const listedFiles = await listFiles(source, paths, {
+    onSkippedFolders: () => reasonsForMissingObjects.add('subfolders were skipped'),
+    mayHaveNoFiles: visitor.mayHaveNoFiles,
+  });
   const files = await requireRendered(source, listedFiles);
 
   const emptyFiles: string[] = [];
@@ -71,10 +77,17 @@ export async function visitObjects(
     // The files are read in turn, because stdin can be read only once and messages keep their
     // order.
     for (const file of files) {
-      await FileReader.use(source, file, async (reader) => {
-        if (await reader.isEmpty()) emptyFiles.push(file.name);
-        await visitFile(state, file, reader);
-      });
+      try {
+        await FileReader.use(source, file, async (reader) => {
+          if (await reader.isEmpty()) emptyFiles.push(file.name);
+          await visitFile(state, file, reader);
+        });
+      } catch (error) {
+        // Once the memory is full, the other files cannot be read either.
+        const isAboutFile = error instanceof Problem && error.code !== 'TOO_LARGE';
+        if (!isAboutFile || !file.isFromFolder || !visitor.onUnreadable) throw error;
+        visitor.onUnreadable(file.name, error);
+      }
     }
     return state.objectCount;
   });

@@ -6,6 +6,7 @@ import type { Block } from './block.js';
 import { formatJson, formatYaml } from './data.js';
 import { sanitize } from './sanitize.js';
 import { renderHtmlPage } from './html.js';
+import { type Comment, renderMarkdown } from './markdown.js';
 import { writeBlocks } from './text.js';
 import { joinLines } from './wrap.js';
 
@@ -19,12 +20,12 @@ export interface Answer {
   readonly names?: readonly string[];
   /** Renders a custom page for `-o html`. Default: the blocks as a page. */
   readonly html?: () => string;
+  /** Arranges the output for `-o markdown`. Default: the blocks under the command's name. */
+  readonly comment?: () => Comment;
 }
 
-type Format = (typeof formats)[number];
-
 /** Prints an answer to stdout. */
-export function print(call: Call, { data, blocks, names, html }: Answer): void {
+export function print(call: Call, { data, blocks, names, html, comment }: Answer): void {
   const format = requireOutputFormat(call);
   if (format === 'json') {
     call.stdout.write(formatJson(data));
@@ -36,6 +37,9 @@ export function print(call: Call, { data, blocks, names, html }: Answer): void {
   } else if (format === 'html') {
     const page = html ? html() : renderHtmlPage(pageTitle(call), blocks({ isWide: true }));
     call.stdout.write(page);
+  } else if (format === 'markdown') {
+    const content = comment?.() ?? { title: pageTitle(call), summary: blocks({ isWide: false }) };
+    call.stdout.write(renderMarkdown(content));
   } else {
     writeBlocks(call.stdout, blocks({ isWide: format === 'wide' }));
   }
@@ -46,15 +50,15 @@ export function print(call: Call, { data, blocks, names, html }: Answer): void {
  *
  * @throws Problem `USAGE` if the format is unknown
  */
-export function requireOutputFormat({ flags, command }: Pick<Call, 'flags' | 'command'>): Format {
-  const { output = 'table' } = flags;
-  const format = formats.find((name) => name === output);
-  if (format !== undefined) return format;
+export function requireOutputFormat(call: Pick<Call, 'flags' | 'command' | 'formats'>): string {
+  const { output = 'table' } = call.flags;
+  const accepted: readonly string[] = call.formats ?? formats;
+  if (accepted.includes(output)) return output;
 
   throw new Problem('USAGE', {
-    where: `kubectl inplace ${command} -o`,
+    where: `kubectl inplace ${call.command} -o`,
     detail: `${JSON.stringify(output)} is not an output format`,
-    help: `one of ${formats.join(', ')}`,
+    help: `one of ${accepted.join(', ')}`,
   });
 }
 

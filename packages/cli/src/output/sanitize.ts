@@ -2,8 +2,14 @@
 import type { Output } from '../run-options.js';
 import { joinLines, wrapLines, wrapWidth } from './wrap.js';
 
+/** An output that also wants each line whole, before it is wrapped. */
+export interface RecordingOutput extends Output {
+  readonly record?: (line: string) => void;
+}
+
 /** Writes one human-readable line, which may contain untrusted text. A terminal gets it wrapped. */
-export function writeLine(output: Output, line: string): void {
+export function writeLine(output: RecordingOutput, line: string): void {
+  output.record?.(line);
   output.write(joinLines(wrapLines([sanitize(line)], wrapWidth(output))));
 }
 

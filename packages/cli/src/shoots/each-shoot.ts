@@ -1,4 +1,4 @@
-// Runs `impact` and `next` for each Shoot, if the files hold several.
+// Reads the Shoots of `impact` and `next`, and runs `next` for each if the files hold several.
 import { groupBy } from '@gardener-inplace/api/internal';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
@@ -65,7 +65,7 @@ function identifyShoot(shoot: FileObject): Pick<ShootAnswer<unknown>, 'title' | 
 }
 
 /** Returns a call whose notes and warnings name the Shoot that they are about. */
-function withShootInNotes(call: Call, title: string): Call {
+export function withShootInNotes(call: Call, title: string): Call {
   function write(text: string): void {
     const line = text.trimEnd().replace(/^(note|warning): /, (label) => `${label}shoot ${title}: `);
     writeLine(call.stderr, line);
@@ -93,9 +93,7 @@ export async function readShootFiles(
   paths: readonly string[],
   name: string | undefined,
 ): Promise<readonly [FileObject, ...FileObject[]]> {
-  const isWanted = (value: FileObject['value']): boolean =>
-    isShootOrProfile(value) || findShootKindError(value) !== undefined;
-  const objects = await readWantedObjects(call, paths, isWanted);
+  const objects = await readWantedObjects(call, paths, mayBeShootOrProfile);
 
   const hasShoot = objects.some(({ value }) => value['kind'] === 'Shoot');
   if (name !== undefined || !hasShoot) return objects;
@@ -107,8 +105,11 @@ export async function readShootFiles(
   return objects;
 }
 
+export const mayBeShootOrProfile = (value: FileObject['value']): boolean =>
+  isShootOrProfile(value) || findShootKindError(value) !== undefined;
+
 /** Reports a missing or misspelt kind, but only in an object that may be meant as a Shoot. */
-function findShootKindError(value: FileObject['value']): FieldError | undefined {
+export function findShootKindError(value: FileObject['value']): FieldError | undefined {
   const mayBeShoot =
     hasLostKind(value) ||
     /shoot/i.test(stringAt(value, 'kind')) ||
@@ -119,14 +120,11 @@ function findShootKindError(value: FileObject['value']): FieldError | undefined 
 /**
  * Returns the Shoots to check one by one, or undefined if the call is about a single Shoot. Copies
  * of a Shoot that differ stay in the result, and `forEachShoot` refuses them.
- *
- * @param isListed Whether a Shoot is returned even if it is the only one.
  */
 export function findSeveralShoots(
   call: Call,
   objects: readonly FileObject[],
   name: string | undefined,
-  isListed: (shoot: FileObject) => boolean = () => false,
 ): readonly FileObject[] | undefined {
   if (name !== undefined) return undefined;
 
@@ -134,5 +132,5 @@ export function findSeveralShoots(
     isInNamespace(call, shoot),
   );
   const identities = new Set(shoots.map(({ value }) => identityKey(value)));
-  return identities.size > 1 || shoots.some(isListed) ? shoots : undefined;
+  return identities.size > 1 ? shoots : undefined;
 }

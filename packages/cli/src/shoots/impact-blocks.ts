@@ -1,7 +1,7 @@
 // Formats the output of `impact`: what a change of a Shoot does to each of its pools.
 import { groupBy } from '@gardener-inplace/api/internal';
 import type { FieldError } from '@gardener-inplace/validation';
-import type { ImpactNote, PoolFate, Trigger } from '@gardener-inplace/worker-pool';
+import type { ImpactNote, ImpactTiming, PoolFate, Trigger } from '@gardener-inplace/worker-pool';
 import { type Block, section, table } from '../output/block.js';
 import { lostFeatureBlocks, type PoolChange, type ShootChange } from './lost-features.js';
 
@@ -36,22 +36,26 @@ const triggerDescriptions: Readonly<Record<Trigger['item'], string>> = {
   rollout: 'a rollout is requested',
 };
 
+const hibernationDescriptions = {
+  begins: 'The Shoot goes into hibernation. Its machines are deleted without a drain.',
+  stays: 'The Shoot is hibernated, and has no nodes to update. It wakes up with new machines.',
+  ends: 'The Shoot wakes up from hibernation with new machines, which need no update.',
+};
+
 type NoteLine = Pick<ImpactNote, 'path' | 'detail'>;
 
 /** Formats a table of the pools, followed by one section for each kind of detail. */
 export function impactBlocks(change: ShootChange, isWide: boolean): readonly Block[] {
   const { pools, errors, warnings = [] } = change;
-  const refusal = section(
-    'The change is not allowed:',
-    errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`),
-  );
+  const refusal = section('The change is not allowed:', errors.map(errorLine));
   // A misspelt field reads as absent, so the table would show effects that the author never meant.
   if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) return refusal;
 
   const describe = isWide ? describeTriggerWithValues : describeTrigger;
-  const reasonLines = groupLines(pools, (pool) => listReasons(pool, describe));
+  const reasonLines = groupLines(pools, (pool) => listReasons(pool, describe, change));
   return [
     poolTable(change),
+    ...timingBlocks(change),
     ...section('What changes:', reasonLines),
     ...section('Warning:', noteLines(pools, listWarnings)),
     ...lostFeatureBlocks(pools),
@@ -72,9 +76,25 @@ export function impactBlocks(change: ShootChange, isWide: boolean): readonly Blo
   ];
 }
 
+/** Formats an error for a section, after its place in a file if that is known. */
+export function errorLine(error: FieldError & { readonly where?: string }): string {
+  const { where = '', field, detail, rule } = error;
+  return `  ${[where, field, detail].filter((part) => part !== '').join(': ')} (${rule})`;
+}
+
 /** Whether the change is allowed, and there is nothing to report about any pool. */
-export const isUntouched = ({ allowed, pools, warnings }: ShootChange): boolean =>
-  allowed && warnings === undefined && pools.every(isPoolUntouched);
+export const isUntouched = ({ allowed, pools, unresolved, hibernation }: ShootChange): boolean =>
+  allowed && unresolved === undefined && hibernation !== 'ends' && pools.every(isPoolUntouched);
+
+function timingBlocks({ hibernation, waitsForWindow }: ImpactTiming): readonly Block[] {
+  if (hibernation !== undefined) return [[hibernationDescriptions[hibernation]]];
+  if (!waitsForWindow) return [];
+  return [
+    [
+      'The change waits for the next maintenance window, because the Shoot sets confineSpecUpdateRollout. An earlier reconciliation applies it too.',
+    ],
+  ];
+}
 
 function isPoolUntouched(pool: PoolChange): boolean {
   if (pool.fate !== 'untouched') return false;
@@ -95,12 +115,17 @@ function poolTable({ pools, errors, warnings }: ShootChange): Block {
 }
 
 /** Lists what changes in a pool, in a few words each. */
-function listReasons(pool: PoolChange, describe: (trigger: Trigger) => string): readonly string[] {
+function listReasons(
+  pool: PoolChange,
+  describe: (trigger: Trigger) => string,
+  { waitsForWindow }: ImpactTiming = {},
+): readonly string[] {
   const { triggers, atOnce, error, providerDecides, shrinks, blockedBy, lostFeatures } = pool;
   if (error !== undefined) return [`${error.detail} (${error.code})`];
 
   const reasons = triggers.map(describe);
-  for (const trigger of atOnce) reasons.push(`${describe(trigger)} at once`);
+  const when = waitsForWindow ? 'in the maintenance window' : 'at once';
+  for (const trigger of atOnce) reasons.push(`${describe(trigger)} ${when}`);
   if (hasNote(pool, 'neverFinishes')) reasons.push('the update never finishes');
   if (hasNote(pool, 'evictsPods')) reasons.push('a taint evicts pods');
   if (lostFeatures) reasons.push('declared features are lost');

@@ -164,7 +164,7 @@ describe('several Shoots', () => {
       'a removed Shoot beside the only one',
       [shoot(), other],
       [shoot()],
-      /^warning: no longer in the files: garden-dev\/blog$[^]*^NAME/m,
+      /No longer in the files: garden-dev\/blog\nNodes are drained in 0 of 1/,
     ],
     [
       'two folders with one Shoot each',

@@ -1,0 +1,70 @@
+// Answers for each Shoot of a pull request. A mistake in one leaves the others their answers.
+import type { Call } from '../command-line/command.js';
+import type { FileObject } from '../files/file-object.js';
+import type { Problem } from '../problem/problem.js';
+import type { Assessment } from '../shoots/assess-change.js';
+import { withShootInNotes } from '../shoots/each-shoot.js';
+import type { ShootChange } from '../shoots/lost-features.js';
+import { formatShootName } from '../shoots/shoot-files.js';
+import { poolDrainWarnings } from '../validation/drain-limits.js';
+import { identityOf } from '../validation/identity.js';
+import { type Messages, recordMessages } from './messages.js';
+import type { Pair } from './pairs.js';
+import { describeFailure, type Failure, placeErrors } from './places.js';
+
+export interface ShootReport extends Messages {
+  /** The namespace and name of the Shoot, or the place of a file that could not be read. */
+  readonly title: string;
+  readonly shoot: string;
+  readonly namespace: string | undefined;
+  readonly where: string;
+  /** Its errors have their places. If the Shoot could not be checked, it has no pools. */
+  readonly change: ShootChange;
+  /** Why the Shoot could not be checked. */
+  readonly error?: Failure['error'];
+}
+
+/** Assesses a Shoot, from files or in the garden. */
+export type Assess = (call: Call, pair: Pair) => Assessment | Promise<Assessment>;
+
+export async function reportShoot(call: Call, pair: Pair, assess: Assess): Promise<ShootReport> {
+  const { object, old, problem } = pair;
+  const title = formatShootName(object);
+  const { name, namespace } = identityOf(object.value);
+  const subject = { title, shoot: name, namespace: namespace || undefined, where: object.where() };
+  const { call: shootCall, messages } = recordMessages(withShootInNotes(call, title));
+  try {
+    if (problem !== undefined) throw problem;
+    const { change, shoot } = await assess(shootCall, pair);
+    const drainWarnings = change.allowed ? poolDrainWarnings(shoot) : [];
+    const warnings = [...messages.warnings, ...drainWarnings];
+    return { ...subject, ...messages, warnings, change: withPlaces(change, object) };
+  } catch (error) {
+    return { ...subject, ...messages, ...withoutAnswer(describeFailure(error, [object, old])) };
+  }
+}
+
+/** Reports a file that could not be read, and whose Shoots the other revision does not name. */
+export function reportUnreadableFile(problem: Problem): ShootReport {
+  const { where } = problem.facts;
+  return {
+    title: `in ${where}`,
+    shoot: '',
+    namespace: undefined,
+    where,
+    warnings: [],
+    notes: [],
+    ...withoutAnswer(describeFailure(problem, [])),
+  };
+}
+
+const withoutAnswer = ({ error, errors }: Failure): Pick<ShootReport, 'change' | 'error'> => ({
+  change: { pools: [], allowed: false, errors },
+  error,
+});
+
+const withPlaces = (change: ShootChange, object: FileObject): ShootChange => ({
+  ...change,
+  errors: placeErrors(object, change.errors),
+  pools: change.pools.map((pool) => ({ ...pool, blockedBy: placeErrors(object, pool.blockedBy) })),
+});
