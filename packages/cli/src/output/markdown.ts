@@ -96,23 +96,26 @@ function tableLines(table: Table): readonly string[] {
 const cellText = (text: string): string =>
   markdownText(text).replaceAll(/(\\*)\|/g, (_, slashes: string) => `${slashes}${slashes}\\|`);
 
-/** Turns lines into a list, nested by their indentation. A title stays a paragraph above it. */
+/**
+ * Turns lines into a list, nested by their indentation. A title stays a paragraph above it. Its
+ * list has another bullet, or a list without a title that follows would continue it.
+ */
 function listLines(block: readonly string[]): readonly string[] {
   const lines = block.filter((line) => line.trim() !== '');
   const [first = '', ...others] = lines;
-  if (!others.every((line) => line.startsWith(' '))) return listItems(lines);
+  if (!others.every((line) => line.startsWith(' '))) return listItems(lines, '-');
   return others.length === 0
     ? [markdownText(first)]
-    : [markdownText(first), '', ...listItems(others)];
+    : [markdownText(first), '', ...listItems(others, '*')];
 }
 
-function listItems(lines: readonly string[]): readonly string[] {
+function listItems(lines: readonly string[], bullet: string): readonly string[] {
   let parentIndents: readonly number[] = [];
   return lines.map((line) => {
     const indent = line.length - line.trimStart().length;
     const parents = parentIndents.filter((each) => each < indent);
     parentIndents = [...parents, indent];
-    return `${'  '.repeat(parents.length)}- ${markdownText(line)}`;
+    return `${'  '.repeat(parents.length)}${bullet} ${markdownText(line)}`;
   });
 }
 

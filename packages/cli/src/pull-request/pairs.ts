@@ -58,12 +58,15 @@ export function pairObjects(
   return pairs;
 }
 
-const profileKinds: readonly unknown[] = ['CloudProfile', 'NamespacedCloudProfile'];
+const profileKinds = ['CloudProfile', 'NamespacedCloudProfile'];
 
 /** Returns the kind that an object is meant to have. One without a kind counts as a Shoot. */
 export function intendedKindOf({ value }: FileObject): string {
-  const kinds = [value['kind'], findShootKindError(value)?.params['supported']].flat();
-  return String(kinds.find((kind) => profileKinds.includes(kind)) ?? 'Shoot');
+  const kinds: readonly unknown[] = [
+    value['kind'],
+    findShootKindError(value)?.params['supported'],
+  ].flat();
+  return profileKinds.find((kind) => kinds.includes(kind)) ?? 'Shoot';
 }
 
 const nameKey = (object: FileObject): string =>

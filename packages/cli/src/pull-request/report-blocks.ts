@@ -5,7 +5,13 @@ import { type Block, section } from '../output/block.js';
 import type { Comment, CommentSection } from '../output/markdown.js';
 import { counted, listSome } from '../output/summarize.js';
 import { profileBlocks } from '../profile-impact/blocks.js';
-import { errorLine, hasNote, impactBlocks, isUntouched } from '../shoots/impact-blocks.js';
+import {
+  errorLine,
+  formatVerdict,
+  hasNote,
+  impactBlocks,
+  isUntouched,
+} from '../shoots/impact-blocks.js';
 import type { PoolChange, ShootChange } from '../shoots/lost-features.js';
 import type { Messages } from './messages.js';
 import { hasPassed, type ProfileReport } from './profile-reports.js';
@@ -55,13 +61,15 @@ export function reportComment(report: Report): Comment {
 /** A headline never calls a change that deletes a Shoot just allowed. */
 function headline(report: Report): string {
   const { removed, shoots } = report;
+  const allowed = isAllowed(report);
+  const verdict = formatVerdict({
+    allowed,
+    unresolved: shoots.flatMap(({ change }) => change.unresolved ?? []),
+  });
+  if (removed.length === 0) return verdict;
+
   const deletion = `deletes ${counted(removed.length, 'Shoot')}`;
-  if (!isAllowed(report)) {
-    return `This change fails the check${removed.length > 0 ? `, and ${deletion}` : ''}`;
-  }
-  if (removed.length > 0) return `Warning: this change ${deletion}`;
-  const isComplete = shoots.every(({ change }) => change.unresolved === undefined);
-  return isComplete ? 'This change is allowed' : 'This change was checked only in part';
+  return allowed ? `Warning: this change ${deletion}` : `${verdict}, and ${deletion}`;
 }
 
 const listAffected = ({ shoots }: Report): readonly ShootReport[] =>
@@ -72,8 +80,9 @@ const drainsNodes = ({ pools }: ShootChange): boolean => pools.some(({ drains })
 function shootSection(shoot: ShootReport, isWide: boolean): CommentSection {
   const { title, where, change, error } = shoot;
   if (error !== undefined) {
+    const subject = shoot.shoot === '' ? title : `shoot ${title}`;
     return {
-      heading: `shoot ${title} could not be checked`,
+      heading: `${subject} could not be checked`,
       blocks: [change.errors.map(errorLine)],
     };
   }

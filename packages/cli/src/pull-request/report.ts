@@ -14,7 +14,7 @@ export interface Report extends Messages {
 
 /**
  * Whether everything was checked, nothing is refused, and no pool is newly stranded. A removed
- * Shoot is no refusal: only the pipeline knows whether it deletes that Shoot, and whether it should.
+ * Shoot is no refusal: only the pipeline knows whether that deletes its cluster.
  */
 export const isAllowed = ({ shoots, profiles }: Report): boolean =>
   shoots.every(({ change }) => change.allowed) && profiles.every(hasPassed);

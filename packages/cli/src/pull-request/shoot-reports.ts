@@ -13,7 +13,7 @@ import type { Pair } from './pairs.js';
 import { describeFailure, type Failure, placeErrors } from './places.js';
 
 export interface ShootReport extends Messages {
-  /** The namespace and name of the Shoot, or the place of a file that could not be read. */
+  /** The namespace and name of the Shoot, or the name of a file that could not be read. */
   readonly title: string;
   readonly shoot: string;
   readonly namespace: string | undefined;
@@ -29,7 +29,7 @@ export type Assess = (call: Call, pair: Pair) => Assessment | Promise<Assessment
 
 export async function reportShoot(call: Call, pair: Pair, assess: Assess): Promise<ShootReport> {
   const { object, old, problem } = pair;
-  const title = formatShootName(object);
+  const title = formatShootName(object) || object.where();
   const { name, namespace } = identityOf(object.value);
   const subject = { title, shoot: name, namespace: namespace || undefined, where: object.where() };
   const { call: shootCall, messages } = recordMessages(withShootInNotes(call, title));
@@ -47,14 +47,15 @@ export async function reportShoot(call: Call, pair: Pair, assess: Assess): Promi
 /** Reports a file that could not be read, and whose Shoots the other revision does not name. */
 export function reportUnreadableFile(problem: Problem): ShootReport {
   const { where } = problem.facts;
+  const failure = describeFailure(problem, []);
   return {
-    title: `in ${where}`,
+    title: failure.errors[0]?.file ?? where,
     shoot: '',
     namespace: undefined,
     where,
     warnings: [],
     notes: [],
-    ...withoutAnswer(describeFailure(problem, [])),
+    ...withoutAnswer(failure),
   };
 }
 

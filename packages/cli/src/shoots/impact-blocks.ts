@@ -76,6 +76,17 @@ export function impactBlocks(change: ShootChange, isWide: boolean): readonly Blo
   ];
 }
 
+/** Returns the title of a comment. */
+export function formatVerdict({
+  allowed,
+  unresolved = [],
+}: Pick<ShootChange, 'allowed' | 'unresolved'>): string {
+  if (!allowed) return 'This change fails the check';
+  return unresolved.length === 0
+    ? 'This change is allowed'
+    : 'This change was checked only in part';
+}
+
 /** Formats an error for a section, after its place in a file if that is known. */
 export function errorLine(error: FieldError & { readonly where?: string }): string {
   const { where = '', field, detail, rule } = error;

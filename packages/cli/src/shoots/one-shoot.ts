@@ -9,7 +9,7 @@ import { Problem } from '../problem/problem.js';
 import type { ImpactFiles } from '../profile-impact/command.js';
 import { identityKey } from '../validation/identity.js';
 import { type Assessment, assessFromFiles, assessInGarden } from './assess-change.js';
-import { impactBlocks } from './impact-blocks.js';
+import { formatVerdict, impactBlocks } from './impact-blocks.js';
 import { readProfiles } from './profiles.js';
 import { chooseShoot, findOldShoot, formatShootName, isInNamespace } from './shoot-files.js';
 
@@ -30,7 +30,11 @@ export async function answerForShoot(
   }
 
   const { change } = await assess(call, files, options);
-  print(call, { data: change, blocks: ({ isWide }) => impactBlocks(change, isWide) });
+  print(call, {
+    data: change,
+    blocks: ({ isWide }) => impactBlocks(change, isWide),
+    comment: () => ({ title: formatVerdict(change), summary: impactBlocks(change, false) }),
+  });
   return change.allowed ? 0 : 1;
 }
 

@@ -135,15 +135,15 @@ describe('the JSON for two folders', () => {
     expect(Object.keys(json).join(' ')).toBe('allowed shoots removed profiles warnings notes');
     expect([code, json.allowed, json.removed]).toEqual([exitCode, exitCode === 0, removed]);
 
-    const entries: readonly Record<string, unknown>[] = json.shoots;
-    expect(entries.map((each) => `${each['shoot']} ${each['allowed']}`)).toEqual(verdicts);
+    const entries: readonly { shoot: string; allowed: boolean }[] = json.shoots;
+    expect(entries.map((each) => `${each.shoot} ${each.allowed}`)).toEqual(verdicts);
     const list = expect.any(Array);
     const placed = {
       file: expect.stringMatching(/^(base|head)\/\w+\.yaml$/),
       line: expect.any(Number),
     };
     for (const entry of entries) {
-      const errors = entry['allowed'] ? [] : [placed];
+      const errors = entry.allowed ? [] : [placed];
       expect(entry).toMatchObject({ pools: list, warnings: list, notes: list, errors });
     }
   });
@@ -264,7 +264,7 @@ describe('the text and the comment', () => {
       /^Warning: the change deletes.*\n {2}garden-dev\/prod \(base\/prod/,
     );
     expect(comment.stdout).toMatch(
-      /^### Warning: this change deletes 1 Shoot\n\n.*\n\n- garden-dev\/prod/,
+      /^### Warning: this change deletes 1 Shoot\n\n.*\n\n\* garden-dev\/prod/,
     );
   });
 
@@ -308,7 +308,7 @@ describe('two files', () => {
   it('give a comment for one Shoot too', async () => {
     const files = ['--old', [shoot()], '--new', [shoot(minor), profile()]];
     expect((await withFiles('impact', ...files, '-o', 'markdown')).stdout).toContain(
-      '| a | The nodes are updated in place. | true | true |',
+      '### This change is allowed\n\n| NAME | EFFECT | DRAINS | ALLOWED |\n',
     );
   });
 

@@ -17,7 +17,7 @@ describe('renderMarkdown', () => {
         '#### One\n',
         '| NAME | SIZE |\n| --- | --- |\n| gpu | 3 |\n',
         'Causes:\n',
-        '- one\n  - deep\n- two',
+        '* one\n  * deep\n* two',
       ),
     );
   });
