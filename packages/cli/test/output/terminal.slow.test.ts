@@ -168,8 +168,8 @@ it('finds no message in the source that bypasses the wrapping', () => {
     files
       .filter((file) => readFileSync(join(source, file), 'utf8').includes(`${stream}.write(`))
       .sort();
-  // A question does not end its line.
-  expect(writing('stderr')).toEqual(['steering/confirm.ts']);
+  // The first passes on what is wrapped already, and a question does not end its line.
+  expect(writing('stderr')).toEqual(['pull-request/messages.ts', 'steering/confirm.ts']);
   // These print help, or data for programs.
   expect(writing('stdout')).toEqual([
     'command-groups/setup.ts',
