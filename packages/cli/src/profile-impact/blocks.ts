@@ -42,14 +42,21 @@ function formatVerdict(answer: ProfileAnswer): string {
   const { kind, namespace, name, isNew, allowed, errors, pools } = answer;
   const title = `${kind} ${qualify(namespace, name)}`;
   const subject = isNew ? 'the new profile' : 'the change';
-  const stranded = pools.filter(({ worse }) => worse.includes('stranded')).length;
-  const strands = `strands ${counted(stranded, 'pool')}`;
+  const harm = describeHarm(pools);
 
-  if (allowed) return `${title}: ${subject} is allowed${stranded > 0 ? `, but ${strands}` : ''}.`;
+  if (allowed) return `${title}: ${subject} is allowed${harm ? `, but ${harm}` : ''}.`;
   const verdict = isRefused(errors)
     ? `${subject} is refused`
     : `it is not known whether ${subject} is allowed`;
-  return `${title}: ${verdict}${stranded > 0 ? `, and it ${strands}` : ''}.`;
+  return `${title}: ${verdict}${harm ? `, and it ${harm}` : ''}.`;
+}
+
+/** Names the gravest effect of the change, unless that is only more updates. */
+function describeHarm(pools: readonly PoolOutlook[]): string | undefined {
+  const stranded = pools.filter(({ worse }) => worse.includes('stranded')).length;
+  if (stranded > 0) return `strands ${counted(stranded, 'pool')}`;
+  const failing = pools.filter(({ worse }) => worse.includes('fails')).length;
+  return failing > 0 ? `makes the maintenance of ${counted(failing, 'pool')} fail` : undefined;
 }
 
 /** The rule PROFILE-03 only says that an object which may be in the way cannot be read. */
@@ -127,7 +134,9 @@ function conclude(
   if (first !== undefined) lines.push(`The first of their forced updates can begin at ${first}.`);
   if (earlier.length > 0) {
     const hint = isWide ? '' : '; use -o wide to list them';
-    lines.push(`Already stranded, forced or several steps behind: ${countPools(earlier)}${hint}.`);
+    lines.push(
+      `Stranded, forced or several steps behind, as before: ${countPools(earlier)}${hint}.`,
+    );
   }
   return lines;
 }

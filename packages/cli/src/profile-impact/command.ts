@@ -23,17 +23,17 @@ export interface ImpactFiles {
 }
 
 /**
- * Whether the call is about a profile alone. That is so if the new files have a profile and no
- * Shoot, or if a profile changes and the Shoots beside it do not.
+ * Whether the call is about a profile alone. That is so if the files have a profile and no Shoot,
+ * or if a profile changes and the Shoots beside it do not.
  */
-export function isAboutProfile(call: Call, { objects, oldObjects }: ImpactFiles): boolean {
+export function isAboutProfile(call: Call, { objects, oldObjects = [] }: ImpactFiles): boolean {
   const shoots = objects.filter(isShoot);
-  if (shoots.length === 0) return objects.some(isProfile);
-  if (oldObjects === undefined) return false;
+  const oldShoots = oldObjects.filter(isShoot);
+  if (shoots.length === 0 && oldShoots.length === 0) return objects.some(isProfile);
   if (!listProfiles(call, objects).some(changesAgainst(oldObjects))) return false;
 
-  const oldShoots = oldObjects.filter(isShoot);
-  if (oldShoots.length === 0) return true;
+  // Shoots on one side only are there to be checked against the profile.
+  if (shoots.length === 0 || oldShoots.length === 0) return true;
   const findOld = indexObjects(oldShoots);
   const isUnchanged = ({ value }: FileObject): boolean =>
     sameContent(findOld(identityOf(value))?.value, value);
@@ -59,15 +59,6 @@ async function compareWithGarden(
   objects: readonly FileObject[],
   options: JudgeShootOptions,
 ): Promise<ProfileAnswer> {
-  for (const flag of ['shoots', 'cloudprofile'] as const) {
-    if (call.flags[flag] === undefined) continue;
-    throw new Problem('USAGE', {
-      where: 'kubectl inplace impact',
-      detail: `--${flag} needs --old: the garden has its own Shoots and profiles`,
-      help: 'use -f FILE to ask the garden, or --old FILE --new FILE --shoots FILE',
-    });
-  }
-
   const file = requireOne(objects, listProfiles(call, objects));
   // This import is dynamic, so that a run on files does not load the Kubernetes client.
   const { assessProfileInGarden } = await import('./garden.js');

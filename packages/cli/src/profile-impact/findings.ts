@@ -53,7 +53,7 @@ function describeReach(pool: PoolOutlook): Finding | undefined {
     pool,
     kind: 'steps',
     isWorse: worse.includes('moreSteps'),
-    title: `${steps.length} steps: ${[running, ...stops].join(' -> ')}`,
+    title: `${steps.length} steps behind: ${[running, ...stops].join(' -> ')}`,
     reasons: [],
   };
 }
@@ -65,28 +65,35 @@ function describeMaintenance(pool: PoolOutlook): Finding | undefined {
   const fails = forced.some((update) => update.fails);
   const isOnlySooner = worse.includes('sooner') && !worse.includes('forced');
   const label = isOnlySooner ? 'forced sooner' : 'forced';
-  const updates = forced.map((update) => formatUpdate(pool, update)).join(', then ');
   return {
     pool,
     kind: fails ? 'fails' : 'forced',
     isWorse: worse.some((each) => each === 'forced' || each === 'sooner' || each === 'fails'),
-    title: `${label}: ${updates}`,
+    title: `${label}: ${formatUpdates(pool)}`,
     reasons: forced.flatMap(({ blockedBy }) => blockedBy.map(formatReason)),
     begins: forced.find(({ reason }) => reason !== 'autoUpdate')?.window.begin,
   };
 }
 
-function formatUpdate({ image }: PoolOutlook, update: ForcedUpdate): string {
-  const { changes, from, to, reason, drains, fails } = update;
-  const running = `${changes === 'image' ? image.name : 'Kubernetes'} ${from}`;
-  if (to === undefined) return `${running} has no successor (fails)`;
+/** Joins the updates of one version into a chain, such as `os 1.0 -> 2.0 (drains) -> 3.0`. */
+function formatUpdates({ image, forced }: PoolOutlook): string {
+  const parts = forced.map((update, index) => {
+    const previous = forced[index - 1];
+    const continues = previous?.changes === update.changes && !previous.fails;
+    if (continues) return formatOutcome(update);
 
+    const running = `${update.changes === 'image' ? image.name : 'Kubernetes'} ${update.from}`;
+    return `${index === 0 ? '' : ', then '}${running}${formatOutcome(update)}`;
+  });
+  return parts.join('');
+}
+
+function formatOutcome({ to, reason, drains, fails }: ForcedUpdate): string {
+  if (to === undefined) return ' -> no successor (fails)';
   const remarks = reason === 'autoUpdate' ? ['automatic'] : [];
   if (fails) remarks.push('fails');
-  else if (drains) remarks.push('drains');
-  return remarks.length === 0
-    ? `${running} -> ${to}`
-    : `${running} -> ${to} (${remarks.join(', ')})`;
+  if (drains) remarks.push('drains');
+  return remarks.length === 0 ? ` -> ${to}` : ` -> ${to} (${remarks.join(', ')})`;
 }
 
 export const formatReason = ({ detail, rule }: Pick<FieldError, 'detail' | 'rule'>): string =>
