@@ -3,6 +3,7 @@
 import { type CloudProfile, type NamespacedCloudProfile, resources } from '@gardener-inplace/api';
 import { isKubeError, type KubeObject, type Resource } from '@gardener-inplace/kube-runtime';
 import {
+  checkStructure,
   type FieldError,
   type JudgeShootOptions,
   validateCloudProfile,
@@ -12,6 +13,7 @@ import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
 import { withLister } from '../cluster/lists.js';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
+import type { CheckedKind } from '../files/kinds.js';
 import { writeLine } from '../output/sanitize.js';
 import { explainFailure } from '../problem/explain-failure.js';
 import { Problem } from '../problem/problem.js';
@@ -19,7 +21,7 @@ import { applyManifest } from '../shoots/apply.js';
 import { dryRunAttempts, notMergedNote, requireSpec } from '../shoots/garden.js';
 import { parentReference } from '../shoots/profiles.js';
 import { parseRefusal } from '../shoots/refusal.js';
-import { identityOf } from '../validation/identity.js';
+import { formatObjectName, identityOf } from '../validation/identity.js';
 import {
   assessProfile,
   buildEmptyAnswer,
@@ -185,7 +187,8 @@ async function sendDryRun(
   profile: Profile,
 ): Promise<Profile> {
   const dryRun = { ...options, dryRun: true, fieldValidation: 'Strict' } as const;
-  return requireSpec(
+  return requireReadable(
+    resource,
     old === undefined
       ? await control.create<Profile>(resource, profile, dryRun)
       : await control.replace(resource, profile, dryRun),
@@ -198,11 +201,26 @@ async function fetchProfile(
   { resource, namespace, name }: Target,
 ): Promise<Profile | undefined> {
   try {
-    return requireSpec(await control.get<Profile>(resource, { namespace, name }, options));
+    return requireReadable(
+      resource,
+      await control.get<Profile>(resource, { namespace, name }, options),
+    );
   } catch (error) {
     if (isKubeError(error) && error.code === 404) return undefined;
     throw error;
   }
+}
+
+/** An unreadable profile gives no pool an answer, which the garden's consent would hide. */
+function requireReadable({ kind }: Resource, profile: Profile): Profile {
+  const options = { unknownFields: 'ignore' } as const;
+  const [error] = checkStructure(kind as CheckedKind, requireSpec(profile), options);
+  if (error === undefined) return profile;
+  throw new Problem('STRUCTURE', {
+    where: `${formatObjectName({ ...profile, kind })} ${error.field}`,
+    detail: error.detail,
+    help: 'the plugin cannot read what the garden sent; use a newer plugin',
+  });
 }
 
 async function fetchParent(cluster: Cluster, file: FileObject): Promise<Profile> {

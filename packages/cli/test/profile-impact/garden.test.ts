@@ -111,6 +111,16 @@ describe('impact with a profile and a garden', () => {
     expect(await impact(extended)).toMatchObject({ code: 1, stdout: '' });
   });
 
+  it('gives no answer if the stored profile cannot be read', async () => {
+    const unreadable = { ...stored, spec: { ...stored.spec, machineImages: 'os' } };
+    garden.cluster.store.put(resources.cloudProfiles, unreadable);
+    expect(await impact(extended)).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining('cloudprofile/metal spec.machineImages'),
+    });
+  });
+
   it('reads again after a conflict', async () => {
     garden.cluster.faults.add({
       match: { verb: 'update' },
