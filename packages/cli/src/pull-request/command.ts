@@ -51,7 +51,11 @@ async function buildReport(
   const unreadable = listUnclaimedProblems(revisions, pairs);
   if (pairs.length === 0 && unreadable.length === 0) throw nothingToCheck(call, revisions);
 
-  const profiles = await readProfiles(call, head.objects);
+  const profilePairs = pairs.filter((pair) => !isShoot(pair) && !isUnchanged(pair));
+  const changed = profilePairs
+    .filter(({ object, old }) => old !== undefined && old !== object)
+    .map(({ object }) => object);
+  const profiles = await readProfiles(call, head.objects, changed);
   const assess: Assess = (shootCall, { object, old }) =>
     base === undefined
       ? assessInGarden(shootCall, object, options)
@@ -63,7 +67,6 @@ async function buildReport(
     shoots.push(await reportShoot(plainCall, pair, assess));
   }
 
-  const profilePairs = pairs.filter((pair) => !isShoot(pair) && !isUnchanged(pair));
   const profileReports =
     base === undefined
       ? skipProfiles(call, profilePairs)

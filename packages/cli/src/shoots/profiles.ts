@@ -71,17 +71,23 @@ const profileKinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
  *
  * @param otherObjects The other objects of the call. The folder or file of a Shoot often holds its
  *   profile too.
+ * @param changed The profiles that a pull request changes. A copy from the flag is out of date.
  */
 export async function readProfiles(
   call: Call,
   otherObjects: readonly FileObject[] = [],
+  changed: readonly FileObject[] = [],
 ): Promise<Profiles> {
   const paths = call.flags.cloudprofile;
   const fromFlag =
     paths === undefined
       ? []
       : requireObjectsOfKind(await readShootsAndProfiles(call, paths), ...profileKinds);
-  const all = [...fromFlag, ...otherObjects.filter(isWellFormedProfile)];
+  const all = [
+    ...changed.filter(isWellFormedProfile),
+    ...fromFlag,
+    ...otherObjects.filter(isWellFormedProfile),
+  ];
   const find = indexObjects(all);
   const catalog: Catalog = {
     call,

@@ -249,6 +249,13 @@ describe('a profile in the folders', () => {
     });
   });
 
+  it('counts for the Shoots too, in place of its copy from --cloudprofile', async () => {
+    const folders = ['--old', { folder: [metal, dev] }, '--new', { folder: [reachable, moved] }];
+    expect(await withFiles('impact', ...folders, '--cloudprofile', [metal])).toMatchObject({
+      code: 0,
+    });
+  });
+
   it.each(['table', 'markdown'])('is in -o %s', async (format) => {
     const { stdout } = await compare({ metal, dev }, { metal: stranding, dev }, '-o', format);
     expect(stdout).toContain('the change is allowed, but strands 1 pool');
