@@ -5,6 +5,7 @@ import type { Node } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { timestamp } from '../../objects/time.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
+import { templateKey } from '../observe/workload-names.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { takesNoSlot } from '../record/set-aside.js';
 import type { StartContext, UnavailableNodes } from '../types.js';
@@ -97,7 +98,8 @@ export class SimulatedPool {
     this.currentContext = { ...this.currentContext, time, now: timestamp(time) };
   }
 
-  setProgress(progress: RolloutProgress | undefined): void {
+  setProgress(observed: RolloutProgress | undefined): void {
+    const progress = observed && keepReadyCountsOfCanaries(observed, this.currentContext);
     this.currentContext = { ...this.currentContext, progress };
   }
 
@@ -194,6 +196,18 @@ export class SimulatedPool {
     if (isDown || this.minReadyEnds.has(name)) return;
     if (minReadySeconds > 0) this.minReadyEnds.set(name, endTime + minReadySeconds * 1000);
   }
+}
+
+/**
+ * Drops the workloads from `wasReady` that have no pod on a canary. A simulation judges no other
+ * pods, and each start would otherwise copy the counts of all workloads that were evicted before.
+ */
+function keepReadyCountsOfCanaries(next: RolloutProgress, context: StartContext): RolloutProgress {
+  if (next.wasReady === undefined || next.wasReady === context.progress?.wasReady) return next;
+
+  const templates = new Set(next.canaries.flatMap((name) => context.podsOn(name)).map(templateKey));
+  const counts = Object.entries(next.wasReady).filter(([template]) => templates.has(template));
+  return { ...next, wasReady: Object.fromEntries(counts) };
 }
 
 /** The record's entry for a node has the state `waiting` only if the node needs another update. */
