@@ -59,7 +59,10 @@ export function createInPlacePoolDriver(
 
   // Pools depend on each other through `after`, shared nodes and the control plane.
   follow(poolCache, loop.enqueue, {
-    poolsOf: (pool) => [nameOf(pool), ...poolCache.list().map(nameOf), orphanedNodesKey],
+    poolsOf: (pool) => [
+      ...orderTurns(poolCache.list().map(nameOf), nameOf(pool)),
+      orphanedNodesKey,
+    ],
   });
   caches.nodes.onChange({ added: enqueueOrphanedNodes, updated: onNodeUpdated });
 
@@ -199,6 +202,16 @@ export function createInPlacePoolDriver(
     poolsOfPod,
     poolsOfBudget: incompletePools,
   };
+}
+
+/**
+ * Orders the pools that are planned after a change: the changed one, those that follow it, and then
+ * the rest. No pool is planned while the cache lacks a written status, so each write ends a pass
+ * through the pools. If each pass began at the first pool, a start would take quadratic time.
+ */
+export function orderTurns(pools: readonly string[], changed: string): readonly string[] {
+  const following = pools.slice(pools.indexOf(changed) + 1);
+  return [...new Set([changed, ...following, ...pools])];
 }
 
 function isComplete(pool: InPlacePool): boolean {
