@@ -81,6 +81,7 @@ export { planNodeDrain } from './drivers/machines/plan.js';
 export { type Rehearsal, rehearse } from './drivers/machines/rehearse.js';
 export { type PoolView, viewPool } from './drivers/machines/view.js';
 export { leaderLeases } from './objects/leader.js';
+export { passReadingOn, readOnce, withSharedReading } from './objects/shared-reading.js';
 export { requireKnownPolicyKeys } from './policy/check.js';
 export { timeText } from './policy/time-zones.js';
 export { exclusiveClaims, isImpossible } from './public/drains.js';

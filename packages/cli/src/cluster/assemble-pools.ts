@@ -20,6 +20,7 @@ import {
   readNeededPods,
   readRecord,
   updatingAnnotation,
+  withSharedReading,
 } from '@gardener-inplace/rollout/internal';
 import {
   type ClusterObjects,
@@ -69,13 +70,13 @@ export async function assemblePools(
     ? await ifVisible(list(cluster.target, resources.resourceSlices))
     : undefined;
 
-  const objects: ClusterObjects = {
+  const objects: ClusterObjects = withSharedReading({
     ...base.objects,
     volumes,
     resourceSlices,
     ...(pods && { pods }),
     ...(base.budgets && { budgets: base.budgets }),
-  };
+  });
   const kinds = findPoolsByKind(objects, listed.deployments !== undefined);
   const loaded = await buildPoolsWithFacts(cluster, objects, kinds, needed);
   if (needed === 'all') return loaded;

@@ -8,6 +8,7 @@ import {
   type NodeObjects,
   type PoolPolicy,
 } from '@gardener-inplace/rollout';
+import { passReadingOn } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
@@ -49,11 +50,12 @@ function podHoldsOf({ isAuto, gardenerSelects, kind }: Pool): DrainRules['podHol
  */
 export function findDrainRisks(
   call: Pick<Call, 'flags' | 'stderr' | 'now'>,
-  { nodes, pods = [], budgets = [], volumes = [] }: NodeObjects,
+  objects: NodeObjects,
   nodeNames: readonly string[],
   { policy, podHolds }: DrainRules,
   onNote?: (note: string) => void,
 ): readonly DrainRisk[] {
+  const { nodes, pods = [], budgets = [], volumes = [] } = objects;
   const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
   // If no node declares a feature, the mechanism is off and the scheduler ignores what pods need.
   const usesDeclaredFeatures = nodes.some(
@@ -71,7 +73,7 @@ export function findDrainRisks(
   // The names may include nodes that a rollout has lost.
   const existingNames = new Set(nodes.map(({ metadata }) => metadata?.name));
   const risks = checkDrain(
-    { nodes, pods, budgets, volumes },
+    { ...passReadingOn(objects), nodes, pods, budgets, volumes },
     {
       nodeNames: nodeNames.filter((name) => existingNames.has(name)),
       policy,

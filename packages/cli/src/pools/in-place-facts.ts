@@ -2,7 +2,7 @@
 // miss a declared feature after the update of a pool.
 import { type InPlacePool, marks, type Node, type Pod } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { listed } from '@gardener-inplace/api/internal';
+import { listed, selectsNode } from '@gardener-inplace/api/internal';
 import { preflight } from '@gardener-inplace/declared-features';
 import { assignmentOf, poolView } from '@gardener-inplace/node-state/agent';
 import { isKubernetesVersion } from '../features/groups.js';
@@ -37,6 +37,7 @@ export function lostFeatureWarnings(
 
   const namedNodes = nodes.filter((node) => nameOf(node) !== '');
   const members = namedNodes
+    .filter((node) => selectsNode(pool, node))
     .filter((node) => assignmentOf(node, pools).obeyed?.includes(pool))
     .map(nameOf);
   const { refused, ignored, stranded } = preflight({

@@ -3,6 +3,7 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/internal';
 import type { Leader } from '@gardener-inplace/node-state';
+import { withSharedReading } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
@@ -48,7 +49,7 @@ export async function loadPools(
 export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
   const { filename } = call.flags;
   const loaded = filename
-    ? buildPools(await readPoolObjects(call, filename))
+    ? await loadFromFiles(call, filename)
     : await (await importClusterReader()).readPoolsFromCluster(call);
 
   const plannable = { ...loaded, pools: loaded.pools.filter((pool) => 'plan' in pool) };
@@ -68,10 +69,14 @@ export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
 /** Works like {@link loadPools} without its notes, for a command that also works without pools. */
 export async function loadObjects(call: Call, neededPods: NeededPods): Promise<LoadedPools> {
   const { filename } = call.flags;
-  if (filename) return buildPools(await readPoolObjects(call, filename));
+  if (filename) return loadFromFiles(call, filename);
 
   const { readVisiblePoolsFromCluster } = await importClusterReader();
   return readVisiblePoolsFromCluster(call, neededPods);
+}
+
+async function loadFromFiles(call: Call, paths: readonly string[]): Promise<LoadedPools> {
+  return buildPools(withSharedReading(await readPoolObjects(call, paths)));
 }
 
 /**

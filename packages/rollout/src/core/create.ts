@@ -5,6 +5,7 @@ import { hasDrainLimit, hasForceCondition } from '../drain/force.js';
 import { overriddenBudgets } from '../drain/override.js';
 import { indexPods, podsToDrain } from '../drain/pods.js';
 import { lazy, memoized } from '../objects/helpers.js';
+import { passReadingOn } from '../objects/shared-reading.js';
 import { withRecordedActions } from '../policy/actions.js';
 import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/policy.js';
 import { resolveRules } from '../policy/rules.js';
@@ -109,6 +110,7 @@ export function createPoolDisruptions(
   const otherPodsOn = indexPods(otherPods);
 
   return indexDisruptions({
+    ...passReadingOn(pool.cluster),
     nodes,
     otherNodes: otherNodes === undefined ? undefined : () => otherNodes,
     podsOn: (name) => {

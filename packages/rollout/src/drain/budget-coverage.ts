@@ -3,6 +3,7 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/internal';
 import { memoized } from '../objects/helpers.js';
 import { createLabelMatcher } from './matcher.js';
+import { indexSelectors } from './selector-index.js';
 
 /** Returns the budget's name as `namespace/name`. */
 export const budgetName = ({ metadata }: PodDisruptionBudget): string =>
@@ -19,7 +20,7 @@ export function covers(budget: PodDisruptionBudget, pod: Pod): boolean {
 }
 
 /** Does the work of `covers` for many pods. The selector is read only once. */
-export function createCoverageTest(budget: PodDisruptionBudget): (pod: Pod) => boolean {
+function createCoverageTest(budget: PodDisruptionBudget): (pod: Pod) => boolean {
   const selector = budget.spec?.selector;
   if (selector === undefined) return () => false;
 
@@ -28,42 +29,23 @@ export function createCoverageTest(budget: PodDisruptionBudget): (pod: Pod) => b
 }
 
 const sharesNamespace = (budget: PodDisruptionBudget, pod: Pod): boolean =>
-  (budget.metadata?.namespace ?? '') === (pod.metadata?.namespace ?? '');
+  namespaceOf(budget) === namespaceOf(pod);
 
-/**
- * Returns a function that lists the budgets that cover a pod, in the order of `budgets`.
- *
- * Comparing every pod with every budget would be slow. So each budget is indexed by one label that
- * it requires, and a pod is compared only with the budgets that are indexed by one of its labels.
- */
+const namespaceOf = ({ metadata }: Pod | PodDisruptionBudget): string => metadata?.namespace ?? '';
+
+/** Returns a function that lists the budgets that cover a pod, in the order of `budgets`. */
 export function indexBudgets(
   budgets: readonly PodDisruptionBudget[],
 ): (pod: Pod) => readonly PodDisruptionBudget[] {
-  const entries = budgets.map((budget, position) => ({ budget, position }));
-  const entriesByKey = groupBy(entries, ({ budget }) => budgetIndexKey(budget));
+  const budgetsByNamespace = groupBy(budgets, namespaceOf);
+  const indexOf = memoized((namespace: string) =>
+    indexSelectors(budgetsByNamespace.get(namespace) ?? [], ({ spec }) => spec?.selector ?? {}),
+  );
   const coverageTestOf = memoized(createCoverageTest);
 
-  return (pod) =>
-    podIndexKeys(pod)
-      .flatMap((key) => entriesByKey.get(key) ?? [])
-      .filter(({ budget }) => coverageTestOf(budget)(pod))
-      .sort((a, b) => a.position - b.position)
-      .map(({ budget }) => budget);
+  return (pod) => {
+    const findCandidates = indexOf(namespaceOf(pod));
+    const candidates = findCandidates(pod.metadata?.labels ?? {});
+    return candidates.filter((budget) => coverageTestOf(budget)(pod));
+  };
 }
-
-/** Returns the key of the budget's first `matchLabels` entry, or else that of its namespace. */
-function budgetIndexKey({ metadata, spec }: PodDisruptionBudget): string {
-  const namespace = metadata?.namespace ?? '';
-  const [firstLabel] = Object.entries(spec?.selector?.matchLabels ?? {});
-  return firstLabel === undefined ? namespace : labelIndexKey(namespace, firstLabel);
-}
-
-/** Returns the keys under which a budget that covers the pod may be indexed. */
-function podIndexKeys({ metadata }: Pod): readonly string[] {
-  const { namespace = '', labels = {} } = metadata ?? {};
-  const labelKeys = Object.entries(labels).map((label) => labelIndexKey(namespace, label));
-  return [...new Set([namespace, ...labelKeys])];
-}
-
-const labelIndexKey = (namespace: string, [key, value]: [string, string]): string =>
-  `${namespace} ${key}=${value}`;

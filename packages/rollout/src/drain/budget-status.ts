@@ -7,7 +7,7 @@ import {
   resolveIntOrPercent,
 } from '@gardener-inplace/api';
 import { countWhere, isTerminating } from '../objects/helpers.js';
-import { createCoverageTest } from './budget-coverage.js';
+import { indexBudgets } from './budget-coverage.js';
 import { hasFinished } from './pods.js';
 
 /**
@@ -84,19 +84,37 @@ function findDisruptionAllowed(
 }
 
 /**
- * Returns the budget with a status that is estimated from `pods`, unless it has a current one. A
- * budget from a manifest has no status, and would otherwise seem to allow every eviction.
+ * Gives each budget that has no current status one that is estimated from `pods`. A budget from a
+ * manifest has no status, and would otherwise seem to allow every eviction.
  *
  * The disruption controller counts the replicas of the pods' owners (`getExpectedPodCount`,
  * disruption.go). The owners are not known here, so the estimate counts the pods themselves.
  */
-export function withEstimatedStatus(
-  budget: PodDisruptionBudget,
+export function withEstimatedStatuses(
+  budgets: readonly PodDisruptionBudget[],
   pods: readonly Pod[],
-): PodDisruptionBudget {
-  if (allowedDisruptions(budget) !== undefined) return budget;
+): readonly PodDisruptionBudget[] {
+  const outdated = budgets.filter((budget) => allowedDisruptions(budget) === undefined);
+  if (outdated.length === 0) return budgets;
 
-  const expectedPods = pods.filter(createCoverageTest(budget)).filter(isExpectedByBudget);
+  const podsByBudget = new Map(
+    outdated.map((budget): [PodDisruptionBudget, Pod[]] => [budget, []]),
+  );
+  const budgetsOf = indexBudgets([...podsByBudget.keys()]);
+  for (const pod of pods.filter(isExpectedByBudget)) {
+    for (const budget of budgetsOf(pod)) podsByBudget.get(budget)?.push(pod);
+  }
+
+  return budgets.map((budget) => {
+    const expectedPods = podsByBudget.get(budget);
+    return expectedPods === undefined ? budget : withEstimatedStatus(budget, expectedPods);
+  });
+}
+
+function withEstimatedStatus(
+  budget: PodDisruptionBudget,
+  expectedPods: readonly Pod[],
+): PodDisruptionBudget {
   const desiredHealthy = computeDesiredHealthy(budget, expectedPods.length);
   if (desiredHealthy === undefined) return budget;
 

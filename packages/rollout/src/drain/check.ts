@@ -11,15 +11,16 @@ import {
 } from '@gardener-inplace/api/internal';
 import { groupByNonEmptyKey, podName } from '../objects/helpers.js';
 import { readablePod } from '../objects/read.js';
+import { readOnce } from '../objects/shared-reading.js';
 import { acceptedKeys } from '../policy/check.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import type { PoolPolicy } from '../policy/policy.js';
 import { type NodeObjects, requireNodeObjects } from './cluster.js';
 import { gatherDrainFacts, noFeatures, podNodeName } from './facts.js';
-import { findJobRisks } from './jobs.js';
+import { findJobRisks, listJobs } from './jobs.js';
 import { readVolumes } from './local-volumes.js';
 import { isAwaitedToItsEnd } from './pod-holds.js';
-import { podsToDrain } from './pods.js';
+import { indexPods, podsToDrain } from './pods.js';
 import { assessPod, type DrainFacts, type DrainRisk } from './risks.js';
 import { replaceOversizedPods } from './room/oversized.js';
 import { findRoomRisks } from './room/room.js';
@@ -91,16 +92,19 @@ export function checkDrain(
 
   const checkedObjects = requireNodeObjects('checkDrain', objects);
   const requiredFeatures = askAboutOriginals(objects, options.requiredFeatures);
+  const checkablePods = readOnce(objects, replaceOversizedPods, checkedObjects.pods);
+  if (checkablePods.note !== undefined) onNote?.(checkablePods.note);
   const cluster = {
     ...checkedObjects,
-    pods: replaceOversizedPods(checkedObjects.pods, onNote),
-    volumes: readVolumes(persistentVolumes ?? checkedObjects.volumes),
+    pods: checkablePods.pods,
+    volumes: readOnce(objects, readVolumes, persistentVolumes ?? checkedObjects.volumes),
   };
   requireKnownNodes(options.nodeNames, cluster.nodes);
 
   const facts = gatherDrainFacts(cluster, { ...options, requiredFeatures });
   const nodeNames = new Set(options.nodeNames);
-  const drains = listLeavingPodsByNode(nodeNames, cluster.pods, policy?.drainPodSelector);
+  const podsOn = readOnce(objects, indexPods, cluster.pods);
+  const drains = listLeavingPodsByNode(nodeNames, podsOn, policy?.drainPodSelector);
 
   const isInterrupted = (pod: Pod): boolean => {
     if (!nodeNames.has(podNodeName(pod))) return false;
@@ -116,7 +120,7 @@ export function checkDrain(
     ...findRoomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
     // Jobs are checked on the original pods. `replaceOversizedPods` removes the containers of a
     // large pod, and those name the devices that a job uses.
-    ...findJobRisks(checkedObjects.pods, isInterrupted, facts.now),
+    ...findJobRisks(readOnce(objects, listJobs, checkedObjects.pods), isInterrupted, facts.now),
   ];
 }
 
@@ -171,14 +175,12 @@ function requireKnownNodes(names: readonly string[], nodes: readonly Node[]): vo
 
 function listLeavingPodsByNode(
   nodeNames: ReadonlySet<string>,
-  pods: readonly Pod[],
+  podsOn: (node: string) => readonly Pod[],
   drainPodSelector: string | undefined,
 ): ReadonlyMap<string, readonly Pod[]> {
-  const podsByNode = groupByNonEmptyKey(pods, podNodeName);
   const leavingPods = new Map<string, readonly Pod[]>();
   for (const name of nodeNames) {
-    const podsOnNode = podsByNode.get(name) ?? [];
-    leavingPods.set(name, podsToDrain(selectedPods(podsOnNode, drainPodSelector)));
+    leavingPods.set(name, podsToDrain(selectedPods(podsOn(name), drainPodSelector)));
   }
   return leavingPods;
 }

@@ -1,16 +1,19 @@
 // Reads the nodes, pods, PodDisruptionBudgets and volumes that a caller passes in. They may come
 // from saved files, so they can be malformed, listed twice, or lack a status.
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { refuseMisspeltOptions, requireOptions } from '@gardener-inplace/api/internal';
+import { refuseMisspeltOptions, requireKind, requireOptions } from '@gardener-inplace/api/internal';
 import { readableNode } from '@gardener-inplace/node-state/internal';
+import { memoized } from '../objects/helpers.js';
 import {
+  isStray,
+  type Kinds,
   readableBudget,
   readablePod,
-  requireListOf,
   sortByNamespaceAndName,
   withoutStrays,
 } from '../objects/read.js';
-import { withEstimatedStatus } from './budget-status.js';
+import { passReadingOn, readOnce } from '../objects/shared-reading.js';
+import { withEstimatedStatuses } from './budget-status.js';
 import { readVolumes } from './local-volumes.js';
 
 /** What the owner of a Shoot can read in its cluster. */
@@ -41,22 +44,38 @@ export function readNodeObjects(
   const { nodes, pods = [], budgets = [], volumes = [] } = objects;
   requireArrays(caller, { nodes, pods, budgets, volumes });
 
-  const distinctPods = withoutDuplicates(withoutStrays('Pod', pods).map(readablePod));
+  const checkedPods = readOnce(objects, readPods, pods);
+  const checkedBudgets = readOnce(objects, readBudgets, budgets);
+  return {
+    ...passReadingOn(objects),
+    nodes: readOnce(objects, readNodes, nodes),
+    pods: checkedPods,
+    budgets: readOnce(objects, createStatusEstimator, checkedPods)(checkedBudgets),
+    volumes: readOnce(objects, readVolumes, volumes),
+  };
+}
+
+function readNodes(nodes: readonly Input<Node>[]): readonly Node[] {
   const namedNodes = withoutStrays('Node', nodes)
     .map(readableNode)
     .filter(({ metadata }) => metadata?.name);
-  const distinctBudgets = withoutDuplicates(
-    withoutStrays('PodDisruptionBudget', budgets).map(readableBudget),
-  );
-  return {
-    nodes: sortByNamespaceAndName(withoutDuplicates(namedNodes)),
-    pods: distinctPods,
-    budgets: sortByNamespaceAndName(distinctBudgets).map((budget) =>
-      withEstimatedStatus(budget, distinctPods),
-    ),
-    volumes: readVolumes(volumes),
-  };
+  return sortByNamespaceAndName(withoutDuplicates(namedNodes));
 }
+
+function readPods(pods: readonly Input<Pod>[]): readonly Pod[] {
+  return withoutDuplicates(withoutStrays('Pod', pods).map(readablePod));
+}
+
+function readBudgets(
+  budgets: readonly Input<PodDisruptionBudget>[],
+): readonly PodDisruptionBudget[] {
+  const readable = withoutStrays('PodDisruptionBudget', budgets).map(readableBudget);
+  return sortByNamespaceAndName(withoutDuplicates(readable));
+}
+
+/** Returns `withEstimatedStatuses` for these pods. It estimates each list of budgets once. */
+export const createStatusEstimator = (pods: readonly Pod[]) =>
+  memoized((budgets: readonly PodDisruptionBudget[]) => withEstimatedStatuses(budgets, pods));
 
 /**
  * Works like `readNodeObjects`, for a function that cannot say what it has left out.
@@ -69,16 +88,27 @@ export function requireNodeObjects(
 ): Required<NodeObjects> {
   const checked = readNodeObjects(caller, objects);
   refuseMisspeltOptions(caller, objects, ['nodes', 'pods', 'budgets', 'volumes']);
-  for (const [name, kind] of objectLists) requireListOf(kind, objects[name] ?? [], name);
+  for (const { kind, entry } of listStrays(objects)) requireKind(entry, kind);
   return checked;
 }
 
-/** The lists of Kubernetes objects in `NodeObjects`, each with its kind. */
-export const objectLists = [
+const objectLists = [
   ['nodes', 'Node'],
   ['pods', 'Pod'],
   ['budgets', 'PodDisruptionBudget'],
 ] as const;
+
+/** Lists the entries that are absent or not of their list's kind, each with its place. */
+export function listStrays(objects: Input<NodeObjects>) {
+  return objectLists.flatMap(([name, kind]) => {
+    const entries: readonly unknown[] = objects[name] ?? [];
+    const positions = readOnce(objects, createStrayFinder, entries)(kind);
+    return positions.map((position) => ({ name, kind, position, entry: entries[position] }));
+  });
+}
+
+const createStrayFinder = (entries: readonly unknown[]) =>
+  memoized((kind: keyof Kinds) => [...entries.keys()].filter((at) => isStray(kind, entries[at])));
 
 /**
  * Whether the nodes can be taken for the whole cluster. A single node may be all that the caller

@@ -6,6 +6,7 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { controllerOf, countWhere, memoized, nameOf, podName } from '../objects/helpers.js';
+import { readOnce } from '../objects/shared-reading.js';
 import { budgetName } from './budget-coverage.js';
 import { relaxBudgetHelp } from './budget-help.js';
 import { type DrainBlocker, needsBudgetConsent } from './budgets.js';
@@ -122,7 +123,7 @@ export function createDeadlockIndex(
     nodesByName: new Map(nodes.map((node) => [nameOf(node), node])),
     hostsOf: indexHosts(() => nodes),
     otherHostsOf: indexHosts(() => otherNodes?.() ?? []),
-    claimsTiedTo: memoized(indexTiedClaims(volumes)),
+    claimsTiedTo: memoized(readOnce(facts, indexTiedClaims, volumes)),
     hasPodsOnUnlistedNodes: memoized((budget) => {
       // With `otherNodes`, the caller has listed the whole cluster.
       if (otherNodes !== undefined) return false;

@@ -1,6 +1,7 @@
 // Lists the evictions for which a node's drain depends on PodDisruptionBudgets.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { isTerminating, memoized } from '../objects/helpers.js';
+import { readOnce } from '../objects/shared-reading.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import { indexBudgets } from './budget-coverage.js';
 import { allowedDisruptions } from './budget-status.js';
@@ -51,7 +52,7 @@ export interface Evictions {
 export function indexEvictions(facts: EvictionFacts): Evictions {
   if (facts.budgets.length === 0) return { on: () => [], coveredOn: () => new Map() };
 
-  const budgetsOf = indexBudgets(facts.budgets);
+  const budgetsOf = readOnce(facts, indexBudgets, facts.budgets);
   const podsToEvictOn = memoized((node: string) =>
     listPodsToEvict(facts, node).map((pod) => ({ pod, budgets: budgetsOf(pod) })),
   );

@@ -3,6 +3,7 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { podSelectsNode, requireTimestamp, toleratesAll } from '@gardener-inplace/api/internal';
 import { controllerOf, groupByNonEmptyKey, isReady } from '../objects/helpers.js';
+import { passReadingOn, readOnce } from '../objects/shared-reading.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import { resolvePodHoldTimeout } from '../policy/rules.js';
 import { indexBudgets } from './budget-coverage.js';
@@ -10,7 +11,7 @@ import { isHealthyForBudget } from './budget-status.js';
 import { areAllNodesKnown, type NodeObjects } from './cluster.js';
 import { type Eviction, indexEvictions } from './evictions.js';
 import { longestGraceMilliseconds } from './force.js';
-import { indexLocalClaims } from './local-volumes.js';
+import { indexLocalClaims, volumesByClaim } from './local-volumes.js';
 import {
   blockerAfterOverride,
   type BudgetOverride,
@@ -19,6 +20,7 @@ import {
 } from './override.js';
 import { declaresAll, permanentTaints } from './placement.js';
 import { type PodHoldScope, readPodHold } from './pod-holds.js';
+import { indexPods } from './pods.js';
 import type { DrainFacts, ReadyReplicas } from './risks.js';
 
 /** The objects of a cluster, after `readNodeObjects` has checked them. */
@@ -37,19 +39,17 @@ interface FactOptions {
 }
 
 /** Indexes a cluster's objects, so that the checks can look up what they need for each pod. */
-export function gatherDrainFacts(
-  { nodes, pods, budgets, volumes = [] }: ClusterObjects,
-  options: FactOptions = {},
-): DrainFacts {
+export function gatherDrainFacts(cluster: ClusterObjects, options: FactOptions = {}): DrainFacts {
+  const { nodes, pods, budgets, volumes = [] } = cluster;
   const { drainTimeoutMilliseconds, now, requiredFeatures = noFeatures, policy } = options;
 
-  const podsByNode = groupByNonEmptyKey(pods, podNodeName);
   const evictions = indexEvictions({
+    ...passReadingOn(cluster),
     nodes,
     // An empty list says that there are no further nodes, and undefined that there may be some.
     otherNodes: areAllNodesKnown(nodes) ? () => [] : undefined,
     podSelector: policy?.drainPodSelector,
-    podsOn: (name) => podsByNode.get(name) ?? [],
+    podsOn: readOnce(cluster, indexPods, pods),
     budgets,
     volumes,
   });
@@ -67,11 +67,11 @@ export function gatherDrainFacts(
       drainTimeoutMilliseconds ?? (policy && longestGraceMilliseconds(resolvePolicy(policy))),
     now: checkedNow,
     holdOf: (pod) => readPodHold(pod, holdRules),
-    budgetsOf: indexBudgets(budgets),
+    budgetsOf: readOnce(cluster, indexBudgets, budgets),
     deadlockOf: (pod) => evictionOf(pod)?.deadlock,
     isOverridden: (pod) => isBlockerOverridden(evictionOf(pod), override),
-    replicasOf: indexReplicas(pods),
-    localClaims: indexLocalClaims(volumes, nodes),
+    replicasOf: readOnce(cluster, indexReplicas, pods),
+    localClaims: indexLocalClaims(readOnce(cluster, volumesByClaim, volumes), nodes),
     missingFeatures: indexMissingFeatures(nodes, requiredFeatures),
   };
 }

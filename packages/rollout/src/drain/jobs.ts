@@ -33,17 +33,16 @@ interface JobPod {
  * Reports one risk for each job that the drains interrupt. The risk names the job's first such pod,
  * and describes the whole job.
  *
- * @param pods the pods of all nodes, because a job may also run on nodes that are not drained
+ * @param jobs those of all nodes, because a job may also run on nodes that are not drained
  * @param now RFC 3339. Without it, the age of the jobs is unknown.
  */
 export function findJobRisks(
-  pods: readonly Pod[],
+  jobs: readonly (readonly JobPod[])[],
   isInterrupted: (pod: Pod) => boolean,
   now: string | undefined,
 ): readonly DrainRisk[] {
   const risks: DrainRisk[] = [];
-  for (const jobPods of groupByNonEmptyKey(findJobPods(pods), jobKeyOf).values()) {
-    const sortedPods = jobPods.toSorted((a, b) => (podName(a.pod) < podName(b.pod) ? -1 : 1));
+  for (const sortedPods of jobs) {
     const evictedPod = sortedPods.find(({ pod }) => isInterrupted(pod));
     if (evictedPod === undefined) continue;
 
@@ -51,6 +50,13 @@ export function findJobRisks(
     risks.push(buildRisk(evictedPod, job));
   }
   return risks.sort((a, b) => (a.pod < b.pod ? -1 : 1));
+}
+
+/** Groups the pods that a drain would interrupt by their job, and sorts each group by name. */
+export function listJobs(pods: readonly Pod[]): readonly (readonly JobPod[])[] {
+  return [...groupByNonEmptyKey(findJobPods(pods), jobKeyOf).values()].map((jobPods) =>
+    jobPods.toSorted((a, b) => (podName(a.pod) < podName(b.pod) ? -1 : 1)),
+  );
 }
 
 function findJobPods(pods: readonly Pod[]): readonly JobPod[] {

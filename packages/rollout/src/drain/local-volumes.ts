@@ -54,10 +54,9 @@ function claimKeyOf(spec: VolumeSpec): string {
  * mount. The drain check reports these claims.
  */
 export function indexLocalClaims(
-  volumes: readonly PersistentVolume[],
+  specByClaim: ReadonlyMap<string, VolumeSpec>,
   nodes: readonly Node[],
 ): (pod: Pod) => readonly string[] {
-  const specByClaim = volumesByClaim(volumes);
   return (pod) =>
     claimNamesOf(pod).filter((claimName) => {
       const spec = specByClaim.get(`${pod.metadata?.namespace}/${claimName}`);

@@ -1,6 +1,6 @@
 // Forecasts the rollout of any kind of pool: it chooses the driver and the policy to simulate, and
 // lists the caveats of the result.
-import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
 import {
   refuseMisspeltOptions,
   requireOptions,
@@ -10,8 +10,7 @@ import type { RolloutAssumptions } from '../core/forecast/assumptions.js';
 import { forecastInput } from '../core/forecast/input.js';
 import { simulate } from '../core/forecast/simulate.js';
 import type { RolloutForecast } from '../core/forecast/types.js';
-import { withEstimatedStatus } from '../drain/budget-status.js';
-import { type NodeObjects, readNodeObjects } from '../drain/cluster.js';
+import { createStatusEstimator, type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { explainOptionNames } from '../drivers/conductor/explain.js';
 import { isBudgetRaised } from '../drivers/machines/budget.js';
 import { planRollout } from '../drivers/machines/forecast.js';
@@ -25,7 +24,7 @@ import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { createNodesRollout } from '../drivers/nodes/driver.js';
 import { forecastInPlacePool } from '../drivers/nodes/in-place-pool/forecast.js';
 import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
-import { readableBudget } from '../objects/read.js';
+import { passReadingOn, readOnce } from '../objects/shared-reading.js';
 import { parseTimeout } from '../objects/time.js';
 import { requireKnownPolicyKeys } from '../policy/check.js';
 import {
@@ -166,15 +165,15 @@ function readPodsAndBudgets(
   snapshot: Pick<NodesSnapshot, 'pods' | 'budgets'>,
   options: ForecastPoolOptions,
 ): Required<Pick<NodeObjects, 'pods' | 'budgets'>> {
-  const pods = readPods(options.pods ?? snapshot.pods);
-  const budgets = snapshot.budgets.map((budget) =>
-    withEstimatedStatus(readableBudget(budget), pods),
-  );
+  requireOptions('forecastPool', snapshot, ['budgets']);
+  const { pods, budgets } = readNodeObjects('forecastPool', {
+    ...passReadingOn(snapshot),
+    nodes: [],
+    pods: options.pods ?? snapshot.pods,
+    budgets: snapshot.budgets,
+  });
   return { pods, budgets };
 }
-
-const readPods = (pods: NodesSnapshot['pods']): readonly Pod[] =>
-  readNodeObjects('forecastPool', { nodes: [], pods }).pods;
 
 function buildMachinesForecast(
   pool: NamedPool,
@@ -182,11 +181,17 @@ function buildMachinesForecast(
   options: ForecastPoolOptions,
 ): PoolForecast {
   const view = viewPool(pool.snapshot);
-  const pods = readPods(options.pods ?? view.snapshot.pods ?? []);
-  const budgets = (view.snapshot.budgets ?? []).map((budget) => withEstimatedStatus(budget, pods));
+  const { pods } = readNodeObjects('forecastPool', {
+    ...passReadingOn(view.snapshot),
+    nodes: [],
+    pods: options.pods ?? view.snapshot.pods ?? [],
+  });
+  const estimateStatuses = readOnce(view.snapshot, createStatusEstimator, pods);
+  const budgets = estimateStatuses(view.snapshot.budgets ?? []);
 
   if (assumesConductor(view, options)) {
     const objects = {
+      ...passReadingOn(view.snapshot),
       nodes: labelNodes(pool.name, view),
       otherNodes: view.snapshot.otherNodes,
       pods,

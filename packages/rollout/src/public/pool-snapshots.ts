@@ -22,6 +22,7 @@ import {
   readableSet,
   splitStrays,
 } from '../objects/read.js';
+import { passReadingOn } from '../objects/shared-reading.js';
 import {
   type ClusterIndex,
   indexCluster,
@@ -109,6 +110,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
     // An entry that is not of its list's kind may stand for an object of any pool. Each pool gets
     // it, so that its plan skips it and says why.
     const snapshot = {
+      ...passReadingOn(objects),
       ...ofPool,
       machineSets: [...ofPool.machineSets, ...machineSets.strays],
       machines: [...ofPool.machines, ...machines.strays],

@@ -6,7 +6,7 @@ import {
   allowedDisruptions,
   allowsEvictionsSince,
   exhaustedSince,
-  withEstimatedStatus,
+  withEstimatedStatuses,
 } from '../../src/drain/budget-status.js';
 import {
   describePermanentRefusal,
@@ -405,7 +405,7 @@ describe('the estimated status of a budget from a manifest', () => {
       disruptionsAllowed: 0,
     },
   ])('$rule', ({ limit, desiredHealthy, disruptionsAllowed }) => {
-    const budget = withEstimatedStatus(manifest(limit), [readyPod, readyPod, readyPod]);
+    const budget = withEstimatedStatuses([manifest(limit)], [readyPod, readyPod, readyPod])[0]!;
     expect({
       desiredHealthy: budget.status?.desiredHealthy,
       disruptionsAllowed: allowedDisruptions(budget),
@@ -433,7 +433,9 @@ describe('the estimated status of a budget from a manifest', () => {
   ])(
     'counts a pod $kind as $expectedPods expected, $currentHealthy healthy',
     ({ pod, expectedPods, currentHealthy }) => {
-      expect(withEstimatedStatus(manifest({ minAvailable: 1 }), [pod]).status).toMatchObject({
+      expect(
+        withEstimatedStatuses([manifest({ minAvailable: 1 })], [pod])[0]?.status,
+      ).toMatchObject({
         expectedPods,
         currentHealthy,
       });
@@ -445,7 +447,7 @@ describe('the estimated status of a budget from a manifest', () => {
     { rule: 'has no limit', budget: manifest({}) },
     { rule: 'has an invalid limit', budget: manifest({ minAvailable: 'half' }) },
   ])('is left out if the budget $rule', ({ budget }) => {
-    expect(withEstimatedStatus(budget, [readyPod])).toBe(budget);
+    expect(withEstimatedStatuses([budget], [readyPod])[0]).toBe(budget);
   });
 
   it.each([

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { findJobRisks, identifyJob } from '../../src/drain/jobs.js';
+import { findJobRisks, identifyJob, listJobs } from '../../src/drain/jobs.js';
 import { checkDrain } from '../../src/index.js';
 import { createPodReader } from '../../src/reading.js';
 import { node, ownedBy, pod } from '../support/builders.js';
@@ -254,6 +254,8 @@ describe('the risk of a running job', () => {
       risk: { help: expect.stringContaining('hold its nodes') },
     },
   ])('$rule', ({ pods, risk }) => {
-    expect(findJobRisks(pods, ({ spec }) => spec?.nodeName === 'a', now)).toMatchObject([risk]);
+    expect(findJobRisks(listJobs(pods), ({ spec }) => spec?.nodeName === 'a', now)).toMatchObject([
+      risk,
+    ]);
   });
 });

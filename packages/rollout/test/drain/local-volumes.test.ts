@@ -1,6 +1,10 @@
 import { type NodeSelectorTerm } from '@gardener-inplace/api/internal';
 import { describe, expect, it } from '@jest/globals';
-import { indexLocalClaims, indexTiedClaims } from '../../src/drain/local-volumes.js';
+import {
+  indexLocalClaims,
+  indexTiedClaims,
+  volumesByClaim,
+} from '../../src/drain/local-volumes.js';
 
 const claimRef = { namespace: 'shop', name: 'data' };
 const volumeOn = (nodeSelectorTerms: readonly NodeSelectorTerm[]) => ({
@@ -51,7 +55,7 @@ describe('the claim of a pod on the only node of zone z1', () => {
     { rule: 'is not local without either field', volumes: [{ spec: { claimRef } }], claims: [] },
     { rule: 'is not local if its volume is unknown', volumes: [], claims: [] },
   ])('$rule', ({ volumes, claims }) => {
-    expect(indexLocalClaims(volumes, nodes)(pod)).toEqual(claims);
+    expect(indexLocalClaims(volumesByClaim(volumes), nodes)(pod)).toEqual(claims);
   });
 });
 

@@ -6,6 +6,7 @@ import {
   resources,
 } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
+import { selectsNode } from '@gardener-inplace/api/internal';
 import { decodeNode, type NodeMarks } from '@gardener-inplace/node-state';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import {
@@ -78,7 +79,7 @@ function listMembers(
   const drainPolicy = (policy: PoolPolicy): PoolPolicy | undefined =>
     effectivePolicy(stored, policy);
   const members: PoolMember[] = [];
-  for (const node of nodes) {
+  for (const node of nodes.filter((each) => selectsNode(stored, each))) {
     const { obeyed = [] } = assignmentOf(node, inPlacePools);
     if (!obeyed.includes(stored)) continue;
 

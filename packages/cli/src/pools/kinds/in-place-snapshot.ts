@@ -4,6 +4,7 @@ import { type InPlacePoolVerdict, judgeInPlacePool } from '@gardener-inplace/adm
 import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
+import { passReadingOn } from '@gardener-inplace/rollout/internal';
 import type { InPlacePoolSnapshot } from '@gardener-inplace/rollout/nodes';
 import { policyUnlessEmpty } from '../../files/read-policy.js';
 import type { ClusterObjects } from '../cluster-objects.js';
@@ -43,6 +44,7 @@ export function buildSnapshot(
   const review = judgeInPlacePool(pool, { pools, nodes, serverVersion });
   const errors = review.errors.length > 0 || hasUserPolicy ? review.errors : errorsInStatus(pool);
   return {
+    ...passReadingOn(objects),
     pool,
     pools,
     nodes,

@@ -18,7 +18,7 @@ import {
   type Timeline,
   type Write,
 } from '@gardener-inplace/rollout';
-import { type OpenCall, withSilentCalls } from '@gardener-inplace/rollout/internal';
+import { type OpenCall, passReadingOn, withSilentCalls } from '@gardener-inplace/rollout/internal';
 import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
 import { policyUnlessEmpty } from '../../files/read-policy.js';
 import { summarizePlan } from '../../output/pool-report.js';
@@ -85,6 +85,7 @@ function buildSnapshot(source: LeasedSource, objects: ClusterObjects): NodesSnap
   const { nodes, target, record, setAside, steering } = source;
   const { pods = [], budgets = [], volumes, replicas, shootInfo, resourceSlices } = objects;
   return {
+    ...passReadingOn(objects),
     nodes,
     otherNodes: objects.nodes,
     pods,

@@ -17,6 +17,7 @@ import {
   isDrainedByGardener,
   mergeConductorReport,
   type PoolView,
+  readOnce,
   recordHolder,
   viewPool,
 } from '@gardener-inplace/rollout/internal';
@@ -150,7 +151,7 @@ function explainAsConductor(
   const userPolicy = policyUnlessEmpty(policy);
   if (facts.lease === undefined && userPolicy === undefined) return undefined;
 
-  const nodePool = nodePools(objects).find((pool) => pool.name === name);
+  const nodePool = readOnce(objects, nodePools, objects).find((pool) => pool.name === name);
   if (nodePool === undefined) return undefined;
   return explainNodePool(nodePool, { ...facts, policy: userPolicy, now });
 }

@@ -7,6 +7,7 @@ import { blockerAfterOverride } from '../../drain/override.js';
 import { indexPods } from '../../drain/pods.js';
 import { Reservations } from '../../drain/reservations.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
+import { readOnce } from '../../objects/shared-reading.js';
 import type { ForecastInput } from './input.js';
 
 /** Answers questions about the budgets of a pool. Nodes are given by name. */
@@ -26,7 +27,8 @@ export function modelBudgets({
   budgets = [],
   drains,
 }: Omit<ForecastInput, 'simulatedGates'>): BudgetModel {
-  const evictions = indexEvictions({ nodes: [], ...drains, podsOn: indexPods(pods), budgets });
+  const facts = { nodes: [], ...drains, budgets };
+  const evictions = indexEvictions({ ...facts, podsOn: readOnce(facts, indexPods, pods) });
   const settingsByNode = new Map(nodes.map(({ name, settings }) => [name, settings]));
 
   return {

@@ -1,12 +1,14 @@
 // Turns a rollout into the input of `simulate`: how far each node is, what keeps it from ever
 // starting, and how long updates have taken so far.
-import type { PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { holdsSlot, isCordonOfMachineController } from '@gardener-inplace/node-state/internal';
 import type { DisruptionFacts } from '../../drain/disruptions.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { skippedDelay } from '../../node/load-balancers.js';
 import type { Blocker } from '../../objects/blocker.js';
+import { isTerminating } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
+import { readOnce } from '../../objects/shared-reading.js';
 import { day } from '../../objects/time.js';
 import type { Limit } from '../gates/limit.js';
 import { minReadyWait } from '../gates/min-ready.js';
@@ -135,12 +137,15 @@ export function forecastInput<N extends RolloutNode>(
     simulatedGates: forecastGates(rollout, isRetriedForNewTarget),
     gates: driver.gates,
     isNewRollout: isNewRollout ?? isNewTargetDue,
-    pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
+    pods: cluster.pods && readOnce(cluster, withoutTerminating, cluster.pods),
     budgets: forecastBudgets(rollout),
     drains: rollout.disruptions.facts,
     durations: measureDurations(rollout),
   };
 }
+
+const withoutTerminating = (pods: readonly Pod[]): readonly Pod[] =>
+  pods.filter((pod) => !isTerminating(pod));
 
 /** Describes whether the node stays down, and how long an update keeps it unavailable. */
 function describeAvailability(rollout: UpdateContext, member: RolloutNode): ForecastFacts {
@@ -250,9 +255,13 @@ function manualNodeObstacle(rollout: RolloutContext, member: RolloutNode): Block
 
 /** Returns the disruption budgets as a forecast expects them to be. */
 export function forecastBudgets(rollout: RolloutContext): ForecastInput['budgets'] {
-  const { budgets } = rollout.cluster;
-  return hasRolloutBegun(rollout) ? budgets?.map(recoveredBudget) : budgets;
+  const { cluster } = rollout;
+  if (cluster.budgets === undefined || !hasRolloutBegun(rollout)) return cluster.budgets;
+  return readOnce(cluster, recoverBudgets, cluster.budgets);
 }
+
+const recoverBudgets = (budgets: readonly PodDisruptionBudget[]): readonly PodDisruptionBudget[] =>
+  budgets.map(recoveredBudget);
 
 /**
  * Whether an update, in this pool or another, may have evicted pods. Only then are budgets expected

@@ -9,7 +9,9 @@
 //   it start.
 // - Otherwise it has failed for good, if its Node is absent or its time to recover is up.
 // - Any other counts as updating.
+import type { Pod } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
+import { passReadingOn, readOnce } from '../../objects/shared-reading.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { resolveRules, type Rules } from '../../policy/rules.js';
 import { resolveLimit } from '../gates/limit.js';
@@ -67,8 +69,9 @@ export function deriveStartingPoint(input: ForecastInput, now: string): Starting
   });
 
   const simulated = startContext({
+    ...passReadingOn(input),
     nodes,
-    pods: input.pods?.map(healthyPod),
+    pods: input.pods && readOnce(input, healPods, input.pods),
     podSelector: input.podSelector,
     podHoldScope: input.podHoldScope,
     rules: resolveSimulatedRules(policy, nodes),
@@ -82,6 +85,8 @@ export function deriveStartingPoint(input: ForecastInput, now: string): Starting
   });
   return { actual, simulated, failedSlots, restartTimes };
 }
+
+const healPods = (pods: readonly Pod[]): readonly Pod[] => pods.map(healthyPod);
 
 function createActualContext(input: ForecastInput, now: string): StartContext {
   const blockedNodes = new Set(

@@ -6,6 +6,7 @@ import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { needsManualAction, type Blocker } from '../../objects/blocker.js';
 import { lazy } from '../../objects/helpers.js';
 import { refusesWrites } from '../../objects/reasons.js';
+import { passReadingOn } from '../../objects/shared-reading.js';
 import { needsHistory } from '../../policy/rules.js';
 import { automaticNodes, hasManualSelection, type RolloutNode } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
@@ -118,6 +119,7 @@ export function sharedStartInput(rollout: RolloutContext) {
   const { progress, memory, isNewRollout, isNewRound, isTargetKnown = true } = rollout.targets();
 
   return {
+    ...passReadingOn(cluster),
     nodes: rollout.nodes.filter(({ state }) => state !== 'leaving'),
     rules: rollout.rules(),
     progress,

@@ -7,6 +7,7 @@
 import { indexPods } from '../../drain/pods.js';
 import type { Blocker } from '../../objects/blocker.js';
 import { lazy } from '../../objects/helpers.js';
+import { readOnce } from '../../objects/shared-reading.js';
 import { timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import { type Observation, observe } from '../observation.js';
@@ -74,7 +75,7 @@ export const noNodeMayStart = -1;
 /** Completes an input with the indexes that the gates need. */
 export function startContext(
   input: StartInput,
-  podsOn = indexPods(input.pods ?? []),
+  podsOn = readOnce(input, indexPods, input.pods ?? []),
 ): StartContext {
   // Under the default policy, most calls never look up a node by its name.
   const nodesByName = lazy(() => new Map(input.nodes.map((member) => [member.name, member])));

@@ -2,6 +2,7 @@
 // are the active pods with the same controller, and in a StatefulSet with the same revision too.
 import type { Pod } from '@gardener-inplace/api';
 import { countWhere, groupByNonEmptyKey, isReady, lazy, memoized } from '../../objects/helpers.js';
+import { readOnce } from '../../objects/shared-reading.js';
 import { day } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { PoolMemory } from '../record/progress.js';
@@ -77,7 +78,7 @@ export function createPeerFinder(
   versions: KnownVersions,
 ): (pod: Pod) => Peers {
   const { pods = [] } = context;
-  const podsByOwner = lazy(() => groupByNonEmptyKey(pods.filter(isActive), workloadOf));
+  const podsByOwner = lazy(() => readOnce(context, groupActivePodsByOwner, pods));
   const templatesOfOwner = memoized((owner: string) =>
     groupByNonEmptyKey(podsByOwner().get(owner) ?? [], templateName),
   );
@@ -88,6 +89,9 @@ export function createPeerFinder(
     return summarize(peers ?? [pod]);
   };
 }
+
+const groupActivePodsByOwner = (pods: readonly Pod[]) =>
+  groupByNonEmptyKey(pods.filter(isActive), workloadOf);
 
 function summarizePeers(
   context: StartContext,

@@ -17,6 +17,7 @@ import {
 } from '../../objects/helpers.js';
 import type { ContainerStatus } from '../../objects/pod-status.js';
 import { sortByNamespaceAndName } from '../../objects/read.js';
+import { readOnce } from '../../objects/shared-reading.js';
 import type { ClusterFacts } from '../types.js';
 
 export interface UsedUpBudget {
@@ -30,12 +31,11 @@ export interface UsedUpBudget {
  * that cannot be scheduled, and always returns the same object for the same budget. The indexes are
  * built when they are first needed.
  */
-export function indexUsedUpBudgets({
-  pods = [],
-  otherPods = [],
-  budgets = [],
-}: ClusterFacts): (podsOnNode: readonly Pod[]) => UsedUpBudget | undefined {
-  const budgetIndex = lazy(() => indexBudgets(budgets));
+export function indexUsedUpBudgets(
+  cluster: ClusterFacts,
+): (podsOnNode: readonly Pod[]) => UsedUpBudget | undefined {
+  const { pods = [], otherPods = [], budgets = [] } = cluster;
+  const budgetIndex = lazy(() => readOnce(cluster, indexBudgets, budgets));
   const unhealthyByBudget = lazy(() => groupUnhealthyPods([...pods, ...otherPods], budgetIndex()));
   const withUnhealthyPods = memoized((budget: PodDisruptionBudget): UsedUpBudget => {
     const entries = unhealthyByBudget().get(budgetName(budget)) ?? [];

@@ -2,11 +2,10 @@
 // kind of pool.
 import { type Input, marks, type Node, type Pod } from '@gardener-inplace/api';
 import { kindProblem } from '@gardener-inplace/api/internal';
-import { type NodeObjects, objectLists } from '../../drain/cluster.js';
+import { listStrays, type NodeObjects } from '../../drain/cluster.js';
 import { closedBy } from '../../node/closed.js';
 import { successTime } from '../../node/history.js';
 import { groupByNonEmptyKey, listed, nameOf } from '../../objects/helpers.js';
-import { isStray } from '../../objects/read.js';
 import type { RolloutNode } from '../node.js';
 import { diagnosePod, nothingStarts } from '../observe/pod-problems.js';
 import { isActiveAndReady } from '../observe/pods.js';
@@ -214,15 +213,12 @@ export function closedWarnings(
 
 /** Names the first entry of each list that a planner has skipped, because it is of another kind. */
 export function strayWarnings(objects: Input<NodeObjects>): readonly PoolWarning[] {
-  return objectLists.flatMap(([name, kind]) => {
-    const entries: readonly unknown[] = objects[name] ?? [];
-    const index = entries.findIndex((entry) => isStray(kind, entry));
-    if (index === -1) return [];
-
-    const expected = kindProblem(entries[index], kind) ?? `a ${kind}`;
+  const straysByList = groupByNonEmptyKey(listStrays(objects), ({ name }) => name);
+  return [...straysByList.values()].map(([{ name, kind, position, entry }]) => {
+    const expected = kindProblem(entry, kind) ?? `a ${kind}`;
     return {
       code: 'OBJECT_SKIPPED',
-      detail: `${name}[${index}] is skipped: it must be ${expected}`,
+      detail: `${name}[${position}] is skipped: it must be ${expected}`,
       help: `pass only objects of the kind ${kind} as "${name}"`,
     } as const;
   });

@@ -2,12 +2,12 @@
 // Pod affinity is not modeled.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/internal';
-import { lazy, own } from '../../objects/helpers.js';
+import { lazy, memoized, own } from '../../objects/helpers.js';
+import { indexSelectors } from '../selector-index.js';
 import type { Effort } from './effort.js';
 import type { Filter, PodLocations } from './filter.js';
 import {
   allNamespaces,
-  findRequiredLabel,
   listSelectorKeys,
   type PodIndex,
   podLabels,
@@ -18,14 +18,15 @@ import { type AntiAffinityTerm, readAntiAffinityTerms } from './pod-spec.js';
 
 export interface AntiAffinityIndex {
   readonly podIndex: PodIndex;
-  /** The terms of all pods, by `termKey`. They are collected on the first call. */
-  readonly termsByKey: () => ReadonlyMap<string, readonly SharedTerm[]>;
+  /** Lists the few terms of all pods that may select this one, by its namespace and labels. */
+  readonly findTermsToTest: (pod: Pod) => readonly SharedTerm[];
   readonly effort: Effort;
 }
 
 /** A term, and all pods of one namespace that have it in their spec. */
 interface SharedTerm {
   readonly term: AntiAffinityTerm;
+  readonly searchScope: string;
   readonly declaringPods: readonly Pod[];
 }
 
@@ -37,9 +38,6 @@ interface Conflict {
 
 /** The API server gives every namespace this label, with the namespace's name as its value. */
 const namespaceNameLabel = 'kubernetes.io/metadata.name';
-
-/** Takes the place of `key=value` in the index, for a term that requires no particular label. */
-const anyLabel = '';
 
 /** Creates a filter that rejects each node whose topology domain has a conflicting pod. */
 export function createAntiAffinityFilter(
@@ -85,13 +83,7 @@ function listConflicts(index: AntiAffinityIndex, pod: Pod): readonly Conflict[] 
 }
 
 function findTermsThatSelect(index: AntiAffinityIndex, pod: Pod): readonly SharedTerm[] {
-  const termsByKey = index.termsByKey();
-  if (termsByKey.size === 0) return [];
-
-  const labels = Object.entries(podLabels(pod)).map(([key, value]) => `${key}=${value}`);
-  const termsToTest = [podNamespace(pod), allNamespaces].flatMap((scope) =>
-    [anyLabel, ...labels].flatMap((label) => termsByKey.get(termKey(scope, label)) ?? []),
-  );
+  const termsToTest = index.findTermsToTest(pod);
   index.effort.steps += termsToTest.length;
   return termsToTest.filter(({ term }) => selectsPod(term, pod));
 }
@@ -128,46 +120,30 @@ function coversNamespace(term: AntiAffinityTerm, namespace: string): boolean {
 export const needsNamespaceLabels = ({ namespaceSelector }: AntiAffinityTerm): boolean =>
   listSelectorKeys(namespaceSelector).some((key) => key !== namespaceNameLabel);
 
-export function indexAntiAffinity(
-  pods: readonly Pod[],
-  podIndex: PodIndex,
-  effort: Effort,
-): AntiAffinityIndex {
-  return { podIndex, termsByKey: lazy(() => indexTerms(pods)), effort };
+export function indexTerms(pods: readonly Pod[]): AntiAffinityIndex['findTermsToTest'] {
+  const termsByScope = lazy(() => groupBy(listTerms(pods), ({ searchScope }) => searchScope));
+  const indexOf = memoized((scope: string) =>
+    indexSelectors(termsByScope().get(scope) ?? [], ({ term }) => term.labelSelector ?? {}),
+  );
+
+  return (pod) => {
+    if (termsByScope().size === 0) return [];
+    return [podNamespace(pod), allNamespaces].flatMap((scope) => indexOf(scope)(podLabels(pod)));
+  };
 }
 
-/**
- * Files each term under its search scope and under a label that it requires. A pod then has to be
- * tested only against the few terms that are filed under its own namespace and labels.
- */
-function indexTerms(pods: readonly Pod[]): ReadonlyMap<string, readonly SharedTerm[]> {
+/** The replicas of a workload all have the same terms, which are listed only once. */
+function listTerms(pods: readonly Pod[]): readonly SharedTerm[] {
   const declarations = pods.flatMap((pod) =>
     readAntiAffinityTerms(pod).map((term) => ({ pod, term })),
   );
-  // The replicas of a workload all have the same terms, which need to be filed only once.
   const equalDeclarations = groupBy(declarations, ({ pod, term }) =>
     JSON.stringify([podNamespace(pod), term]),
   );
 
-  const termsByKey = new Map<string, SharedTerm[]>();
-  for (const group of equalDeclarations.values()) {
+  return [...equalDeclarations.values()].map((group) => {
     const { pod, term } = group[0];
-    const sharedTerm = { term, declaringPods: group.map((declaration) => declaration.pod) };
-    for (const label of listIndexLabels(term)) {
-      const key = termKey(chooseSearchScope(term, pod), label);
-      const terms = termsByKey.get(key) ?? [];
-      terms.push(sharedTerm);
-      termsByKey.set(key, terms);
-    }
-  }
-  return termsByKey;
+    const declaringPods = group.map((declaration) => declaration.pod);
+    return { term, searchScope: chooseSearchScope(term, pod), declaringPods };
+  });
 }
-
-/** Lists the labels, as `key=value`, of which a pod needs one to be selected by the term. */
-function listIndexLabels(term: AntiAffinityTerm): readonly string[] {
-  const label = findRequiredLabel(term.labelSelector ?? {});
-  if (label?.values === undefined) return [anyLabel];
-  return [...new Set(label.values)].map((value) => `${label.key}=${value}`);
-}
-
-const termKey = (searchScope: string, label: string): string => `${searchScope} ${label}`;

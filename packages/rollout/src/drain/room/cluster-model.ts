@@ -2,14 +2,15 @@
 // the caches of these indexes, but keeps the pods that it moves in its own `Scheduler`.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/internal';
-import { nameOf } from '../../objects/helpers.js';
+import { memoized, nameOf } from '../../objects/helpers.js';
+import { readOnce } from '../../objects/shared-reading.js';
 import { isExpectedByBudget } from '../budget-status.js';
 import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
-import { type AntiAffinityIndex, indexAntiAffinity } from './anti-affinity.js';
+import { type AntiAffinityIndex, indexTerms } from './anti-affinity.js';
 import type { Effort } from './effort.js';
 import { createNodeInfo, type NodeInfo } from './node-info.js';
 import type { NodeSearchIndex } from './node-search.js';
-import { indexPods, type PodIndex } from './pod-index.js';
+import { indexPodsByTag, type PodIndex } from './pod-index.js';
 import { indexTopology, type TopologyIndex } from './topology-spread.js';
 import { indexResources, type ResourceIndex } from './unlisted-resources.js';
 
@@ -36,25 +37,37 @@ export interface ClusterModel extends NodeSearchIndex {
 export function buildClusterModel(input: ClusterModelInput): ClusterModel {
   const effort: Effort = { steps: 0 };
 
-  const pods = input.pods.filter(isExpectedByBudget);
-  const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
-  const podsOn = (nodeName: string): readonly Pod[] => podsByNode.get(nodeName) ?? [];
-  const podIndex = indexPods(pods, effort);
-
-  const nodes = input.nodes.map((node) => createNodeInfo(node, podsOn(nameOf(node))));
+  const shared = readOnce(input, indexModelPods, input.pods);
+  const { pods, podsOn, podsByTagIn, findTermsToTest } = shared;
+  const podIndex: PodIndex = { podsByTagIn, selections: new Map(), effort };
+  const nodes = input.nodes.map(shared.describeNode);
 
   return {
     nodes,
     nodesByName: new Map(nodes.map((node) => [node.name, node])),
     pods,
     podsOn,
-    volumes: volumesByClaim(input.volumes),
+    volumes: readOnce(input, volumesByClaim, input.volumes),
     requiredFeatures: input.requiredFeatures,
     podIndex,
     resourceIndex: indexResources(nodes),
-    antiAffinityIndex: indexAntiAffinity(pods, podIndex, effort),
+    antiAffinityIndex: { podIndex, findTermsToTest, effort },
     topologyIndex: indexTopology(nodes, podIndex, effort),
     searches: new Map(),
     effort,
+  };
+}
+
+/** Builds the lookups that count no steps, and that several checks can therefore share. */
+function indexModelPods(allPods: readonly Pod[]) {
+  const pods = allPods.filter(isExpectedByBudget);
+  const podsByNode = groupBy(pods, ({ spec }) => spec?.nodeName);
+  const podsOn = (nodeName: string): readonly Pod[] => podsByNode.get(nodeName) ?? [];
+  return {
+    pods,
+    podsOn,
+    podsByTagIn: indexPodsByTag(pods),
+    findTermsToTest: indexTerms(pods),
+    describeNode: memoized((node: Node) => createNodeInfo(node, podsOn(nameOf(node)))),
   };
 }

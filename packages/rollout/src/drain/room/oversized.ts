@@ -14,18 +14,18 @@ const maximumRulesPerPod = 20;
 const maximumCharactersPerPod = 20_000;
 
 /** Replaces each pod that is too large to check with a placeholder, and names them in a note. */
-export function replaceOversizedPods(
-  pods: readonly Pod[],
-  onNote: ((note: string) => void) | undefined,
-): readonly Pod[] {
+export function replaceOversizedPods(pods: readonly Pod[]): {
+  readonly pods: readonly Pod[];
+  readonly note?: string;
+} {
   const oversizedPods = new Set(pods.filter(isOversized));
-  if (oversizedPods.size === 0) return pods;
+  if (oversizedPods.size === 0) return { pods };
 
   const names = listed([...oversizedPods].map(podName));
-  onNote?.(
-    `not checked: the requests and rules of ${counted(oversizedPods.size, 'pod')}, which are too large to read (${names})`,
-  );
-  return pods.map((pod) => (oversizedPods.has(pod) ? createPlaceholder(pod) : pod));
+  return {
+    pods: pods.map((pod) => (oversizedPods.has(pod) ? createPlaceholder(pod) : pod)),
+    note: `not checked: the requests and rules of ${counted(oversizedPods.size, 'pod')}, which are too large to read (${names})`,
+  };
 }
 
 function isOversized(pod: Pod): boolean {

@@ -22,6 +22,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countWhere, lazy } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
 import { factShapes } from '../../objects/shapes.js';
+import { passReadingOn, readOnce } from '../../objects/shared-reading.js';
 import { parsePodSelector } from '../../policy/pod-selector.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { type ConductedNode, deriveConductedNodes } from './conducted-nodes.js';
@@ -143,7 +144,7 @@ function describePool(
     slots: toPoolSlots(record),
     setAside: view.setAside,
     cluster: describeCluster(view, snapshot, nodesOfOtherPools),
-    podsOn: indexPods(view.pods),
+    podsOn: readOnce(snapshot, indexPods, view.pods),
   };
 }
 
@@ -170,6 +171,7 @@ function describeCluster(
   nodesOfOtherPools: readonly ObservedNode[],
 ): ClusterFacts {
   return {
+    ...passReadingOn(snapshot),
     nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes],
     pods: view.pods,
     budgets: view.budgets,

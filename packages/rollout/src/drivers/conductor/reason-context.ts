@@ -52,10 +52,10 @@ export function createReasonContext(
 }
 
 function gatherFacts({ cluster, policy, now }: ConductorRollout): DrainFacts {
-  const { nodes, pods = [], budgets = [], volumes = [] } = cluster;
+  const { pods = [], budgets = [], volumes = [] } = cluster;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds } = policy;
   return gatherDrainFacts(
-    { nodes, pods, budgets, volumes },
+    { ...cluster, pods, budgets, volumes },
     { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) },
   );
 }

@@ -26,6 +26,7 @@ import type { Heartbeats } from '../../node/heartbeats.js';
 import { compareStrings } from '../../objects/helpers.js';
 import { readList, sortByNamespaceAndName, type Unreadable } from '../../objects/read.js';
 import { factShapes } from '../../objects/shapes.js';
+import { passReadingOn, readOnce } from '../../objects/shared-reading.js';
 import type { CallAnswer } from '../../core/record/calls.js';
 
 /** The objects of one pool. They may come from a cache, because every write has a precondition. */
@@ -218,10 +219,11 @@ function checkObjects(objects: SnapshotObjects): CheckedSnapshot {
   const pods = readList('Pod', objects.pods, 'pods');
   const otherPods = readList('Pod', objects.otherPods, 'otherPods');
   const otherNodes = readList('Node', objects.otherNodes, 'otherNodes');
-  const budgets = readList('PodDisruptionBudget', objects.budgets, 'budgets');
+  const budgets = readOnce(objects, readBudgets, objects.budgets);
   const facts = readFacts(objects);
 
   const snapshot: PoolSnapshot = {
+    ...passReadingOn(objects),
     deployments: deployments.objects,
     machineSets: machineSets.objects,
     machines: machines.objects,
@@ -252,6 +254,10 @@ function checkObjects(objects: SnapshotObjects): CheckedSnapshot {
   return new CheckedSnapshot(snapshot, unreadable, isUnclear);
 }
 
+/** Every pool has the budgets of the whole cluster. */
+const readBudgets = (budgets: SnapshotObjects['budgets']) =>
+  readList('PodDisruptionBudget', budgets, 'budgets');
+
 function byObject(a: Unreadable, b: Unreadable): number {
   return compareStrings(a.object, b.object);
 }
@@ -276,12 +282,13 @@ function readFacts(objects: Partial<SnapshotObjects>): {
  * Pods are sorted later, node by node, when they are needed.
  */
 export function sortSnapshot(snapshot: PoolSnapshot): PoolSnapshot {
+  const { budgets } = snapshot;
   return {
     ...snapshot,
     deployments: sortByNamespaceAndName(snapshot.deployments),
     machineSets: sortByNamespaceAndName(snapshot.machineSets),
     machines: sortByNamespaceAndName(snapshot.machines),
     nodes: sortByNamespaceAndName(snapshot.nodes),
-    ...(snapshot.budgets && { budgets: sortByNamespaceAndName(snapshot.budgets) }),
+    ...(budgets && { budgets: readOnce(snapshot, sortByNamespaceAndName, budgets) }),
   };
 }

@@ -7,6 +7,7 @@ import { readPoolNode } from '../../node/pool-node.js';
 import { describeNodeOutage, whyBeingRemoved } from '../../node/taints.js';
 import { countWhere, nameOf } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
+import { readOnce } from '../../objects/shared-reading.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createPoolDisruptions, createRollout } from '../../core/create.js';
 import { computeLimitUse, resolveManualLimit, resolvePolicyLimit } from '../../core/gates/limit.js';
@@ -95,7 +96,7 @@ export function createNodesRollout(
 function describePool(sources: RolloutSources): RolloutPool {
   const { snapshot, record, policy, options, overlay } = sources;
   const slots = findSlots(sources);
-  const podsOn = indexPods(sources.objects.pods);
+  const podsOn = readOnce(snapshot, indexPods, sources.objects.pods);
   const isAuto = options.updateStrategy !== 'ManualInPlaceUpdate';
 
   const factSources = { slots, podsOn, isAuto, policy, options };

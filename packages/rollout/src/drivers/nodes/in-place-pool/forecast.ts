@@ -73,7 +73,11 @@ function findUnreportedNodes(
 ): ReadonlySet<Node> {
   const revision = revisionOf(pool);
 
-  const unreported = nodes.filter((node) => {
+  // `assignmentOf` tests every pool, so it is asked only about the nodes that may obey this one.
+  const listedAs = pools.filter((each) => nameOf(each) === nameOf(pool));
+  const selected = nodes.filter((node) => listedAs.some((each) => selectsNode(each, node)));
+
+  const unreported = selected.filter((node) => {
     const { obeyed } = assignmentOf(node, pools);
     const obeysPool = obeyed?.some((each) => revisionOf(each) === revision);
     if (!obeysPool) return false;
