@@ -202,7 +202,10 @@ export class SimulatedPool {
  * Drops the workloads from `wasReady` that have no pod on a canary. A simulation judges no other
  * pods, and each start would otherwise copy the counts of all workloads that were evicted before.
  */
-function keepReadyCountsOfCanaries(next: RolloutProgress, context: StartContext): RolloutProgress {
+export function keepReadyCountsOfCanaries(
+  next: RolloutProgress,
+  context: Pick<StartContext, 'progress' | 'podsOn'>,
+): RolloutProgress {
   if (next.wasReady === undefined || next.wasReady === context.progress?.wasReady) return next;
 
   const templates = new Set(next.canaries.flatMap((name) => context.podsOn(name)).map(templateKey));
