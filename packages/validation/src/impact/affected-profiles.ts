@@ -64,9 +64,9 @@ export class AffectedProfiles {
   }
 
   private readChangedProfile(): Concern {
-    const { old, cloudProfile, parent } = this.change;
+    const { old, cloudProfile, parent, oldParent = parent } = this.change;
     if (!isNamespacedProfile(cloudProfile)) return this.compare(old, cloudProfile);
-    return this.compare(applyOverrides(parent, old), applyOverrides(parent, cloudProfile));
+    return this.compare(applyOverrides(oldParent, old), applyOverrides(parent, cloudProfile));
   }
 
   /** Its status does not count, because that has been merged with the old parent. */

@@ -2,10 +2,12 @@
 import { toPlain, type Shoot } from '@gardener-inplace/api';
 import { requireTime } from '@gardener-inplace/api/internal';
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';
-import { metadataOf } from '../model/input.js';
+import { isFromServer } from '../defaulting/reserved-resources.js';
+import { metadataOf, resolveSettings } from '../model/input.js';
+import { buildShootState } from '../model/shoot-update.js';
 import { readShoot, type ShootView } from '../model/shoot.js';
 import { findWithdrawal, type Withdrawal } from '../model/withdrawal.js';
-import { chooseUnknownFields, versionsOf } from '../planning/path-shoot-pools.js';
+import { versionsOf } from '../planning/path-shoot-pools.js';
 import { runRules, type FieldError } from '../rule.js';
 import {
   capabilitiesUsedBy,
@@ -14,6 +16,7 @@ import {
   usersReadable,
   versionsKnown,
 } from '../rules/profile-in-use.js';
+import { knownUpdateStrategy } from '../rules/shoot/update-strategy.js';
 import { checkShootStructure } from '../rules/structure.js';
 import { requireValidOptions } from '../verdict/mistakes.js';
 import type { JudgeShootOptions } from '../verdict/request.js';
@@ -112,22 +115,20 @@ function assessShoot(
   }
 
   const shoot = toPlain(given) as Shoot;
-  const unknownFields = chooseUnknownFields(shoot);
-  const hasPassed = unknownFields === 'error';
-  const structureErrors = hasPassed ? [] : checkShootStructure(shoot, { unknownFields });
+  const structureErrors = checkShootStructure(shoot, { unknownFields: 'ignore' });
   if (structureErrors.length > 0) return leaveUnanswered(shoot, structureErrors, withdrawal);
   if (concern.kind === 'unknown') return leaveUnanswered(shoot, concern.errors, withdrawal);
 
   // A manifest may leave versions open. It got them from the old profile.
   const completed = completeStoredShoot(shoot, concern.before.cloudProfile, { now });
   const stored = readShoot(completed, 'shipped');
-  const missingVersions = runRules([versionsKnown], stored);
-  if (missingVersions.length > 0) return leaveUnanswered(shoot, missingVersions, withdrawal);
+  const mistakes = findMistakes(shoot, stored);
+  if (mistakes.length > 0) return leaveUnanswered(shoot, mistakes, withdrawal);
 
   const names = namesOf(shoot);
-  const checked = { stored, unknownFields, isValid: isValidAsItIs(stored) };
-  const before = concern.before.forecast(checked);
-  const pools = concern.after.forecast(checked).map((outlook, index) => ({
+  const isValid = isValidAsItIs(stored);
+  const before = concern.before.forecast(stored, { isValid });
+  const pools = concern.after.forecast(stored, { isValid }).map((outlook, index) => ({
     ...names,
     pool: stored.pools[index]!.name,
     ...versionsOf(stored.pools[index]!),
@@ -137,6 +138,17 @@ function assessShoot(
   }));
   const refusals = runRules(shootInUseRules, { withdrawal, shoot: stored, names });
   return { refusals, errors: [], pools };
+}
+
+/** With any of these, the forecast would be about other pools than the Shoot's owner means. */
+function findMistakes(given: Shoot, stored: ShootView): readonly FieldError[] {
+  // A server stores no typo, but a newer one has fields that we do not know.
+  const unknownFields = isFromServer(stored) ? [] : checkShootStructure(given);
+  return [
+    ...unknownFields.filter(({ params }) => 'suggestion' in params),
+    ...runRules([knownUpdateStrategy], buildShootState(stored, resolveSettings())),
+    ...runRules([versionsKnown], stored),
+  ];
 }
 
 /** What such a Shoot says about its versions still counts against the change. */

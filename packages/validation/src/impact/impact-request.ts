@@ -14,7 +14,7 @@ export function requireValidChange(change: CloudProfileChange): void {
   requireOptions('cloudProfileImpact', change, [], ['old', 'cloudProfile', 'shoots']);
   requireKnownKeys(
     change,
-    ['old', 'cloudProfile', 'parent', 'namespacedProfiles', 'shoots'],
+    ['old', 'cloudProfile', 'parent', 'oldParent', 'namespacedProfiles', 'shoots'],
     'key',
   );
   requireList('shoots', change.shoots);
@@ -34,7 +34,7 @@ const kindOf = ({ cloudProfile }: CloudProfileChange): StructureKind =>
 
 /** Says why the profiles cannot be read. No answer about a pool could then be trusted. */
 export function checkReadable(change: CloudProfileChange): readonly FieldError[] {
-  const { old, cloudProfile, parent } = change;
+  const { old, cloudProfile, parent, oldParent = parent } = change;
   const kind = kindOf(change);
   const checks = [
     () => checkKinds(kind, { cloudProfile }),
@@ -46,6 +46,7 @@ export function checkReadable(change: CloudProfileChange): readonly FieldError[]
     checks.push(
       () => runRules([namedParent], { profile: cloudProfile, parent }),
       () => checkArgument('parent', 'CloudProfile', parent),
+      () => checkArgument('oldParent', 'CloudProfile', oldParent),
     );
   }
 

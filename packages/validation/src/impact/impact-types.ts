@@ -11,6 +11,8 @@ export interface CloudProfileChange {
   readonly cloudProfile: unknown;
   /** The parent, if the two are NamespacedCloudProfiles. It is then required. */
   readonly parent?: unknown;
+  /** The parent of `old`, if that changes at the same time. Default: `parent`. */
+  readonly oldParent?: unknown;
   /** The NamespacedCloudProfiles of all projects. Default: none. */
   readonly namespacedProfiles?: Iterable<unknown> | undefined;
   /**

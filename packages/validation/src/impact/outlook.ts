@@ -1,6 +1,7 @@
 // The future of a Shoot's pools by one profile, and how it compares with that by another.
 import type { CloudProfile } from '@gardener-inplace/api';
 import { indexProfile } from '../model/indexed-profile.js';
+import type { ShootView } from '../model/shoot.js';
 import { forecastVersions, succeeds, type Forecast } from '../planning/maintenance-forecast.js';
 import { choicesOfPool } from '../planning/maintenance-run.js';
 import { VersionChooser } from '../planning/maintenance-versions.js';
@@ -8,12 +9,6 @@ import type { PathShoot } from '../planning/path-shoot-pools.js';
 import { fitsAsItIs } from '../verdict/stored-update.js';
 import type { ForcedUpdate, Outlook, PoolOutlook } from './impact-types.js';
 import { ReachFinder } from './reach.js';
-
-/** A Shoot, and what has been checked without a profile. */
-interface CheckedShoot extends Pick<PathShoot, 'stored' | 'unknownFields'> {
-  /** The result of `isValidAsItIs`. */
-  readonly isValid: boolean;
-}
 
 /** Reads a profile once, and answers for all Shoots that use it. */
 export class Forecaster {
@@ -29,12 +24,17 @@ export class Forecaster {
     this.reachFinder = new ReachFinder(profile, this.chooser.keys, time);
   }
 
-  /** Returns an outlook for each pool of the Shoot. */
-  forecast({ stored, unknownFields, isValid }: CheckedShoot): readonly Outlook[] {
+  /**
+   * Returns an outlook for each pool of the Shoot. An error that the Shoot already has strands no
+   * pool, or else it would hide what the profile does to it.
+   *
+   * @param isValid the result of `isValidAsItIs`
+   */
+  forecast(stored: ShootView, { isValid }: { readonly isValid: boolean }): readonly Outlook[] {
     const { chooser, time } = this;
     const { profile } = chooser;
     const isSound = isValid && fitsAsItIs(stored, profile);
-    const shoot = { stored, profile, time, unknownFields, isSound };
+    const shoot: PathShoot = { stored, profile, time, unknownFields: 'ignore', isSound };
     const forecasts = forecastVersions({ shoot: stored, chooser, time, isSound });
 
     return stored.pools.map((pool) => {

@@ -140,12 +140,12 @@ function* simulateWindows(today: MaintenanceInput): Generator<SimulatedWindow> {
 
 /** Finds the first time at which maintenance may do something else than in this window. */
 function findNextChange(
-  { outcome, nextShoot }: MaintenanceResult,
+  { outcome, choices, nextShoot }: MaintenanceResult,
   { begin, end }: Window,
   { chooser }: MaintenanceInput,
 ): number | undefined {
   if (outcome === 'updated') return end;
-  if (outcome === 'blocked') return chooser.findNextDate(begin);
+  if (choices.some((choice) => choice !== undefined)) return chooser.findNextDate(begin);
   return chooser.findNextOccasion(nextShoot, begin);
 }
 

@@ -65,7 +65,7 @@ export function selectShootPools(request: ShootPoolsRequest): PathPools {
  * A Shoot with unknown fields comes from another Gardener release. Like a webhook, the planner then
  * ignores those fields, because otherwise every step would be refused.
  */
-export const chooseUnknownFields = (shoot: unknown): 'ignore' | 'error' =>
+const chooseUnknownFields = (shoot: unknown): 'ignore' | 'error' =>
   checkShootStructure(shoot, { unknownFields: 'error' }).length > 0 ? 'ignore' : 'error';
 
 /** Describes pools of a Shoot. A path leaves the rest of the Shoot as it is, with its status. */

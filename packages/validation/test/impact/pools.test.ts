@@ -261,6 +261,16 @@ describe('the updates that maintenance forces', () => {
     expect(pool?.forced.map(summarize)).toEqual(expected);
   });
 
+  it('include one that becomes possible after a failure', () => {
+    const preview = { ...two, classification: 'preview', ...february };
+    const cloudProfile = profileOf([{ ...one, ...past }, preview]);
+    expect(impactOf({ cloudProfile, shoots: [onOne] }).pools[0]?.forced.map(summarize)).toEqual([
+      '01-05T22 image 1.0.0 none fails',
+      '02-01T22 image 1.0.0 2.0.0 drains',
+      '02-02T22 image 2.0.0 none fails',
+    ]);
+  });
+
   it("follow the project's own expiry date, and the new parent's versions", () => {
     const old = profileOf([one]);
     const own = {
@@ -313,6 +323,12 @@ describe('what a change makes worse', () => {
   ])('is right for %s', (_title, before, after, worse) => {
     const change = { old: profileOf(before), cloudProfile: profileOf(after), shoots: [onOne] };
     expect(impactOf(change).pools[0]?.worse).toEqual(worse);
+  });
+
+  it('is not hidden by an error that the Shoot already has', () => {
+    const shoots = [shootOf([poolOf('1.0.0'), poolOf('1.0.0', { name: 'b', minimum: 5 })])];
+    const change = { old: profileOf([one, two]), cloudProfile: profileOf([one, three]), shoots };
+    expect(impactOf(change).pools[0]?.worse).toEqual(['stranded']);
   });
 
   it('is no failure for a pool that is only busy', () => {

@@ -205,6 +205,7 @@ describe('a change of a NamespacedCloudProfile', () => {
 });
 
 describe('a Shoot without an answer', () => {
+  const withTypo = shootOf([poolOf('2.0.0', { updatestrategy: 'AutoInPlaceUpdate' })]);
   const onUnknownProfile = (version: string) => shootOf([poolOf(version)], usingOwnProfile);
 
   it.each<[string, unknown, string, readonly string[]]>([
@@ -217,6 +218,13 @@ describe('a Shoot without an answer', () => {
       ['PROFILE-03'],
     ],
     ['a wrong type elsewhere', shootOf([poolOf('2.0.0', { minimum: 'two' })]), 'STRUCTURE-01', []],
+    [
+      'a misspelt strategy',
+      shootOf([poolOf('2.0.0', { updateStrategy: 'Inplace' })]),
+      'V-SHOOT-01',
+      [],
+    ],
+    ['a typo in its manifest', { ...withTypo, metadata: { name: 'shop' } }, 'STRUCTURE-01', []],
     ['a version that is none', shootOf([poolOf('latest')]), 'PROFILE-04', ['PROFILE-03']],
     ['no profile', shootOf([poolOf('2.0.0')], { cloudProfile: undefined }), 'PROFILE-01', []],
     ['a missing profile', onUnknownProfile('2.0.0'), 'PROFILE-01', []],
@@ -236,6 +244,10 @@ describe('a Shoot without an answer', () => {
       expect(refusalsOf({ cloudProfile: withoutOne, shoots })).toEqual(refusals);
     },
   );
+
+  it('is not a stored Shoot with a field that we do not know', () => {
+    expect(impactOf({ cloudProfile: old, shoots: [withTypo] }).unanswered).toEqual([]);
+  });
 
   it('is also one whose NamespacedCloudProfile is malformed', () => {
     const change = {
