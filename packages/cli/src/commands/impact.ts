@@ -33,7 +33,7 @@ export async function execute(call: Call): Promise<number> {
   const objects = await readShootFiles(call, paths, name);
   const oldObjects = oldPaths && (await readShootFiles(call, oldPaths, name));
   const files = { objects, oldObjects };
-  if (isAboutProfile(call, files)) return answerForProfile(call, files, options);
+  if (!isAboutFolder && isAboutProfile(call, files)) return answerForProfile(call, files, options);
 
   const isAboutSeveral =
     isAboutFolder ||

@@ -15,7 +15,7 @@ import { withProgress } from '../output/progress.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { profileAfterApply } from '../shoots/apply.js';
-import { parentReference } from '../shoots/profiles.js';
+import { isNamespaced, parentReference } from '../shoots/profiles.js';
 import { findObject, identityOf } from '../validation/identity.js';
 
 /** An error with its place, if that is in a file. */
@@ -55,11 +55,13 @@ export interface UnansweredShoot {
 /** An object from the garden, or from a file. */
 export type SourceObject = Pick<FileObject, 'value'> | FileObject;
 
-export interface ProfileChange {
+interface ProfileChange {
   readonly old: FileObject;
   readonly changed: FileObject;
   /** The Shoots and profiles to consider, each once. Other kinds are ignored. */
   readonly others: readonly FileObject[];
+  /** The old forms of other profiles that change at the same time. */
+  readonly oldProfiles?: readonly FileObject[];
 }
 
 /** Exit code 0 needs an accepted change that strands no pool, and an answer for every Shoot. */
@@ -75,7 +77,7 @@ export function exitCodeOf({ allowed, pools, unanswered }: ProfileAnswer): numbe
  */
 export async function assessProfileChange(
   call: Call,
-  { old, changed, others }: ProfileChange,
+  { old, changed, others, oldProfiles = [] }: ProfileChange,
   options: JudgeShootOptions,
 ): Promise<ProfileAnswer> {
   const stored = readProfile(old);
@@ -87,6 +89,7 @@ export async function assessProfileChange(
       old: stored,
       profile: profileAfterApply(stored, readProfile(changed)),
       parent: isNamespaced(changed) ? requireParent(changed, others) : undefined,
+      oldParent: findObject(oldProfiles, parentReference(old.value))?.value,
       namespacedProfiles: others.filter(isNamespaced).map(({ value }) => value),
       shoots: others.filter(({ value }) => value['kind'] === 'Shoot'),
     },
@@ -95,9 +98,6 @@ export async function assessProfileChange(
   // Files without a Shoot do not show that the garden has none.
   return { ...answer, allowed: answer.allowed && answer.shootsRead > 0 };
 }
-
-export const isNamespaced = ({ value }: SourceObject): boolean =>
-  value['kind'] === 'NamespacedCloudProfile';
 
 /**
  * Unknown fields pass here. The verdict refuses those that the change adds.
@@ -126,6 +126,7 @@ export interface Landscape {
   /** The profile that would be stored. */
   readonly profile: unknown;
   readonly parent: unknown;
+  readonly oldParent?: unknown;
   readonly namespacedProfiles: readonly unknown[];
   readonly shoots: readonly SourceObject[];
 }
@@ -133,7 +134,7 @@ export interface Landscape {
 /** Assesses a change with the plugin's own rules, and shows the progress on a terminal. */
 export async function assessProfile(
   call: Call,
-  { file, old, profile, parent, namespacedProfiles, shoots }: Landscape,
+  { file, profile, shoots, ...otherObjects }: Landscape,
   { allowMissingProfile: _unused, ...options }: JudgeShootOptions,
 ): Promise<ProfileAnswer> {
   const impact = await withProgress(call.stderr, async (report) => {
@@ -144,7 +145,7 @@ export async function assessProfile(
       }
     }
     return cloudProfileImpact(
-      { old, cloudProfile: profile, parent, namespacedProfiles, shoots: readShoots() },
+      { ...otherObjects, cloudProfile: profile, shoots: readShoots() },
       { ...options, now: options.now ?? nowOf(call) },
     );
   });

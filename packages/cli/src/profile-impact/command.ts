@@ -8,10 +8,11 @@ import { requireObjectsOfKind } from '../files/kinds.js';
 import { print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { readShootFiles } from '../shoots/each-shoot.js';
+import { isNamespaced } from '../shoots/profiles.js';
 import { readShootsAndProfiles } from '../shoots/read-shoots.js';
 import { formatShootName, isInNamespace } from '../shoots/shoot-files.js';
 import { identityKey, identityOf, indexObjects } from '../validation/identity.js';
-import { assessProfileChange, exitCodeOf, isNamespaced, type ProfileAnswer } from './answer.js';
+import { assessProfileChange, exitCodeOf, type ProfileAnswer } from './answer.js';
 import { profileBlocks } from './blocks.js';
 
 /** The files of a call. They are passed as objects, because stdin can be read only once. */
@@ -121,13 +122,18 @@ function listProfiles(call: Call, objects: readonly FileObject[]): readonly File
 }
 
 /** Returns a test for whether a profile has an old form, and another `spec` than that. */
-function changesAgainst(oldObjects: readonly FileObject[]): (profile: FileObject) => boolean {
+export function changesAgainst(
+  oldObjects: readonly FileObject[],
+): (profile: FileObject) => boolean {
   const findOld = indexObjects(oldObjects.filter(isProfile));
-  return ({ value }) => {
-    const old = findOld(identityOf(value));
-    return old !== undefined && !sameContent(old.value['spec'], value['spec']);
+  return (profile) => {
+    const old = findOld(identityOf(profile.value));
+    return old !== undefined && !hasSameSpec(old, profile);
   };
 }
+
+export const hasSameSpec = (a: FileObject, b: FileObject): boolean =>
+  sameContent(a.value['spec'], b.value['spec']);
 
 const maxListedProfiles = 20;
 

@@ -1,6 +1,7 @@
 // Assesses the manifest of a profile against a garden: it reads the Shoots that the profile may
 // concern, and lets the API server judge the change in a dry run.
 import { type CloudProfile, type NamespacedCloudProfile, resources } from '@gardener-inplace/api';
+import { sameContent } from '@gardener-inplace/api/internal';
 import { isKubeError, type KubeObject, type Resource } from '@gardener-inplace/kube-runtime';
 import {
   checkStructure,
@@ -19,13 +20,12 @@ import { explainFailure } from '../problem/explain-failure.js';
 import { Problem } from '../problem/problem.js';
 import { applyManifest } from '../shoots/apply.js';
 import { dryRunAttempts, notMergedNote, requireSpec } from '../shoots/garden.js';
-import { parentReference } from '../shoots/profiles.js';
+import { isNamespaced, parentReference } from '../shoots/profiles.js';
 import { parseRefusal } from '../shoots/refusal.js';
 import { formatObjectName, identityOf } from '../validation/identity.js';
 import {
   assessProfile,
   buildEmptyAnswer,
-  isNamespaced,
   type Landscape,
   placeInManifest,
   type ProfileAnswer,
@@ -58,42 +58,74 @@ export function assessProfileInGarden(
   file: FileObject,
   options: JudgeShootOptions,
 ): Promise<ProfileAnswer> {
-  const manifest: Profile = readProfile(file);
-  const name = requireName(file);
-
+  const manifest = readNamedProfile(file);
   return withAnyCluster(call, async (cluster) => {
-    const target: Target = isNamespaced(file)
-      ? {
-          resource: resources.namespacedCloudProfiles,
-          name,
-          namespace: manifest.metadata?.namespace || (cluster.namespace ?? 'default'),
-        }
-      : { resource: resources.cloudProfiles, name, namespace: undefined };
-    const parent = isNamespaced(file) ? await fetchParent(cluster, file) : undefined;
-    const dryRun = await dryRunProfile(call, cluster, target, manifest);
-    const { old, profile } = dryRun;
-
-    const change = { file, old, profile, parent };
-    const own =
-      old === undefined
-        ? validateCreation(change, options)
-        : await assessProfile(
-            call,
-            { ...change, ...(await listUsers(call, cluster, target)) },
-            options,
-          );
-    return {
-      ...own,
-      namespace: target.namespace,
-      source: 'garden',
-      ...chooseVerdict(file, dryRun, own),
-    };
+    const dryRun = await dryRunProfile(call, cluster, targetOf(cluster, file), manifest);
+    return assessDryRun(call, cluster, { file, dryRun }, options);
   });
 }
 
-function requireName(file: FileObject): string {
+/**
+ * Does the same for a profile in a folder, which is often only a copy of the stored one. Returns
+ * undefined for such a copy, and for a user who may neither write it nor list its Shoots.
+ */
+export function assessUnlessCopy(
+  call: Call,
+  file: FileObject,
+  options: JudgeShootOptions,
+): Promise<ProfileAnswer | undefined> {
+  const manifest = readNamedProfile(file);
+  return withAnyCluster(call, async (cluster) => {
+    const dryRun = await dryRunProfile(call, cluster, targetOf(cluster, file), manifest);
+    if (sameContent(dryRun.profile.spec, dryRun.old?.spec)) return undefined;
+    try {
+      return await assessDryRun(call, cluster, { file, dryRun }, options);
+    } catch (error) {
+      const mayWrite = dryRun.errors !== undefined;
+      if (mayWrite || !isKubeError(error) || error.code !== 403) throw error;
+      writeLine(
+        call.stderr,
+        `warning: ${file.where()}: the profile is not checked, because you may neither write it nor list its Shoots`,
+      );
+      return undefined;
+    }
+  });
+}
+
+function targetOf(cluster: Cluster, file: FileObject): Target {
+  const { name, namespace } = identityOf(file.value);
+  if (!isNamespaced(file)) return { resource: resources.cloudProfiles, name, namespace: undefined };
+  const resource = resources.namespacedCloudProfiles;
+  return { resource, name, namespace: namespace || (cluster.namespace ?? 'default') };
+}
+
+async function assessDryRun(
+  call: Call,
+  cluster: Cluster,
+  { file, dryRun }: { readonly file: FileObject; readonly dryRun: DryRun },
+  options: JudgeShootOptions,
+): Promise<ProfileAnswer> {
+  const target = targetOf(cluster, file);
+  const parent = isNamespaced(file) ? await fetchParent(cluster, file) : undefined;
+  const { old, profile } = dryRun;
+
+  const change = { file, old, profile, parent };
+  const users = old && (await listUsers(call, cluster, target));
+  const own = users
+    ? await assessProfile(call, { ...change, ...users }, options)
+    : validateCreation(change, options);
+  return {
+    ...own,
+    namespace: target.namespace,
+    source: 'garden',
+    ...chooseVerdict(file, dryRun, own),
+  };
+}
+
+function readNamedProfile(file: FileObject): Profile {
+  const manifest: Profile = readProfile(file);
   const { kind, name } = identityOf(file.value);
-  if (name !== '') return name;
+  if (name !== '') return manifest;
   throw new Problem('STRUCTURE', {
     where: file.where('metadata'),
     detail: `the ${kind} has no name`,

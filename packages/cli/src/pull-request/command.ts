@@ -8,7 +8,7 @@ import { readProfiles } from '../shoots/profiles.js';
 import { formatShootName } from '../shoots/shoot-files.js';
 import { joinMessages, recordMessages } from './messages.js';
 import { intendedKindOf, type Pair, pairObjects } from './pairs.js';
-import { isUnchanged, reportProfiles, skipProfiles } from './profile-reports.js';
+import { isUnchanged, reportProfiles, reportProfilesInGarden } from './profile-reports.js';
 import { isAllowed, type Report, reportData } from './report.js';
 import { reportBlocks, reportComment } from './report-blocks.js';
 import type { Revision } from './revision.js';
@@ -53,7 +53,7 @@ async function buildReport(
 
   const profilePairs = pairs.filter((pair) => !isShoot(pair) && !isUnchanged(pair));
   const changed = profilePairs
-    .filter(({ object, old }) => old !== undefined && old !== object)
+    .filter(({ object, old }) => base !== undefined && old !== object)
     .map(({ object }) => object);
   const profiles = await readProfiles(call, head.objects, changed);
   const assess: Assess = (shootCall, { object, old }) =>
@@ -69,7 +69,7 @@ async function buildReport(
 
   const profileReports =
     base === undefined
-      ? skipProfiles(call, profilePairs)
+      ? await reportProfilesInGarden(call, profilePairs, options)
       : await reportProfiles({ call, profiles, head, options }, profilePairs);
 
   return {

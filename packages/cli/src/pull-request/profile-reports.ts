@@ -1,5 +1,4 @@
 // Answers for each profile that a pull request adds, changes or removes.
-import { isDeepStrictEqual } from 'node:util';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
@@ -8,9 +7,8 @@ import {
   buildEmptyAnswer,
   exitCodeOf,
   type ProfileAnswer,
-  type ProfileChange,
 } from '../profile-impact/answer.js';
-import { readOthers } from '../profile-impact/command.js';
+import { changesAgainst, hasSameSpec, readOthers } from '../profile-impact/command.js';
 import { writeLine } from '../output/sanitize.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { checkObject } from '../validation/check-object.js';
@@ -40,20 +38,10 @@ export const isUnchanged = ({ object, old, isRemoved, problem }: Pair): boolean 
   !isRemoved && problem === undefined && old !== undefined && hasSameSpec(old, object);
 
 /** Whether a profile is among both the new and the old objects, and differs. */
-export function changesProfile(
+export const changesProfile = (
   objects: readonly FileObject[],
   oldObjects: readonly FileObject[],
-): boolean {
-  const findOld = indexObjects(oldObjects);
-  return objects.some((object) => {
-    if (intendedKindOf(object) === 'Shoot') return false;
-    const old = findOld(identityOf(object.value));
-    return old !== undefined && !hasSameSpec(old, object);
-  });
-}
-
-const hasSameSpec = (a: FileObject, b: FileObject): boolean =>
-  isDeepStrictEqual(a.value['spec'], b.value['spec']);
+): boolean => objects.some(changesAgainst(oldObjects));
 
 export const hasPassed = ({ answer }: ProfileReport): boolean => exitCodeOf(answer) === 0;
 
@@ -61,48 +49,67 @@ export async function reportProfiles(
   context: ProfileContext,
   pairs: readonly Pair[],
 ): Promise<readonly ProfileReport[]> {
-  const { call, profiles, head } = context;
+  const { call, profiles, head, options } = context;
   // `--cloudprofile` has been read already, and may name stdin.
   const { cloudprofile: _read, ...flags } = call.flags;
   const others = await readOthers({ ...call, flags }, [head.objects, profiles.fromFlag]);
 
+  // A profile that is new to the repository may already be in the garden.
+  const findStored = indexObjects(profiles.fromFlag);
+  const withStored = (pair: Pair): Pair => {
+    const stored = findStored(identityOf(pair.object.value));
+    const isChanged = !pair.old && stored && !hasSameSpec(stored, pair.object);
+    return isChanged ? { ...pair, old: stored } : pair;
+  };
+  const changes = pairs.map(withStored);
+  const oldProfiles = changes.flatMap(({ old }) => old ?? []);
+
   const reports: ProfileReport[] = [];
-  for (const pair of pairs) reports.push(await reportProfile(context, others, pair));
+  for (const pair of changes) {
+    const { object, old } = pair;
+    const assess = async (): Promise<ProfileAnswer> =>
+      old === undefined
+        ? { ...buildEmptyAnswer(object), isNew: true, ...validateNewProfile(context, object) }
+        : assessProfileChange(call, { old, changed: object, others, oldProfiles }, options);
+    reports.push(...(await reportProfile(pair, assess)));
+  }
   return reports;
 }
 
-/** A project's member may not list all Shoots, and keeps a profile beside them only as a copy. */
-export function skipProfiles(call: Call, pairs: readonly Pair[]): readonly ProfileReport[] {
-  for (const { object } of pairs) {
-    writeLine(
-      call.stderr,
-      `note: ${object.where()}: the ${formatTitle(object)} is not checked; pass it with -f, without Shoots`,
+export async function reportProfilesInGarden(
+  call: Call,
+  pairs: readonly Pair[],
+  options: JudgeShootOptions,
+): Promise<readonly ProfileReport[]> {
+  // This import is dynamic, so that a run on files does not load the Kubernetes client.
+  const { assessUnlessCopy } = await import('../profile-impact/garden.js');
+  const reports: ProfileReport[] = [];
+  for (const pair of pairs) {
+    reports.push(
+      ...(await reportProfile(pair, () => assessUnlessCopy(call, pair.object, options))),
     );
   }
-  return [];
+  return reports;
 }
 
+/** Returns no report if `assess` finds that the profile does not change. */
 async function reportProfile(
-  context: ProfileContext,
-  others: readonly FileObject[],
-  pair: Pair,
-): Promise<ProfileReport> {
-  const { object, old, isRemoved, problem } = pair;
+  { object, old, isRemoved, problem }: Pair,
+  assess: () => Promise<ProfileAnswer | undefined>,
+): Promise<readonly ProfileReport[]> {
   const title = formatTitle(object);
   const empty = { ...buildEmptyAnswer(object), isNew: old === undefined };
-  if (isRemoved) return { title, change: 'removed', answer: { ...empty, allowed: true } };
+  if (isRemoved) return [{ title, change: 'removed', answer: { ...empty, allowed: true } }];
 
-  const change = old === undefined ? 'added' : 'changed';
   try {
     if (problem !== undefined) throw problem;
-    const answer =
-      old === undefined
-        ? { ...empty, ...validateNewProfile(context, object) }
-        : await assessChange(context, { old, changed: object, others });
-    return { title, change, answer };
+    const answer = await assess();
+    if (answer === undefined) return [];
+    return [{ title, change: answer.isNew ? 'added' : 'changed', answer: withFiles(answer) }];
   } catch (thrown) {
     const { error, errors } = describeFailure(thrown, [object, old]);
-    return { title, change, answer: { ...empty, errors }, error };
+    const change = old === undefined ? 'added' : 'changed';
+    return [{ title, change, answer: { ...empty, errors }, error }];
   }
 }
 
@@ -117,14 +124,8 @@ function validateNewProfile(
   return { allowed: errors.length === 0, errors: placeErrors(object, errors) };
 }
 
-async function assessChange(
-  { call, options }: ProfileContext,
-  change: ProfileChange,
-): Promise<ProfileAnswer> {
-  const answer = await assessProfileChange(call, change, options);
-  return {
-    ...answer,
-    errors: answer.errors.map(withFile),
-    unanswered: answer.unanswered.map((each) => ({ ...each, errors: each.errors.map(withFile) })),
-  };
-}
+const withFiles = (answer: ProfileAnswer): ProfileAnswer => ({
+  ...answer,
+  errors: answer.errors.map(withFile),
+  unanswered: answer.unanswered.map((each) => ({ ...each, errors: each.errors.map(withFile) })),
+});

@@ -77,6 +77,9 @@ const listAffected = ({ shoots }: Report): readonly ShootReport[] =>
 
 const drainsNodes = ({ pools }: ShootChange): boolean => pools.some(({ drains }) => drains);
 
+const breaksMaintenance = ({ answer }: ProfileReport): boolean =>
+  answer.pools.some(({ worse }) => worse.includes('fails'));
+
 function shootSection(shoot: ShootReport, isWide: boolean): CommentSection {
   const { title, where, change, error } = shoot;
   if (error !== undefined) {
@@ -152,6 +155,7 @@ function summaryLines({ shoots, removed, profiles }: Report, maxNames: number): 
 
   return [
     ...list('Profiles that are refused, strand a pool or were not fully checked', failedProfiles),
+    ...list('Profiles that make a maintenance fail', kept.filter(breaksMaintenance)),
     ...list('Profiles that pass the check', kept.filter(hasPassed)),
     ...list(
       hasChangedProfile ? 'No direct effect on the nodes of' : 'No effect on the nodes of',

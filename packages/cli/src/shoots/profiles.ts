@@ -242,7 +242,8 @@ export const parentReference = (namespaced: unknown): Identity => ({
   namespace: '',
 });
 
-const isNamespaced = ({ value }: FileObject): boolean => value['kind'] === 'NamespacedCloudProfile';
+export const isNamespaced = ({ value }: FileObject): boolean =>
+  value['kind'] === 'NamespacedCloudProfile';
 
 function isWellFormedProfile({ value }: FileObject): boolean {
   const kind = profileKinds.find((each) => each === value['kind']);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { stringify } from 'yaml';
+import { offering, own, shootOn, usesOwn, version } from '../profile-impact/objects.js';
 import { runCommand } from '../run-command.js';
 import { onImage, profile, shoot, withFiles } from '../shoots.js';
 
@@ -246,6 +247,29 @@ describe('a profile in the folders', () => {
       code,
       allowed: code === 0,
       profiles: [{ kind: 'CloudProfile', name: 'metal', ...answer }],
+    });
+  });
+
+  it('is compared with its copy from --cloudprofile if the base lacks it', async () => {
+    const folders = ['--old', { folder: [] }, '--new', { folder: [stranding, dev] }];
+    expect(await withFiles('impact', ...folders, '--cloudprofile', [metal])).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('strands 1 pool'),
+    });
+  });
+
+  it('strands a pool together with its parent as it does alone', async () => {
+    const far = (name: string) => version(name, { from: '10.5.0' });
+    const user = shootOn('10.1.0', 'garden-dev/shop', usesOwn);
+    const base = { metal: offering(version('10.1.0')), own: own(), user };
+    const head = {
+      metal: offering(version('10.1.0'), far('12.0.0')),
+      own: own(far('12.0.1')),
+      user,
+    };
+    expect(await jsonOf(base, head)).toMatchObject({
+      code: 1,
+      profiles: [{ name: 'metal' }, { name: 'own', pools: [{ worse: ['stranded'] }] }],
     });
   });
 

@@ -1,3 +1,6 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { resources } from '@gardener-inplace/api';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
@@ -147,5 +150,37 @@ describe('impact with a profile and a garden', () => {
 
   it('refuses --shoots', async () => {
     expect((await impact(extended, '--shoots', 'dump.json')).stderr).toContain('needs --old');
+  });
+});
+
+describe('impact with a profile in a folder and a garden', () => {
+  async function impactOfFolder(manifest: object) {
+    const folder = await mkdtemp(join(tmpdir(), 'cli-profile-folder-'));
+    try {
+      await writeFile(join(folder, 'metal.json'), JSON.stringify(manifest));
+      const { code, stdout } = await garden.inplaceWith({}, 'impact', '-f', folder, '-o', 'json');
+      return { code, ...JSON.parse(stdout || '{}') };
+    } finally {
+      await rm(folder, { recursive: true });
+    }
+  }
+
+  it('answers for a changed profile, and skips a copy', async () => {
+    expect(await impactOfFolder(stranding)).toMatchObject({
+      code: 1,
+      shoots: [],
+      profiles: [{ change: 'changed', source: 'garden' }],
+    });
+    expect(await impactOfFolder(stored)).toMatchObject({ code: 0, profiles: [] });
+  });
+
+  it('fails without the list of Shoots, unless the user could not apply the profile', async () => {
+    forbid('list', 'shoots');
+    expect(await impactOfFolder(stranding)).toEqual({ code: 1 });
+    forbid('update', 'cloudprofiles');
+    expect(await impactOfFolder(stranding)).toMatchObject({
+      code: 0,
+      warnings: expect.arrayContaining([expect.stringContaining('the profile is not checked')]),
+    });
   });
 });
