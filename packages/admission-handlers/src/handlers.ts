@@ -64,8 +64,8 @@ type Profile = Input<CloudProfile> | Input<NamespacedCloudProfile> | undefined;
  */
 interface AnyShootHandlerOptions extends Omit<ShootHandlerOptions<ShootRule>, 'cloudProfileOf'> {
   /**
-   * Looks up the profile that a Shoot names, as the server stores it. If the result is undefined,
-   * see `shootHandler`.
+   * Looks up the profile that a Shoot names, as `findCloudProfile` of `validation` does. If the
+   * result is undefined, see `shootHandler`.
    */
   readonly cloudProfileOf: (shoot: Shoot) => Profile | PromiseLike<Profile>;
 }

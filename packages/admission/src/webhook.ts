@@ -21,7 +21,8 @@ import {
   type Metrics,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import type { ValidationOptions } from '@gardener-inplace/validation';
+import { findCloudProfile, type ValidationOptions } from '@gardener-inplace/validation';
+import { profileNamedBy } from '@gardener-inplace/validation/internal';
 import { createLookups, type Lookups } from './lookups.js';
 import { asksForNothing, type GardenerQuestion } from './matching.js';
 import { isTooLarge } from './object-size.js';
@@ -213,19 +214,16 @@ export function openWebhook(
   };
 }
 
-function findProfile(
-  { metadata, spec }: Shoot,
-  lookups: Lookups,
-): CloudProfile | NamespacedCloudProfile | undefined {
-  const name = spec.cloudProfile?.name ?? spec.cloudProfileName;
-  if (!name) return undefined;
-  if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') {
-    return lookups<CloudProfile>('cloudprofiles').get(name);
-  }
-  return lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(
-    `${metadata?.namespace ?? ''}/${name}`,
-  );
-}
+/**
+ * Offers only the kind that the Shoot names. With its parent, a NamespacedCloudProfile without a
+ * status would be merged, but Gardener refuses its Shoots until it has written the status.
+ */
+const findProfile = (shoot: Shoot, lookups: Lookups) =>
+  findCloudProfile(shoot, ({ kind, name, namespace }) => {
+    if (kind !== profileNamedBy(shoot).kind) return undefined;
+    if (kind === 'CloudProfile') return lookups<CloudProfile>('cloudprofiles').get(name);
+    return lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(`${namespace}/${name}`);
+  });
 
 const findParentProfile = (
   { spec }: NamespacedCloudProfile,

@@ -20,10 +20,10 @@ async function isAllowed() {
 
 assert.equal(await isAllowed(), false, 'the CloudProfile of the same name must not count');
 
-profiles.set('garden-dev/metal', {
+profiles.push({
   kind: 'NamespacedCloudProfile',
   metadata: { namespace: 'garden-dev', name: 'metal' },
-  status: { cloudProfileSpec: profiles.get('metal').spec },
+  status: { cloudProfileSpec: profiles[0].spec },
 });
 assert.equal(await isAllowed(), true, 'the NamespacedCloudProfile must be found');
 await app.close();
