@@ -1,11 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { programOf, technicalID } from '@gardener-inplace-tests/cluster';
-import { type MachineSet, marks, type Node, resources, type Secret } from '@gardener-inplace/api';
+import { type MachineDeployment, type MachineSet, marks, type Node, resources, type Secret, type Worker } from '@gardener-inplace/api';
 import type { Check } from '../../checks/check.js';
 import { eventually, type Finding, happens, unless } from '../../checks/eventually.js';
 import { commandCheck } from '../../interop/scenes/command-line.js';
-import { images, kubernetes, type Pool, type Wishes } from './manifest.js';
+import { outputOf } from '../cluster/garden.js';
+import { projectNamespace } from '../cluster/project.js';
+import { images, kubernetes, type Pool, shootName, type Wishes } from './manifest.js';
 import type { Stage } from './stage.js';
 import { nodesOf, type Report } from './state.js';
 
@@ -83,7 +85,45 @@ const someNode = (
   );
 
 async function* roll(stage: Stage): AsyncIterable<Check> {
+  const oldHash = manualHashOf(await storedWorker(stage));
   yield await inplace(stage, 'roll', 'gpu', '--wait', '5m');
+  if (stage.leader === 'original') yield await unlockUnderOriginal(stage, oldHash);
+}
+
+async function storedWorker({ landscape }: Stage): Promise<Worker> {
+  const at = { namespace: technicalID, name: shootName };
+  return landscape.clusters.control.client.get<Worker>(resources.workers, at);
+}
+
+const manualHashOf = ({ status }: Worker): string | undefined =>
+  status?.inPlaceUpdates?.workerPoolToHashMap?.['gpu'];
+
+/**
+ * Gardener's Worker controller stops waiting when the last Machine has left the old MachineSet, but
+ * records the pool's hash only if `updatedReplicas` counts that Machine too. If
+ * machine-controller-manager reports it later, the pool stays locked until the next reconciliation.
+ * This is the remedy of docs/troubleshoot.md. Gardener:
+ * extensions/pkg/controller/worker/genericactuator/actuator_reconcile.go.
+ */
+async function unlockUnderOriginal(stage: Stage, oldHash: string | undefined): Promise<Check> {
+  const selection = { namespace: technicalID, labelSelector: `${marks.pool}=gpu` };
+  let isMissed = false;
+  const hasEnded = async (): Promise<boolean> => {
+    const { items } = await stage.landscape.clusters.control.client.list<MachineDeployment>(
+      resources.machineDeployments,
+      selection,
+    );
+    const isUpdated = items.every(({ status }) => status?.updatedReplicas === status?.replicas);
+    const worker = await storedWorker(stage);
+    if (manualHashOf(worker) !== oldHash) return true;
+    isMissed = isUpdated && worker.status?.lastOperation?.state === 'Succeeded';
+    return isMissed;
+  };
+  const check = await happens('the Worker controller ends its wait', hasEnded, 2 * timeoutSeconds);
+  if (!isMissed) return check;
+  const shoot = ['shoot', shootName, '-n', projectNamespace];
+  outputOf(await stage.garden.asMember(['annotate', ...shoot, 'gardener.cloud/operation=reconcile']));
+  return { ...check, figures: 'it missed the last machine, so the owner reconciles the Shoot' };
 }
 
 const refuse = (version: string) => async (stage: Stage) => {
