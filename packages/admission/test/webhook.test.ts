@@ -72,22 +72,25 @@ describe('the webhook over a cluster', () => {
   it.each([
     ['allows', 'has', { cloudProfileSpec: cloudProfile.spec }, true],
     ['refuses', 'has not', {}, false],
-  ])('%s a Shoot whose NamespacedCloudProfile Gardener %s merged', async (_, __, status, isAllowed) => {
-    await start();
-    cluster.store.put(resources.namespacedCloudProfiles, {
-      metadata: { name: 'own', namespace: 'garden-dev' },
-      spec: { parent: { kind: 'CloudProfile', name: 'metal' } },
-      status,
-    } as never);
-    const onOwn = ({ spec, ...rest }: ReturnType<typeof shoot>) => ({
-      ...rest,
-      spec: { ...spec, cloudProfile: { kind: 'NamespacedCloudProfile', name: 'own' } },
-    });
-    const oldObject = onOwn(shoot('1.35.4', '1443.8.0'));
-    const object = onOwn(shoot('1.36.2', '1592.4.0'));
-    const answer = await ask('/validate/shoots', review({ oldObject, object }));
-    expect(answer).toMatchObject({ response: { allowed: isAllowed } });
-  });
+  ])(
+    '%s a Shoot whose NamespacedCloudProfile Gardener %s merged',
+    async (_, __, status, isAllowed) => {
+      await start();
+      cluster.store.put(resources.namespacedCloudProfiles, {
+        metadata: { name: 'own', namespace: 'garden-dev' },
+        spec: { parent: { kind: 'CloudProfile', name: 'metal' } },
+        status,
+      } as never);
+      const onOwn = ({ spec, ...rest }: ReturnType<typeof shoot>) => ({
+        ...rest,
+        spec: { ...spec, cloudProfile: { kind: 'NamespacedCloudProfile', name: 'own' } },
+      });
+      const oldObject = onOwn(shoot('1.35.4', '1443.8.0'));
+      const object = onOwn(shoot('1.36.2', '1592.4.0'));
+      const answer = await ask('/validate/shoots', review({ oldObject, object }));
+      expect(answer).toMatchObject({ response: { allowed: isAllowed } });
+    },
+  );
 
   it.each([
     [{ validation: { stict: true } }, /"stict".*"strict"/],

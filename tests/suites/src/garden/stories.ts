@@ -3,6 +3,7 @@ import type { Check } from '../checks/check.js';
 import type { SceneContext } from '../interop/scenes/stage.js';
 import { live } from './life/life.js';
 import { predict } from './predictions/predictions.js';
+import { releaseProfiles } from './release/release.js';
 
 export interface GardenOptions {
   /** Leaves logs, kubeconfigs and the machines' files. */
@@ -39,5 +40,11 @@ export const stories: readonly GardenStory[] = [
     title: 'judgeShoot, impact, next and our examples, held against the server',
     programs: ofGarden,
     run: predict,
+  },
+  {
+    name: 'release',
+    title: 'cloudProfileImpact and impact, held against the release of a CloudProfile',
+    programs: ofGarden,
+    run: releaseProfiles,
   },
 ];

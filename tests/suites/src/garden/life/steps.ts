@@ -1,7 +1,15 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { programOf, technicalID } from '@gardener-inplace-tests/cluster';
-import { type MachineDeployment, type MachineSet, marks, type Node, resources, type Secret, type Worker } from '@gardener-inplace/api';
+import {
+  type MachineDeployment,
+  type MachineSet,
+  marks,
+  type Node,
+  resources,
+  type Secret,
+  type Worker,
+} from '@gardener-inplace/api';
 import type { Check } from '../../checks/check.js';
 import { eventually, type Finding, happens, unless } from '../../checks/eventually.js';
 import { commandCheck } from '../../interop/scenes/command-line.js';
@@ -122,7 +130,9 @@ async function unlockUnderOriginal(stage: Stage, oldHash: string | undefined): P
   const check = await happens('the Worker controller ends its wait', hasEnded, 2 * timeoutSeconds);
   if (!isMissed) return check;
   const shoot = ['shoot', shootName, '-n', projectNamespace];
-  outputOf(await stage.garden.asMember(['annotate', ...shoot, 'gardener.cloud/operation=reconcile']));
+  outputOf(
+    await stage.garden.asMember(['annotate', ...shoot, 'gardener.cloud/operation=reconcile']),
+  );
   return { ...check, figures: 'it missed the last machine, so the owner reconciles the Shoot' };
 }
 

@@ -115,7 +115,8 @@ async function forecast(garden: Garden, shoot: Shoot): Promise<readonly string[]
   });
 }
 
-async function maintain(garden: Garden, name: string): Promise<Shoot> {
+/** Starts a maintenance, and returns the Shoot after it. */
+export async function maintain(garden: Garden, name: string): Promise<Shoot> {
   outputOf(
     await garden.asMember([
       'annotate',
@@ -124,6 +125,7 @@ async function maintain(garden: Garden, name: string): Promise<Shoot> {
       '-n',
       projectNamespace,
       `${operation}=maintain`,
+      '--overwrite',
     ]),
   );
   const find = async (): Promise<Shoot> =>
