@@ -570,6 +570,9 @@ importers:
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../packages/test-cluster
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../../packages/validation
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../../packages/worker-pool
