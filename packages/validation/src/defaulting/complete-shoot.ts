@@ -1,6 +1,7 @@
 // Repeats what Gardener's API server does to a Shoot before validating it: it applies defaults,
 // runs the mutating admission plugins, and prepares the object for storage.
 import { comparisonResult, type CloudProfile, type Shoot } from '@gardener-inplace/api';
+import type { ImageCatalog } from '../model/cloud-profile.js';
 import {
   entriesOf,
   isMembers,
@@ -53,6 +54,8 @@ export interface CompletedShoot {
  * Of `old` it keeps the status, the server's own metadata and images that the Shoot leaves out.
  * Anything else that is left out is a change. Pass an `old` that may be a manifest through
  * {@link completeStoredShoot} first.
+ *
+ * @param catalog lets a caller that completes many Shoots read the CloudProfile only once
  */
 export function completeShoot(
   request: {
@@ -61,6 +64,7 @@ export function completeShoot(
     readonly cloudProfile?: CloudProfile | undefined;
   },
   options: ValidationOptions = {},
+  catalog?: ImageCatalog,
 ): CompletedShoot {
   const settings = resolveSettings(options);
   if (!isMembers(memberAt(request.shoot, 'spec'))) {
@@ -74,6 +78,7 @@ export function completeShoot(
     sent,
     old,
     cloudProfile: request.cloudProfile ?? undefined,
+    catalog,
     settings,
   });
   return { shoot: prepareForStorage(value, old?.object) as Shoot, errors, unresolved };
@@ -83,11 +88,14 @@ export function completeShoot(
  * What a garden would hold for an old Shoot that may itself be a manifest, such as the previous
  * commit of a file. Complete versions and the status stay as they are. What the manifest leaves
  * open is completed as if it had been applied just now.
+ *
+ * @param catalog lets a caller that completes many Shoots read the CloudProfile only once
  */
 export function completeStoredShoot(
   old: Shoot,
   cloudProfile?: CloudProfile,
   options: ValidationOptions = {},
+  catalog?: ImageCatalog,
 ): Shoot {
   const settings = resolveSettings(options);
   if (!isMembers(memberAt(old, 'spec'))) return old;
@@ -99,6 +107,7 @@ export function completeStoredShoot(
     sent,
     old: isFromServer(sent) ? sent : undefined,
     cloudProfile: cloudProfile ?? undefined,
+    catalog,
     settings,
   });
   return withProfileReference(value, undefined) as Shoot;

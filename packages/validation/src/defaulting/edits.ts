@@ -2,6 +2,7 @@
 // that edit a copy of a Shoot. `asUpdateOf` uses those to turn a manifest into an update.
 import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
 import { requireKind } from '@gardener-inplace/api/internal';
+import type { ImageCatalog } from '../model/cloud-profile.js';
 import { isMembers, memberAt, membersOf, type Members, type Settings } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
 import {
@@ -31,6 +32,8 @@ export interface CompletionInputs {
   readonly sent: ShootView;
   readonly old: ShootView | undefined;
   readonly cloudProfile: unknown;
+  /** The versions of `cloudProfile`, if the caller has read them already. */
+  readonly catalog?: ImageCatalog | undefined;
   readonly settings: Settings;
 }
 

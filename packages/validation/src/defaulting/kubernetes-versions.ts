@@ -32,8 +32,8 @@ interface VersionField {
 
 /** Completes the Kubernetes version of the Shoot and of the pools that have their own. */
 export function completeKubernetesVersions(shoot: unknown, inputs: CompletionInputs): Completion {
-  const { sent, old, cloudProfile, settings } = inputs;
-  const offers = kubernetesOffersIn(cloudProfile);
+  const { sent, old, cloudProfile, catalog, settings } = inputs;
+  const offers = catalog?.kubernetes ?? kubernetesOffersIn(cloudProfile);
   const controlPlane = completeVersion(
     {
       path: fieldPath('spec', 'kubernetes', 'version'),

@@ -99,12 +99,12 @@ export function defaultMachineImages(
 /** Completes the architecture and the image of every pool. */
 export function completeMachines(
   shoot: unknown,
-  { sent, old, cloudProfile, settings }: CompletionInputs,
+  { sent, old, cloudProfile, catalog, settings }: CompletionInputs,
 ): Required<Completion> {
   const types = machineTypesIn(cloudProfile);
   const skipsImages = sent.isInDeletion || isUnmanaged(sent);
   const wasUnmanaged = old !== undefined && isUnmanaged(old);
-  let images: readonly CatalogImage[] | undefined;
+  let images: readonly CatalogImage[] | undefined = catalog?.images;
 
   const completeImage = (pool: Pool, before: Pool | undefined): Completion => {
     if (skipsImages) return { value: imageOf(pool) };

@@ -1,5 +1,5 @@
 // Finds the reasons against choosing a version. The result is that of `judgeShoot`, but the work
-// that the choices of an update share is done once.
+// that the choices share is done once.
 //
 // The draft is the Shoot with the edits that the user has made in the form so far. The offers are
 // the versions, machine types and zones of the CloudProfile. A block is a list of rules that run in
@@ -12,30 +12,21 @@ import {
   completeStoredShoot,
   type CompletedShoot,
 } from '../defaulting/complete-shoot.js';
-import {
-  buildAdmissionContext,
-  changesSpecOrMetadata,
-  regionOf,
-  type AdmissionContext,
-} from '../model/admission.js';
+import { buildAdmissionContext, changesSpecOrMetadata, regionOf } from '../model/admission.js';
 import type { ImageCatalog } from '../model/cloud-profile.js';
 import type { Settings } from '../model/input.js';
 import { offersIn, type Offers } from '../model/offers.js';
 import { buildShootUpdate, type ShootUpdate } from '../model/shoot-update.js';
 import { readShoot, type ShootView } from '../model/shoot.js';
-import { parseVersionPrefix } from '../model/versions.js';
+import { listActiveVersions, parseVersionPrefix } from '../model/versions.js';
 import { runBlocks, runRules, type FieldError } from '../rule.js';
-import { admissionRules, shootUpdateRules } from '../rules/shoot-rules.js';
+import { admissionRules, shootCreateRules, shootUpdateRules } from '../rules/shoot-rules.js';
 import { providerRules } from '../rules/shoot/providers.js';
+import { placeGiven } from '../rules/shoot/whole-shoot.js';
 import { forAnyRelease } from '../verdict/any-release.js';
 import type { JudgeShootOptions } from '../verdict/request.js';
-import { creationErrors, withoutUnfilledFields } from '../verdict/steps.js';
-import {
-  cacheBlocks,
-  runCachedBlocks,
-  type CachedBlock,
-  type VersionKind,
-} from './choice-rules.js';
+import { withoutUnfilledFields } from '../verdict/steps.js';
+import { cacheBlocks, type CachedRules, type VersionKind } from './choice-rules.js';
 import { toChoiceReason, type ChoiceReason } from './reasons.js';
 import type { VersionField } from './version-fields.js';
 
@@ -77,7 +68,7 @@ export type CreateChooser = <Offer extends { readonly version: string }>(
 /** The stored side of an update, which all lists share. */
 interface StoredSide {
   readonly form: Form;
-  /** The stored Shoot with its defaults. */
+  /** The stored Shoot with its defaults. For a new Shoot it is empty, as in `judgeShoot`. */
   readonly stored: ShootView;
   readonly offers: Offers;
   /** The errors that each Shoot has without any change. It starts empty. */
@@ -89,17 +80,17 @@ interface SharedUpdate extends StoredSide {
   /** The first of those choices, with the defaults. The others differ only in their version. */
   readonly first: ShootView;
   readonly completed: CompletedShoot;
-  readonly updateBlocks: readonly CachedBlock<ShootUpdate>[];
-  readonly admissionBlocks: readonly CachedBlock<AdmissionContext>[];
+  readonly runGardenerRules: CachedRules;
+  readonly runAdmissionRules: CachedRules;
   readonly providerReasons: readonly ChoiceReason[];
 }
 
 /** Does the work that all lists of a form share. */
 export function prepareForm(form: Form): CreateChooser {
-  if (form.stored === undefined) return (field) => createNewShootChooser(form, field);
-
   const { cloudProfile, catalog, options, settings } = form;
-  const stored = completeStoredShoot(objectOf(form.stored), cloudProfile, options);
+  const stored = form.stored
+    ? completeStoredShoot(objectOf(form.stored), cloudProfile, options, catalog)
+    : {};
   const side: StoredSide = {
     form,
     stored: readShoot(stored, settings.vocabulary),
@@ -107,32 +98,21 @@ export function prepareForm(form: Form): CreateChooser {
       ...offersIn(cloudProfile, regionOf(form.draft)),
       findImage: catalog.find,
       kubernetes: catalog.kubernetes,
+      activeKubernetes: listActiveVersions(catalog.kubernetes, settings.now),
     },
     existingErrors: new Map(),
   };
-  return (field) => createUpdateChooser(side, field);
+  return (field) => createChooser(side, field);
 }
 
 /** The defaults accept a Shoot of any shape. */
 const objectOf = ({ object }: { readonly object: unknown }): Shoot => object as Shoot;
 
-function createNewShootChooser<Offer>(
-  { draft, cloudProfile, userInfo, options }: Form,
-  field: VersionField<Offer>,
-): (offer: Offer) => Candidate {
-  return (offer) => {
-    const shoot = withOffer(draft, field, offer);
-    const judge = () =>
-      creationErrors({ shoot: shoot.object, cloudProfile, userInfo }, options).map(toChoiceReason);
-    return { shoot, judge };
-  };
-}
-
 /** Leaves a current version as it is, so that a pool that inherits it does not get pinned. */
 const withOffer = <Offer>(draft: ShootView, field: VersionField<Offer>, offer: Offer): ShootView =>
   field.has(draft, offer) ? draft : field.write(draft, offer);
 
-function createUpdateChooser<Offer extends { readonly version: string }>(
+function createChooser<Offer extends { readonly version: string }>(
   side: StoredSide,
   field: VersionField<Offer>,
 ): (offer: Offer) => Candidate {
@@ -170,24 +150,28 @@ function selectDefaultsKey<Offer extends { readonly version: string }>(
 /** Fills in the defaults of a choice, and runs the rules that do not depend on its version. */
 function prepareUpdate(side: StoredSide, chosen: ShootView, kind: VersionKind): SharedUpdate {
   const { form, stored, offers } = side;
-  const { cloudProfile, options, settings } = form;
-  const completed = completeShoot(
-    { shoot: objectOf(chosen), old: objectOf(stored), cloudProfile },
-    options,
-  );
+  const { cloudProfile, catalog, options, settings } = form;
+  const old = form.stored && objectOf(stored);
+  const completed = completeShoot({ shoot: objectOf(chosen), old, cloudProfile }, options, catalog);
   const first = readShoot(completed.shoot, settings.vocabulary);
   const update = buildShootUpdate(stored, first, settings);
-  const admission = buildAdmissionContext(update, cloudProfile, offers);
+  const toAdmission = (choice: ShootUpdate) =>
+    buildAdmissionContext(old ? choice : asCreation(choice), cloudProfile, offers);
 
   return {
     ...side,
     first,
     completed,
-    updateBlocks: cacheBlocks(shootUpdateRules, update, kind, settings),
-    admissionBlocks: cacheBlocks(admissionRules, admission, kind, settings),
-    providerReasons: runRules(providerRules, update).map(toChoiceReason),
+    runGardenerRules: old
+      ? cacheBlocks(shootUpdateRules, (choice) => choice, update, kind)
+      : cacheBlocks(shootCreateRules, asCreation, update, kind),
+    runAdmissionRules: cacheBlocks(admissionRules, toAdmission, update, kind),
+    providerReasons: runRules(old ? providerRules : [placeGiven], update).map(toChoiceReason),
   };
 }
+
+/** Gardener's rules know a new Shoot by its missing `old`. */
+const asCreation = (update: ShootUpdate) => ({ ...update, old: undefined });
 
 /**
  * Returns the reasons against changing `old` into `shoot`, in the order of `judgeShoot`.
@@ -204,8 +188,10 @@ function judgeUpdate(
   const { userInfo, options, settings } = form;
   const update = buildShootUpdate(old, shoot, settings);
 
-  const ruleReasons = runCachedBlocks(shared.updateBlocks, update, kubernetes, settings);
-  const newReasons = forAnyRelease(ruleReasons, () => findExistingErrors(shared, old));
+  const ruleReasons = shared.runGardenerRules(update, kubernetes);
+  const newReasons = forAnyRelease(ruleReasons, () =>
+    form.stored ? findExistingErrors(shared, old) : [],
+  );
   const customErrors = runCustomRules(options.rules ?? [], update, userInfo);
   const admissionReasons = findAdmissionReasons(shared, update, kubernetes);
 
@@ -232,12 +218,11 @@ function findExistingErrors(
 }
 
 function findAdmissionReasons(
-  { form, offers, first, admissionBlocks }: SharedUpdate,
+  { first, runAdmissionRules }: SharedUpdate,
   update: ShootUpdate,
   kubernetes: string | undefined,
 ): readonly ChoiceReason[] {
-  const admission = buildAdmissionContext(update, form.cloudProfile, offers);
-  const reasons = runCachedBlocks(admissionBlocks, admission, kubernetes, form.settings);
+  const reasons = runAdmissionRules(update, kubernetes);
   if (reasons.length === 0) return reasons;
 
   // Admission accepts an update that changes nothing. Comparing whole Shoots is slow, and a choice

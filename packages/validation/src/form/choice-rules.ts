@@ -2,6 +2,7 @@
 // give the same result for all of those Shoots, so their results are computed once and reused.
 import { newestMinor } from '../model/feature-history.generated.js';
 import type { Settings } from '../model/input.js';
+import type { ShootUpdate } from '../model/shoot-update.js';
 import { parseKubernetesMinor } from '../model/versions.js';
 import { runRules, type Block, type Rule } from '../rule.js';
 import { toChoiceReason, type ChoiceReason } from './reasons.js';
@@ -74,24 +75,36 @@ interface CachedRule<Context> {
   readonly reasonsByMinor: Map<number | undefined, readonly ChoiceReason[]> | undefined;
 }
 
-export type CachedBlock<Context> = readonly CachedRule<Context>[];
+/**
+ * Runs the rules on one choice of a list.
+ *
+ * @param chosenKubernetes the chosen version, in a list of Kubernetes versions
+ */
+export type CachedRules = (
+  update: ShootUpdate,
+  chosenKubernetes: string | undefined,
+) => readonly ChoiceReason[];
 
 /**
  * Prepares the rules for one list. It drops those that pass for every version of the list.
  *
- * @param context that of any one choice
+ * @param toContext turns a choice into what these rules look at
+ * @param anyChoice the choice on which the rules that do not depend on its version run
  */
 export function cacheBlocks<Context>(
   blocks: readonly Block<Context>[],
-  context: Context,
+  toContext: (update: ShootUpdate) => Context,
+  anyChoice: ShootUpdate,
   kind: VersionKind,
-  settings: Settings,
-): readonly CachedBlock<Context>[] {
-  return blocks.map((block) =>
+): CachedRules {
+  const { settings } = anyChoice;
+  const context = toContext(anyChoice);
+  const cached = blocks.map((block) =>
     block
       .map((rule) => cacheRule(rule, context, kind, settings))
       .filter((rule) => !alwaysPasses(rule)),
   );
+  return (update, kubernetes) => runCachedBlocks(cached, toContext(update), kubernetes, settings);
 }
 
 function cacheRule<Context>(
@@ -112,13 +125,9 @@ function cacheRule<Context>(
 const alwaysPasses = <Context>({ constantReasons }: CachedRule<Context>): boolean =>
   constantReasons?.length === 0;
 
-/**
- * Gives the same result as `runBlocks`, but runs only the rules that have no reusable result.
- *
- * @param chosenKubernetes the chosen version, in a list of Kubernetes versions
- */
-export function runCachedBlocks<Context>(
-  blocks: readonly CachedBlock<Context>[],
+/** Gives the same result as `runBlocks`, but runs only the rules that have no reusable result. */
+function runCachedBlocks<Context>(
+  blocks: readonly (readonly CachedRule<Context>[])[],
   context: Context,
   chosenKubernetes: string | undefined,
   settings: Settings,

@@ -121,7 +121,7 @@ export function buildAdmissionContext(
   offers = offersIn(cloudProfile, regionOf(request.shoot)),
 ): AdmissionContext {
   const { old, shoot, settings } = request;
-  const { machineTypes, regions, zones, kubernetes } = offers;
+  const { machineTypes, regions, zones, kubernetes, activeKubernetes } = offers;
   const managesImages = !isUnmanaged(shoot);
   const pools = shoot.pools.map((pool) =>
     checkPool(lookUpImage(pool, old, offers), offers, { managesImages, now: settings.now }),
@@ -137,6 +137,7 @@ export function buildAdmissionContext(
     regions,
     zones,
     kubernetes,
+    activeKubernetes,
     pools,
     choices,
     defects: shoot.defects,

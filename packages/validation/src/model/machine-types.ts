@@ -102,15 +102,17 @@ export interface MachineTypes {
   find(name: string): MachineType | undefined;
 }
 
-/** Indexes the machine types. A profile lists hundreds, so each is read only on first use. */
+/** Looks up machine types. A profile lists hundreds, so they are read only on first use. */
 export function machineTypesIn(cloudProfile: unknown): MachineTypes {
-  const entries = indexEntriesByName(memberAt(cloudProfile, 'spec', 'machineTypes'));
+  const list = entriesOf(memberAt(cloudProfile, 'spec', 'machineTypes'));
   const capabilities = capabilitiesIn(cloudProfile);
   const cache = new Map<string, MachineType | undefined>();
+  let entries: ReadonlyMap<string, unknown> | undefined;
   return {
-    areListed: entries.size > 0,
+    areListed: list.length > 0,
     find: (name) => {
       if (!cache.has(name)) {
+        entries ??= indexEntriesByName(list);
         const entry = entries.get(name);
         cache.set(name, entry === undefined ? undefined : readMachineType(entry, capabilities));
       }

@@ -24,6 +24,8 @@ export interface Offers {
   readonly zones: Zones;
   /** The profile's Kubernetes versions, if the caller has read them already. */
   readonly kubernetes?: readonly KubernetesOffer[] | undefined;
+  /** Those of them that a new Shoot may choose, if the caller has listed them already. */
+  readonly activeKubernetes?: readonly string[] | undefined;
   readonly findImage: (name: string, version: string) => ImageVersion | undefined;
 }
 

@@ -299,3 +299,10 @@ export function whyInactive(
   const stage = classifyVersion(version, now);
   return stage === 'expired' || stage === 'unavailable' ? stage : undefined;
 }
+
+/** Lists the versions that new Shoots and pools can choose. */
+export const listActiveVersions = (
+  offers: readonly (Expirable & { readonly version: string })[],
+  now: number | undefined,
+): readonly string[] =>
+  offers.filter((each) => !whyInactive(each, now)).map((each) => each.version);

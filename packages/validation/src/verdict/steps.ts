@@ -5,7 +5,7 @@ import { runCustomRules, type ShootRule, type UserInfo } from '../custom-rule.js
 import { completeShoot, completeStoredShoot } from '../defaulting/complete-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';
 import { buildAdmissionContext, changesSpecOrMetadata } from '../model/admission.js';
-import { resolveSettings, type Settings } from '../model/input.js';
+import type { Settings } from '../model/input.js';
 import type { Offers } from '../model/offers.js';
 import {
   buildShootState,
@@ -20,7 +20,7 @@ import { knownFeatures } from '../rules/shoot/kubernetes-minors.js';
 import { providerRules } from '../rules/shoot/providers.js';
 import { placeGiven } from '../rules/shoot/whole-shoot.js';
 import { forAnyRelease, withoutStoredNovelties } from './any-release.js';
-import type { JudgeShootOptions, ShootObjects, ShootRequest } from './request.js';
+import type { JudgeShootOptions, ShootObjects } from './request.js';
 
 type Options = JudgeShootOptions<ShootRule>;
 
@@ -103,29 +103,6 @@ export function checkAgainstProfile(
   defaulted: DefaultedObjects,
 ): readonly FieldError[] {
   return withoutUnfilledFields(runProfileRules(subject), defaulted);
-}
-
-/**
- * The errors of `judgeShoot` with `{ unknownFields: 'ignore' }` for a new Shoot. It skips the check
- * of the structure, so that the bundle of a form needs no schemas.
- */
-export function creationErrors(
-  { shoot, cloudProfile, userInfo }: ShootRequest,
-  callerOptions: Options,
-): readonly FieldError[] {
-  const settings = resolveSettings(callerOptions);
-  const options: Options = { ...callerOptions, unknownFields: 'ignore', defaults: true };
-  const defaulted = fillInDefaults(
-    { shoot, old: undefined, cloudProfile } as ShootObjects,
-    options,
-  );
-  const subject = readForRules(defaulted, settings);
-  return [
-    ...defaulted.errors,
-    ...checkRules(subject, defaulted, options),
-    ...checkAgainstProfile(subject, defaulted),
-    ...checkCustomRules(subject, options, userInfo),
-  ];
 }
 
 /** Runs the rules of Gardener's API server that need no CloudProfile. */

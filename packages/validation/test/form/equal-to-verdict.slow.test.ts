@@ -10,7 +10,7 @@ import {
   type VersionChoice,
   type VersionChoices,
 } from '../../src/index.js';
-import { admissionRules, shootUpdateRules } from '../../src/rules/shoot-rules.js';
+import { admissionRules, shootCreateRules, shootUpdateRules } from '../../src/rules/shoot-rules.js';
 import { providerRules } from '../../src/rules/shoot/providers.js';
 import { storedCases } from './stored-shoots.js';
 
@@ -233,8 +233,8 @@ describe('the choices of a form', () => {
  * A new rule belongs in `dependentRules`, unless no version of the new Shoot changes what it finds.
  */
 const independent = `
-  SHAPE-01 V-ADM-09 V-ADM-11 V-ADM-13 V-ADM-14 V-ADM-15 V-ADM-17 V-PROV-01 V-PROV-02 V-PROV-03 V-PROV-04 V-SHOOT-01 V-SHOOT-03
-  V-SHOOT-04 V-SHOOT-05 V-SHOOT-06 V-SHOOT-08 V-SHOOT-09 V-SHOOT-17 V-SHOOT-21 V-SHOOT-22 V-SHOOT-23 V-SHOOT-24 V-SHOOT-25
+  SHAPE-01 V-ADM-09 V-ADM-11 V-ADM-13 V-ADM-14 V-ADM-15 V-ADM-17 V-PROV-01 V-PROV-02 V-PROV-03 V-PROV-04 V-SHOOT-01 V-SHOOT-02
+  V-SHOOT-03 V-SHOOT-04 V-SHOOT-05 V-SHOOT-06 V-SHOOT-08 V-SHOOT-09 V-SHOOT-17 V-SHOOT-21 V-SHOOT-22 V-SHOOT-23 V-SHOOT-24 V-SHOOT-25
   V-SHOOT-26 V-SHOOT-27 V-SHOOT-28 V-SHOOT-29 V-SHOOT-30 V-SHOOT-31 V-SHOOT-33 V-SHOOT-36 V-SHOOT-37 V-SHOOT-38 V-SHOOT-39
   V-SHOOT-40 V-SHOOT-41 V-SHOOT-42 V-SHOOT-43 V-SHOOT-44 V-SHOOT-45 V-SHOOT-46 V-SHOOT-47 V-SHOOT-48 V-SHOOT-52 V-SHOOT-55
   V-SHOOT-56 V-SHOOT-57 V-SHOOT-58 V-SHOOT-59 V-SHOOT-60 V-SHOOT-61 V-SHOOT-62`;
@@ -242,7 +242,9 @@ const independent = `
 describe('the rules of the choices', () => {
   it('run for each choice, unless they are known not to depend on it', () => {
     const ids = new Set(
-      [...shootUpdateRules, providerRules, ...admissionRules].flat().map(({ id }) => id),
+      [...shootCreateRules, ...shootUpdateRules, providerRules, ...admissionRules]
+        .flat()
+        .map(({ id }) => id),
     );
     expect(
       new Set([...Object.values(dependentRules).flat(), ...independent.trim().split(/\s+/)]),

@@ -23,7 +23,7 @@ import {
 import { memberAt } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import type { Pool } from '../../model/shoot.js';
-import { whyInactive } from '../../model/versions.js';
+import { listActiveVersions, whyInactive } from '../../model/versions.js';
 import {
   fieldPath,
   invalid,
@@ -200,14 +200,14 @@ export const kubernetesOffered: Rule<AdmissionContext> = {
 
     const { now } = admission.settings;
     // Only error messages need this list, so it is built at the first error.
-    let offered: readonly string[] | undefined;
+    let offered = admission.activeKubernetes;
     return collect(changes, ({ path, version, isNew }) => {
       const offer = offers.find((each) => each.version === version);
       if (offer && !isNew) return [];
       const problem = offer ? whyInactive(offer, now) : 'unknown';
       if (!problem) return [];
 
-      offered ??= offers.filter((each) => !whyInactive(each, now)).map((each) => each.version);
+      offered ??= listActiveVersions(offers, now);
       return [
         notSupported(path.child('kubernetes', 'version'), version, { problem, version, offered }),
       ];
