@@ -8,6 +8,7 @@ import { feasibleNodes, feasibleNodesRow } from './libraries/feasible-nodes.js';
 import { featureInference, inferenceRow } from './libraries/feature-inference.js';
 import { featureMatching, matchingRows } from './libraries/feature-matching.js';
 import { featureMemory, memoryRow } from './libraries/feature-memory.js';
+import { gardenerValidation, gardenerValidationRow } from './libraries/gardener-validation.js';
 import { poolHash, poolHashRow } from './libraries/pool-hash.js';
 import { shootUpdate, shootUpdateRow } from './libraries/shoot-update.js';
 import { lacksControlPlane, lacksGo, lacksProc } from './machine-needs.js';
@@ -24,6 +25,12 @@ export const comparisons = (effort: Effort): readonly Measurement<Comparison>[] 
   { names: [evictionRows.real], isLong: true, lacks: lacksControlPlane, run: realEvictions },
   { names: [evictionRows.simulated], run: simulatedEvictions },
   { names: [shootUpdateRow], run: () => shootUpdate(effort) },
+  {
+    names: [gardenerValidationRow],
+    isLong: true,
+    lacks: lacksGo,
+    run: () => gardenerValidation(effort),
+  },
   {
     names: Object.values(matchingRows),
     isLong: true,

@@ -5,13 +5,13 @@ package main
 import (
 	"encoding/json"
 	"os"
-	"syscall"
-	"time"
 
 	v1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/version"
 	library "k8s.io/component-helpers/nodedeclaredfeatures"
 	"k8s.io/component-helpers/nodedeclaredfeatures/types"
+
+	"gardener-inplace/oracle/protocol"
 )
 
 // workload is what the benchmark gives to both sides.
@@ -84,48 +84,20 @@ func (w *workload) match() (microseconds float64, feasible int) {
 		feasible += pass(each)
 	}
 	turn := 0
-	return w.timeRound(func() { sink += pass(required[turn%len(required)]); turn++ }), feasible
+	return protocol.TimeRound(func() { sink += pass(required[turn%len(required)]); turn++ }, w.RoundMs), feasible
 }
 
 func (w *workload) inference() float64 {
 	target := version.MustParse(w.Target)
 	turn := 0
-	return w.timeRound(func() {
+	return protocol.TimeRound(func() {
 		required := must(framework.InferForPodScheduling(info(&w.Pods[turn%len(w.Pods)]), target))
 		turn++
 		if !required.IsEmpty() {
 			sink++
 		}
-	})
+	}, w.RoundMs)
 }
 
 // sink keeps results reachable.
 var sink int
-
-// timeRound is the processor time of one call, over as many calls as fit into a round.
-func (w *workload) timeRound(work func()) float64 {
-	return once(work, time.Duration(w.RoundMs)*time.Millisecond)
-}
-
-func once(work func(), atLeast time.Duration) float64 {
-	begun, before := time.Now(), processorTime()
-	calls, batch := 0, 1
-	for elapsed := time.Duration(0); elapsed < atLeast; elapsed = time.Since(begun) {
-		for range batch {
-			work()
-		}
-		calls += batch
-		if time.Since(begun) < atLeast/10 {
-			batch *= 2
-		}
-	}
-	return float64((processorTime() - before).Nanoseconds()) / 1e3 / float64(calls)
-}
-
-func processorTime() time.Duration {
-	var usage syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
-		panic(err)
-	}
-	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
-}

@@ -26,6 +26,7 @@ type question struct {
 		// Gate is whether InPlaceNodeUpdates is on.
 		Gate bool `json:"gate"`
 	} `json:"shoot"`
+	Timing   *timedUpdate `json:"timing"`
 	Creation *struct {
 		Shoot v1beta1.Shoot `json:"shoot"`
 		Gate  bool          `json:"gate"`
@@ -71,6 +72,8 @@ func answer(asked question) any {
 		convert(&asked.Shoot.Old, before)
 		convert(&asked.Shoot.New, after)
 		return complaints(corevalidation.ValidateShootUpdate(after, before))
+	case asked.Timing != nil:
+		return asked.Timing.measure()
 	case asked.Creation != nil:
 		setGate(asked.Creation.Gate)
 		created := &core.Shoot{}
