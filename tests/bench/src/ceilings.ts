@@ -11,6 +11,7 @@ import { slowList, slowListRow } from './informer/slow-list.js';
 import { forecastRow, poolForecast } from './libraries/pool-forecast.js';
 import { planRow, poolPlan } from './libraries/pool-plan.js';
 import { preflightLinear, preflightRow } from './libraries/preflight-linear.js';
+import { impactGrowth, impactGrowthRows } from './libraries/profile-impact.js';
 import { lacksProc } from './machine-needs.js';
 import type { Effort } from './measure.js';
 import { planGrowth } from './plan-growth/plan-growth.js';
@@ -27,6 +28,7 @@ export const ceilings = (effort: Effort): readonly Measurement<Ceiling>[] => [
   { names: [planRow], isLong: true, run: () => planGrowth(effort) },
   { names: [forecastRow], run: () => poolForecast(effort) },
   { names: [preflightRow], run: () => preflightLinear(effort) },
+  { names: Object.values(impactGrowthRows), isLong: true, run: () => impactGrowth(effort) },
   { names: [slowListRow], run: slowList },
   { names: [lightnessRows.size], run: installedSize },
   { names: [readRows.bytes], run: downloadedBytes },

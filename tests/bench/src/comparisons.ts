@@ -10,6 +10,7 @@ import { featureMatching, matchingRows } from './libraries/feature-matching.js';
 import { featureMemory, memoryRow } from './libraries/feature-memory.js';
 import { gardenerValidation, gardenerValidationRow } from './libraries/gardener-validation.js';
 import { poolHash, poolHashRow } from './libraries/pool-hash.js';
+import { profileImpact, profileImpactRow } from './libraries/profile-impact.js';
 import { shootUpdate, shootUpdateRow } from './libraries/shoot-update.js';
 import { lacksControlPlane, lacksGo, lacksProc } from './machine-needs.js';
 import type { Effort } from './measure.js';
@@ -31,6 +32,7 @@ export const comparisons = (effort: Effort): readonly Measurement<Comparison>[] 
     lacks: lacksGo,
     run: () => gardenerValidation(effort),
   },
+  { names: [profileImpactRow], isLong: true, run: () => profileImpact(effort) },
   {
     names: Object.values(matchingRows),
     isLong: true,

@@ -16,11 +16,9 @@ const options = { now, featureGates: { InPlaceNodeUpdates: true } };
 function storedShootOf(pools: number): Shoot {
   const reference = { kind: 'CloudProfile', name: 'metal' };
   const place = { name: 'shop', namespace: 'garden-shop', cloudProfile: reference, pools };
-  const { status: { inPlaceUpdates: _pending, ...status } = {}, ...rest } = shootOf(
-    place,
-    createRandom(1),
-  );
-  const shoot = { ...rest, status };
+  const generated = shootOf(place, createRandom(1));
+  const { inPlaceUpdates: _pending, ...status } = generated.status ?? {};
+  const shoot = { ...generated, status };
   return judgeShoot({ old: shoot, shoot, cloudProfile }, options).shoot;
 }
 
@@ -28,9 +26,9 @@ function storedShootOf(pools: number): Shoot {
 function withNextImages(shoot: Shoot): Shoot {
   const { provider } = shoot.spec;
   const workers = (provider.workers ?? []).map((pool) => {
-    const { name, version } = pool.machine.image!;
+    const { name = '', version = '' } = pool.machine.image ?? {};
     const versions = imageVersions[name as keyof typeof imageVersions];
-    const image = { name, version: versions[versions.indexOf(version!) + 1] ?? version! };
+    const image = { name, version: versions[versions.indexOf(version) + 1] ?? version };
     return { ...pool, machine: { ...pool.machine, image } };
   });
   return { ...shoot, spec: { ...shoot.spec, provider: { ...provider, workers } } };
