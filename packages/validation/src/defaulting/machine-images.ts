@@ -3,6 +3,7 @@
 import { toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
 import { requireOptions } from '@gardener-inplace/api/internal';
 import {
+  findImageVersion,
   isOfferedFor,
   isUsableInPlace,
   readImageCatalog,
@@ -10,6 +11,7 @@ import {
   type ImageVersion,
 } from '../model/cloud-profile.js';
 import {
+  createReader,
   memberAt,
   membersOf,
   resolveSettings,
@@ -117,6 +119,7 @@ export function completeMachines(
     if (cloudProfile === undefined) return guessImage(pool, before);
 
     // Reading all images is expensive, so it waits until a pool needs them.
+    if (namesListedVersion(pool, cloudProfile)) return { value: imageOf(pool) };
     images ??= readImageCatalog(cloudProfile, settings).images;
     return completeImageFromProfile(pool, types.find(pool.machineType), images, settings);
   };
@@ -149,6 +152,19 @@ function resolveArchitecture(
   if (types.areListed) return types.find(pool.machineType)?.architecture;
   // Without a list of machine types, a pool that keeps its type keeps its architecture.
   return before?.machineType === pool.machineType ? before.architecture : undefined;
+}
+
+/** Such a pool leaves nothing to fill in, even if its version looks incomplete, as 15.4 does. */
+function namesListedVersion({ image }: Pool, cloudProfile: unknown): boolean {
+  if (!image?.name || !image.version) return false;
+  const offer = findImageVersion(
+    cloudProfile,
+    image.name,
+    image.version,
+    createReader(),
+    new Map(),
+  );
+  return offer !== undefined;
 }
 
 const imageOf = ({ worker }: Pool): unknown => memberAt(worker, 'machine', 'image');
