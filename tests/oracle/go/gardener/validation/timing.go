@@ -38,11 +38,13 @@ func (u *timedUpdate) measure() timing {
 	return timing{Microseconds: microseconds, Complaints: complaints(errors)}
 }
 
-// parsed uses the API server's parser, but spares it the first pass that looks for the kind.
+// parsed uses the API server's parser, but spares it the first pass that looks for the kind. It
+// fills in no defaults, because both Shoots have them already.
 func parsed(text []byte) *core.Shoot {
-	shoot := &v1beta1.Shoot{}
-	if err := json.Unmarshal(text, shoot); err != nil {
+	given, shoot := &v1beta1.Shoot{}, &core.Shoot{}
+	if err := json.Unmarshal(text, given); err != nil {
 		panic(err)
 	}
-	return decoded(shoot)
+	convert(given, shoot)
+	return shoot
 }
