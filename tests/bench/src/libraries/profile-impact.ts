@@ -74,6 +74,8 @@ export async function* impactGrowth(effort: Effort): AsyncIterable<Ceiling> {
   yield { name: impactGrowthRows.memory, input, unit: 'MiB', ours, baseline, limit };
 
   const small = { name, work: impactOn(landscapeOf(few)) };
-  const timed = timeAgainst(impactOn(landscapeOf(many)), small, { ...effort, rounds: 3 });
+  // The calls that `impactOn` tries are warm-up enough.
+  const shortEffort = { ...effort, rounds: 3, warmUpMs: 0 };
+  const timed = timeAgainst(impactOn(landscapeOf(many)), small, shortEffort);
   yield { name: impactGrowthRows.time, input, ...timed, limit };
 }
