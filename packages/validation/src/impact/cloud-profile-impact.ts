@@ -120,7 +120,8 @@ function assessShoot(
   if (concern.kind === 'unknown') return leaveUnanswered(shoot, concern.errors, withdrawal);
 
   // A manifest may leave versions open. It got them from the old profile.
-  const completed = completeStoredShoot(shoot, concern.before.cloudProfile, { now });
+  const { cloudProfile, catalog } = concern.before.profile;
+  const completed = completeStoredShoot(shoot, cloudProfile, { now }, catalog);
   const stored = readShoot(completed, 'shipped');
   const mistakes = findMistakes(shoot, stored);
   if (mistakes.length > 0) return leaveUnanswered(shoot, mistakes, withdrawal);

@@ -1,6 +1,6 @@
 // The future of a Shoot's pools by one profile, and how it compares with that by another.
 import type { CloudProfile } from '@gardener-inplace/api';
-import { indexProfile } from '../model/indexed-profile.js';
+import { indexProfile, type IndexedProfile } from '../model/indexed-profile.js';
 import type { ShootView } from '../model/shoot.js';
 import { forecastVersions, succeeds, type Forecast } from '../planning/maintenance-forecast.js';
 import { choicesOfPool } from '../planning/maintenance-run.js';
@@ -12,16 +12,17 @@ import { ReachFinder } from './reach.js';
 
 /** Reads a profile once, and answers for all Shoots that use it. */
 export class Forecaster {
+  readonly profile: IndexedProfile;
   private readonly chooser: VersionChooser;
   private readonly reachFinder: ReachFinder;
 
   constructor(
-    readonly cloudProfile: CloudProfile,
+    cloudProfile: CloudProfile,
     private readonly time: number,
   ) {
-    const profile = indexProfile(cloudProfile);
-    this.chooser = new VersionChooser(profile);
-    this.reachFinder = new ReachFinder(profile, this.chooser.keys, time);
+    this.profile = indexProfile(cloudProfile);
+    this.chooser = new VersionChooser(this.profile);
+    this.reachFinder = new ReachFinder(this.profile, this.chooser.keys, time);
   }
 
   /**
@@ -31,8 +32,7 @@ export class Forecaster {
    * @param isValid the result of `isValidAsItIs`
    */
   forecast(stored: ShootView, { isValid }: { readonly isValid: boolean }): readonly Outlook[] {
-    const { chooser, time } = this;
-    const { profile } = chooser;
+    const { profile, chooser, time } = this;
     const isSound = isValid && fitsAsItIs(stored, profile);
     const shoot: PathShoot = { stored, profile, time, unknownFields: 'ignore', isSound };
     const forecasts = forecastVersions({ shoot: stored, chooser, time, isSound });
