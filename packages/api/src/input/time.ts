@@ -91,6 +91,9 @@ const printedDate = /^\w{3},? \w{2,3} \w{2,3} \d{4} \d\d:\d\d:\d\d GMT/;
  * `1.5` and `never 2030`, and takes February 30 for a day in March.
  */
 function parseTime(text: string): number {
+  // Nearly all times are written like this, and such a day exists in every month.
+  if (rfc3339.test(text) && text.slice(8, 10) <= '28') return Date.parse(text);
+
   const parts = isoTime.exec(text);
   if (!parts) return printedDate.test(text) ? Date.parse(text) : Number.NaN;
   const [, date = '', day, clock = '00:00', zone = 'Z'] = parts;

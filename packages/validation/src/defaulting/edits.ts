@@ -53,11 +53,12 @@ export function withDeepDefaults(value: unknown, defaults: unknown): unknown {
   if (!isMembers(defaults)) return value ?? defaults;
   const fields = value ?? {};
   if (!isMembers(fields)) return value;
-  const filled = Object.entries(defaults).map(([name, defaultValue]) => [
-    name,
-    withDeepDefaults(memberAt(fields, name), defaultValue),
-  ]);
-  return { ...fields, ...Object.fromEntries(filled) };
+
+  const filled: Record<string, unknown> = { ...fields };
+  for (const name of Object.keys(defaults)) {
+    filled[name] = withDeepDefaults(memberAt(fields, name), defaults[name]);
+  }
+  return filled;
 }
 
 /**

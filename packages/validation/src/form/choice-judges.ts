@@ -20,13 +20,14 @@ import { buildShootUpdate, type ShootUpdate } from '../model/shoot-update.js';
 import { readShoot, type ShootView } from '../model/shoot.js';
 import { listActiveVersions, parseVersionPrefix } from '../model/versions.js';
 import { runBlocks, runRules, type FieldError } from '../rule.js';
+import type { VersionKind } from '../rules/dependent-rules.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from '../rules/shoot-rules.js';
 import { providerRules } from '../rules/shoot/providers.js';
 import { placeGiven } from '../rules/shoot/whole-shoot.js';
 import { forAnyRelease } from '../verdict/any-release.js';
 import type { JudgeShootOptions } from '../verdict/request.js';
 import { withoutUnfilledFields } from '../verdict/steps.js';
-import { cacheBlocks, type CachedRules, type VersionKind } from './choice-rules.js';
+import { cacheBlocks, type CachedRules } from './choice-rules.js';
 import { toChoiceReason, type ChoiceReason } from './reasons.js';
 import type { VersionField } from './version-fields.js';
 

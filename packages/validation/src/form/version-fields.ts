@@ -2,7 +2,7 @@
 import { withControlPlaneVersion, withImage, withPoolVersion } from '../defaulting/chosen-shoot.js';
 import type { ImageVersion, KubernetesOffer } from '../model/cloud-profile.js';
 import type { Pool, ShootView } from '../model/shoot.js';
-import type { VersionKind } from './choice-rules.js';
+import type { VersionKind } from '../rules/dependent-rules.js';
 
 /** The field in which the choices of one list differ. */
 export interface VersionField<Offer> {

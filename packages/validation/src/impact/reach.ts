@@ -38,10 +38,8 @@ export class ReachFinder {
     private readonly time: number,
   ) {}
 
-  /** A pool is judged by its Shoot at rest, because what only has to finish strands nothing. */
   findReach(shoot: PathShoot, pool: Pool): Reach {
-    const atRest = { ...shoot, stored: withoutOperations(shoot.stored) };
-    const pools = createShootPools(atRest, [pool]);
+    const pools = createShootPools(shoot, [pool]);
     const { current } = pools;
     const releases = remember(this.releasesByMachine, this.keys.machineKeyOf(pool), () =>
       listReleases(pool, this.profile, this.time),
@@ -56,18 +54,16 @@ export class ReachFinder {
     const context = this.contextOf(withImageVersion(current, newest));
     const key = `${current.image.version} ${this.keys.nodeKeyOf(pool)}`;
     const route = remember(this.routes, key, () => findRoute(pools, releases, context));
+    const pathToday = followRoute(route, pools, context);
+    if (pathToday?.possible) return describePath(pathToday, newest, []);
+
+    // What only has to finish strands nothing, so the Shoot at rest decides.
+    const atRest = createShootPools({ ...shoot, stored: withoutOperations(shoot.stored) }, [pool]);
     const searchKey = `${key} ${current.kubernetes} ${pools.isPinned} ${shoot.stored.version}`;
     const path =
-      followRoute(route, pools, context) ?? this.searchPath(searchKey, pools, releases, context);
-    if (!path.possible) {
-      return { reach: 'stranded', newest, steps: [], reasons: path.reasons.map(withoutStep) };
-    }
-
-    const { steps } = path;
-    const isAtRest = atRest.stored === shoot.stored;
-    const reasons = isAtRest ? [] : createShootPools(shoot, [pool]).judge(current, steps[0]!);
-    if (reasons.length > 0) return { reach: 'busy', newest, steps, reasons };
-    return { reach: steps.length > 1 ? 'steps' : 'direct', newest, steps, reasons };
+      followRoute(route, atRest, context) ?? this.searchPath(searchKey, atRest, releases, context);
+    if (path.possible) return describePath(path, newest, pools.judge(current, path.steps[0]!));
+    return { reach: 'stranded', newest, steps: [], reasons: path.reasons.map(withoutStep) };
   }
 
   /**
@@ -107,6 +103,12 @@ export class ReachFinder {
   private contextOf(target: PoolVersions): PathContext {
     return { target, catalog: this.profile.catalog, now: this.time, apiServers: [] };
   }
+}
+
+/** @param reasons why the first step is refused today */
+function describePath({ steps }: UpdatePath, newest: string, reasons: readonly Violation[]): Reach {
+  if (reasons.length > 0) return { reach: 'busy', newest, steps, reasons };
+  return { reach: steps.length > 1 ? 'steps' : 'direct', newest, steps, reasons };
 }
 
 function findRoute(pools: PathPools, releases: Releases, context: PathContext): Route {
@@ -158,7 +160,6 @@ function withoutOperations(shoot: ShootView): ShootView {
     (rest, path) => withValueAt(rest, path, undefined),
     shoot.object,
   );
-  if (object === shoot.object) return shoot;
   return {
     ...shoot,
     object: membersOf(object),

@@ -295,9 +295,9 @@ export function whyInactive(
   version: Expirable,
   now: number | undefined,
 ): InactiveReason | undefined {
-  if (hasUnreadableExpiry(version)) return 'unreadable-expiry';
   const stage = classifyVersion(version, now);
-  return stage === 'expired' || stage === 'unavailable' ? stage : undefined;
+  if (stage === 'expired') return hasUnreadableExpiry(version) ? 'unreadable-expiry' : stage;
+  return stage === 'unavailable' ? stage : undefined;
 }
 
 /** Lists the versions that new Shoots and pools can choose. */

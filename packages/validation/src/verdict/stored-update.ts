@@ -1,6 +1,5 @@
 // The verdict for the planners, which judge thousands of updates against one profile.
 import type { Shoot } from '@gardener-inplace/api';
-import { dependentRules } from '../form/choice-rules.js';
 import { buildAdmissionContext, regionOf, type AdmissionContext } from '../model/admission.js';
 import type { IndexedProfile } from '../model/indexed-profile.js';
 import { resolveSettings } from '../model/input.js';
@@ -9,6 +8,7 @@ import { buildShootUpdate, type ShootUpdate } from '../model/shoot-update.js';
 import { readShoot, type ShootView } from '../model/shoot.js';
 import { parseKubernetesMinor } from '../model/versions.js';
 import { runBlocks, runRules, type FieldError } from '../rule.js';
+import { dependentRules } from '../rules/dependent-rules.js';
 import { admissionRules, shootUpdateRules } from '../rules/shoot-rules.js';
 import type { JudgeShootOptions } from './request.js';
 import { checkAgainstProfile, checkRules, type DefaultedObjects } from './steps.js';

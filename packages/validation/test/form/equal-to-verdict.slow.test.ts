@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { mapPools, withValueAt } from '../../src/defaulting/edits.js';
-import { dependentRules } from '../../src/form/choice-rules.js';
+import { dependentRules } from '../../src/rules/dependent-rules.js';
 import {
   judgeShoot,
   versionChoices,
