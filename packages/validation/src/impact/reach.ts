@@ -9,10 +9,11 @@ import { isHigherVersion } from '../planning/maintenance-choice.js';
 import type { PathPools } from '../planning/path-pools.js';
 import { classifyImage, type PathContext, type Violation } from '../planning/path-rules.js';
 import { createShootPools, type PathShoot } from '../planning/path-shoot-pools.js';
-import type { PoolVersions, UpdatePath } from '../planning/path-types.js';
+import type { PoolVersions, UpdatePath, UpdateStep } from '../planning/path-types.js';
 import { findAllowedWaypoints, findWaypoints } from '../planning/path-waypoints.js';
 import type { PoolKeys } from '../planning/pool-keys.js';
 import { judgePath } from '../planning/update-path.js';
+import { isMigrating } from '../rules/shoot/placement.js';
 import type { Outlook } from './impact-types.js';
 import { findGap, listReleases, type Releases } from './releases.js';
 
@@ -30,6 +31,8 @@ type Route =
 export class ReachFinder {
   private readonly releasesByMachine = new Map<string, Releases>();
   private readonly routes = new Map<string, Route>();
+  /** The steps of each route that the rules have allowed for one pool. */
+  private readonly allowedSteps = new Map<string, readonly UpdateStep[]>();
   private readonly waypoints = new Map<string, readonly PoolVersions[]>();
 
   constructor(
@@ -53,16 +56,27 @@ export class ReachFinder {
 
     const context = this.contextOf(withImageVersion(current, newest));
     const key = `${current.image.version} ${this.keys.nodeKeyOf(pool)}`;
+    const sharedSteps = isUnhindered(shoot) ? this.allowedSteps.get(key) : undefined;
+    if (sharedSteps) {
+      const steps = sharedSteps.map((step) => ({ ...step, kubernetes: current.kubernetes }));
+      return describePath(steps, newest, []);
+    }
+
     const route = remember(this.routes, key, () => findRoute(pools, releases, context));
     const pathToday = followRoute(route, pools, context);
-    if (pathToday?.possible) return describePath(pathToday, newest, []);
+    if (pathToday?.possible) {
+      this.allowedSteps.set(key, pathToday.steps);
+      return describePath(pathToday.steps, newest, []);
+    }
 
     // What only has to finish strands nothing, so the Shoot at rest decides.
     const atRest = createShootPools({ ...shoot, stored: withoutOperations(shoot.stored) }, [pool]);
     const searchKey = `${key} ${current.kubernetes} ${pools.isPinned} ${shoot.stored.version}`;
     const path =
       followRoute(route, atRest, context) ?? this.searchPath(searchKey, atRest, releases, context);
-    if (path.possible) return describePath(path, newest, pools.judge(current, path.steps[0]!));
+    if (path.possible) {
+      return describePath(path.steps, newest, pools.judge(current, path.steps[0]!));
+    }
     return { reach: 'stranded', newest, steps: [], reasons: path.reasons.map(withoutStep) };
   }
 
@@ -105,17 +119,29 @@ export class ReachFinder {
   }
 }
 
+/** Whether only the pool itself decides if its image may change, so that equal pools agree. */
+const isUnhindered = ({ stored, isSound = false }: PathShoot): boolean =>
+  isSound && stored.pending === undefined && !isMigrating(stored);
+
 /** @param reasons why the first step is refused today */
-function describePath({ steps }: UpdatePath, newest: string, reasons: readonly Violation[]): Reach {
+function describePath(
+  steps: readonly UpdateStep[],
+  newest: string,
+  reasons: readonly Violation[],
+): Reach {
   if (reasons.length > 0) return { reach: 'busy', newest, steps, reasons };
   return { reach: steps.length > 1 ? 'steps' : 'direct', newest, steps, reasons };
 }
 
 function findRoute(pools: PathPools, releases: Releases, context: PathContext): Route {
-  const gap = findGap(releases, pools.current.image.version);
+  const current = pools.current.image.version;
+  const gap = findGap(releases, current);
   if (gap) return { kind: 'gap', ...gap };
 
-  const waypoints = findAllowedWaypoints(withoutShoot(pools, releases), context);
+  // The search is quadratic in the number of versions, and only these can be on the way.
+  const versions = releases.ladder.filter(({ version }) => isHigherVersion(version, current));
+  const narrowed = { ...context, catalog: { ...context.catalog, versions } };
+  const waypoints = findAllowedWaypoints(withoutShoot(pools, releases), narrowed);
   if (waypoints === undefined) return { kind: 'other' };
   return { kind: 'images', versions: waypoints.map(({ image }) => image.version) };
 }

@@ -60,7 +60,9 @@ export interface Forecast {
 }
 
 /** A maintenance window, and the result of the maintenance in it. */
-type SimulatedWindow = Window & MaintenanceResult;
+interface SimulatedWindow extends Window {
+  readonly result: MaintenanceResult;
+}
 
 /** Bounds the simulation for profiles with thousands of dates. */
 const maxWindows = 1000;
@@ -72,27 +74,30 @@ export function forecastVersions(today: MaintenanceInput): readonly Forecast[] {
     updates: [],
   }));
 
-  let previous: SimulatedWindow | undefined;
-  for (const window of simulateWindows(today)) {
+  let previous: MaintenanceResult | undefined;
+  for (const { begin, end, result } of simulateWindows(today)) {
+    let window: MaintenanceUpdate['window'] | undefined;
     for (const [index, forecast] of forecasts.entries()) {
-      const choice = window.choices[index];
-      if (choice === undefined || isRepeated(choice, window, forecast)) continue;
+      const choice = result.choices[index];
+      if (choice === undefined || isRepeated(choice, result, forecast)) continue;
 
       const { current, updates } = forecast;
       const from = updates.findLast(succeeds)?.to ?? current.version;
       const isBeyondPatch = goesBeyondPatch(current, from, choice.to);
       const drains = isBeyondPatch && hasNodes(today.shoot, current);
+      window ??= { begin: formatTime(begin), end: formatTime(end) };
       updates.push({
-        ...choice,
-        window: { begin: formatTime(window.begin), end: formatTime(window.end) },
-        blockedBy: window.blockedBy,
+        reason: choice.reason,
+        to: choice.to,
+        window,
+        blockedBy: result.blockedBy,
         ...(drains && { drains }),
         from,
         isBeyondPatch,
         followsAtOnce: previous?.outcome === 'updated' && previous.choices[index]?.to === from,
       });
     }
-    previous = window;
+    previous = result;
   }
   return forecasts;
 }
@@ -125,7 +130,7 @@ function* simulateWindows(today: MaintenanceInput): Generator<SimulatedWindow> {
   for (let count = 0; count < maxWindows; count += 1) {
     const { begin, end } = upcoming;
     const result = runMaintenance({ ...today, shoot, time: begin });
-    yield { ...result, begin, end };
+    yield { begin, end, result };
 
     // An update that is blocked in the first window gets a second try, because today's in-place
     // updates will have ended by then.
@@ -152,7 +157,7 @@ function findNextChange(
 /** Whether a choice fails once more in the same way. */
 function isRepeated(
   choice: Choice,
-  { blockedBy }: SimulatedWindow,
+  { blockedBy }: MaintenanceResult,
   { updates }: Forecast,
 ): boolean {
   const last = updates.at(-1);
@@ -173,4 +178,5 @@ function hasNodes(shoot: ShootView, { pool }: VersionInUse): boolean {
 }
 
 /** Formats a time as RFC 3339, without fractions of a second. */
-const formatTime = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
+const formatTime = (time: number): string =>
+  `${new Date(time).toISOString().slice(0, -'.000Z'.length)}Z`;

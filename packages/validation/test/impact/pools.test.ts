@@ -167,6 +167,19 @@ describe('how an in-place pool reaches the newest image', () => {
     ]);
   });
 
+  it('gives a busy pool its own answer after an equal one that is not', () => {
+    const status = { lastOperation: { type: 'Migrate', state: 'Processing' } };
+    const newer = shootOf([poolOf('1.0.0')], { kubernetes: { version: '1.35.2' } });
+    const shoots = [onOne, { ...onOne, ...updating('a') }, { ...onOne, status }, newer];
+    const { pools } = impactOf({ cloudProfile: profileOf([one, two]), shoots });
+    expect(pools.map(({ reach, steps }) => `${reach} ${steps?.[0]?.kubernetes}`)).toEqual([
+      'direct 1.34.2',
+      'busy 1.34.2',
+      'busy 1.34.2',
+      'direct 1.35.2',
+    ]);
+  });
+
   it('keeps what holds back one Shoot out of the answer for an equal pool', () => {
     const oldKubelet = imageOf('0.9.0', undefined, { kubeletVersionConstraint: '< 1.35' });
     const heldBack = shootOf([poolOf('1.0.0'), poolOf('0.9.0', { name: 'b', ...rolled })]);

@@ -153,7 +153,7 @@ export const unchangedInMigration: Rule<Pick<AdmissionContext, 'old' | 'shoot'>>
 };
 
 /** Whether the control plane is moving: Migrate runs on the old seed, then Restore on the new. */
-function isMigrating({ object }: ShootView): boolean {
+export function isMigrating({ object }: ShootView): boolean {
   const lastOperation = memberAt(object, 'status', 'lastOperation');
   const type = memberAt(lastOperation, 'type');
   if (type === 'Restore') return memberAt(lastOperation, 'state') !== 'Succeeded';
