@@ -219,7 +219,7 @@ importers:
         specifier: workspace:*
         version: link:../kube-runtime
       '@gardener-inplace/validation':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../validation
       '@peculiar/x509':
         specifier: ^2.2.0

@@ -1,6 +1,6 @@
 // Finds the profile that a Shoot names.
 import type { CloudProfile, Input, NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
-import { requireKind } from '@gardener-inplace/api/internal';
+import { kindProblem, requireKind } from '@gardener-inplace/api/internal';
 import { metadataOf } from './model/input.js';
 import { applyOverrides } from './model/profile-overrides.js';
 import { isNamespacedProfile, readProfile } from './rules/kinds.js';
@@ -60,7 +60,7 @@ export function searchList<Found>(
   const sameNamed = profiles.filter(
     (each) => metadataOf(each, 'name') === name && isNamespacedProfile(each) === isNamespaced,
   );
-  if (!isNamespaced) return sameNamed[0];
+  if (!isNamespaced) return sameNamed.find((each) => kindProblem(each, kind) === undefined);
 
   const exactMatch = sameNamed.find((each) => metadataOf(each, 'namespace') === namespace);
   if (exactMatch !== undefined) return exactMatch;

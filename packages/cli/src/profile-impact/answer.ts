@@ -53,7 +53,7 @@ export interface UnansweredShoot {
 }
 
 /** An object from the garden, or from a file. */
-export type SourceObject = Pick<FileObject, 'value'> | FileObject;
+type SourceObject = Pick<FileObject, 'value'> | FileObject;
 
 interface ProfileChange {
   readonly old: FileObject;

@@ -13,7 +13,7 @@ import { writeLine } from '../output/sanitize.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { checkObject } from '../validation/check-object.js';
 import { identityOf, indexObjects } from '../validation/identity.js';
-import { formatTitle, intendedKindOf, type Pair } from './pairs.js';
+import { formatTitle, type Pair } from './pairs.js';
 import { describeFailure, type Failure, placeErrors, withFile } from './places.js';
 import type { Revision } from './revision.js';
 

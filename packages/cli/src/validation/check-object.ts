@@ -119,7 +119,8 @@ export function checkObject(
 
   const isProfile = kind === 'CloudProfile' || kind === 'NamespacedCloudProfile';
   if (isProfile && old !== undefined && errors.length === 0) {
-    return checkProfileUsers({ old, profile: object, parent, others }, ruleOptions);
+    const update = { old, profile: object, parent, others };
+    return { depth: 'rules', ...checkProfileUsers(update, ruleOptions) };
   }
 
   const warnings =

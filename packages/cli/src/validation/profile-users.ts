@@ -1,10 +1,14 @@
 // Checks for `validate` that the change of a profile takes nothing away that is in use.
 import { sameContent } from '@gardener-inplace/api/internal';
-import { cloudProfileImpact, type ValidationOptions } from '@gardener-inplace/validation';
+import {
+  cloudProfileImpact,
+  type FieldError,
+  type ValidationOptions,
+} from '@gardener-inplace/validation';
 import type { UncheckedObject } from '../files/kinds.js';
 import { isInTheWay } from '../profile-impact/findings.js';
 import { profileAfterApply } from '../shoots/apply.js';
-import type { ObjectCheck } from './check-object.js';
+import type { Unchecked } from '../shoots/profiles.js';
 
 interface ProfileUpdate {
   readonly old: UncheckedObject;
@@ -18,8 +22,8 @@ interface ProfileUpdate {
 export function checkProfileUsers(
   { old, profile, parent, others }: ProfileUpdate,
   options: ValidationOptions,
-): ObjectCheck {
-  if (sameContent(old['spec'], profile['spec'])) return { depth: 'rules', errors: [] };
+): { readonly errors: readonly FieldError[]; readonly unchecked?: Unchecked } {
+  if (sameContent(old['spec'], profile['spec'])) return { errors: [] };
 
   const shoots = others.filter(({ kind }) => kind === 'Shoot');
   const namespacedProfiles = others.filter(({ kind }) => kind === 'NamespacedCloudProfile');
@@ -35,5 +39,5 @@ export function checkProfileUsers(
         unresolved: ['spec'],
         warnings: ['not checked against the Shoots that use it; run impact'],
       };
-  return { depth: 'rules', errors: errors.filter(isInTheWay), unchecked };
+  return { errors: errors.filter(isInTheWay), unchecked };
 }

@@ -148,6 +148,20 @@ const ofNamespaced = (given: object): boolean =>
   );
 
 const profileJudges: readonly Judge[] = [
+  ...ofShoot(
+    'findCloudProfile',
+    (given) => validation.findCloudProfile(given.shoot, [given.cloudProfile]) !== undefined,
+  ),
+  ...ofShoot('cloudProfileImpact', (given) => {
+    const change = { old: cloudProfile, cloudProfile: given.cloudProfile, shoots: [given.shoot] };
+    const { allowed, unanswered } = validation.cloudProfileImpact(change, { now });
+    return allowed && isEmpty(unanswered);
+  }),
+  [
+    'cloudProfileImpact: old',
+    'CloudProfile',
+    (old) => validation.cloudProfileImpact({ old, cloudProfile, shoots: [shoot] }, { now }).allowed,
+  ],
   [
     'validateCloudProfile: profile',
     'CloudProfile',
