@@ -108,24 +108,25 @@ export const publish = async ({ repository, registry, npmrc }) => {
 
 /**
  * A fix to a package in the middle of the graph must release neither its dependencies nor its
- * dependents, but the programs, which contain it.
+ * dependents, but the programs, which contain it. That holds only for a package whose entry
+ * `internal` no library imports, because such a library depends on the exact version.
  * @param {Sandbox} sandbox
  */
 export const publishFix = async ({ repository, registry, project }) => {
-  const name = `${scope}/validation`;
+  const name = `${scope}/declared-features`;
   const before = await releasesIn(registry);
-  const next = ['validation', ...programs].map(
+  const next = ['declared-features', ...programs].map(
     (folder) =>
       `${scope}/${folder}@${manifestIn(repository, folder).version.replace(/\d+$/, (patch) => String(Number(patch) + 1))}`,
   );
   appendFileSync(
-    join(repository, 'packages/validation/src/index.ts'),
+    join(repository, 'packages/declared-features/src/index.ts'),
     "export const rehearsal = 'fixed';\n",
   );
   writeFiles(repository, {
     '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n`,
   });
-  await commitAll(repository, 'Fix validation');
+  await commitAll(repository, 'Fix declared-features');
   await runIn(repository, ['npm', 'run', 'release:version']);
   await commitAll(repository, 'Release the fix');
   await publishAsWorkflow(repository, registry, 12);
