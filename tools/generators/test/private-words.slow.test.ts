@@ -15,6 +15,9 @@ const privateWords =
  */
 const denial = 'the conductor may';
 
+/** The guide to CloudProfiles and the result of `cloudProfileImpact` have the word "worse". */
+const allowedIn = (path: string): string => (path.includes('profile-impact') ? 'worse' : denial);
+
 const sourcesIn = (folder: string): readonly string[] =>
   readdirSync(join(root, folder))
     .map((name) => join(folder, name, 'src'))
@@ -43,7 +46,7 @@ it("messages use the manual's words", () => {
     )
       // A single word is a key or a value, and so is each word in a list of stored keys.
       .filter((text) => text.includes(' ') && !text.startsWith('tracked baselines'))
-      .filter((text) => privateWords.test(text.replace(denial, '')))
+      .filter((text) => privateWords.test(text.toLowerCase().replace(allowedIn(path), '')))
       .map((text) => `${path}: ${text}`),
   );
   expect(offending).toEqual([]);
