@@ -16,6 +16,7 @@ import {
   usersReadable,
   versionsKnown,
 } from '../rules/profile-in-use.js';
+import { knownContainerRuntime } from '../rules/shoot/machine.js';
 import { knownUpdateStrategy } from '../rules/shoot/update-strategy.js';
 import { checkShootStructure } from '../rules/structure.js';
 import { requireValidOptions } from '../verdict/mistakes.js';
@@ -147,7 +148,10 @@ function findMistakes(given: Shoot, stored: ShootView): readonly FieldError[] {
   const unknownFields = isFromServer(stored) ? [] : checkShootStructure(given);
   return [
     ...unknownFields.filter(({ params }) => 'suggestion' in params),
-    ...runRules([knownUpdateStrategy], buildShootState(stored, resolveSettings())),
+    ...runRules(
+      [knownUpdateStrategy, knownContainerRuntime],
+      buildShootState(stored, resolveSettings()),
+    ),
     ...runRules([versionsKnown], stored),
   ];
 }

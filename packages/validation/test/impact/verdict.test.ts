@@ -224,6 +224,7 @@ describe('a Shoot without an answer', () => {
       'V-SHOOT-01',
       [],
     ],
+    ['a misspelt runtime', shootOf([poolOf('2.0.0', { cri: { name: 'cri' } })]), 'V-SHOOT-37', []],
     ['a typo in its manifest', { ...withTypo, metadata: { name: 'shop' } }, 'STRUCTURE-01', []],
     ['a version that is none', shootOf([poolOf('latest')]), 'PROFILE-04', ['PROFILE-03']],
     ['no profile', shootOf([poolOf('2.0.0')], { cloudProfile: undefined }), 'PROFILE-01', []],
