@@ -68,6 +68,9 @@ export {
 
 // Parts of the planners, for the controller, the plugin and the conformance cases.
 export { selectionQuorumBlocker } from './core/gates/control-plane.js';
+export { seeExplain } from './core/gates/way-back.js';
+export { advisesNothing, advisesWaiting, hasOwnHelp } from './objects/blocker.js';
+export { isSimplyDone } from './objects/reasons.js';
 export { evictionIntervalMilliseconds } from './drain/force.js';
 export { forecastConductor } from './drivers/conductor/forecast.js';
 export { readConductorRecord } from './drivers/conductor/record.js';

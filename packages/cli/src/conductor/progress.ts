@@ -263,14 +263,8 @@ function findUnresolvedFailure({ nodes, poolStatus }: ConductorPlan): Blocker | 
 }
 
 /**
- * Matches the end of "... is back, and its checks wait for hook notify" and of "... has not passed
- * check alerts (no answer yet)".
- */
-const noResultYet = /(checks wait for hook [\w.-]+|\(no answer yet\))$/;
-
-/**
  * Whether a blocker only waits for the first result of a check or hook. Every node does that for a
- * moment, so it is not logged. The code may be that of a failure, so the cause is read too.
+ * moment, so it is not logged.
  */
-export const awaitsFirstResult = ({ code, cause }: Pick<Blocker, 'code' | 'cause'>): boolean =>
-  code === 'CHECK_PENDING' || noResultYet.test(cause);
+export const awaitsFirstResult = ({ code, about }: Pick<Blocker, 'code' | 'about'>): boolean =>
+  code === 'CHECK_PENDING' || about?.awaitsFirstResult === true;

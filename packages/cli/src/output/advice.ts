@@ -4,13 +4,18 @@ import {
   type AgentProblem,
   type Blocker,
   type BlockerAction,
-  blockerCodes,
   type NodeReport,
   type PoolWarning,
   type RolloutForecast,
   type SetAside,
 } from '@gardener-inplace/rollout';
-import { nodesRecordAnnotation } from '@gardener-inplace/rollout/internal';
+import {
+  advisesNothing,
+  advisesWaiting,
+  hasOwnHelp,
+  nodesRecordAnnotation,
+  seeExplain,
+} from '@gardener-inplace/rollout/internal';
 import type { PoolKind } from '../command-line/command.js';
 import type { Commands } from './advised-commands.js';
 import { nodeNameOf } from './node-report.js';
@@ -62,7 +67,7 @@ export function formatBlocker(
   shownWith: readonly string[] = [],
 ): string {
   // "Nothing to do" is true of an updated node, but could be mistaken for the state of its pool.
-  if (advice.needsPerson && blocker.help === blockerCodes.DONE.help) return blocker.cause;
+  if (advice.needsPerson && advisesNothing(blocker)) return blocker.cause;
   return `${blocker.cause}; ${formatHelp(blocker, advice, shownWith)}`;
 }
 
@@ -75,8 +80,7 @@ export function formatBlockerDetail(
   advice: Advice,
   shownWith: readonly string[] = [],
 ): string {
-  const hasOwnHelp = blocker.detail !== blocker.cause;
-  const sentence = hasOwnHelp ? formatBlocker(blocker, advice, shownWith) : blocker.cause;
+  const sentence = hasOwnHelp(blocker) ? formatBlocker(blocker, advice, shownWith) : blocker.cause;
   return shortSentence(sentence, blocker);
 }
 
@@ -104,8 +108,7 @@ export function formatHelp(
   shownWith: readonly string[] = [],
 ): string {
   if (action === undefined) {
-    const isPlainWait = help === blockerCodes.START.help;
-    if (isPlainWait) return advice.wait ?? help;
+    if (advisesWaiting({ help })) return advice.wait ?? help;
     return helpsByCode.get(code)?.(help, advice) ?? help;
   }
 
@@ -150,9 +153,6 @@ function describeRetry(
   return `${failure.node} has left the pool, so restore its labels and retry it; to go on without it, run ${command}`;
 }
 
-/** The planner refers to the way back with these words, because it cannot name a command. */
-const wayBackReference = " (see the kubectl plugin's explain)";
-
 /** Joins the action's introduction, such as "fix the cause, then", with its command. */
 function describeAction(
   action: BlockerAction,
@@ -160,7 +160,7 @@ function describeAction(
   advice: Advice,
 ): string | undefined {
   const request = requestsByAction[action.type](subjects, advice);
-  const intro = action.intro?.replace(wayBackReference, () => referToWayBack(advice));
+  const intro = action.intro?.replace(` (${seeExplain})`, () => referToWayBack(advice));
   if (!request || intro === undefined) return request;
   return `${intro} ${request}`;
 }
@@ -213,9 +213,6 @@ const setAsideCommand = (name: string, reason: SetAside['as'], advice: Advice): 
 const poolIfAmbiguous = (name: string, advice: Advice): string | undefined =>
   advice.isAmbiguous(name) ? advice.pool.name : undefined;
 
-/** Matches the end of "to stop the rollout again, undo the decision about apps/shop". */
-const undoDecision = /undo the decision about (\S+)/;
-
 /**
  * Rewords help for this plugin, by its code. The table applies to blockers without an action, to
  * warnings, and to an agent's problems.
@@ -228,14 +225,6 @@ const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
       pool.kind === 'lease'
         ? `it is the annotation ${nodesRecordAnnotation} of the pool's Lease; ${help}`
         : help,
-  ],
-  [
-    'SET_ASIDE',
-    (help, advice) =>
-      help.replace(
-        undoDecision,
-        (_, name: string) => requestsByAction['undo-set-aside']([name], advice) ?? '',
-      ),
   ],
   ['POLICY_UNKNOWN', (help) => `${help} with --policy`],
   ['CHECK_MISSING', () => 'pass the file that defines it to roll with --policy'],

@@ -1,31 +1,7 @@
 // Finds the confirmed failure that has stopped a rollout, and describes it in a few words.
-//
-// A blocker has no fields for some of these facts, so they are read from the planner's sentences.
-// test/conductor/failing-workload.slow.test.ts checks that the two still fit together.
 import { type Blocker, blockerCodes, type PoolStatus } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { splitIntoClauses } from './wrap.js';
-
-/** Matches what follows a node's name in "on canary a, pod ..." or "a is unhealthy: ...". */
-export const wordSeparator = /[ ,:]/;
-
-/** Starts the advice "the other nodes wait until lab/web has run on an updated node". */
-const adviceToWait = 'the other nodes wait until ';
-
-/** Follows the workload in "Deployment lab/web failed at 2026-11-30T12:00:00Z (...), and ...". */
-const pastFailure = 'failed at ';
-
-/** Describes the pod in "on canary a, pod lab/web-a is crash-looping". */
-const crashLoop = 'is crash-looping';
-
-/** Matches up to the colon in "b is drained before the other nodes, ...: on a, pod lab/web-b". */
-const trialPlan = /^.*?: (?=on )/;
-
-/**
- * Matches the second half of "pod lab/web-a is crash-looping, while Deployment lab/web is healthy
- * on nodes without the update".
- */
-const comparisonWithOldNodes = /, while .*/;
 
 /**
  * Finds the failure that keeps all nodes from starting, except to install a fix. A failure is
@@ -51,16 +27,18 @@ export function findFailure(
   const [firstUnhealthy] = unhealthyNames;
   if (firstUnhealthy === undefined) return undefined;
 
-  const nodeFailure = blockers.find(({ cause }) => mentionsAny(cause, unhealthyNames));
+  const nodeFailure = blockers.find((blocker) => isAboutAny(blocker, unhealthyNames));
   return nodeFailure ?? unexplainedFailure(firstUnhealthy);
 }
 
 const unhealthyNodes = ({ nodes }: PoolStatus): PoolStatus['nodes'] =>
   nodes.filter(({ isIll }) => isIll === true);
 
-function mentionsAny(cause: string, nodeNames: readonly string[]): boolean {
-  const words = cause.split(wordSeparator);
-  return nodeNames.some((name) => words.includes(name));
+function isAboutAny(
+  { node, about }: NonNullable<PoolStatus['needsPerson']>,
+  nodeNames: readonly string[],
+): boolean {
+  return nodeNames.some((name) => name === node || about?.nodes?.includes(name));
 }
 
 /** Builds a blocker for an unhealthy node that no blocker of the planner mentions. */
@@ -73,15 +51,11 @@ function unexplainedFailure(node: string): Blocker {
 const phasesOfUpdate: readonly string[] = ['Selected', 'Draining', 'Ready', 'Updating'];
 
 /** Whether a fix for the failure is being installed or tried, and nothing fails meanwhile. */
-export function isBeingResolved(poolStatus: PoolStatus, { cause, action }: Blocker): boolean {
+export function isBeingResolved(poolStatus: PoolStatus, { about }: Blocker): boolean {
   if (poolStatus.needsPerson !== undefined) return false;
 
-  if (action?.workload !== undefined) {
-    // The planner advises waiting only if the pool has a new version, or the workload has begun to
-    // run again.
-    const isAdvisedToWait = action.intro?.startsWith(adviceToWait) === true;
-    return isAdvisedToWait && isPastFailure(cause, action.workload);
-  }
+  const workload = about?.workload;
+  if (workload !== undefined) return workload.isBeingRetried && workload.state === 'failedEarlier';
 
   // Without a blocker, a node is about to start.
   if (poolStatus.blocker === undefined) return true;
@@ -91,42 +65,28 @@ export function isBeingResolved(poolStatus: PoolStatus, { cause, action }: Block
   );
 }
 
-/** Whether the cause says that the workload failed earlier, and not that it is failing now. */
-const isPastFailure = (cause: string, workload: string): boolean =>
-  cause.includes(`${workload} ${pastFailure}`);
-
 /**
  * Returns a blocker's cause without its evidence.
  *
  * @example 'Deployment default/web crashes on updated node metal-1'
  */
-export function shortCause({ code, cause, action }: Blocker): string {
-  const [mainClause = cause] = splitIntoClauses(shorten(cause));
-  if (action?.workload !== undefined) {
-    return describeWorkloadFailure(mainClause, action.workload, action.node);
+export function shortCause({ cause, action, about }: Blocker): string {
+  if (about?.workload !== undefined) {
+    const { kind, state } = about.workload;
+    const place = action?.node === undefined ? 'an updated node' : `updated node ${action.node}`;
+    return `${kind} ${action?.workload} ${failureVerbs[state]} on ${place}`;
   }
 
-  // The cause of a trial first explains the trial, and ends with the pod that it waits for.
-  const problem = code === 'CANARY_TRIAL' ? mainClause.replace(trialPlan, '') : mainClause;
-  return cutShort(problem.replace(comparisonWithOldNodes, ''));
+  const summary = about?.summary ?? cause;
+  const [mainClause = summary] = splitIntoClauses(shorten(summary));
+  return cutShort(mainClause);
 }
 
-function describeWorkloadFailure(
-  cause: string,
-  workload: string,
-  node: string | undefined,
-): string {
-  // The cause names the workload right after its kind, as in "Deployment lab/web".
-  const words = cause.split(' ');
-  const kind = words[words.indexOf(workload) - 1] ?? 'workload';
-  const place = node === undefined ? 'an updated node' : `updated node ${node}`;
-  return `${kind} ${workload} ${chooseFailureVerb(cause, workload)} on ${place}`;
-}
-
-function chooseFailureVerb(cause: string, workload: string): string {
-  if (isPastFailure(cause, workload)) return 'has failed';
-  return cause.includes(crashLoop) ? 'crashes' : 'fails';
-}
+const failureVerbs = {
+  crashing: 'crashes',
+  failing: 'fails',
+  failedEarlier: 'has failed',
+} as const;
 
 const longestCause = 200;
 

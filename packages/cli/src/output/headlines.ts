@@ -1,5 +1,5 @@
 // Writes the first lines of `status`: one sentence for each unfinished pool, with its state and the
-// cause. Some facts are read from the planner's sentences, as in failure.ts.
+// cause.
 import { listed } from '@gardener-inplace/api/internal';
 import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import {
@@ -10,7 +10,7 @@ import {
 } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import type { Block } from './block.js';
-import { cutShort, findFailure, isBeingResolved, shortCause, wordSeparator } from './failure.js';
+import { cutShort, findFailure, isBeingResolved, shortCause } from './failure.js';
 import { displayName, nodeNameOf, reasonCodeOf } from './node-report.js';
 import { createPoolTitleFormatter } from './pool-titles.js';
 import { isStuck } from './stuck-drains.js';
@@ -194,20 +194,11 @@ function describeAwaitedPod(
     if (!isUpdated) continue;
 
     const problem = podProblems.find((podProblem) =>
-      underWay.some(({ blocker }) => waitsForPod(blocker, podProblem)),
+      underWay.some(({ blocker }) => blocker.about?.podProblems?.includes(podProblem)),
     );
     if (problem !== undefined) return `on updated node ${node}, ${problem}`;
   }
   return undefined;
-}
-
-/**
- * Whether a drain's blocker names the pod that has a problem. The problem reads "pod lab/web-a is
- * crash-looping", and the blocker's cause lists that pod as "lab/web-a (not ready on a)".
- */
-function waitsForPod({ cause }: Blocker, podProblem: string): boolean {
-  const [, podName] = podProblem.split(' ');
-  return cause.includes(` ${podName} (`);
 }
 
 /** A blocker's code may be unknown here, so the table is read with any string. */
@@ -258,17 +249,13 @@ function describeWait(pool: ReportedPool): string {
   return needsNames ? `${cause} (${listNodeNames(affected)})` : cause;
 }
 
-/** Separates the names of the canaries in "the soak of a, b lasts until ...". */
-const canarySeparator = /[ ,]/;
-
 /**
  * Describes a soak, and the first pod problem on its canaries. The soak continues until a failure
  * is confirmed, so its own cause may not mention the problem.
  */
 function describeSoak({ report }: ReportedPool, soak: Blocker): string {
   const cause = shortCause(soak);
-  const words = cause.split(canarySeparator);
-  const canaries = report.nodes.filter(({ node }) => words.includes(node));
+  const canaries = report.nodes.filter(({ node }) => soak.about?.nodes?.includes(node));
 
   const [problem] = canaries.flatMap(({ podProblems = [] }) => podProblems);
   if (problem === undefined || cause.includes(problem)) return cause;
@@ -296,7 +283,7 @@ const lowerCaseWord = /^[a-z]+$/;
 
 /** Adds a capital letter and a period. The name of a node or a field keeps its case. */
 function asSentence(cause: string, pool: ReportedPool): string {
-  const [firstWord = ''] = cause.split(wordSeparator);
+  const [firstWord = ''] = cause.split(/[ ,:]/);
   const isOrdinaryWord = lowerCaseWord.test(firstWord) && findNode(pool, firstWord) === undefined;
   const sentence = isOrdinaryWord ? cause.charAt(0).toUpperCase() + cause.slice(1) : cause;
   return sentence.endsWith('.') ? sentence : `${sentence}.`;

@@ -1,6 +1,7 @@
 // Formats what `explain` says about pods that crash or cannot start. Most such pods do not stop the
 // rollout, so `status` leaves them out.
-import { blockerCodes, type NodeReport } from '@gardener-inplace/rollout';
+import type { NodeReport } from '@gardener-inplace/rollout';
+import { advisesNothing } from '@gardener-inplace/rollout/internal';
 import type { ReportedPool } from '../pools/pool.js';
 import { formatBlocker } from './advice.js';
 import type { ReasonWriter } from './causes.js';
@@ -22,8 +23,7 @@ export const withPodProblems = (pool: ReportedPool): ReportedPool => ({
 function withFirstPodProblem(node: NodeReport): NodeReport {
   const { blocker, podProblems = [] } = node;
   const [first, ...others] = podProblems;
-  const hasNothingToDo = blocker.help === blockerCodes.DONE.help;
-  if (first === undefined || !hasNothingToDo) return node;
+  if (first === undefined || !advisesNothing(blocker)) return node;
 
   const more = others.length === 0 ? '' : ` (and ${counted(others.length, 'more pod')})`;
   const cause = `${blocker.cause}, but ${first}${more}`;

@@ -3,6 +3,7 @@
 import { listed } from '@gardener-inplace/api/internal';
 import { holdsSlot } from '@gardener-inplace/node-state/internal';
 import type { Blocker, BlockerAction, NodeReport } from '@gardener-inplace/rollout';
+import { isSimplyDone } from '@gardener-inplace/rollout/internal';
 import type { ReportedPool } from '../pools/pool.js';
 import { formatHelp, sentenceKey } from './advice.js';
 import { remedyList, ShownCauses } from './causes.js';
@@ -61,12 +62,9 @@ export function poolReasonLines(pool: ReportedPool, maxCauses: number): readonly
   ];
 }
 
-/** The causes of an updated node that add nothing to its code `DONE`. */
-const plainCausesOfDone = ['up to date', 'updated'];
-
 /** Whether the node's cause says more than its code. An updated node may be held, for example. */
 function needsExplanation({ waitsFor, blocker }: NodeReport): boolean {
-  if (waitsFor === 'DONE') return !plainCausesOfDone.includes(blocker.cause);
+  if (waitsFor === 'DONE') return !isSimplyDone(blocker);
   return waitsFor !== 'IDLE';
 }
 

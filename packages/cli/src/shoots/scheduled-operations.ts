@@ -131,5 +131,5 @@ function describeEffect(operation: string, pools: readonly PoolImpact[], shoot: 
 
 function isEffectUnknown(operation: string, { fate, notes = [] }: PoolImpact): boolean {
   if (fate === 'undecided') return true;
-  return notes.some(({ code, detail }) => code === 'unknown' && detail.startsWith(`${operation} `));
+  return notes.some((note) => note.code === 'unknown' && note.operation === operation);
 }

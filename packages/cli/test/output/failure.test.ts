@@ -1,33 +1,54 @@
-import type { Blocker } from '@gardener-inplace/rollout';
+import type { Blocker, PoolStatus } from '@gardener-inplace/rollout';
 import { expect, it } from '@jest/globals';
-import { shortCause } from '../../src/output/failure.js';
+import { findFailure, shortCause } from '../../src/output/failure.js';
 
-const aboutWorkload = { type: 'accept', node: 'a', workload: 'lab/web' } as const;
+type Traits = Pick<Blocker, 'cause' | 'action' | 'about'>;
 
-it.each<Pick<Blocker, 'code' | 'cause' | 'action'> & { expected: string }>([
+const blocker = (traits: Traits): Blocker => ({
+  code: 'CANARY_UNHEALTHY',
+  detail: traits.cause,
+  help: '',
+  ...traits,
+});
+
+const aboutWorkload = (state: 'crashing' | 'failing' | 'failedEarlier'): Traits => ({
+  cause: 'in any words',
+  action: { type: 'accept', node: 'a', workload: 'lab/web' },
+  about: { workload: { kind: 'Deployment', state, isBeingRetried: false } },
+});
+
+it.each<Traits & { expected: string }>([
+  { ...aboutWorkload('crashing'), expected: 'Deployment lab/web crashes on updated node a' },
+  { ...aboutWorkload('failing'), expected: 'Deployment lab/web fails on updated node a' },
   {
-    code: 'CANARY_UNHEALTHY',
-    cause: 'on canary a, pod lab/web-a is crash-looping, while Deployment lab/web is healthy',
-    action: aboutWorkload,
-    expected: 'Deployment lab/web crashes on updated node a',
-  },
-  {
-    code: 'CANARY_UNHEALTHY',
-    cause: 'Deployment lab/web failed at 2026-11-30T12:00:00Z (pod lab/web-a is crash-looping)',
-    action: aboutWorkload,
+    ...aboutWorkload('failedEarlier'),
     expected: 'Deployment lab/web has failed on updated node a',
   },
   {
-    code: 'CANARY_UNHEALTHY',
-    cause: 'on canary a, pod lab/web-a is crash-looping, while Deployment lab/web is healthy',
-    expected: 'on canary a, pod lab/web-a is crash-looping',
-  },
-  {
-    code: 'CANARY_TRIAL',
     cause: 'b is drained before the other nodes: on a, pod lab/web-b is not ready',
+    about: { summary: 'on a, pod lab/web-b is not ready' },
     expected: 'on a, pod lab/web-b is not ready',
   },
-  { code: 'FAILED', cause: 'exit status 1; dpkg failed', expected: 'exit status 1' },
-])('shortens a cause to "$expected"', ({ expected, ...blocker }) => {
-  expect(shortCause({ ...blocker, detail: blocker.cause, help: '' })).toBe(expected);
+  { cause: 'exit status 1; dpkg failed', expected: 'exit status 1' },
+  { cause: 'disk full, while unpacking', expected: 'disk full, while unpacking' },
+])('shortens a cause to "$expected"', ({ expected, ...traits }) => {
+  expect(shortCause(blocker(traits))).toBe(expected);
+});
+
+it.each<Traits & { rule: string; expected: string }>([
+  {
+    rule: 'the blocker that is about it',
+    cause: 'in any words',
+    about: { nodes: ['a'] },
+    expected: 'in any words',
+  },
+  {
+    rule: 'no blocker that only has its name as a word',
+    cause: 'b waits for a free slot',
+    about: { nodes: ['b'] },
+    expected: 'a has been unhealthy since its update',
+  },
+])('explains an unhealthy node with $rule', ({ rule: _, expected, ...traits }) => {
+  const status = { blocker: blocker(traits), nodes: [{ name: 'a', isIll: true }] };
+  expect(findFailure(status as unknown as PoolStatus, () => undefined)?.cause).toBe(expected);
 });

@@ -35,7 +35,7 @@ export interface GateFacts {
 export type Gate<Facts extends GateFacts = GateFacts> = (
   node: Node,
   facts: Facts,
-) => Omit<Cause<string>, 'action'> | undefined;
+) => Omit<Cause<string>, 'action' | 'about'> | undefined;
 
 /**
  * Asks the caller's gates about a node, and returns the first blocker.

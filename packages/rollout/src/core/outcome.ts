@@ -84,6 +84,8 @@ export interface UnreleasedSlot {
   readonly isFailed: boolean;
   /** The node is back from its update and not degraded, but has not passed its checks. */
   readonly isCheck?: boolean;
+  /** No check or hook has failed so far. */
+  readonly awaitsFirstResult?: boolean;
   /** The node has only just come back from its update, so nothing is wrong yet. */
   readonly isStarting?: boolean;
   /** No Node with this name exists. */

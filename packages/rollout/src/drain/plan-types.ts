@@ -35,8 +35,16 @@ export interface DrainInput {
 
 /** How the drain treats a pod that a disruption budget covers or that must not be deleted. */
 interface HeldPod {
-  /** The pod is protected: neither the timeout nor the limit on eviction attempts deletes it. */
+  /** Neither the timeout nor the limit on eviction attempts deletes the pod. */
   readonly isGuarded: boolean;
+}
+
+/** The input of the planner's own drains. It names pods as `namespace/name`. */
+export interface DrainFacts extends Omit<DrainInput, 'held'> {
+  /** Neither the timeout nor the limit on eviction attempts deletes these pods. */
+  readonly protectedPods: ReadonlySet<string>;
+  /** The other pods that a disruption budget covers. */
+  readonly budgetedPods: ReadonlySet<string>;
 }
 
 /** The response to the last eviction of a pod. Keep it in memory; losing it is harmless. */
@@ -101,6 +109,8 @@ export interface WaitingPod {
   readonly why: string;
   /** The response to its last eviction. Undefined unless the pod waits to retry that eviction. */
   readonly answer: EvictionAnswer['outcome'] | undefined;
+  /** Set for a critical pod that waits until the other pods and their volumes are gone. */
+  readonly goesLast?: true;
 }
 
 /** The exceptions that the planner makes for a drain that has stalled or was interrupted. */

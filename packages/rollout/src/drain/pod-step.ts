@@ -1,8 +1,5 @@
 // Decides whether one pod of a draining node is evicted, deleted or waited for, and says why it
 // waits. `plan.ts` does this for each pod that has to leave.
-//
-// A "protected" pod is one that neither the drain's timeout nor its limit on eviction attempts may
-// delete. The caller says which pods those are. Nothing here infers it from a disruption budget.
 import type { Pod } from '@gardener-inplace/api';
 import { isTerminating, own, podName } from '../objects/helpers.js';
 import { isCritical } from './critical-pods.js';
@@ -14,11 +11,11 @@ import {
   isGracefulDeletionOverdue,
   isGracePeriodOver,
 } from './grace.js';
-import type { DrainInput, DrainPlan, EvictionAnswer, WaitingPod } from './plan-types.js';
+import type { DrainFacts, DrainPlan, EvictionAnswer, WaitingPod } from './plan-types.js';
 import { isMoving } from './pods.js';
 
 /** The input of a plan, with the facts that are the same for all pods. */
-export interface ObservedDrain extends Omit<DrainInput, 'pods' | 'time'> {
+export interface ObservedDrain extends Omit<DrainFacts, 'pods' | 'time'> {
   /** The pods that have to leave, highest priority first. */
   readonly remaining: readonly Pod[];
   /** The start and the length of the timeout. Undefined if the caller has not given them. */
@@ -42,7 +39,7 @@ export function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
   if (isLeftToItsController(pod, drain)) return decideForMovingPod(pod, drain);
 
   // This comes before the timeout, so that critical pods leave last even when pods are deleted.
-  if (waitsAsCriticalPod(pod, drain)) return wait(pod, criticalPodMessage);
+  if (waitsAsCriticalPod(pod, drain)) return { ...wait(pod, criticalPodMessage), goesLast: true };
 
   const timeout = timeoutFor(pod, drain);
   if (timeout !== undefined && isDeletionDue(pod, drain, timeout)) {
@@ -113,7 +110,7 @@ function needsEvictionBeforeDeletion(pod: Pod, drain: ObservedDrain, timeout: Dr
 
   // Without a disruption budget, a deletion with the grace period has the same effect as an
   // eviction. So the eviction is skipped, unless the time for such a deletion has passed.
-  return isProtectedOrHasBudget(pod, drain) || isGracefulDeletionOverdue(pod, drain.now, timeout);
+  return hasBudget(pod, drain) || isGracefulDeletionOverdue(pod, drain.now, timeout);
 }
 
 /** Whether a pod that is deleted because of the timeout still gets its grace period. */
@@ -163,17 +160,11 @@ function countEvictionIntervals({ now, timeout }: ObservedDrain): number {
   return Math.floor((Date.parse(now) - Date.parse(timeout.since)) / evictionIntervalMilliseconds);
 }
 
-/**
- * Whether the caller has listed the pod as protected, or as covered by a disruption budget. The
- * input calls that list `held`, which has nothing to do with a user's hold on a node.
- */
-const isProtectedOrHasBudget = (pod: Pod, { held }: ObservedDrain): boolean =>
-  held?.has(podName(pod)) === true;
+const isProtected = (pod: Pod, { protectedPods }: ObservedDrain): boolean =>
+  protectedPods.has(podName(pod));
 
-/** Whether the caller has protected the pod, with the input's `isGuarded`. */
-function isProtected(pod: Pod, { held }: ObservedDrain): boolean {
-  return held?.get(podName(pod))?.isGuarded === true;
-}
+const hasBudget = (pod: Pod, { budgetedPods }: ObservedDrain): boolean =>
+  budgetedPods.has(podName(pod));
 
 /** The timeout at which the pod is deleted. A protected pod has none. */
 const timeoutFor = (pod: Pod, drain: ObservedDrain): DrainTime | undefined =>
@@ -196,14 +187,9 @@ function wait(pod: Pod, why: string): WaitingPod {
   return { pod: podName(pod), why, answer: undefined };
 }
 
-/**
- * Whether the plan postpones the pod's eviction because critical pods leave last.
- *
- * `WaitingPod` is a public type with no code for this reason, so the message identifies it. Only
- * `decidePodStep` writes that message, from the same constant, so its wording can change safely.
- */
+/** Whether the plan postpones the pod's eviction because critical pods leave last. */
 export function isLeftForLast({ waiting }: DrainPlan, pod: Pod): boolean {
-  return waiting.some((each) => each.why === criticalPodMessage && each.pod === podName(pod));
+  return waiting.some((each) => each.goesLast && each.pod === podName(pod));
 }
 
 /** Says how a pod is already leaving its node. Undefined if it is not terminating or moving. */

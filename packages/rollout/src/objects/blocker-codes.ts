@@ -28,7 +28,10 @@ export interface BlockerCodeEntry {
   readonly traits?: readonly Trait[];
 }
 
-const wait = (meaning: string, help = 'no action needed'): BlockerCodeEntry => ({
+export const waitHelp = 'no action needed';
+export const noHelp = 'nothing to do';
+
+const wait = (meaning: string, help: string = waitHelp): BlockerCodeEntry => ({
   needs: 'wait',
   meaning,
   help,
@@ -41,7 +44,7 @@ const needsUser = (meaning: string, help: string): BlockerCodeEntry => ({
 const nothingPending = (meaning: string): BlockerCodeEntry => ({
   needs: 'none',
   meaning,
-  help: 'nothing to do',
+  help: noHelp,
 });
 
 /** Adds traits to an entry. */

@@ -1,5 +1,11 @@
 // Defines the blocker, which says why a pool or a node waits, and the functions that build one.
-import { type BlockerCodeEntry, blockerCodes, type Trait } from './blocker-codes.js';
+import {
+  type BlockerCodeEntry,
+  blockerCodes,
+  noHelp,
+  type Trait,
+  waitHelp,
+} from './blocker-codes.js';
 import { own } from './helpers.js';
 
 export type BlockerCode = keyof typeof blockerCodes;
@@ -27,6 +33,29 @@ export interface Blocker<Code extends string = BlockerCode | (string & {})> {
   readonly action?: BlockerAction;
   /** `cause`, followed by `help` if that says more than the code's default. */
   readonly detail: string;
+  /** Some of what `cause` and `help` say, for a tool that words it differently. */
+  readonly about?: BlockerFacts;
+}
+
+/** What a blocker says in words, as data. Later releases may add fields. */
+interface BlockerFacts {
+  /** The cause without the explanation of how it is known. Absent if it has none. */
+  readonly summary?: string;
+  /** The nodes that the cause names, if it is about their health, their soak or their hooks. */
+  readonly nodes?: readonly string[];
+  /** Set if the workload in `action` blocks the version. */
+  readonly workload?: {
+    /** Such as `Deployment`. */
+    readonly kind: string;
+    /** What its pods on updated nodes do now. `failedEarlier`: none of them is failing. */
+    readonly state: 'crashing' | 'failing' | 'failedEarlier';
+    /** It has a new version or has begun to run again, so the help is to wait. */
+    readonly isBeingRetried: boolean;
+  };
+  /** Why the pods that a disruption budget lacks do not run, as in a node's `podProblems`. */
+  readonly podProblems?: readonly string[];
+  /** A node is back, and only waits for the first result of a check or hook. */
+  readonly awaitsFirstResult?: boolean;
 }
 
 /** Something that a user can do about a blocker. Later releases may add types. */
@@ -68,6 +97,7 @@ export interface Cause<Code extends string = BlockerCode> {
   readonly help?: string | undefined;
   readonly until?: string | undefined;
   readonly action?: BlockerAction | undefined;
+  readonly about?: BlockerFacts | undefined;
 }
 
 /** Completes a blocker with the default help of its code. */
@@ -78,6 +108,7 @@ export function createBlocker<Code extends string>({
   help,
   until,
   action,
+  about,
 }: Cause<Code>): Blocker<Code> {
   return {
     code,
@@ -87,6 +118,7 @@ export function createBlocker<Code extends string>({
     ...(until !== undefined && { until }),
     ...(action !== undefined && { action }),
     detail: help === undefined ? cause : `${cause}; ${help}`,
+    ...(about !== undefined && { about }),
   };
 }
 
@@ -114,16 +146,18 @@ export function derivedBlocker<Code extends BlockerCode>(
   cause: string,
   original: Blocker,
 ): Blocker<Code> {
-  // `createBlocker` appends the help to `detail` only if it is given one.
-  const hasDefaultHelp = original.detail === original.cause;
   return createBlocker({
     code,
     shownAs: original.shownAs,
     cause,
-    help: hasDefaultHelp ? undefined : original.help,
+    help: hasOwnHelp(original) ? original.help : undefined,
     action: original.action,
+    about: original.about,
   });
 }
+
+/** Whether the help says more than the default of the blocker's code. */
+export const hasOwnHelp = ({ cause, detail }: Blocker): boolean => detail !== cause;
 
 /** Appends facts to the cause of a blocker. */
 export function withFacts<Code extends string>(
@@ -134,13 +168,23 @@ export function withFacts<Code extends string>(
 
   const cause = [blocker.cause, ...facts].join('; ');
   const detailAfterCause = blocker.detail.slice(blocker.cause.length);
-  return { ...blocker, cause, detail: cause + detailAfterCause };
+  const extended = { ...blocker, cause, detail: cause + detailAfterCause };
+  if (!blocker.about?.awaitsFirstResult) return extended;
+
+  // Something else is wrong with the node too.
+  return { ...extended, about: { ...blocker.about, awaitsFirstResult: false } };
 }
 
 /** Joins the cause and the help of a blocker, even if the help is the default. */
 export function formatCauseAndHelp({ cause, help }: Blocker): string {
   return `${cause}; ${help}`;
 }
+
+/** Whether the wait ends by itself, and the blocker has no other advice. */
+export const advisesWaiting = ({ help }: Pick<Blocker, 'help'>): boolean => help === waitHelp;
+
+/** Whether nothing is pending, and the blocker has no advice. */
+export const advisesNothing = ({ help }: Pick<Blocker, 'help'>): boolean => help === noHelp;
 
 /** Returns whether a blocker lasts until a user acts. */
 export function needsManualAction({ code }: Blocker): boolean {

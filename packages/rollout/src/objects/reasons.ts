@@ -1,11 +1,10 @@
 // Defines the blockers that have the same wording in every kind of pool.
+import { noHelp } from './blocker-codes.js';
 import { advice, blocked, type Blocker } from './blocker.js';
 import { own } from './helpers.js';
 
-const nothingToDo = { help: 'nothing to do' };
-
 export const reasons = {
-  deleted: blocked('DELETION', 'its machine is being deleted', nothingToDo),
+  deleted: blocked('DELETION', 'its machine is being deleted', { help: noHelp }),
   gardenlet: blocked('GARDENLET', 'gardenlet updates this node itself'),
   paused: blocked('PAUSED', 'the pool is paused', advice({ type: 'resume' })),
   manual: blocked('MANUAL', 'waiting to be selected', advice({ type: 'select' })),
@@ -20,7 +19,13 @@ export const reasons = {
   notReady: blocked('NODE_NOT_READY', 'updated but not Ready, so it counts as unavailable'),
   starting: blocked('NODE_NOT_READY', 'updated, and not Ready yet', { shownAs: 'STARTING' }),
   move: blocked('MOVE', 'updated, and about to return to service'),
+  upToDate: blocked('DONE', 'up to date'),
+  updated: blocked('DONE', 'updated'),
 };
+
+/** Whether the cause of an updated node says no more than its code `DONE`. */
+export const isSimplyDone = ({ cause }: Blocker): boolean =>
+  cause === reasons.upToDate.cause || cause === reasons.updated.cause;
 
 /** Why writes to a node keep failing, by the name of the node. */
 type WriteFailures = Readonly<Record<string, string>>;

@@ -126,10 +126,19 @@ export function planDrain(
   refuseMisspeltOptions('planDrain', options, ['force', 'volumes', 'time', 'isForgetful', 'held']);
   const { pods, ...rest } = options;
   const now = requireTimestamp(options.now, 'planDrain: now');
+  const { held, ...input } = toPlain<Omit<DrainInput, 'pods'>>(rest);
+  const namesWhere = (isProtected: boolean): ReadonlySet<string> => {
+    const entries = [...(held ?? [])].filter(
+      ([, pod]) => (pod?.isGuarded === true) === isProtected,
+    );
+    return new Set(entries.map(([name]) => name));
+  };
   return plan.planDrain({
-    ...toPlain<Omit<DrainInput, 'pods'>>(rest),
+    ...input,
     pods: requirePods(pods),
     now,
+    protectedPods: namesWhere(true),
+    budgetedPods: namesWhere(false),
   });
 }
 

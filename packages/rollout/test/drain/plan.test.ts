@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import type { DrainInput, EvictionAnswer } from '../../src/drain/plan-types.js';
+import type { DrainFacts, EvictionAnswer } from '../../src/drain/plan-types.js';
 import { planDrain } from '../../src/drain/plan.js';
 import { isLeftForLast } from '../../src/drain/pod-step.js';
 
@@ -27,17 +27,18 @@ const refusal = (answer: Partial<EvictionAnswer> = {}): EvictionAnswer => ({
   ...answer,
 });
 const refused = (answer?: Partial<EvictionAnswer>) => ({ evictions: { web: refusal(answer) } });
-const held = (name: string, traits: { isGuarded?: boolean } = {}) => ({
-  held: new Map([[`shop/${name}`, { isGuarded: false, ...traits }]]),
-});
+const held = (name: string, { isGuarded = false } = {}) => {
+  const pods = new Set([`shop/${name}`]);
+  return isGuarded ? { protectedPods: pods } : { budgetedPods: pods };
+};
 const withBudget = held('web');
 const protection = held('web', { isGuarded: true });
 const timedOut = { force: 'deadline' } as const;
 const noTime = { time: undefined };
 const zeroTimeout = { ...timedOut, time: { since: at(0), timeoutMilliseconds: 0 } };
 
-interface Facts extends Partial<Omit<DrainInput, 'time'>> {
-  readonly time?: DrainInput['time'] | undefined;
+interface Facts extends Partial<Omit<DrainFacts, 'time'>> {
+  readonly time?: DrainFacts['time'] | undefined;
   readonly second?: number;
   /** The traits of the pod `web`. */
   readonly web?: Pod;
@@ -67,6 +68,8 @@ function plan({
       limits: { attemptMilliseconds: 600_000, evictions: 3 },
       now: at(second),
       maximumParallel: 10,
+      protectedPods: new Set(),
+      budgetedPods: new Set(),
       ...(time && { time }),
       ...input,
     },

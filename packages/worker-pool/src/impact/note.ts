@@ -12,6 +12,8 @@ export interface ImpactNote {
   readonly path: string;
   /** The effect, in words. For an annotation, it begins with the operation. */
   readonly detail: string;
+  /** For an operation whose effect is `unknown`: that operation. */
+  readonly operation?: string;
 }
 
 /** @internal */

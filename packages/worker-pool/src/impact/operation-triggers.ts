@@ -91,7 +91,7 @@ function createOperationEffect(operation: string, key: string, timing: ImpactTim
       return note('other', path, `${title}: allows changes during an update`);
     }
     if (!knownOperations.some((pattern) => pattern.test(verb))) {
-      return note('unknown', path, `${title}: ${notKnown}`);
+      return { ...note('unknown', path, `${title}: ${notKnown}`), operation };
     }
     return note('other', path, `${title}: starts ${isTrigger ? 'an' : 'no'} update`);
   }

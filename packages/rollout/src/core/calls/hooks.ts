@@ -206,27 +206,37 @@ function isUnavailableForHook(
 /** Returns the blocker for the first due hook of an entry. */
 export function hookBlocker({ node, event, due, failure }: HookedNode): Blocker<'HOOK_DUE'> {
   const hook = `hook ${due[0]} ${momentOf(event)} ${node}`;
-  if (failure === undefined) return blocked('HOOK_DUE', `waiting for ${hook}`);
+  const about = { nodes: [node] };
+  if (failure === undefined) return blocked('HOOK_DUE', `waiting for ${hook}`, { about });
 
   const help = 'it is repeated until it succeeds or is taken out of the policy';
-  return blocked('HOOK_DUE', `${hook} failed: ${failure}`, { help });
+  return blocked('HOOK_DUE', `${hook} failed: ${failure}`, { help, about });
+}
+
+export interface AwaitedHook {
+  readonly name: string;
+  /** Why its last call has failed, if it has. */
+  readonly failure?: string | undefined;
 }
 
 /**
- * Describes the hook that has to run before the checks after a node, if any. That hook may undo
+ * Finds the hook that has to run before the checks after a node, if any. That hook may undo
  * something that would make the checks fail.
  */
-export function awaitedHook({ policy, progress }: StartContext, node: string): string | undefined {
+export function awaitedHook(
+  { policy, progress }: StartContext,
+  node: string,
+): AwaitedHook | undefined {
   const entry = progress?.hooks?.find((stored) => stored.node === node);
   if (entry === undefined) return undefined;
 
   // If the hooks have yet to learn that the update has ended, all of them are still to run.
   const configured = listHookNames(policy, 'after');
-  if (!isFinal(entry.event)) return configured.length > 0 ? `hook ${configured[0]}` : undefined;
+  const [first] = configured;
+  if (!isFinal(entry.event)) return first === undefined ? undefined : { name: first };
 
   const name = entry.due.find((dueName) => configured.includes(dueName));
-  if (name === undefined) return undefined;
-  return entry.failure === undefined ? `hook ${name}` : `hook ${name} (${entry.failure})`;
+  return name === undefined ? undefined : { name, failure: entry.failure };
 }
 
 /** Whether the node's start has been announced to the hooks. It then stays first in line. */

@@ -8,6 +8,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { isUnlimited } from '../../drain/pod-holds.js';
 import { closedBy } from '../../node/closed.js';
+import { waitHelp } from '../../objects/blocker-codes.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
 import { formatTime, minute, timestamp } from '../../objects/time.js';
@@ -242,7 +243,7 @@ const describeFirstJob = (context: StartContext, node: Node): string =>
 
 function turnBlocker(names: readonly string[]): Blocker {
   const cause = `it is the turn of ${listed(names, 3)}, where jobs may finish first`;
-  return blocked('HELD_BY_POD', cause, { help: 'no action needed' });
+  return blocked('HELD_BY_POD', cause, { help: waitHelp });
 }
 
 /** Lists the nodes that should have the taint now. */

@@ -7,7 +7,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { formatTime, minute, timestamp } from '../../objects/time.js';
 import { showsFailure } from '../observe/pod-problems.js';
-import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
+import { summarizeFinding, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import type { Observation } from '../observation.js';
 import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import { runningTrial } from '../proof/state.js';
@@ -72,7 +72,9 @@ export function failingPods({ findings }: Observation): Blocker | undefined {
 export function failedUnderLoad(observation: Observation): Blocker | undefined {
   const finding = findTrialProblems(observation.progress, observation).find(isConfirmed);
   if (finding !== undefined) {
-    return blocked('NODE_WORSE', `on updated node ${finding.node.name}, ${finding.cause}`);
+    return blocked('NODE_WORSE', `on updated node ${finding.node.name}, ${finding.cause}`, {
+      about: summarizeFinding(finding),
+    });
   }
 
   // A failed trial lasts until its drain is canceled, even if the updated nodes have been set aside

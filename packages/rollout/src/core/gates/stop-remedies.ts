@@ -15,9 +15,15 @@ import { cannotNoticeFix, otherHostAllowedAt, takesFix } from './fixes.js';
 import { windowClosed } from './policy.js';
 import { seeExplain, wayBackAdvice } from './way-back.js';
 
+interface Remedies {
+  /** Each can be read by itself, because the plugin shows them as a list. */
+  readonly phrases: readonly string[];
+  /** The first advice is to wait for the workload to run. */
+  readonly beginsWithWait: boolean;
+}
+
 /**
- * Lists the phrases of a stop's help. Each can be read by itself, because the plugin shows them as
- * a list. The last one leads up to the advice to accept the failure.
+ * Words the help of a stop. The last phrase leads up to the advice to accept the failure.
  *
  * @param failures the findings about those pods of the workload that are failing now
  */
@@ -25,16 +31,21 @@ export function listRemedies(
   observation: Observation,
   workload: FailedWorkload,
   failures: readonly Finding[],
-): readonly string[] {
-  if (cannotNoticeFix(observation, workload)) return remediesWithoutUpdatedNode(workload);
+): Remedies {
+  if (cannotNoticeFix(observation, workload)) {
+    return { phrases: remediesWithoutUpdatedNode(workload), beginsWithWait: false };
+  }
 
-  return [
-    whyFixWaits(observation),
-    ...listNextSteps(observation, workload, failures),
+  const delay = whyFixWaits(observation);
+  const nextSteps = listNextSteps(observation, workload, failures);
+  const phrases = [
+    delay,
+    ...nextSteps.phrases,
     announceLapse(workload),
     announceOtherHost(observation),
     'to accept the version anyway,',
   ].filter((phrase) => phrase !== undefined);
+  return { phrases, beginsWithWait: delay === undefined && nextSteps.beginsWithWait };
 }
 
 function remediesWithoutUpdatedNode({ name }: FailedWorkload): readonly string[] {
@@ -75,30 +86,34 @@ function listNextSteps(
   observation: Observation,
   workload: FailedWorkload,
   failures: readonly Finding[],
-): readonly string[] {
+): Remedies {
   const cordonedFixes = observation.context.nodes.filter((member) =>
     isFixBlockedByCordon(observation, member),
   );
   if (cordonedFixes.length > 0) {
-    return [`a fix waits until you uncordon ${formatAllNames(cordonedFixes)} (${seeExplain})`];
+    const uncordon = `a fix waits until you uncordon ${formatAllNames(cordonedFixes)} (${seeExplain})`;
+    return { phrases: [uncordon], beginsWithWait: false };
   }
 
   const wait = `the other nodes wait until ${workload.name} has run on an updated node`;
   const runsOnUpdatedNode = workload.wellSince !== undefined;
   if (runsOnUpdatedNode) {
-    return [
-      `${wait} for a minute, and ten minutes since its last crash, so no action is needed if it keeps running`,
-    ];
+    const keepRunning = `${wait} for a minute, and ten minutes since its last crash, so no action is needed if it keeps running`;
+    return { phrases: [keepRunning], beginsWithWait: true };
   }
 
   const isFixUnderWay = workload.unattendedSince === undefined;
   const isStarting = failures.length === 0 && hasFindings(observation, workload);
-  if (isFixUnderWay || isStarting) return [wait];
+  if (isFixUnderWay || isStarting) return { phrases: [wait], beginsWithWait: true };
 
-  const firstStep = workload.hasNewTarget === true ? wait : adviseRepair(observation, workload);
-  if (failures.length > 0) return [firstStep, ...wayBackAdvice(observation, workload)];
-  if (!isWorthTryingAgain(observation, workload)) return [firstStep];
-  return [firstStep, adviseTryingAgain(observation, workload)];
+  const beginsWithWait = workload.hasNewTarget === true;
+  const phrases = [beginsWithWait ? wait : adviseRepair(observation, workload)];
+  if (failures.length > 0) {
+    phrases.push(...wayBackAdvice(observation, workload));
+  } else if (isWorthTryingAgain(observation, workload)) {
+    phrases.push(adviseTryingAgain(observation, workload));
+  }
+  return { phrases, beginsWithWait };
 }
 
 /** Whether the node would take a fix if it were not cordoned. */

@@ -7,7 +7,9 @@ import type { Observation } from '../observation.js';
 import { lapsesAt } from '../observe/lapse.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
 import { showsFailure } from '../observe/pod-problems.js';
+import { isCrashLooping } from '../observe/pods.js';
 import { shortestRun } from '../observe/stop-ends.js';
+import type { Finding } from '../observe/workload-health.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
 import type { GateWarning } from '../outcome.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
@@ -42,14 +44,25 @@ export function describeStop(observation: Observation, workload: FailedWorkload)
   const role = isCanary ? 'canary' : 'updated node';
   const place = node === undefined ? 'an updated node' : `${role} ${node}`;
 
+  const remedies = listRemedies(observation, workload, failures);
   const acceptAdvice = advice({
     type: 'accept',
     ...(node !== undefined && { node }),
     workload: workload.name,
-    intro: listRemedies(observation, workload, failures).join('; '),
+    intro: remedies.phrases.join('; '),
   });
   const code = isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING';
-  return blocked(code, `on ${place}, ${cause}`, acceptAdvice);
+  const facts = {
+    kind: workload.kind,
+    state: classifyFailure(failure),
+    isBeingRetried: remedies.beginsWithWait,
+  };
+  return blocked(code, `on ${place}, ${cause}`, { ...acceptAdvice, about: { workload: facts } });
+}
+
+function classifyFailure(failure: Finding | undefined): 'crashing' | 'failing' | 'failedEarlier' {
+  if (failure?.pod === undefined) return 'failedEarlier';
+  return isCrashLooping(failure.pod) ? 'crashing' : 'failing';
 }
 
 function describePastFailure(workload: FailedWorkload): string {

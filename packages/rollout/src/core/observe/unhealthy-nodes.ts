@@ -198,9 +198,18 @@ export function unhealthyNodeBlocker(finding: Finding, isCanary = false): Blocke
   const codeOnUpdatedNode = finding.pod === undefined ? 'NODE_WORSE' : 'PODS_NOT_STARTING';
   const code = isCanary ? 'CANARY_UNHEALTHY' : codeOnUpdatedNode;
 
+  const about = summarizeFinding(finding, isCanary);
   return finding.stage === 'failed'
-    ? blocked(code, describeFailure(finding, isCanary), adviseRepair(finding))
-    : blocked(code, describeProblemOnNode(finding, isCanary), adviseWaiting(finding));
+    ? blocked(code, describeFailure(finding, isCanary), { ...adviseRepair(finding), about })
+    : blocked(code, describeProblemOnNode(finding, isCanary), { ...adviseWaiting(finding), about });
+}
+
+/** The summary of a pod's problem leaves out its comparison with other pods. */
+export function summarizeFinding(finding: Finding, isCanary = false): Cause['about'] {
+  const { node, description } = finding;
+  const nodes = [node.name];
+  if (description === undefined) return { nodes };
+  return { nodes, summary: describeProblemOnNode({ ...finding, cause: description }, isCanary) };
 }
 
 function describeFailure(finding: Finding, isCanary: boolean): string {

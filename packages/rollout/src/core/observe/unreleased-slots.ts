@@ -7,7 +7,7 @@ import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { formatTime, minute, parseTime, timestamp } from '../../objects/time.js';
 import { actionsAt } from '../../policy/actions.js';
 import { buildProbes, failureText, firstUnpassed, type Probe } from '../calls/checks.js';
-import { awaitedHook } from '../calls/hooks.js';
+import { type AwaitedHook, awaitedHook } from '../calls/hooks.js';
 import type { RolloutNode } from '../node.js';
 import type { UnreleasedSlot } from '../outcome.js';
 import type { Track } from '../record/track.js';
@@ -88,8 +88,9 @@ export function keepSlotForChecks(
   current: Track,
 ): TrackOutcome | undefined {
   const probes = probesAfter(context, stored);
-  const cause = whyChecksHaveNotPassed(context, stored, probes);
-  if (cause === undefined) return undefined;
+  const wait = whyChecksHaveNotPassed(context, stored, probes);
+  if (wait === undefined) return undefined;
+  const { cause, awaitsFirstResult } = wait;
 
   // The node fails only by a check's result, and not because no program was running to make the
   // check. Without a fresh failure, the deadline stays at least a minute ahead.
@@ -112,7 +113,7 @@ export function keepSlotForChecks(
   );
   return {
     track: { ...track, hasFailedCheck: unreleasedSlot.isFailed },
-    unreleasedSlot: { ...unreleasedSlot, isCheck: true },
+    unreleasedSlot: { ...unreleasedSlot, isCheck: true, awaitsFirstResult },
   };
 }
 
@@ -122,26 +123,34 @@ export function probesAfter(context: StartContext, track: Track): readonly Probe
   return buildProbes(context, 'after', track.name, track.startedAt);
 }
 
-/** Returns a phrase that follows the node's name. */
 function whyChecksHaveNotPassed(
   context: StartContext,
   track: Track,
   probes: readonly Probe[],
-): string | undefined {
+): Required<Pick<UnreleasedSlot, 'cause' | 'awaitsFirstResult'>> | undefined {
   if (actionsAt(context.policy.checks, 'after').length === 0) return undefined;
 
   const hook = findHookBeforeChecks(context, track);
-  if (hook !== undefined) return `is back, and its checks wait for ${hook}`;
+  if (hook !== undefined) {
+    const { name, failure } = hook;
+    const cause = `is back, and its checks wait for hook ${name}`;
+    if (failure === undefined) return { cause, awaitsFirstResult: true };
+    return { cause: `${cause} (${failure})`, awaitsFirstResult: false };
+  }
 
   const probe = firstUnpassed(probes);
-  return probe === undefined ? undefined : `has not passed ${failureText(probe)}`;
+  if (probe === undefined) return undefined;
+  return {
+    cause: `has not passed ${failureText(probe)}`,
+    awaitsFirstResult: probe.detail === undefined,
+  };
 }
 
 /**
- * Describes the hook that the node's checks wait for, if any. Checks that have begun go on while
+ * Finds the hook that the node's checks wait for, if any. Checks that have begun go on while
  * the hooks learn that the node has failed those checks, or has recovered.
  */
-function findHookBeforeChecks(context: StartContext, track: Track): string | undefined {
+function findHookBeforeChecks(context: StartContext, track: Track): AwaitedHook | undefined {
   const hasFailedCheck = track.state === 'worse' && track.hasFailedCheck === true;
   const haveChecksBegun = hasBeenBack(track) || hasFailedCheck;
   return haveChecksBegun ? undefined : awaitedHook(context, track.name);
@@ -154,16 +163,19 @@ export function unreleasedSlotBlocker(
 ): Blocker<UnreleasedSlot['code']> {
   const { code, until } = slot;
   const cause = `${name} ${slot.cause}`;
+  const about = { nodes: [name], ...(slot.awaitsFirstResult && { awaitsFirstResult: true }) };
 
   // Only a node that has failed has no deadline. A node that is starting has not failed.
-  if (until === undefined) return blocked(code, cause, adviseOnFailedNode(name, slot));
+  if (until === undefined) {
+    return blocked(code, cause, { ...adviseOnFailedNode(name, slot), about });
+  }
 
   if (slot.isStarting === true) {
     const help = `it has until ${formatTime(until)} for that`;
-    return blocked(code, cause, { shownAs: 'STARTING', help, until });
+    return blocked(code, cause, { shownAs: 'STARTING', help, until, about });
   }
   const help = `it counts as unavailable, and as failed from ${formatTime(until)}`;
-  return blocked(code, cause, { help, until });
+  return blocked(code, cause, { help, until, about });
 }
 
 function adviseOnFailedNode(name: string, { code, isAbsent, isCheck }: UnreleasedSlot) {

@@ -49,7 +49,8 @@ export function canariesUnproven(facts: ProofFacts): Blocker | undefined {
 
   if (soakingSince === undefined) {
     const names = listed(canaries, maximumNames);
-    return blocked('CANARY_UPDATING', `waiting for the canary update of ${names}`);
+    const about = { nodes: canaries.slice(0, maximumNames) };
+    return blocked('CANARY_UPDATING', `waiting for the canary update of ${names}`, { about });
   }
   return soakBlocker(facts, soakingSince);
 }
@@ -82,7 +83,8 @@ function soakBlocker(facts: ProofFacts, soakingSince: string): Blocker {
   const help = mayBeDueToPod
     ? 'if the failure of a pod is unrelated to the version, name its workload under mayChange'
     : undefined;
-  return blocked('SOAKING', cause, { help, until });
+  const about = { nodes: progress.canaries.slice(0, maximumNames) };
+  return blocked('SOAKING', cause, { help, until, about });
 }
 
 /** A remark to append to the cause. Empty unless the soak was restarted, or follows a fault. */
@@ -105,14 +107,11 @@ export function tooManyFailedTrials({ progress }: ProofFacts): Blocker | undefin
   const [canary] = canaries;
   if (failedTrials < maximumTrials || canary === undefined) return undefined;
 
+  const intro = 'give the pool a fixed version; to try another canary,';
   return blocked(
     'CANARY_UNHEALTHY',
     `canary ${canary} has failed each of ${failedTrials} times that pods were moved to it`,
-    advice({
-      type: 'accept',
-      node: canary,
-      intro: 'give the pool a fixed version; to try another canary,',
-    }),
+    { ...advice({ type: 'accept', node: canary, intro }), about: { nodes: [canary] } },
   );
 }
 
@@ -126,6 +125,7 @@ export function trialRunning(facts: ProofFacts): Blocker | undefined {
   return blocked('CANARY_TRIAL', describeTrial(trial, problems), {
     until: endTime === undefined ? undefined : timestamp(endTime),
     help: describeOutlook(facts, problems),
+    about: summarizeTrial(problems),
   });
 }
 
@@ -136,6 +136,12 @@ function describeTrial(trial: Trial, [firstProblem]: readonly Finding[]): string
   if (firstProblem === undefined) return `${trial.node} ${purpose}`;
 
   return `${trial.node} ${purpose}: on ${firstProblem.node.name}, ${firstProblem.cause}`;
+}
+
+function summarizeTrial([firstProblem]: readonly Finding[]): Blocker['about'] {
+  if (firstProblem === undefined) return undefined;
+  const { node, description, cause } = firstProblem;
+  return { nodes: [node.name], summary: `on ${node.name}, ${description ?? cause}` };
 }
 
 /** What follows from a failure during a trial. Undefined while pods are only slow to start. */

@@ -8,13 +8,23 @@ import { isProblemCondition } from '../../node/conditions.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { parseProblemConditions } from '../../node/taints.js';
 import { indexTwins, type Twin } from '../../node/twins.js';
-import { blockerCodes } from '../../objects/blocker-codes.js';
-import { type Blocker, type BlockerCode, createBlocker, withFacts } from '../../objects/blocker.js';
-import { findCondition, memoized, nameOf, quoted } from '../../objects/helpers.js';
+import {
+  advisesWaiting,
+  type Blocker,
+  type BlockerCode,
+  createBlocker,
+  withFacts,
+} from '../../objects/blocker.js';
+import { findCondition, memoized, nameOf, podName, quoted } from '../../objects/helpers.js';
 import { formatTime, parseTime } from '../../objects/time.js';
 import { diagnosePod } from '../observe/pod-problems.js';
 import type { ClusterFacts } from '../types.js';
-import { describeBudget, indexUsedUpBudgets, type UsedUpBudget } from './used-up-budgets.js';
+import {
+  describeBudget,
+  indexUsedUpBudgets,
+  listShownPods,
+  type UsedUpBudget,
+} from './used-up-budgets.js';
 
 const maxConditionsShown = 3;
 
@@ -50,6 +60,7 @@ export function createBlockerEvidence(cluster: ClusterFacts): BlockerEvidence {
   const findUsedUpBudget = indexUsedUpBudgets(cluster);
   const examineBudget = memoized((usedUp: UsedUpBudget) => ({
     facts: describeBudget(usedUp),
+    podProblems: describePodErrors(listShownPods(usedUp)),
     hasFailingPod: usedUp.unhealthyPods.some((pod) => findPodError(pod) !== undefined),
   }));
 
@@ -59,9 +70,11 @@ export function createBlockerEvidence(cluster: ClusterFacts): BlockerEvidence {
     const usedUp = mayBeAboutBudget ? findUsedUpBudget(subject.pods) : undefined;
     if (usedUp === undefined) return withFacts(blocker, nodeFacts);
 
-    const { facts, hasFailingPod } = examineBudget(usedUp);
+    const { facts, podProblems, hasFailingPod } = examineBudget(usedUp);
     const advised = hasFailingPod ? withFailingPodHelp(blocker) : blocker;
-    return withFacts(advised, [...facts, ...nodeFacts]);
+    const explained = withFacts(advised, [...facts, ...nodeFacts]);
+    if (podProblems.length === 0) return explained;
+    return { ...explained, about: { ...explained.about, podProblems } };
   }
 
   return { describeNode: (subject) => describeNode(subject, findTwin(subject.node)), addEvidence };
@@ -167,6 +180,16 @@ function fieldAt(value: unknown, path: readonly string[]): unknown {
   return path.reduce((parent, key) => (isRecord(parent) ? parent[key] : undefined), value);
 }
 
+/** Describes each pod that crashes or cannot start. */
+export function describePodErrors(pods: readonly Pod[]): readonly string[] {
+  const descriptions: string[] = [];
+  for (const pod of pods) {
+    const error = findPodError(pod);
+    if (error !== undefined) descriptions.push(`pod ${podName(pod)} ${error}`);
+  }
+  return descriptions.sort();
+}
+
 /** Returns the error of a pod that crashes or cannot start, as a phrase that follows its name. */
 export function findPodError(pod: Pod): string | undefined {
   // An error does not depend on the time or on the node.
@@ -179,9 +202,4 @@ export function findPodError(pod: Pod): string | undefined {
 function withFailingPodHelp(blocker: Blocker): Blocker {
   if (!advisesWaiting(blocker)) return blocker;
   return createBlocker({ ...blocker, help: 'check the events and logs of the failing pod' });
-}
-
-/** Whether the blocker has the help of an ordinary wait, which is "no action needed". */
-export function advisesWaiting({ help }: Blocker): boolean {
-  return help === blockerCodes.QUEUED.help;
 }

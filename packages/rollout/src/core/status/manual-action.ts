@@ -1,10 +1,16 @@
 // Decides what a pool needs a user for, which the status reports as `needsPerson`. A failure, an
 // invalid pool or an alert is reported at once. An unplanned wait is reported once the pool is
 // stuck, and a wait for a pod after some hours.
-import { type Blocker, createBlocker, hasTrait } from '../../objects/blocker.js';
+import {
+  advisesWaiting,
+  type Blocker,
+  createBlocker,
+  hasOwnHelp,
+  hasTrait,
+  withFacts,
+} from '../../objects/blocker.js';
 import { findEtcdOutageBlocker } from '../gates/control-plane.js';
 import type { RolloutContext } from '../types.js';
-import { advisesWaiting } from './evidence.js';
 import { isLine, type StatusLine } from './lines.js';
 import type { StatusInput } from './wait.js';
 
@@ -76,20 +82,16 @@ function describeStuckPool({ stuckOn, describeLine }: ManualActionFacts): Proble
   if (stuckOn === undefined) return undefined;
 
   const problem = isLine(stuckOn) ? withNodeField(describeLine(stuckOn), stuckOn.name) : stuckOn;
-  const cause = `${problem.cause}; the pool has made no progress for an hour or more`;
+  const stuck = withFacts(problem, ['the pool has made no progress for an hour or more']);
   // `createBlocker` would drop the field `node`.
-  return { ...problem, ...createBlocker({ ...problem, cause, help: chooseStuckHelp(problem) }) };
+  return { ...problem, ...createBlocker({ ...stuck, help: chooseStuckHelp(problem) }) };
 }
 
 /** Returns the help for a stuck pool, or undefined for the default help of the blocker's code. */
 function chooseStuckHelp(blocker: Blocker): string | undefined {
   // Waiting has not helped for an hour, so that advice is replaced.
   if (advisesWaiting(blocker)) return "check that the pool's program is running, and its log";
-
-  // `createBlocker` appends the help to `detail` only if it is given one. So a `detail` that equals
-  // the cause shows that the blocker has the default help, and it stays that way.
-  const hasOwnHelp = blocker.detail !== blocker.cause;
-  return hasOwnHelp ? blocker.help : undefined;
+  return hasOwnHelp(blocker) ? blocker.help : undefined;
 }
 
 /** Notes which node a problem is about, unless that is noted already. */

@@ -205,7 +205,7 @@ export function doneReason(rollout: RolloutContext, { name, node }: RolloutNode)
   if (hold !== undefined) return derivedBlocker('DONE', `up to date, and ${hold.cause}`, hold);
 
   const stall = budgetReason(rollout, name);
-  if (stall === undefined) return blocked('DONE', 'up to date');
+  if (stall === undefined) return reasons.upToDate;
   return derivedBlocker(
     'DONE',
     `up to date, but its next drain may stall on ${stall.cause}`,

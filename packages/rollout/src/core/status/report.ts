@@ -16,7 +16,7 @@ import { listHoldsInRollout } from '../gates/holding-pods.js';
 import type { RolloutNode } from '../node.js';
 import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
-import { type BlockerEvidence, type BlockerSubject, findPodError } from './evidence.js';
+import { type BlockerEvidence, type BlockerSubject, describePodErrors } from './evidence.js';
 import { type NodeVersions, readNodeVersions } from './versions.js';
 
 /** The state of one node and what it is waiting for. */
@@ -113,15 +113,6 @@ export function nodeReport(
     ...(hasStaging && { staging }),
     notes,
   };
-}
-
-function describePodErrors(pods: readonly Pod[]): readonly string[] {
-  const descriptions: string[] = [];
-  for (const pod of pods) {
-    const error = findPodError(pod);
-    if (error !== undefined) descriptions.push(`pod ${podName(pod)} ${error}`);
-  }
-  return descriptions.sort();
 }
 
 /** Builds the entry of a node that does not exist. */

@@ -275,5 +275,7 @@ export function withNodeInText(blocker: Blocker, node: string | undefined): Bloc
   if (words.includes(node)) return blocker;
 
   const prefix = `on ${node}, `;
-  return { ...blocker, cause: prefix + blocker.cause, detail: prefix + blocker.detail };
+  const named = { ...blocker, cause: prefix + blocker.cause, detail: prefix + blocker.detail };
+  if (blocker.about?.summary === undefined) return named;
+  return { ...named, about: { ...blocker.about, summary: prefix + blocker.about.summary } };
 }

@@ -67,6 +67,13 @@ const maxPodsShown = 3;
 
 const maxSchedulerQuoteLength = 500;
 
+/** Lists the pods that `describeBudget` names. */
+export function listShownPods({ budget, unhealthyPods }: UsedUpBudget): readonly Pod[] {
+  const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
+  if (currentHealthy >= expectedPods) return [];
+  return sortByNamespaceAndName(unhealthyPods).slice(0, maxPodsShown);
+}
+
 /** Says which pods a budget lacks, and why one of them cannot be scheduled. */
 export function describeBudget({ budget, unhealthyPods }: UsedUpBudget): readonly string[] {
   const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};

@@ -5,6 +5,7 @@ import { kindProblem } from '@gardener-inplace/api/internal';
 import { listStrays, type NodeObjects } from '../../drain/cluster.js';
 import { closedBy } from '../../node/closed.js';
 import { successTime } from '../../node/history.js';
+import type { BlockerAction } from '../../objects/blocker.js';
 import { groupByNonEmptyKey, listed, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import { diagnosePod, nothingStarts } from '../observe/pod-problems.js';
@@ -107,6 +108,8 @@ export interface PoolWarning {
   readonly help: string;
   /** For `FITS_NO_WINDOW` and requests: all nodes that it is about. */
   readonly nodes?: readonly string[];
+  /** For `SET_ASIDE`: what `help` asks a user to do. */
+  readonly action?: BlockerAction;
 }
 
 /** Warns about each node that is back from an update, and on which no new pod has started. */
@@ -175,7 +178,7 @@ export function setAsideWarnings(
   const workloadWarnings = [...setAside.keys()].filter(isWorkloadName).map((name): PoolWarning => ({
     code: 'SET_ASIDE',
     detail: `the version is accepted although ${name} has failed on it`,
-    help: `to stop the rollout again, undo the decision about ${name}`,
+    ...adviseUndoing({ workload: name, intro: 'to stop the rollout again,' }),
   }));
 
   const absentNodes = [...setAside]
@@ -187,10 +190,15 @@ export function setAsideWarnings(
   const nodeWarning: PoolWarning = {
     code: 'SET_ASIDE',
     detail: `set aside: ${absentNodes.map(({ text }) => text).join('; ')}`,
-    help: `to stop showing ${example.name}, undo the decision about ${example.name}`,
+    ...adviseUndoing({ node: example.name, intro: `to stop showing ${example.name},` }),
   };
   return [...workloadWarnings, nodeWarning];
 }
+
+const adviseUndoing = (action: Omit<BlockerAction, 'type'>) => ({
+  help: `${action.intro} undo the decision about ${action.workload ?? action.node}`,
+  action: { type: 'undo-set-aside' as const, ...action },
+});
 
 /**
  * Warns about the nodes that are closed to new pods, once for each owner of the taint. The objects

@@ -6,6 +6,7 @@ import { findPodRisks } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainRisk } from '../../drain/risks.js';
 import type { PoolNode } from '../../node/pool-node.js';
+import { waitHelp } from '../../objects/blocker-codes.js';
 import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
@@ -70,7 +71,7 @@ function leavingPodsReason({ pods }: GardenerDrain): Blocker {
 
   const others = pods.length > 1 ? ` and ${pods.length - 1} more` : '';
   return blocked('PODS_LEAVING', `waiting for pod ${podName(first)}${others} to leave`, {
-    help: 'no action needed',
+    help: waitHelp,
   });
 }
 

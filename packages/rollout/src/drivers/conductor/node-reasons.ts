@@ -100,7 +100,7 @@ function idleReason(member: PoolNode, context: ReasonContext): Blocker {
   }
   return member.updatedAt === undefined
     ? blocked('IDLE', 'no in-place update is pending')
-    : blocked('DONE', 'updated');
+    : reasons.updated;
 }
 
 /** Returns why a node in the phase `Idle` counts against the limit, or undefined if it does not. */

@@ -139,17 +139,17 @@ describe('the checks after a node', () => {
     {
       rule: 'wait until the hooks learn of its return',
       stored: [entry('before')],
-      awaited: 'hook silence',
+      awaited: 'silence',
     },
     {
       rule: 'wait for a due hook',
       stored: [entry('updated', ['silence'])],
-      awaited: 'hook silence',
+      awaited: 'silence',
     },
     { rule: 'do not wait for a hook that has run', stored: [entry('updated')] },
   ])('$rule', ({ stored, awaited }) => {
     const context = poolContext({ policy: { hooks }, progress: { hooks: stored } });
-    expect(awaitedHook(context, 'a')).toBe(awaited);
+    expect(awaitedHook(context, 'a')?.name).toBe(awaited);
   });
 });
 
