@@ -14,6 +14,7 @@ export { microTime } from './clock/micro-time.js';
 export { sleep } from './clock/sleep.js';
 export { evictionOutcomeOf } from './eviction/evict-pod.js';
 export { createOwnWrites } from './informer/own-writes.js';
+export { nextRetryDelay, resumeVersionOf } from './informer/watch-errors.js';
 export { type AccessManifestOptions, accessManifests } from './manifests/access-manifests.js';
 export { programManifests } from './manifests/program-manifests.js';
 export { describeStartFailure } from './process/start-failure.js';

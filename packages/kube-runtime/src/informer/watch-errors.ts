@@ -1,6 +1,7 @@
 import { isKubeError } from '../client/error.js';
 import { isExpired } from '../client/list-all.js';
-import type { KubeObject, Resource } from '../client/port.js';
+import type { KubeObject, Resource, WatchEvent } from '../client/port.js';
+import type { Backoff } from '../clock/backoff.js';
 import { retryFor } from '../queue/outcome.js';
 
 /**
@@ -32,6 +33,10 @@ export const mayPass = (error: unknown): boolean =>
 export const retryAfterMilliseconds = (error: unknown): number =>
   isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0;
 
+/** How long to pause before the next list or watch: the backoff, or longer if the server asks. */
+export const nextRetryDelay = (backoff: Backoff, error: unknown): number =>
+  Math.max(backoff.next(), retryAfterMilliseconds(error));
+
 /** Whether authentication or authorization failed. */
 export const isRefusal = (error: unknown): boolean =>
   isKubeError(error) && (error.code === 401 || error.code === 403);
@@ -39,3 +44,7 @@ export const isRefusal = (error: unknown): boolean =>
 /** Whether a watch sent an object of another kind. */
 export const isForeign = ({ kind }: KubeObject, resource: Resource): boolean =>
   kind !== undefined && kind !== resource.kind;
+
+/** The version from which a watch can be resumed after this event. */
+export const resumeVersionOf = (event: WatchEvent<KubeObject>): string | undefined =>
+  event.type === 'BOOKMARK' ? event.resourceVersion : event.object.metadata?.resourceVersion;
