@@ -61,30 +61,44 @@ export const waitForSync = async (
 ): Promise<boolean> => {
   refuseMisspeltOptions('waitForSync', options, ['signal', 'timeoutMilliseconds', 'clock']);
   const { signal, timeoutMilliseconds = 120_000, clock = systemClock } = options;
-  const over = new AbortController();
-  const stopListening = onAbort(signal, () => over.abort());
-  const waiting = new Set(informers);
+  const endOfWait = new AbortController();
+  const stopListening = onAbort(signal, () => endOfWait.abort());
+  const unsynced = new Set(informers);
   const synced = Promise.all(
-    informers.map((informer) => informer.synced.finally(() => waiting.delete(informer))),
+    informers.map((informer) => informer.synced.finally(() => unsynced.delete(informer))),
   );
-  const watchProgress = async (): Promise<false> => {
-    for (let stalled = 0; ;) {
-      await sleep(clock, timeoutMilliseconds - stalled, over.signal);
-      if (over.signal.aborted) return false;
-      stalled = 0;
-      for (const informer of waiting) {
-        const { stalledMilliseconds = Infinity, lastFailure } = informer.health?.() ?? {};
-        stalled = Math.max(stalled, stalledMilliseconds);
-        if (stalled < timeoutMilliseconds) continue;
-        const message = `a list made no progress for ${timeoutMilliseconds / 1000} s`;
-        throw lastFailure ?? new KubeError({ code: 0, reason: 'ClientTimeout', message });
-      }
-    }
-  };
   try {
-    return await Promise.race([synced.then((all) => all.every(Boolean)), watchProgress()]);
+    return await Promise.race([
+      synced.then((all) => all.every(Boolean)),
+      rejectOnStall(unsynced, timeoutMilliseconds, clock, endOfWait.signal),
+    ]);
   } finally {
     stopListening();
-    over.abort();
+    endOfWait.abort();
   }
 };
+
+/** Rejects once a list has made no progress for the timeout, unless the signal aborts first. */
+async function rejectOnStall(
+  unsynced: ReadonlySet<{
+    health?(): Pick<InformerHealth, 'stalledMilliseconds' | 'lastFailure'>;
+  }>,
+  timeoutMilliseconds: number,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<false> {
+  let longestStall = 0;
+  for (;;) {
+    await sleep(clock, timeoutMilliseconds - longestStall, signal);
+    if (signal.aborted) return false;
+
+    longestStall = 0;
+    for (const informer of unsynced) {
+      const { stalledMilliseconds = Infinity, lastFailure } = informer.health?.() ?? {};
+      longestStall = Math.max(longestStall, stalledMilliseconds);
+      if (longestStall < timeoutMilliseconds) continue;
+      const message = `a list made no progress for ${timeoutMilliseconds / 1000} s`;
+      throw lastFailure ?? new KubeError({ code: 0, reason: 'ClientTimeout', message });
+    }
+  }
+}
