@@ -31,7 +31,7 @@ export interface HandlerSet<T> extends Required<ChangeHandlers<T>> {
 
 /** Combines handlers into one that never throws. */
 export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerSet<T> => {
-  const all = new Set<ChangeHandlers<T>>();
+  const subscribers = new Set<ChangeHandlers<T>>();
   const callSafely = (call: () => unknown) => {
     try {
       const result = call();
@@ -42,17 +42,17 @@ export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerS
   };
   return {
     added: (object, facts) =>
-      all.forEach((handlers) => callSafely(() => handlers.added?.(object, facts))),
+      subscribers.forEach((handlers) => callSafely(() => handlers.added?.(object, facts))),
     updated: (object, previous) =>
-      all.forEach((handlers) => callSafely(() => handlers.updated?.(object, previous))),
+      subscribers.forEach((handlers) => callSafely(() => handlers.updated?.(object, previous))),
     deleted: (object, facts) =>
-      all.forEach((handlers) => callSafely(() => handlers.deleted?.(object, facts))),
+      subscribers.forEach((handlers) => callSafely(() => handlers.deleted?.(object, facts))),
     add: (handlers, existing) => {
-      const own = { ...handlers };
-      all.add(own);
-      existing.forEach((object) => callSafely(() => own.added?.(object, { isInitial: true })));
+      const copy = { ...handlers };
+      subscribers.add(copy);
+      existing.forEach((object) => callSafely(() => copy.added?.(object, { isInitial: true })));
       return () => {
-        all.delete(own);
+        subscribers.delete(copy);
       };
     },
   };

@@ -36,64 +36,84 @@ export interface InformerHealth {
 
 type ServerHealth = Omit<InformerHealth, 'hasSynced' | 'isRunning' | 'objects'>;
 
-export interface HealthTracker {
-  started(what: 'list' | 'watch'): void;
-  paged(pages: number): void;
-  /** A list, an event or a bookmark has arrived from the server. */
-  heard(): void;
-  failed(error: unknown): void;
-  missed(objects: number): void;
-  facts(): ServerHealth;
+/** A series of 401 and 403 responses, in monotonic milliseconds. */
+interface Refusals {
+  readonly since: number;
+  readonly lastAt: number;
 }
 
 /** Exceeds the longest backoff, so refusals further apart are separate incidents. */
 const refusalGapMilliseconds = 60_000;
 
-/** Counts what happens between an informer and its server. */
-export const createHealthTracker = (clock: Clock): HealthTracker => {
-  const totals = { lists: 0, watches: 0, failures: 0, missed: 0 };
-  let lastResponseAt = -Infinity;
-  let furthest: { readonly pages: number; readonly at: number } | undefined;
-  let consecutiveFailures = 0;
-  let lastFailure: unknown;
-  let refusals: { readonly since: number; readonly last: number } | undefined;
-  return {
-    started: (what) => {
-      totals[what === 'list' ? 'lists' : 'watches'] += 1;
-    },
-    paged: (pages) => {
-      // A list that keeps starting over makes no progress.
-      if (pages > (furthest?.pages ?? 0)) furthest = { pages, at: clock.monotonic() };
-    },
-    heard: () => {
-      lastResponseAt = clock.monotonic();
-      consecutiveFailures = 0;
-      refusals = undefined;
-    },
-    failed: (error) => {
-      totals.failures += 1;
-      consecutiveFailures += 1;
-      lastFailure = error;
-      if (!isRefusal(error)) return;
-      const now = clock.monotonic();
-      const isOngoing = refusals !== undefined && now - refusals.last < refusalGapMilliseconds;
-      refusals = { since: isOngoing && refusals !== undefined ? refusals.since : now, last: now };
-    },
-    missed: (objects) => {
-      totals.missed += objects;
-    },
-    facts: () => {
-      const now = clock.monotonic();
-      const isRefused = refusals !== undefined && now - refusals.last < refusalGapMilliseconds;
-      return {
-        quietMilliseconds: now - lastResponseAt,
-        ...(lastResponseAt === -Infinity &&
-          furthest !== undefined && { stalledMilliseconds: now - furthest.at }),
-        consecutiveFailures,
-        lastFailure,
-        refusedMilliseconds: isRefused && refusals !== undefined ? now - refusals.since : 0,
-        totals: { ...totals },
-      };
-    },
-  };
-};
+/** Counts what happens between an informer and its server, and passes failures on. */
+export class HealthTracker {
+  private readonly totals = { lists: 0, watches: 0, failures: 0, missed: 0 };
+  /** When the last list, event or bookmark arrived. */
+  private lastResponseAt = -Infinity;
+  /** The most pages that any list has read, and when it got there. */
+  private listProgress: { readonly pages: number; readonly at: number } | undefined;
+  private consecutiveFailures = 0;
+  private lastFailure: unknown;
+  private refusals: Refusals | undefined;
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly onFailure: (error: unknown) => void,
+  ) {}
+
+  report(): ServerHealth {
+    const now = this.clock.monotonic();
+    const firstListProgress = this.lastResponseAt === -Infinity ? this.listProgress : undefined;
+    return {
+      quietMilliseconds: now - this.lastResponseAt,
+      ...(firstListProgress && { stalledMilliseconds: now - firstListProgress.at }),
+      consecutiveFailures: this.consecutiveFailures,
+      lastFailure: this.lastFailure,
+      refusedMilliseconds: now - (this.ongoingRefusals(now)?.since ?? now),
+      totals: { ...this.totals },
+    };
+  }
+
+  noteListStarted(): void {
+    this.totals.lists += 1;
+  }
+
+  noteWatchStarted(): void {
+    this.totals.watches += 1;
+  }
+
+  notePagesRead(pages: number): void {
+    // A list that keeps starting over makes no progress.
+    if (pages <= (this.listProgress?.pages ?? 0)) return;
+    this.listProgress = { pages, at: this.clock.monotonic() };
+  }
+
+  /** A complete list, an event or a bookmark has arrived. */
+  noteResponse(): void {
+    this.lastResponseAt = this.clock.monotonic();
+    this.consecutiveFailures = 0;
+    this.refusals = undefined;
+  }
+
+  /** An attempt has failed and will be repeated, or an event was dropped. */
+  noteFailure(error: unknown): void {
+    this.totals.failures += 1;
+    this.consecutiveFailures += 1;
+    this.lastFailure = error;
+    if (isRefusal(error)) {
+      const now = this.clock.monotonic();
+      this.refusals = { since: this.ongoingRefusals(now)?.since ?? now, lastAt: now };
+    }
+    this.onFailure(error);
+  }
+
+  /** A periodic list has found changes that the watch had not delivered. */
+  noteMissed(changes: number): void {
+    this.totals.missed += changes;
+  }
+
+  private ongoingRefusals(now: number): Refusals | undefined {
+    const { refusals } = this;
+    return refusals && now - refusals.lastAt < refusalGapMilliseconds ? refusals : undefined;
+  }
+}

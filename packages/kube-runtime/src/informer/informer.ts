@@ -1,11 +1,11 @@
 import type { KubeClient, KubeObject, Resource } from '../client/port.js';
 import { type Clock, systemClock } from '../clock/clock.js';
 import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
-import { createApplier, isSameObject, isSameVersion } from './apply.js';
-import { type ChangeHandlers, createHandlerSet } from './handlers.js';
-import { createHealthTracker, type InformerHealth } from './health.js';
-import { reflect } from './reflector.js';
-import { createStore, type Indexers, keyOf } from './store.js';
+import { Cache } from './cache.js';
+import type { ChangeHandlers } from './handlers.js';
+import { HealthTracker, type InformerHealth } from './health.js';
+import { Reflector } from './reflector.js';
+import type { Indexers } from './store.js';
 import { deepFreeze, withoutManagedFields } from './trim.js';
 
 /**
@@ -84,32 +84,13 @@ export interface Informer<T extends KubeObject> {
   health(): InformerHealth;
 }
 
-/** Whatever a caller's function throws is reported; the stream goes on with the fallback. */
-const attemptOr = <R>(call: () => R, fallback: R, onError: (error: unknown) => void): R => {
-  try {
-    return call();
-  } catch (error) {
-    onError(error);
-    return fallback;
-  }
-};
-
-const catchIndexerErrors = <T>(
-  indexers: Indexers<T> = {},
-  onError: (error: unknown) => void,
-): Indexers<T> =>
-  Object.fromEntries(
-    Object.entries(indexers).map(([name, valuesOf]) => [
-      name,
-      (object: T) => attemptOr(() => valuesOf(object), [], onError),
-    ]),
-  );
-
 const isResource = (value: unknown): boolean =>
   isText((value as Partial<Resource> | null | undefined)?.plural);
 
-const twoBookmarksAndAHalf = 150_000;
-const tenHours = 10 * 60 * 60 * 1000;
+const defaultPageSize = 500;
+const defaultRelistMilliseconds = 10 * 60 * 60 * 1000;
+/** Two and a half times the interval between bookmarks. */
+const defaultIdleMilliseconds = 150_000;
 
 const optionNames: readonly (keyof InformerOptions<KubeObject>)[] = [
   'namespace',
@@ -154,96 +135,115 @@ export const createInformer = <T extends KubeObject>(
   );
   const options = given ?? {};
   refuseMisspeltOptions('createInformer', options, optionNames);
-  const {
-    clock = systemClock,
-    random = Math.random,
-    transform = (object: T) => object,
-    onFailure,
-  } = options;
-  const onHandlerError = (error: unknown) => options.onHandlerError?.(error);
-  const tracker = createHealthTracker(clock);
-  const store = createStore<T>(catchIndexerErrors(options.indexers, onHandlerError));
-  const handlers = createHandlerSet<T>(onHandlerError);
-  const applier = createApplier(store, handlers);
-  const enter = (object: T): T => {
-    // A relist keeps the stored copy of an unchanged object; otherwise the cache would be in memory
-    // twice until the list ends.
-    const known = store.get(keyOf(object));
-    if (known !== undefined && isSameObject(known, object) && isSameVersion(known, object)) {
-      return known;
-    }
-    const trimmed = withoutManagedFields(object);
-    const entered = attemptOr(() => transform(trimmed), trimmed, onHandlerError);
-    return options.freeze ? deepFreeze(entered) : entered;
-  };
 
-  let state: 'new' | 'running' | 'stopped' = 'new';
-  let hasSynced = false;
-  let resolveSynced: (synced: boolean) => void = () => undefined;
-  const synced = new Promise<boolean>((resolve) => {
-    resolveSynced = resolve;
-  });
-
-  const sink = {
-    enter,
-    replace: (objects: readonly T[], why: 'needed' | 'safetyNet') => {
-      const news = applier.replace(objects, !hasSynced);
-      if (why === 'safetyNet') tracker.missed(news);
-      hasSynced = true;
-      resolveSynced(true);
-    },
-    upsert: (object: T) => applier.upsert(object, false),
-    remove: applier.remove,
-    started: tracker.started,
-    paged: tracker.paged,
-    heard: tracker.heard,
-    failed: (error: unknown) => {
-      tracker.failed(error);
-      onFailure?.(error);
-    },
-  };
-
+  const informer = new InformerCore(client, resource, options);
+  const { cache } = informer;
   return {
-    start: async (signal) => {
-      if (state !== 'new') throw new Error('an informer can only be started once');
-      state = 'running';
-      const { namespace, labelSelector, fieldSelector, pageSize = 500 } = options;
-      const {
-        relistMilliseconds = tenHours,
-        idleMilliseconds = twoBookmarksAndAHalf,
-        relistAfterFailure = false,
-      } = options;
-      await reflect(
-        client,
-        resource,
-        sink,
-        {
-          namespace,
-          labelSelector,
-          fieldSelector,
-          pageSize,
-          relistMilliseconds,
-          idleMilliseconds,
-          relistAfterFailure,
-          clock,
-          random,
-        },
-        signal,
-      );
-      state = 'stopped';
-      resolveSynced(hasSynced);
-    },
-    synced,
-    hasSynced: () => hasSynced,
-    get: store.get,
-    list: store.list,
-    byIndex: store.byIndex,
-    onChange: (changes) => handlers.add(changes, store.list()),
-    health: () => ({
-      hasSynced,
-      isRunning: state === 'running',
-      objects: store.size,
-      ...tracker.facts(),
-    }),
+    start: (signal) => informer.run(signal),
+    synced: informer.synced,
+    hasSynced: () => cache.hasSynced,
+    get: (key) => cache.store.get(key),
+    list: () => cache.store.list(),
+    byIndex: (index, value) => cache.store.byIndex(index, value),
+    onChange: (handlers) => cache.subscribe(handlers),
+    health: () => informer.reportHealth(),
   };
 };
+
+/** Connects a cache to the reflector that fills it, and knows whether that reflector runs. */
+class InformerCore<T extends KubeObject> {
+  readonly cache: Cache<T>;
+  readonly synced: Promise<boolean>;
+  private resolveSynced!: (hasSynced: boolean) => void;
+  private state: 'new' | 'running' | 'stopped' = 'new';
+  private readonly health: HealthTracker;
+  private readonly timing: { readonly clock: Clock; readonly random: () => number };
+
+  constructor(
+    private readonly client: Pick<KubeClient, 'list' | 'watch'>,
+    private readonly resource: Resource,
+    private readonly options: InformerOptions<T>,
+  ) {
+    const { clock = systemClock, random = Math.random, indexers = {}, onFailure } = options;
+    const onHandlerError = (error: unknown) => options.onHandlerError?.(error);
+    this.timing = { clock, random };
+    this.health = new HealthTracker(clock, (error) => onFailure?.(error));
+    this.synced = new Promise((resolve) => {
+      this.resolveSynced = resolve;
+    });
+    this.cache = new Cache({
+      indexers: catchIndexerErrors(indexers, onHandlerError),
+      trim: createTrimmer(options, onHandlerError),
+      onHandlerError,
+      onSynced: () => this.resolveSynced(true),
+    });
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    if (this.state !== 'new') throw new Error('an informer can only be started once');
+    this.state = 'running';
+    await this.createReflector(signal).run();
+    this.state = 'stopped';
+    this.resolveSynced(this.cache.hasSynced);
+  }
+
+  reportHealth(): InformerHealth {
+    return {
+      hasSynced: this.cache.hasSynced,
+      isRunning: this.state === 'running',
+      objects: this.cache.store.size,
+      ...this.health.report(),
+    };
+  }
+
+  private createReflector(signal: AbortSignal): Reflector<T> {
+    const { client, resource, cache, health, timing, options } = this;
+    const {
+      namespace,
+      labelSelector,
+      fieldSelector,
+      pageSize = defaultPageSize,
+      relistMilliseconds = defaultRelistMilliseconds,
+      idleMilliseconds = defaultIdleMilliseconds,
+      relistAfterFailure = false,
+    } = options;
+    const selection = { namespace, labelSelector, fieldSelector };
+    return new Reflector(
+      { client, resource, selection, cache, health, ...timing, idleMilliseconds, signal },
+      { pageSize, relistMilliseconds, relistAfterFailure },
+    );
+  }
+}
+
+function createTrimmer<T extends KubeObject>(
+  options: Pick<InformerOptions<T>, 'transform' | 'freeze'>,
+  onError: (error: unknown) => void,
+): (object: T) => T {
+  const { transform = (object: T) => object } = options;
+  return (object) => {
+    const trimmed = withoutManagedFields(object);
+    const transformed = attemptOr(() => transform(trimmed), trimmed, onError);
+    return options.freeze ? deepFreeze(transformed) : transformed;
+  };
+}
+
+const catchIndexerErrors = <T>(
+  indexers: Indexers<T>,
+  onError: (error: unknown) => void,
+): Indexers<T> =>
+  Object.fromEntries(
+    Object.entries(indexers).map(([name, valuesOf]) => [
+      name,
+      (object: T) => attemptOr(() => valuesOf(object), [], onError),
+    ]),
+  );
+
+/** Whatever a caller's function throws is reported; the stream goes on with the fallback. */
+function attemptOr<R>(call: () => R, fallback: R, onError: (error: unknown) => void): R {
+  try {
+    return call();
+  } catch (error) {
+    onError(error);
+    return fallback;
+  }
+}

@@ -1,32 +1,35 @@
+// Reads the complete state of a resource, even if that takes longer than the server's history.
 import { readPages } from '../client/list-all.js';
-import type { KubeClient, KubeObject, ListOptions, ListResult, Resource } from '../client/port.js';
+import type {
+  KubeClient,
+  KubeObject,
+  ListOptions,
+  ListResult,
+  Resource,
+  WatchEvent,
+} from '../client/port.js';
 import { createBackoff } from '../clock/backoff.js';
 import type { Clock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
+import type { Cache } from './cache.js';
+import type { HealthTracker } from './health.js';
 import { keyOf } from './store.js';
-import { isForeign, mayPass, retryAfterMilliseconds } from './watch-errors.js';
+import { isForeign, mayPass, nextRetryDelay, resumeVersionOf } from './watch-errors.js';
 
-type Source = Pick<KubeClient, 'list' | 'watch'>;
-
-interface Listener<T> {
-  readonly enter: (object: T) => T;
-  paged(pages: number): void;
-  failed(error: unknown): void;
-}
-
-interface Timing {
+/** What all lists and watches of one informer have in common. */
+export interface ListWatchContext<T extends KubeObject> {
+  readonly client: Pick<KubeClient, 'list' | 'watch'>;
+  readonly resource: Resource;
+  readonly selection: Pick<ListOptions, 'namespace' | 'labelSelector' | 'fieldSelector'>;
+  readonly cache: Cache<T>;
+  readonly health: HealthTracker;
   readonly clock: Clock;
   readonly random: () => number;
+  /** How long a watch may be silent. */
   readonly idleMilliseconds: number;
-}
-
-/** What has happened since the first page of a list. */
-interface Changes<T> {
-  /** The last state of each changed object; undefined if it was deleted. */
-  readonly objects: Map<string, T | undefined>;
-  /** No change up to this version is missing. */
-  version: string;
+  /** Stops the informer. */
+  readonly signal: AbortSignal;
 }
 
 /**
@@ -45,127 +48,101 @@ const attemptsPerPage = 16;
  * its changes are laid over the pages. If that watch is lost, the version stays behind and the next
  * watch expires, which leads to a new list. Either way no change is missed.
  */
-export const readState = async <T extends KubeObject>(
-  client: Source,
-  resource: Resource,
-  request: ListOptions & { readonly signal: AbortSignal },
-  listener: Listener<T>,
-  timing: Timing,
-): Promise<Omit<ListResult<T>, 'continue'>> => {
+export async function readState<T extends KubeObject>(
+  context: ListWatchContext<T>,
+  options: Pick<ListOptions, 'limit' | 'resourceVersion' | 'resourceVersionMatch'>,
+): Promise<Omit<ListResult<T>, 'continue'>> {
+  const { resource, selection, cache, health, signal } = context;
+  const read = (request: ListOptions) => readPage(context, request);
   const listed: T[] = [];
-  const changes: Changes<T> = { objects: new Map(), version: '' };
-  const over = new AbortController();
-  const stopListening = onAbort(request.signal, () => over.abort());
-  const read = (page: ListOptions) => readPage<T>(client, resource, page, listener, timing);
-  let following: Promise<void> | undefined;
+  const changes = new ChangesDuringList(context);
+  const endOfList = new AbortController();
+  const stopListening = onAbort(signal, () => endOfList.abort());
+  let collecting: Promise<void> | undefined;
   let pages = 0;
   try {
-    for await (const page of readPages(read, resource, request)) {
+    for await (const page of readPages(read, resource, { ...selection, signal, ...options })) {
       if (pages === 0) changes.version = page.resourceVersion;
-      if (page.continue !== undefined) {
-        following ??= follow(
-          client,
-          resource,
-          { ...request, signal: over.signal },
-          changes,
-          listener,
-          timing,
-        );
-      }
-      for (const item of page.items) listed.push(listener.enter(item));
+      if (page.continue !== undefined) collecting ??= changes.collect(endOfList.signal);
+      for (const item of page.items) listed.push(cache.prepare(item));
       pages += 1;
-      listener.paged(pages);
+      health.notePagesRead(pages);
     }
   } finally {
     stopListening();
-    over.abort();
-    await following;
+    endOfList.abort();
+    await collecting;
   }
-  const { objects, version: resourceVersion } = changes;
-  if (objects.size === 0) return { items: listed, resourceVersion };
-  const changed = [...objects.values()].filter((object) => object !== undefined);
-  return {
-    items: [...listed.filter((object) => !objects.has(keyOf(object))), ...changed],
-    resourceVersion,
-  };
-};
+  return { items: changes.layOver(listed), resourceVersion: changes.version };
+}
 
 /**
  * Repeats a later page that fails, so that a restart of the server does not cost the pages before
  * it.
  */
-const readPage = async <T extends KubeObject>(
-  client: Source,
-  resource: Resource,
+async function readPage<T extends KubeObject>(
+  { client, resource, health, clock, random, signal }: ListWatchContext<T>,
   request: ListOptions,
-  listener: Listener<T>,
-  timing: Timing,
-): Promise<ListResult<T>> => {
-  const backoff = createBackoff(timing);
+): Promise<ListResult<T>> {
+  const backoff = createBackoff({ clock, random });
+  const attempts = request.continue === undefined ? 1 : attemptsPerPage;
   for (let attempt = 1; ; attempt += 1) {
     try {
       return await client.list<T>(resource, request);
     } catch (error) {
-      if (
-        request.continue === undefined ||
-        attempt === attemptsPerPage ||
-        request.signal?.aborted ||
-        !mayPass(error)
-      ) {
-        throw error;
-      }
-      listener.failed(error);
-      await sleep(
-        timing.clock,
-        Math.max(backoff.next(), retryAfterMilliseconds(error)),
-        request.signal,
-      );
-      if (request.signal?.aborted) throw error;
+      if (attempt === attempts || signal.aborted || !mayPass(error)) throw error;
+      health.noteFailure(error);
+      await sleep(clock, nextRetryDelay(backoff, error), signal);
+      if (signal.aborted) throw error;
     }
   }
-};
+}
 
-/**
- * Collects changes until the signal aborts or the version expires. Its failures are not reported:
- * the list goes on without it.
- */
-const follow = async <T extends KubeObject>(
-  client: Source,
-  resource: Resource,
-  {
-    namespace,
-    labelSelector,
-    fieldSelector,
-    signal,
-  }: ListOptions & { readonly signal: AbortSignal },
-  changes: Changes<T>,
-  { enter }: Listener<T>,
-  { clock, random, idleMilliseconds }: Timing,
-): Promise<void> => {
-  const backoff = createBackoff({ clock, random });
-  const request = { namespace, labelSelector, fieldSelector, signal, idleMilliseconds };
-  await sleep(clock, slowListMilliseconds, signal);
-  while (!signal.aborted) {
-    let wait = 0;
-    try {
-      for await (const event of client.watch<T>(resource, {
-        ...request,
-        resourceVersion: changes.version,
-      })) {
-        if (event.type === 'BOOKMARK') {
-          changes.version = event.resourceVersion ?? changes.version;
-        } else if (!isForeign(event.object, resource)) {
-          changes.objects.set(
-            keyOf(event.object),
-            event.type === 'DELETED' ? undefined : enter(event.object),
-          );
-          changes.version = event.object.metadata?.resourceVersion ?? changes.version;
-        }
+/** What has happened since the first page of a list. */
+class ChangesDuringList<T extends KubeObject> {
+  /** No change up to this version is missing. */
+  version = '';
+  /** The last state of each changed object; undefined if it was deleted. */
+  private readonly objects = new Map<string, T | undefined>();
+
+  constructor(private readonly context: ListWatchContext<T>) {}
+
+  /**
+   * Once the list has turned out to be slow, watches until the signal aborts or the version
+   * expires. Failures are not reported: the list goes on without this watch.
+   */
+  async collect(signal: AbortSignal): Promise<void> {
+    const { client, resource, selection, clock, random, idleMilliseconds } = this.context;
+    const backoff = createBackoff({ clock, random });
+    await sleep(clock, slowListMilliseconds, signal);
+    while (!signal.aborted) {
+      let failure: unknown;
+      try {
+        const request = { ...selection, signal, idleMilliseconds, resourceVersion: this.version };
+        for await (const event of client.watch<T>(resource, request)) this.record(event);
+      } catch (error) {
+        if (!mayPass(error)) return;
+        failure = error;
       }
-    } catch (error) {
-      if (!mayPass(error)) return;
-      wait = retryAfterMilliseconds(error);
+      await sleep(clock, nextRetryDelay(backoff, failure), signal);
     }
-    await sleep(clock, Math.max(backoff.next(), wait), signal);
   }
-};
+
+  /** Returns the listed objects as they are after the changes. */
+  layOver(listed: readonly T[]): readonly T[] {
+    if (this.objects.size === 0) return listed;
+    const unchanged = listed.filter((object) => !this.objects.has(keyOf(object)));
+    const changed = [...this.objects.values()].filter((object) => object !== undefined);
+    return [...unchanged, ...changed];
+  }
+
+  private record(event: WatchEvent<T>): void {
+    const { resource, cache } = this.context;
+    if (event.type !== 'BOOKMARK') {
+      if (isForeign(event.object, resource)) return;
+      const key = keyOf(event.object);
+      this.objects.set(key, event.type === 'DELETED' ? undefined : cache.prepare(event.object));
+    }
+    this.version = resumeVersionOf(event) ?? this.version;
+  }
+}

@@ -3,16 +3,6 @@ import type { KubeObject } from '../client/port.js';
 /** Index functions by name. Each returns the values under which an object is indexed. */
 export type Indexers<T> = Readonly<Record<string, (object: T) => readonly string[]>>;
 
-export interface Store<T extends KubeObject> {
-  readonly get: (key: string) => T | undefined;
-  readonly list: () => readonly T[];
-  readonly byIndex: (index: string, value: string) => readonly T[];
-  keys(): IterableIterator<string>;
-  readonly size: number;
-  set(key: string, object: T): void;
-  delete(key: string): void;
-}
-
 /**
  * `namespace/name`, or `name` where there is no namespace.
  *
@@ -32,56 +22,72 @@ export function keyOf(
   return metadata?.namespace ? `${metadata.namespace}/${name}` : name;
 }
 
+/** The keys of the objects, by indexed value. */
 type Index = Map<string, Set<string>>;
 
 /** Objects by key and by indexes. */
-export const createStore = <T extends KubeObject>(indexers: Indexers<T> = {}): Store<T> => {
-  const objects = new Map<string, T>();
-  const indexes = new Map<string, Index>(Object.keys(indexers).map((name) => [name, new Map()]));
+export class Store<T extends KubeObject> {
+  private readonly objects = new Map<string, T>();
+  private readonly indexes: ReadonlyMap<string, Index>;
 
-  const unindex = (key: string, object: T) => {
-    for (const [name, index] of indexes) {
-      for (const value of indexers[name]?.(object) ?? []) {
-        const keys = index.get(value);
-        keys?.delete(key);
-        if (keys?.size === 0) index.delete(value);
-      }
-    }
-  };
-  const addToIndexes = (key: string, object: T) => {
-    for (const [name, index] of indexes) {
-      for (const value of indexers[name]?.(object) ?? []) {
+  constructor(private readonly indexers: Indexers<T>) {
+    this.indexes = new Map(Object.keys(indexers).map((name) => [name, new Map()]));
+  }
+
+  get size(): number {
+    return this.objects.size;
+  }
+
+  get(key: string): T | undefined {
+    return this.objects.get(key);
+  }
+
+  list(): readonly T[] {
+    return [...this.objects.values()];
+  }
+
+  entries(): Iterable<readonly [key: string, object: T]> {
+    return this.objects.entries();
+  }
+
+  byIndex(name: string, value: string): readonly T[] {
+    const index = this.indexes.get(name);
+    if (index === undefined) throw new RangeError(`there is no index ${JSON.stringify(name)}`);
+    return [...(index.get(value) ?? [])]
+      .map((key) => this.objects.get(key))
+      .filter((object) => object !== undefined);
+  }
+
+  set(key: string, object: T): void {
+    this.removeFromIndexes(key);
+    this.objects.set(key, object);
+    this.addToIndexes(key, object);
+  }
+
+  delete(key: string): void {
+    this.removeFromIndexes(key);
+    this.objects.delete(key);
+  }
+
+  private addToIndexes(key: string, object: T): void {
+    for (const [name, index] of this.indexes) {
+      for (const value of this.indexers[name]?.(object) ?? []) {
         const keys = index.get(value);
         if (keys === undefined) index.set(value, new Set([key]));
         else keys.add(key);
       }
     }
-  };
+  }
 
-  return {
-    get: (key) => objects.get(key),
-    list: () => [...objects.values()],
-    byIndex: (name, value) => {
-      const index = indexes.get(name);
-      if (index === undefined) throw new RangeError(`there is no index ${JSON.stringify(name)}`);
-      return [...(index.get(value) ?? [])]
-        .map((key) => objects.get(key))
-        .filter((object) => object !== undefined);
-    },
-    keys: () => objects.keys(),
-    get size() {
-      return objects.size;
-    },
-    set: (key, object) => {
-      const known = objects.get(key);
-      if (known !== undefined) unindex(key, known);
-      objects.set(key, object);
-      addToIndexes(key, object);
-    },
-    delete: (key) => {
-      const known = objects.get(key);
-      if (known !== undefined) unindex(key, known);
-      objects.delete(key);
-    },
-  };
-};
+  private removeFromIndexes(key: string): void {
+    const stored = this.objects.get(key);
+    if (stored === undefined) return;
+    for (const [name, index] of this.indexes) {
+      for (const value of this.indexers[name]?.(stored) ?? []) {
+        const keys = index.get(value);
+        keys?.delete(key);
+        if (keys?.size === 0) index.delete(value);
+      }
+    }
+  }
+}
