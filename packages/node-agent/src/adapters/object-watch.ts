@@ -1,5 +1,7 @@
-// Keeps a watch on one object open. It notices a watch that is refused, hangs or keeps ending, and
-// makes the agent poll until the watch works again.
+// Keeps a watch on one object open, and makes the agent poll while that watch does not work.
+//
+// This is not an informer, because an informer begins with a list and keeps its objects while its
+// watch fails, whereas an agent may lack the right to list and must not act on a stale object.
 import {
   isKubeError,
   type KubeClient,
@@ -8,38 +10,137 @@ import {
   type WatchEvent,
   type WatchOptions,
 } from '@gardener-inplace/kube-runtime';
-import { createBackoff } from '@gardener-inplace/kube-runtime/internal';
+import {
+  createBackoff,
+  nextRetryDelay,
+  resumeVersionOf,
+} from '@gardener-inplace/kube-runtime/internal';
 import type { Clock } from '@gardener-inplace/node-update';
-import { isApiUnavailable, linkedSignal, monotonic } from '@gardener-inplace/node-update/internal';
+import { linkedSignal, monotonic } from '@gardener-inplace/node-update/internal';
+import { provenAfterMilliseconds, WatchHealth, type WatchObserver } from './watch-health.js';
 
 /** How to watch and read one object, and the callbacks that `keepWatching` calls. */
-export interface ObjectWatch<T> {
+export interface ObjectWatch<T> extends WatchObserver {
   readonly open: (options: WatchOptions) => AsyncIterable<WatchEvent<T>>;
-  /** Reads the object, to tell a broken watch from an unavailable API server. */
-  readonly read: () => Promise<T | undefined>;
   /** Receives the current object, or `undefined` if it is gone or the watch is broken. */
   readonly onObject: (object: T | undefined) => void;
-  /** Called when the object may have changed. */
-  readonly changed: () => void;
-  /** Called when the watch is refused, or keeps failing while reads work. */
-  readonly onFailing: (error: unknown) => void;
-  readonly onWorking: () => void;
 }
 
 const pollMilliseconds = 20_000;
-/** A watch that ends sooner has failed, whatever it delivered. */
-const provenAfterMilliseconds = 5000;
-/**
- * How long reads must work before a watch is reported. An API server that has just started refuses
- * watches for some seconds.
- */
-const reportAfterMilliseconds = 10_000;
-/** How long a new watch may stay silent. The client's own wait for response headers is shorter. */
-const answerLimitMilliseconds = 35_000;
 
-/** Whether the API server is available and rejects the watch. 410 only means an expired version. */
-const isRefusal = (error: unknown): boolean =>
-  isKubeError(error) && error.code >= 400 && error.code !== 410 && !isApiUnavailable(error);
+/**
+ * Watches one object until the signal aborts. A watch that timed out is resumed; one that failed
+ * starts again with the whole object. Until a watch has proven to work, `changed` is also called on
+ * a timer, so that the agent polls.
+ */
+export const keepWatching = <T extends KubeObject>(
+  watch: ObjectWatch<T>,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<void> => new WatchLoop(watch, clock, signal).run();
+
+class WatchLoop<T extends KubeObject> {
+  private readonly backoff = createBackoff({ maximumMilliseconds: pollMilliseconds });
+  private readonly health: WatchHealth;
+  /** The version from which the next watch resumes. Without it, the whole object comes first. */
+  private resumeVersion: string | undefined;
+  /** The version of the last object that `onObject` has received. */
+  private deliveredVersion: string | undefined;
+
+  constructor(
+    private readonly watch: ObjectWatch<T>,
+    private readonly clock: Clock,
+    private readonly signal: AbortSignal,
+  ) {
+    this.health = new WatchHealth(watch, clock);
+  }
+
+  async run(): Promise<void> {
+    void this.pollWhileUnreliable();
+    while (!this.signal.aborted) {
+      let failure: unknown;
+      try {
+        await this.watchOnce();
+      } catch (error) {
+        failure = error;
+        if (!this.signal.aborted) await this.startOver(error);
+      }
+      await this.pause(nextRetryDelay(this.backoff, failure));
+    }
+  }
+
+  /** Follows one watch to its end. Rejects if it fails, hangs or ends at once. */
+  private async watchOnce(): Promise<void> {
+    const attempt = linkedSignal(this.signal);
+    const openedAt = monotonic(this.clock);
+    let silenceError: Error | undefined;
+    const onProof = (works: boolean): void => {
+      if (attempt.signal.aborted) return;
+      if (works) return this.health.noteWorking();
+      silenceError = new Error('the watch does not answer');
+      attempt.end();
+    };
+    this.health.waitForProof(attempt.signal).then(onProof, () => undefined);
+
+    try {
+      for await (const event of this.open(attempt.signal)) this.deliver(event);
+    } catch (error) {
+      throw silenceError ?? error;
+    } finally {
+      attempt.end();
+    }
+
+    if (silenceError !== undefined) throw silenceError;
+    if (monotonic(this.clock) - openedAt < provenAfterMilliseconds) {
+      throw new Error('the watch ended at once');
+    }
+    this.backoff.reset();
+  }
+
+  private open(signal: AbortSignal): AsyncIterable<WatchEvent<T>> {
+    // An idle agent relies on its watches, so it has to notice a connection that died silently. The
+    // server ends a watch after five to nine minutes, and the client gives up 30 seconds later.
+    const timeoutSeconds = 300 + Math.floor(Math.random() * 240);
+    return this.watch.open({
+      resourceVersion: this.resumeVersion,
+      timeoutSeconds,
+      idleMilliseconds: (timeoutSeconds + 30) * 1000,
+      signal,
+      retry: false,
+    });
+  }
+
+  private deliver(event: WatchEvent<T>): void {
+    this.health.noteEvent();
+    this.resumeVersion = resumeVersionOf(event);
+    if (event.type === 'BOOKMARK') return;
+
+    this.watch.onObject(event.type === 'DELETED' ? undefined : event.object);
+    // A watch that keeps ending delivers the same object each time, which is not a change.
+    const isRepetition = this.health.keepsFailing() && this.resumeVersion === this.deliveredVersion;
+    if (!isRepetition) this.watch.changed();
+    this.deliveredVersion = this.resumeVersion;
+  }
+
+  /** After a failure, forgets the object and its version. */
+  private startOver(error: unknown): Promise<void> {
+    this.resumeVersion = undefined;
+    this.watch.onObject(undefined);
+    return this.health.noteFailure(error);
+  }
+
+  private async pollWhileUnreliable(): Promise<void> {
+    await this.pause(pollMilliseconds);
+    while (!this.signal.aborted) {
+      if (!this.health.isReliable()) this.watch.changed();
+      await this.pause(pollMilliseconds);
+    }
+  }
+
+  private pause(milliseconds: number): Promise<void> {
+    return this.clock.sleep(milliseconds, this.signal).catch(() => undefined);
+  }
+}
 
 /**
  * A watch that begins with the existing objects, unless it is resumed. On an etcd without progress
@@ -68,155 +169,5 @@ export async function* watchOrList<T extends KubeObject>(
     // The version of an object that rarely changes is too old to resume from.
     yield { type: 'BOOKMARK', resourceVersion };
     yield* client.watch<T>(resource, { ...options, resourceVersion });
-  }
-}
-
-/**
- * Watches one object until the signal aborts. A watch that timed out is resumed; one that failed
- * starts again with the whole object. Until a watch has proven to work, `changed` is also called on
- * a timer, so that the agent polls.
- */
-export async function keepWatching<T extends KubeObject>(
-  watch: ObjectWatch<T>,
-  clock: Clock,
-  signal: AbortSignal,
-): Promise<void> {
-  const backoff = createBackoff({ maximumMilliseconds: pollMilliseconds });
-
-  // The version from which the next watch resumes. Undefined makes it begin with the whole object.
-  let resourceVersion: string | undefined;
-  let lastDeliveredVersion: string | undefined;
-  // Whether an event has arrived since the last failure.
-  let hasAnswered = false;
-  // The number of failures since a watch last proved to work.
-  let failures = 0;
-  // Since when reads have worked although the watch fails.
-  let readableSince: number | undefined;
-  let isReported = false;
-
-  const readAndCheckExistence = async (): Promise<boolean> => {
-    try {
-      const object = await watch.read();
-      readableSince ??= monotonic(clock);
-      return object !== undefined;
-    } catch {
-      readableSince = undefined;
-      return false;
-    }
-  };
-
-  const haveReadsWorkedLongEnough = (): boolean =>
-    readableSince !== undefined && monotonic(clock) - readableSince >= reportAfterMilliseconds;
-
-  const noteSuccess = (): void => {
-    failures = 0;
-    readableSince = undefined;
-    isReported = false;
-    watch.onWorking();
-  };
-
-  const noteFailure = async (error: unknown): Promise<void> => {
-    resourceVersion = undefined;
-    hasAnswered = false;
-    failures += 1;
-    watch.onObject(undefined);
-
-    // A single failure is normal, so only the second one makes the agent read the object.
-    // After a refusal or a 401 it reads at once, because a read is how the agent learns that its
-    // certificate is no longer accepted.
-    const isRefused = isRefusal(error);
-    const isUnauthorized = isKubeError(error) && error.code === 401;
-    const failuresBeforeRead = isRefused || isUnauthorized ? 1 : 2;
-    if (failures === failuresBeforeRead) watch.changed();
-
-    // The read updates `readableSince`, which tells a broken watch from an unavailable API server.
-    if (failures > 1 && !isReported && !isRefused) await readAndCheckExistence();
-    isReported ||= isRefused || haveReadsWorkedLongEnough();
-    if (isReported) watch.onFailing(error);
-  };
-
-  /**
-   * Resolves to whether a new watch works. Such a watch begins with the object, so silence means
-   * that either the object is absent or the watch hangs. A read tells the two apart.
-   */
-  const waitForProof = async (attempt: AbortSignal): Promise<boolean> => {
-    for (let waited = provenAfterMilliseconds; ; waited += provenAfterMilliseconds) {
-      await clock.sleep(provenAfterMilliseconds, attempt);
-      // Silence is first checked early, to report it soon. Once the problem is reported, the watch
-      // gets the full time, in case the API server is only slow.
-      const isOverdue =
-        waited === answerLimitMilliseconds || (waited === reportAfterMilliseconds && !isReported);
-      if (isOverdue && !hasAnswered && (await readAndCheckExistence())) return hasAnswered;
-      if (hasAnswered || waited === answerLimitMilliseconds) return true;
-    }
-  };
-
-  const watchOnce = async (): Promise<void> => {
-    const attempt = linkedSignal(signal);
-    const openedAt = monotonic(clock);
-    let silenceError: Error | undefined;
-    const onProof = (works: boolean): void => {
-      if (attempt.signal.aborted) return;
-      if (works) return noteSuccess();
-      silenceError = new Error('the watch does not answer');
-      attempt.end();
-    };
-    waitForProof(attempt.signal).then(onProof, () => undefined);
-
-    // An idle agent relies on its watches, so it has to notice a connection that died silently. The
-    // server ends a watch after five to nine minutes, and the client gives up 30 seconds later.
-    const timeoutSeconds = 300 + Math.floor(Math.random() * 240);
-    const options = {
-      resourceVersion,
-      timeoutSeconds,
-      idleMilliseconds: (timeoutSeconds + 30) * 1000,
-      signal: attempt.signal,
-    };
-    try {
-      for await (const event of watch.open({ ...options, retry: false })) {
-        hasAnswered = true;
-        resourceVersion =
-          event.type === 'BOOKMARK'
-            ? event.resourceVersion
-            : event.object.metadata?.resourceVersion;
-        if (event.type === 'BOOKMARK') continue;
-        watch.onObject(event.type === 'DELETED' ? undefined : event.object);
-        // A watch that keeps ending delivers the same object each time, which is not a change.
-        if (failures < 2 || resourceVersion !== lastDeliveredVersion) watch.changed();
-        lastDeliveredVersion = resourceVersion;
-      }
-    } catch (error) {
-      throw silenceError ?? error;
-    } finally {
-      attempt.end();
-    }
-
-    if (silenceError !== undefined) throw silenceError;
-    if (monotonic(clock) - openedAt < provenAfterMilliseconds) {
-      throw new Error('the watch ended at once');
-    }
-    backoff.reset();
-  };
-
-  const pause = (milliseconds: number): Promise<void> =>
-    clock.sleep(milliseconds, signal).catch(() => undefined);
-  const poll = async (): Promise<void> => {
-    await pause(pollMilliseconds);
-    while (!signal.aborted) {
-      if (failures > 0 || !hasAnswered) watch.changed();
-      await pause(pollMilliseconds);
-    }
-  };
-
-  void poll();
-  while (!signal.aborted) {
-    let retryAfterSeconds = 0;
-    try {
-      await watchOnce();
-    } catch (error) {
-      if (isKubeError(error)) retryAfterSeconds = error.retryAfterSeconds ?? 0;
-      if (!signal.aborted) await noteFailure(error);
-    }
-    await pause(Math.max(backoff.next(), retryAfterSeconds * 1000));
   }
 }
