@@ -34,129 +34,169 @@ export interface NodeApiOptions {
 
 /** One node's view of an API server. */
 export function createNodeApi(client: KubeClient, options: NodeApiOptions): NodeApi {
-  const { namespace = 'kube-system', signal: requestSignal } = options;
-  // Once a list has found the Node by its host name, these two change, so that later requests use
-  // the Node's name.
-  let { nodeName, findByHostName = false } = options;
-  let watchedNode: Node | undefined;
-  const watchedSecrets = new Map<string, Secret | undefined>();
+  const { signal } = options;
+  const node = new OwnNode(client, options);
+  const secrets = new Secrets(client, options);
 
-  const selectNode = () =>
-    findByHostName ? { labelSelector: `kubernetes.io/hostname=${nodeName}` } : byName(nodeName);
-
-  const listNode = async (): Promise<Node | undefined> => {
-    const { items } = await client.list<Node>(resources.nodes, {
-      ...selectNode(),
-      signal: requestSignal,
-    });
-    if (items.length > 1) {
-      throw new Error(
-        `${items.length} Nodes have the host name ${nodeName}; set nodeName in the agent's config`,
-      );
-    }
-    const name = items[0]?.metadata?.name;
-    if (name !== undefined) {
-      nodeName = name;
-      findByHostName = false;
-    }
-    return items[0];
+  return {
+    getNode: () => node.get(),
+    patchNode: async (body) => {
+      const name = await node.resolveName();
+      return client
+        .patch<Node>(resources.nodes, { name }, { type: 'merge', body }, { signal })
+        .catch(ignoreReasons('Conflict'));
+    },
+    getSecret: (name) => secrets.get(name),
+    getLeaseRenewal: async () => {
+      const lease = await client
+        .get<Lease>(resources.leases, { namespace: 'kube-node-lease', name: node.name }, { signal })
+        .catch(ignoreReasons('NotFound', 'Forbidden'));
+      return lease?.spec?.renewTime;
+    },
+    listPods: async () => {
+      const fieldSelector = `spec.nodeName=${await node.resolveName()}`;
+      const { items } = await listAll<Pod>(client, resources.pods, { fieldSelector, signal });
+      return items;
+    },
+    deletePod: async ({ namespace, name, uid }) => {
+      // An empty UID means that the UID is unknown, so the pod is deleted by name alone.
+      const preconditions = uid === '' ? undefined : { uid };
+      // A conflict means that the pod of that uid is gone and another one has its name.
+      await client
+        .delete(resources.pods, { namespace, name }, { preconditions, signal })
+        .catch(ignoreReasons('NotFound', 'Conflict'));
+    },
+    watchNode: (changed, watchSignal) => node.watch(changed, watchSignal),
+    watchSecret: (name, changed, watchSignal) => secrets.watch(name, changed, watchSignal),
+    watchedNode: () => node.fromWatch(),
+    watchedSecret: (name) => secrets.fromWatch(name),
   };
+}
 
-  const getNode = async (): Promise<Node | undefined> => {
-    if (findByHostName) return listNode();
+/** Finds, reads and watches the agent's Node. */
+class OwnNode {
+  /** The Node's name, or the host name until a list has found the Node by that. */
+  name: string;
+  private isHostName: boolean;
+  /** Undefined while the Node is absent or its watch is broken. */
+  private watched: Node | undefined;
+  private readonly signal: AbortSignal | undefined;
+
+  constructor(
+    private readonly client: KubeClient,
+    private readonly options: NodeApiOptions,
+  ) {
+    this.name = options.nodeName;
+    this.isHostName = options.findByHostName ?? false;
+    this.signal = options.signal;
+  }
+
+  async get(): Promise<Node | undefined> {
+    if (this.isHostName) return this.findByList();
     try {
-      return await client
-        .get<Node>(resources.nodes, { name: nodeName }, { signal: requestSignal })
+      return await this.client
+        .get<Node>(resources.nodes, { name: this.name }, { signal: this.signal })
         .catch(ignoreReasons('NotFound'));
     } catch (error) {
       // Gardener's authorizer refuses, or fails, a get of a Node that does not exist yet. It always
       // allows a list.
       if (!isKubeError(error) || ![403, 500].includes(error.code)) throw error;
-      return listNode().catch(() => Promise.reject(error));
+      return this.findByList().catch(() => Promise.reject(error));
     }
-  };
+  }
 
-  const getSecret = (name: string): Promise<Secret | undefined> =>
-    client
-      .get<Secret>(resources.secrets, { namespace, name }, { signal: requestSignal })
-      .catch(ignoreReasons('NotFound'));
-
-  const resolveNodeName = async (): Promise<string> => {
-    if (findByHostName && (await listNode()) === undefined) {
-      throw new Error(`no Node has the host name ${nodeName}`);
+  async resolveName(): Promise<string> {
+    if (this.isHostName && (await this.findByList()) === undefined) {
+      throw new Error(`no Node has the host name ${this.name}`);
     }
-    return nodeName;
-  };
+    return this.name;
+  }
 
-  return {
-    getNode,
-    patchNode: async (body) =>
-      client
-        .patch<Node>(
-          resources.nodes,
-          { name: await resolveNodeName() },
-          { type: 'merge', body },
-          { signal: requestSignal },
-        )
-        .catch(ignoreReasons('Conflict')),
-    getSecret,
-    getLeaseRenewal: async () => {
-      const lease = client.get<Lease>(
-        resources.leases,
-        { namespace: 'kube-node-lease', name: nodeName },
-        { signal: requestSignal },
+  watch(changed: () => void, signal: AbortSignal): void {
+    startWatch<Node>(`Node ${this.name}`, this.options, signal, {
+      open: (options) =>
+        watchOrList(this.client, resources.nodes, { ...options, ...this.selector() }),
+      read: () => this.get(),
+      onObject: (node) => {
+        this.watched = node;
+      },
+      changed,
+    });
+  }
+
+  /** A watch by host name may deliver several Nodes, so only one with the known name counts. */
+  fromWatch(): Node | undefined {
+    const isOwn = !this.isHostName && this.watched?.metadata?.name === this.name;
+    return isOwn ? this.watched : undefined;
+  }
+
+  /** Once this has found the Node, all later requests use the Node's name. */
+  private async findByList(): Promise<Node | undefined> {
+    const request = { ...this.selector(), signal: this.signal };
+    const { items } = await this.client.list<Node>(resources.nodes, request);
+    if (items.length > 1) {
+      throw new Error(
+        `${items.length} Nodes have the host name ${this.name}; set nodeName in the agent's config`,
       );
-      return (await lease.catch(ignoreReasons('NotFound', 'Forbidden')))?.spec?.renewTime;
-    },
-    listPods: async () => {
-      const fieldSelector = `spec.nodeName=${await resolveNodeName()}`;
-      const { items } = await listAll<Pod>(client, resources.pods, {
-        fieldSelector,
-        signal: requestSignal,
-      });
-      return items;
-    },
-    deletePod: async ({ namespace: podNamespace, name, uid }) => {
-      // An empty UID means that the UID is unknown, so the pod is deleted by name alone.
-      const preconditions = uid === '' ? undefined : { uid };
-      // A conflict means that the pod of that uid is gone and another one has its name.
-      await client
-        .delete(
-          resources.pods,
-          { namespace: podNamespace, name },
-          { preconditions, signal: requestSignal },
-        )
-        .catch(ignoreReasons('NotFound', 'Conflict'));
-    },
-    watchNode: (changed, signal) =>
-      startWatch<Node>(`Node ${nodeName}`, options, signal, {
-        open: (watchOptions) =>
-          watchOrList(client, resources.nodes, { ...watchOptions, ...selectNode() }),
-        read: getNode,
-        onObject: (node) => {
-          watchedNode = node;
-        },
-        changed,
-      }),
-    watchSecret: (name, changed, signal) =>
-      startWatch<Secret>(`Secret ${name}`, options, signal, {
-        open: (watchOptions) =>
-          watchOrList(client, resources.secrets, { ...watchOptions, namespace, ...byName(name) }),
-        read: () => getSecret(name),
-        onObject: (secret) => {
-          watchedSecrets.set(name, secret);
-        },
-        changed,
-      }),
-    watchedNode: () =>
-      !findByHostName && watchedNode?.metadata?.name === nodeName ? watchedNode : undefined,
-    watchedSecret: (name) => watchedSecrets.get(name),
-  };
+    }
+    const [node] = items;
+    if (node?.metadata?.name !== undefined) {
+      this.name = node.metadata.name;
+      this.isHostName = false;
+    }
+    return node;
+  }
+
+  private selector() {
+    return this.isHostName ? byHostName(this.name) : byName(this.name);
+  }
+}
+
+/** Reads and watches the Secrets with the config and the tokens. */
+class Secrets {
+  /** By name. Undefined while a Secret is absent or its watch is broken. */
+  private readonly watched = new Map<string, Secret | undefined>();
+  private readonly namespace: string;
+  private readonly signal: AbortSignal | undefined;
+
+  constructor(
+    private readonly client: KubeClient,
+    private readonly options: NodeApiOptions,
+  ) {
+    const { namespace = 'kube-system', signal } = options;
+    this.namespace = namespace;
+    this.signal = signal;
+  }
+
+  get(name: string): Promise<Secret | undefined> {
+    const { client, namespace, signal } = this;
+    return client
+      .get<Secret>(resources.secrets, { namespace, name }, { signal })
+      .catch(ignoreReasons('NotFound'));
+  }
+
+  watch(name: string, changed: () => void, signal: AbortSignal): void {
+    const { client, namespace } = this;
+    startWatch<Secret>(`Secret ${name}`, this.options, signal, {
+      open: (options) =>
+        watchOrList(client, resources.secrets, { ...options, namespace, ...byName(name) }),
+      read: () => this.get(name),
+      onObject: (secret) => {
+        this.watched.set(name, secret);
+      },
+      changed,
+    });
+  }
+
+  fromWatch(name: string): Secret | undefined {
+    return this.watched.get(name);
+  }
 }
 
 type Lease = KubeObject & { readonly spec?: { readonly renewTime?: string } };
 
 const byName = (name: string) => ({ fieldSelector: `metadata.name=${name}` });
+const byHostName = (name: string) => ({ labelSelector: `kubernetes.io/hostname=${name}` });
 
 /**
  * Watches an object in the background until the signal aborts. While the watch keeps failing, that
