@@ -23,89 +23,93 @@ import { belowRoot } from './below-root.js';
  * when its call resolves.
  */
 export const createRootedFiles = (root: string): FileSystem => {
-  const syncedDirectories = new Set<string>();
-  /**
-   * Syncs the directories above a path, each only once, and returns the path. A killed agent may
-   * have left changes that are visible but not yet on disk. They must be on disk before this
-   * process relies on them.
-   */
-  const syncParentsOnce = async (localPath: string): Promise<string> => {
-    const parents = directoriesAbove(localPath, root);
-    for (const directory of parents.filter((name) => !syncedDirectories.has(name))) {
+  const paths = new SyncedPaths(root);
+  return {
+    read: async (path) => readFile(await paths.follow(path)).catch(ignoreAbsence),
+    exists: async (path) => (await readMode(await paths.follow(path))) !== undefined,
+    modeOf: async (path) => readMode(await paths.follow(path)),
+    list: async (path) =>
+      (await readdir(await belowRoot(root, path, 'followed')).catch(ignoreAbsence)) ?? [],
+    locate: (path) => belowRoot(root, path, 'itself'),
+    makeDirectory: async (path) => makeDirectory(await paths.follow(path)),
+    write: async (path, content, mode) =>
+      replaceFile(await paths.locateEntry(path), mode, (file) => file.writeFile(content)),
+    copy: async (from, to, mode) => {
+      const source = await belowRoot(root, from, 'itself');
+      await replaceFile(await paths.locateEntry(to), mode, (file) => copyInto(file, source));
+    },
+    space: async (path) => {
+      const usage = await statfs(await belowRoot(root, path, 'followed')).catch(ignoreAbsence);
+      return usage && { free: usage.bavail * usage.bsize, total: usage.blocks * usage.bsize };
+    },
+    remove: async (path) => removeAndSync(await paths.locateEntry(path), removeFile),
+    removeTree: async (path) => removeAndSync(await paths.locateEntry(path), removeTree),
+    removeEmptyDirectory: async (path) =>
+      removeAndSync(await paths.locateEntry(path), removeEmptyDirectory),
+  };
+};
+
+/**
+ * Converts paths on the node to those of this process, and syncs the directories above them, each
+ * only once. A killed agent may have left changes that are visible but not yet on disk. They must
+ * be on disk before this process relies on them.
+ */
+class SyncedPaths {
+  private readonly syncedDirectories = new Set<string>();
+
+  constructor(private readonly root: string) {}
+
+  /** For reading: if the path is a link, returns what it points to. */
+  async follow(path: string): Promise<string> {
+    const localPath = await belowRoot(this.root, path, 'followed');
+    await this.syncParentsOnce(localPath);
+    return localPath;
+  }
+
+  /** For replacing or removing: if the path is a link, returns the link. Refuses the root. */
+  async locateEntry(path: string): Promise<string> {
+    const localPath = await belowRoot(this.root, path, 'itself');
+    if (localPath === join(this.root)) throw new Error(`${JSON.stringify(path)} names no file`);
+    await this.syncParentsOnce(localPath);
+    return localPath;
+  }
+
+  private async syncParentsOnce(localPath: string): Promise<void> {
+    const parents = directoriesAbove(localPath, this.root);
+    for (const directory of parents.filter((name) => !this.syncedDirectories.has(name))) {
       // The directory may be absent or read-only. The operation that follows reports any real
       // problem.
       await syncDirectory(directory).catch(() => undefined);
-      syncedDirectories.add(directory);
+      this.syncedDirectories.add(directory);
     }
-    return localPath;
-  };
+  }
+}
 
-  const locateFile = async (path: string): Promise<string> => {
-    const localPath = await belowRoot(root, path, 'itself');
-    if (localPath === join(root)) throw new Error(`${JSON.stringify(path)} names no file`);
-    return syncParentsOnce(localPath);
-  };
+async function readMode(path: string): Promise<number | undefined> {
+  const stats = await stat(path).catch(ignoreAbsence);
+  // The mask drops the file type, and keeps the permission bits.
+  return stats && stats.mode & 0o7777;
+}
 
-  const removeAndSync = async (
-    path: string,
-    remove: (localPath: string) => Promise<void>,
-  ): Promise<void> => {
-    const localPath = await locateFile(path);
-    await remove(localPath);
-    // EINVAL comes from a read-only file system that cannot sync. Nothing was removed there.
-    await syncDirectory(dirname(localPath)).catch(unlessCode('ENOENT', 'ENOTDIR', 'EINVAL'));
-  };
+async function removeAndSync(
+  localPath: string,
+  remove: (localPath: string) => Promise<void>,
+): Promise<void> {
+  await remove(localPath);
+  // EINVAL comes from a read-only file system that cannot sync. Nothing was removed there.
+  await syncDirectory(dirname(localPath)).catch(unlessCode('ENOENT', 'ENOTDIR', 'EINVAL'));
+}
 
-  const modeOf = async (path: string): Promise<number | undefined> => {
-    const stats = await stat(await syncParentsOnce(await belowRoot(root, path, 'followed'))).catch(
-      unlessCode('ENOENT', 'ENOTDIR'),
-    );
-    // The mask drops the file type, and keeps the permission bits.
-    return stats && stats.mode & 0o7777;
-  };
-  return {
-    read: async (path) =>
-      readFile(await syncParentsOnce(await belowRoot(root, path, 'followed'))).catch(
-        unlessCode('ENOENT', 'ENOTDIR'),
-      ),
-    exists: async (path) => (await modeOf(path)) !== undefined,
-    modeOf,
-    list: async (path) =>
-      (await readdir(await belowRoot(root, path, 'followed')).catch(
-        unlessCode('ENOENT', 'ENOTDIR'),
-      )) ?? [],
-    locate: (path) => belowRoot(root, path, 'itself'),
-    makeDirectory: async (path) =>
-      makeDirectory(await syncParentsOnce(await belowRoot(root, path, 'followed'))),
-    write: async (path, content, mode) =>
-      replaceFile(await locateFile(path), mode, (file) => file.writeFile(content)),
-    copy: async (from, to, mode) => {
-      const source = await belowRoot(root, from, 'itself');
-      await replaceFile(await locateFile(to), mode, (file) => copyInto(file, source));
-    },
-    space: async (path) => {
-      const usage = await statfs(await belowRoot(root, path, 'followed')).catch(
-        unlessCode('ENOENT', 'ENOTDIR'),
-      );
-      return usage && { free: usage.bavail * usage.bsize, total: usage.blocks * usage.bsize };
-    },
-    remove: (path) =>
-      removeAndSync(path, async (localPath) => {
-        await rm(temporaryPathFor(localPath), { force: true }).catch(
-          unlessCode('ENAMETOOLONG', 'ENOTDIR'),
-        );
-        await rm(localPath, { force: true }).catch(
-          unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'),
-        );
-      }),
-    removeTree: (path) =>
-      removeAndSync(path, (localPath) => rm(localPath, { force: true, recursive: true })),
-    removeEmptyDirectory: (path) =>
-      removeAndSync(path, (localPath) =>
-        rmdir(localPath).catch(unlessCode('ENOENT', 'ENOTDIR', 'ENOTEMPTY', 'EEXIST')),
-      ),
-  };
-};
+/** Also removes what a killed write to the file has left. A directory stays. */
+async function removeFile(path: string): Promise<void> {
+  await rm(temporaryPathFor(path), { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR'));
+  await rm(path, { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'));
+}
+
+const removeTree = (path: string): Promise<void> => rm(path, { force: true, recursive: true });
+
+const removeEmptyDirectory = (path: string): Promise<void> =>
+  rmdir(path).catch(unlessCode('ENOENT', 'ENOTDIR', 'ENOTEMPTY', 'EEXIST'));
 
 /**
  * Like `createRootedFiles`, for the agent that holds the lock. The first read of a file also
@@ -222,3 +226,5 @@ export const unlessCode =
     if (hasCode && codes.includes(String(error.code))) return undefined;
     throw error;
   };
+
+const ignoreAbsence = (error: unknown): undefined => unlessCode('ENOENT', 'ENOTDIR')(error);
