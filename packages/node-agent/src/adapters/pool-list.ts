@@ -20,48 +20,64 @@ export function createPoolList(
   client: Pick<KubeClient, 'list'>,
   signal: AbortSignal,
 ): PoolPorts['listPools'] {
-  let lastResourceVersion = anyResourceVersion;
-  let lastList: { readonly pools: PoolList; readonly generations: string } | undefined;
+  const lister = new PoolLister(client, signal);
+  return (from) => lister.list(from);
+}
 
-  async function list(
-    from: 'cache' | 'consistent',
-    { metadataOnly }: { readonly metadataOnly: boolean },
-  ): Promise<readonly KubeObject[]> {
-    const version =
-      from === 'cache'
-        ? ({ resourceVersion: lastResourceVersion, resourceVersionMatch: 'NotOlderThan' } as const)
-        : {};
-    const { items, resourceVersion } = await client.list(resources.inPlacePools, {
-      ...version,
-      metadataOnly,
-      signal,
-    });
-    lastResourceVersion = resourceVersion || anyResourceVersion;
-    return items;
-  }
+type ListSource = 'cache' | 'consistent';
 
-  return async (from) => {
+class PoolLister {
+  /** The next list from the server's cache must not be older than this. */
+  private lastResourceVersion = anyResourceVersion;
+  /** The last list with specs, and the result of `fingerprintGenerations` for it. */
+  private lastList: { readonly pools: PoolList; readonly generations: string } | undefined;
+
+  constructor(
+    private readonly client: Pick<KubeClient, 'list'>,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  async list(from: ListSource): Promise<PoolList> {
     try {
-      if (from === 'cache' && lastList !== undefined) {
-        const metadata = await list(from, { metadataOnly: true });
-        if (fingerprintGenerations(metadata) === lastList.generations) return lastList.pools;
+      if (from === 'cache' && this.lastList !== undefined) {
+        const metadata = await this.request(from, { metadataOnly: true });
+        const isUnchanged = fingerprintGenerations(metadata) === this.lastList.generations;
+        if (isUnchanged) return this.lastList.pools;
       }
-
-      const items = await list(from, { metadataOnly: false });
-      const pools = readPools(items);
-      const generations = fingerprintGenerations(items);
-      lastList = generations === undefined ? undefined : { pools, generations };
-      return pools;
+      return this.remember(await this.request(from, { metadataOnly: false }));
     } catch (error) {
       // The error may come from a restore of etcd. The last version may then never be reached
       // again, and a known generation may return with another spec, so both are forgotten.
-      lastResourceVersion = anyResourceVersion;
-      lastList = undefined;
+      this.lastResourceVersion = anyResourceVersion;
+      this.lastList = undefined;
       // A 404 means that the CustomResourceDefinition is not installed, so there are no pools.
       if (isKubeError(error) && error.code === 404) return readPools([]);
       throw error;
     }
-  };
+  }
+
+  private async request(
+    from: ListSource,
+    { metadataOnly }: { readonly metadataOnly: boolean },
+  ): Promise<readonly KubeObject[]> {
+    const { items, resourceVersion } = await this.client.list(resources.inPlacePools, {
+      ...(from === 'cache' && {
+        resourceVersion: this.lastResourceVersion,
+        resourceVersionMatch: 'NotOlderThan',
+      }),
+      metadataOnly,
+      signal: this.signal,
+    });
+    this.lastResourceVersion = resourceVersion || anyResourceVersion;
+    return items;
+  }
+
+  private remember(items: readonly KubeObject[]): PoolList {
+    const pools = readPools(items);
+    const generations = fingerprintGenerations(items);
+    this.lastList = generations === undefined ? undefined : { pools, generations };
+    return pools;
+  }
 }
 
 /**
