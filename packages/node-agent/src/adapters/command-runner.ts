@@ -89,7 +89,10 @@ interface Invocation {
   readonly timers: NodeJS.Timeout[];
 }
 
-type CommandEnd = Omit<CommandResult, 'output'>;
+interface CommandEnd extends Omit<CommandResult, 'output'> {
+  /** The runner has stopped the command at its deadline. */
+  readonly wasStopped?: boolean;
+}
 
 const relayIntervalMilliseconds = 1000;
 const cutBackIntervalMilliseconds = 20;
@@ -161,11 +164,10 @@ async function runCommand(
 
   try {
     const invocation = { request, signal, prefix, commandPath, outputFile, output, timers };
-    const end = await runWithTrace(runner, invocation, traceFile);
+    const { wasStopped, ...end } = await runWithTrace(runner, invocation, traceFile);
 
     // The trace knows how the command itself ended, whereas `end` may describe its supervisor.
     // After a stop at the deadline, the deadline is what has to be reported.
-    const wasStopped = end.problem?.startsWith('stopped') === true;
     const tracedResult = wasStopped ? undefined : (await readTrace(traceFile, attempt))?.result;
     return { ...(tracedResult ?? end), output: await collectOutput(runner, attempt) };
   } finally {
@@ -234,7 +236,8 @@ async function spawnAndWait(
     await stopProcesses(attempt, child.pid);
     // `stopProcesses` does not find a child that has cleared its environment.
     child.kill('SIGKILL');
-    return { exitCode: undefined, problem: `stopped after ${deadlineMilliseconds / 1000} s` };
+    const problem = `stopped after ${deadlineMilliseconds / 1000} s`;
+    return { exitCode: undefined, problem, wasStopped: true };
   }
 
   const needsSync = end.exitCode === 0 && !isSupervised && !isQuestion;
