@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { ImageExtractor, ImageFile } from '@gardener-inplace/node-update';
 import { paths } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
-import { execute } from './execute.js';
+import { execute, outputOf } from './execute.js';
 import {
   copyInto,
   directoriesAbove,
@@ -116,7 +116,7 @@ async function pullImage(
   try {
     await runCtr(['pull', '--skip-metadata', ...args], options, signal);
   } catch (error) {
-    if (!String(error).includes('not defined: -skip-metadata')) throw error;
+    if (!outputOf(error).includes('not defined: -skip-metadata')) throw error;
     await runCtr(['pull', ...args], options, signal);
   }
 }

@@ -1,7 +1,7 @@
 // Queries containerd: its binary for the version and default config, and its daemon for its health.
 import type { ContainerdProgram, KubeletProbe } from '@gardener-inplace/node-update';
 import { messageOf } from '@gardener-inplace/node-update/internal';
-import { execute } from './execute.js';
+import { execute, ExecuteError } from './execute.js';
 
 const run = (
   program: readonly string[],
@@ -37,8 +37,7 @@ export const createContainerdProbe = (
       await run(ctr, ['version'], root, signal);
       return { healthy: true, detail: 'containerd answered' };
     } catch (error) {
-      // If a program cannot be started, `execute` reports a code such as ENOENT as its exit status.
-      const couldNotStart = /: exit E[A-Z]+\b/u.test(messageOf(error));
+      const couldNotStart = error instanceof ExecuteError && error.kind === 'notStarted';
       if (signal.aborted || couldNotStart) throw error;
       return { healthy: false, detail: messageOf(error) };
     }

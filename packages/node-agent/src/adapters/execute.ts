@@ -13,12 +13,29 @@ export interface ExecuteOptions {
   readonly discardsOutput?: boolean;
 }
 
+/**
+ * `notStarted`: the program is missing, for example. `killed`: at its deadline, or by a signal from
+ * outside. `failed`: anything else, usually an exit status other than 0.
+ */
+type FailureKind = 'notStarted' | 'killed' | 'failed';
+
+export class ExecuteError extends Error {
+  constructor(
+    message: string,
+    readonly kind: FailureKind,
+    /** The end of what the program has printed, without secrets. */
+    readonly output: string,
+  ) {
+    super(message);
+  }
+}
+
 const maximumOutputBytes = 1024 * 1024;
 const maximumQuotedLength = 2000;
 
 /**
- * Runs a short-lived program without a shell and resolves to its output. Rejects, with the end of
- * the output, unless it exits with 0.
+ * Runs a short-lived program without a shell and resolves to its output. Rejects with an
+ * `ExecuteError` unless it exits with 0.
  */
 export const execute = (
   program: readonly string[],
@@ -44,7 +61,7 @@ export const execute = (
         if (error === null) return resolve(output);
         const commandLine = redact([command, ...prefix, ...args].join(' '));
         const allOutput = `${output}${errorOutput || discardedOutput}`;
-        reject(new Error(`${commandLine}: ${describeFailure(error, allOutput)}`));
+        reject(buildError(commandLine, error, allOutput));
       },
     );
 
@@ -55,9 +72,20 @@ export const execute = (
     });
   });
 
-/** Says how the program ended, followed by the end of its output. */
-function describeFailure(error: ExecFileException, output: string): string {
+/** The message says how the program ended, followed by the end of its output. */
+function buildError(commandLine: string, error: ExecFileException, output: string): ExecuteError {
   const ending = error.killed ? 'timed out' : `exit ${error.code ?? error.signal}`;
   const quotedOutput = redact(output).trim().slice(-maximumQuotedLength);
-  return quotedOutput === '' ? ending : `${ending}: ${quotedOutput}`;
+  const detail = quotedOutput === '' ? ending : `${ending}: ${quotedOutput}`;
+  return new ExecuteError(`${commandLine}: ${detail}`, classifyFailure(error), quotedOutput);
 }
+
+function classifyFailure({ killed, signal, code }: ExecFileException): FailureKind {
+  if (killed || signal) return 'killed';
+  // In place of an exit status, Node.js then gives the code of the system call, such as ENOENT.
+  return typeof code === 'string' && /^E[A-Z]+$/u.test(code) ? 'notStarted' : 'failed';
+}
+
+/** What the program had printed, if the error comes from `execute`, or else an empty string. */
+export const outputOf = (error: unknown): string =>
+  error instanceof ExecuteError ? error.output : '';

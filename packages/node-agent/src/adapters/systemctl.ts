@@ -8,7 +8,7 @@ import {
   UnitBusy,
   unitProblem,
 } from '@gardener-inplace/node-update/internal';
-import { execute } from './execute.js';
+import { execute, ExecuteError } from './execute.js';
 import { stateProperties, unitProcessFrom, unitStatesFrom } from './unit-properties.js';
 
 /** The program that `createSystemctl` calls, and how long it waits. */
@@ -124,19 +124,18 @@ async function findUnfinishedJob(
   poller: SlowJobPoller,
 ): Promise<UnitState | undefined> {
   // If systemctl has lost the job, only systemd knows whether the job is still running.
-  if (hasLostJob(messageOf(error))) return readStateIfBusy(systemctl, unit);
+  if (hasLostJob(error)) return readStateIfBusy(systemctl, unit);
 
   // If the job is slow, the poller has killed systemctl and kept the state that it saw.
   return poller.busyState();
 }
 
 /** Whether the error says that systemctl stopped waiting, and not how the job ended. */
-function hasLostJob(message: string): boolean {
-  // `execute` writes this when systemctl was killed, at its deadline or by a signal from outside.
-  const wasKilled = /: (?:timed out|exit SIG)/u.test(message);
+function hasLostJob(error: unknown): boolean {
+  if (!(error instanceof ExecuteError)) return false;
   // systemctl prints this when systemd is executed again, as in an upgrade of its package.
-  const wasDisconnected = message.includes('Failed to wait for response');
-  return wasKilled || wasDisconnected;
+  const wasDisconnected = error.output.includes('Failed to wait for response');
+  return error.kind === 'killed' || wasDisconnected;
 }
 
 /** Starts to poll the unit, and aborts `callSignal` at the first poll that finds it busy. */

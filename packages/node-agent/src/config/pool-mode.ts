@@ -9,7 +9,6 @@ import {
 import {
   defaultTimeouts,
   errorDetail,
-  messageOf,
   paths,
   type PoolPorts,
   readText,
@@ -21,7 +20,7 @@ import { belowRoot } from '../adapters/below-root.js';
 import { createQuestionRunner, createRunnerWith } from '../adapters/command-runner.js';
 import { canSupervise } from '../adapters/command-trace.js';
 import { checkDisk } from '../adapters/disk-check.js';
-import { execute } from '../adapters/execute.js';
+import { execute, outputOf } from '../adapters/execute.js';
 import { createPoolList } from '../adapters/pool-list.js';
 import { systemClock } from '../adapters/system-clock.js';
 import { layout } from '../install/layout.js';
@@ -130,10 +129,9 @@ function createPoolPorts({ config, client, ports, signal }: RunningProgram): Poo
     reboot: async () => {
       await runSystemctl('reboot');
     },
-    // `is-system-running` exits with an error unless the state is `running`, so the state is read
-    // from the end of the error message.
+    // `is-system-running` exits with an error unless the state is `running`.
     isStopping: async () =>
-      /\bstopping$/.test((await runSystemctl('is-system-running').catch(messageOf)).trim()),
+      /\bstopping$/.test((await runSystemctl('is-system-running').catch(outputOf)).trim()),
     unlessInstalling: async (work) => {
       const lock = await acquireAgentLock(await belowRoot(root, layout.runtime, 'itself'));
       if (!lock.isHeld) return false;
