@@ -64,7 +64,7 @@ export const createKubeconfigAccess = ({
 
 export async function openKubeconfig(
   kubeconfig: { readonly path: string } | { readonly text: string },
-  options: KubeClientOptions = { userAgent: program, fieldManager: program },
+  options: KubeClientOptions = { userAgent: programName, fieldManager: programName },
 ): Promise<ClosableKubeClient> {
   // The client takes a string without a line break for a path, and quotes it in errors. The added
   // line break keeps a malformed kubeconfig, which may hold credentials, out of those errors.
@@ -73,4 +73,4 @@ export async function openKubeconfig(
 }
 
 /** The name under which the agent appears as user agent and field manager. */
-export const program = 'gardener-inplace-node-agent';
+export const programName = 'gardener-inplace-node-agent';

@@ -3,7 +3,7 @@ import { marks } from '@gardener-inplace/api';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { messageOf } from '@gardener-inplace/node-update/internal';
 import { createNodeApi } from '../adapters/kube-node-api.js';
-import { program } from '../adapters/kubeconfig-access.js';
+import { programName } from '../adapters/kubeconfig-access.js';
 import { systemClock } from '../adapters/system-clock.js';
 import type { AgentConfig } from '../config/agent-config.js';
 import { withKubeconfig } from '../config/kubelet-kubeconfig.js';
@@ -43,8 +43,8 @@ async function removeAnnotations(config: AgentConfig | undefined): Promise<void>
   const nodeName = config.nodeName;
   const findByHostName = isFoundByLabel(config);
   const client = await openClient((await withKubeconfig(config)) ?? config, {
-    userAgent: program,
-    fieldManager: program,
+    userAgent: programName,
+    fieldManager: programName,
   });
   try {
     const api = createNodeApi(client, {
