@@ -13,22 +13,12 @@ import { type ClusterCaches, isInUpdate } from './cluster-caches.js';
 import type { Work } from './driver.js';
 import { isForbiddenOrNotFound, type OnRefused } from './optional-informer.js';
 
-export interface HeartbeatReader {
-  /**
-   * Returns recent heartbeats, or undefined without the permission to list Leases. Any other
-   * failure rejects.
-   */
-  read(signal: AbortSignal): Promise<Heartbeats | undefined>;
-  /** Returns whether the plans of a pool with this work need heartbeats. */
-  areNeeded(work: Work): boolean;
-  /**
-   * Returns the milliseconds after which to plan again, if the pool may be waiting for a heartbeat.
-   * No watch would report one.
-   */
-  requeueAfter(work: Work): number | undefined;
-}
-
 type KubeletLease = Parameters<typeof observeLeases>[0][number] & KubeObject;
+
+/** A list of the Leases. It has no heartbeats if the permission to list them is missing. */
+type LeaseList =
+  | { readonly outcome: 'listed'; readonly startedAt: number; readonly heartbeats: Heartbeats }
+  | { readonly outcome: 'forbidden'; readonly startedAt: number; readonly heartbeats: undefined };
 
 // The more Leases there are, the less often they are listed.
 const intervalPerLeaseMilliseconds = 2;
@@ -41,96 +31,109 @@ const longestIntervalMilliseconds = 15_000;
  */
 const refusalMilliseconds = 60_000;
 
-/** Creates the reader that all pools share. What it remembers is safe to lose. */
-export function createHeartbeatReader(
-  target: KubeClient,
-  { nodes }: ClusterCaches,
-  clock: Clock,
-  onRefused: OnRefused,
-): HeartbeatReader {
-  let heartbeats: Heartbeats | undefined;
-  let lastList = { startedAt: 0, validForMilliseconds: 0 };
-  let listInterval = shortestIntervalMilliseconds;
+/** All pools share one reader. What it remembers is safe to lose. */
+export class HeartbeatReader {
+  /** A list that fails for another reason than a missing permission does not replace this one. */
+  private lastList: LeaseList | undefined;
+  private listIntervalMilliseconds = shortestIntervalMilliseconds;
   /** Pools that read at the same time share this request. */
-  let pendingRefresh: Promise<void> | undefined;
-  /** When the current series of refusals began. Infinity if the last list was not refused. */
-  let refusedSince = Infinity;
-  let isRefusalReported = false;
+  private pendingRefresh: Promise<void> | undefined;
+  /** When the current series of refusals began. Infinity if the last request was not refused. */
+  private refusedSince = Infinity;
 
-  async function read(signal: AbortSignal): Promise<Heartbeats | undefined> {
-    // The age is measured by the wall clock, which also runs while a laptop sleeps. That clock can
-    // be set back, so a negative age does not count as fresh.
-    const age = clock.now() - lastList.startedAt;
-    const isFresh = age >= 0 && age < lastList.validForMilliseconds;
-    if (isFresh) return heartbeats;
+  constructor(
+    private readonly target: KubeClient,
+    private readonly nodes: ClusterCaches['nodes'],
+    private readonly clock: Clock,
+    private readonly onRefused: OnRefused,
+  ) {}
 
-    pendingRefresh ??= refresh(signal).finally(() => {
-      pendingRefresh = undefined;
-    });
-    await pendingRefresh;
-    return heartbeats;
+  /**
+   * Returns recent heartbeats, or undefined without the permission to list Leases. Any other
+   * failure rejects.
+   */
+  async read(signal: AbortSignal): Promise<Heartbeats | undefined> {
+    if (!this.isLastListFresh()) {
+      this.pendingRefresh ??= this.refresh(signal).finally(() => {
+        this.pendingRefresh = undefined;
+      });
+      await this.pendingRefresh;
+    }
+    return this.lastList?.heartbeats;
   }
 
-  async function refresh(signal: AbortSignal): Promise<void> {
+  /** Returns whether the plans of a pool with this work need heartbeats. */
+  areNeeded(work: Work): boolean {
+    return work.isRunning || this.cachedNodes(work).some(isCandidateOrInUpdate);
+  }
+
+  /**
+   * Returns the milliseconds after which to plan again, if the pool may be waiting for a heartbeat.
+   * No watch would report one.
+   */
+  requeueAfter(work: Work): number | undefined {
+    const heartbeats = Object.values(this.lastList?.heartbeats ?? {});
+    const isAnyKubeletSilent = heartbeats.some(({ isSilent }) => isSilent);
+    const mayBeWaiting = isAnyKubeletSilent || this.cachedNodes(work).some(mayWaitForHeartbeat);
+    return mayBeWaiting ? this.listIntervalMilliseconds : undefined;
+  }
+
+  private isLastListFresh(): boolean {
+    if (this.lastList === undefined) return false;
+
+    const { outcome, startedAt } = this.lastList;
+    const maximumAge = outcome === 'listed' ? this.listIntervalMilliseconds : refusalMilliseconds;
+    // The age is measured by the wall clock, which also runs while a laptop sleeps. That clock can
+    // be set back, so a negative age does not count as fresh.
+    const age = this.clock.now() - startedAt;
+    return age >= 0 && age < maximumAge;
+  }
+
+  private async refresh(signal: AbortSignal): Promise<void> {
     // The time is taken first, so any renewal that the list does not show has happened after it.
-    const startedAt = clock.now();
+    const startedAt = this.clock.now();
     try {
-      const { items } = await listAll(target, resources.leases, {
+      const { items } = await listAll(this.target, resources.leases, {
         namespace: 'kube-node-lease',
         transform: trimLease,
         signal,
       });
-      storeLeases(items, startedAt);
+      this.storeLeases(items, startedAt);
     } catch (error) {
-      refusedSince = isForbiddenOrNotFound(error) ? Math.min(refusedSince, startedAt) : Infinity;
-      if (!isPermissionMissing(error, startedAt)) throw error;
-      continueWithoutLeases(error, startedAt);
+      const isRefusal = isForbiddenOrNotFound(error);
+      this.refusedSince = isRefusal ? Math.min(this.refusedSince, startedAt) : Infinity;
+      if (!isRefusal || this.mayBeRestarting(startedAt)) throw error;
+      this.continueWithoutLeases(error, startedAt);
     }
   }
 
-  function storeLeases(leases: readonly KubeletLease[], startedAt: number): void {
-    heartbeats = observeLeases(leases, nodes.list(), heartbeats, new Date(startedAt));
-    listInterval = listIntervalFor(leases.length);
-    lastList = { startedAt, validForMilliseconds: listInterval };
-    refusedSince = Infinity;
-    isRefusalReported = false;
+  private storeLeases(leases: readonly KubeletLease[], startedAt: number): void {
+    const previous = this.lastList?.heartbeats;
+    const heartbeats = observeLeases(leases, this.nodes.list(), previous, new Date(startedAt));
+    this.lastList = { outcome: 'listed', startedAt, heartbeats };
+    this.listIntervalMilliseconds = listIntervalFor(leases.length);
+    this.refusedSince = Infinity;
   }
 
-  /**
-   * Returns whether a refusal means that the permission is missing. If the list has worked until
-   * now, the refusals have to last for a while first.
-   */
-  function isPermissionMissing(error: unknown, now: number): boolean {
-    if (!isForbiddenOrNotFound(error)) return false;
-    return heartbeats === undefined || now - refusedSince >= refusalMilliseconds;
+  /** Returns whether a restart of the API server could explain the current refusals. */
+  private mayBeRestarting(now: number): boolean {
+    return this.lastList?.outcome === 'listed' && now - this.refusedSince < refusalMilliseconds;
   }
 
-  function continueWithoutLeases(error: unknown, startedAt: number): void {
-    if (!isRefusalReported) {
-      onRefused(
+  private continueWithoutLeases(error: unknown, startedAt: number): void {
+    if (this.lastList?.outcome !== 'forbidden') {
+      this.onRefused(
         'Leases in kube-node-lease',
         'a stopped kubelet is noticed only when its node is not ready',
         error,
       );
     }
-    isRefusalReported = true;
-    heartbeats = undefined;
-    lastList = { startedAt, validForMilliseconds: refusalMilliseconds };
+    this.lastList = { outcome: 'forbidden', startedAt, heartbeats: undefined };
   }
 
-  function cachedNodes(work: Work): readonly CheckedObject<Node>[] {
-    return work.nodes.map((name) => nodes.get(name)).filter((node) => node !== undefined);
+  private cachedNodes(work: Work): readonly CheckedObject<Node>[] {
+    return work.nodes.map((name) => this.nodes.get(name)).filter((node) => node !== undefined);
   }
-
-  return {
-    read,
-    areNeeded: (work) => work.isRunning || cachedNodes(work).some(isCandidateOrInUpdate),
-    requeueAfter(work) {
-      const isAnyKubeletSilent = Object.values(heartbeats ?? {}).some(({ isSilent }) => isSilent);
-      const mayBeWaiting = isAnyKubeletSilent || cachedNodes(work).some(mayWaitForHeartbeat);
-      return mayBeWaiting ? listInterval : undefined;
-    },
-  };
 }
 
 function trimLease({ metadata: { name = '' } = {}, spec = {} }: KubeletLease): KubeletLease {

@@ -30,7 +30,7 @@ import {
 import type { LoopDriver } from './driver.js';
 import { createPoolEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
-import { createHeartbeatReader } from './heartbeats.js';
+import { HeartbeatReader } from './heartbeats.js';
 import type { OnRefused } from './optional-informer.js';
 import { createPoolWrites } from './own-writes.js';
 import { createPoolMetrics } from './pool-metrics.js';
@@ -131,7 +131,7 @@ export function createLoop(options: LoopOptions): Loop {
   };
   const checkWatches = createWatchCheck([caches.nodes, caches.pods, caches.budgets]);
 
-  const heartbeats = createHeartbeatReader(target, caches, clock, onRefused);
+  const heartbeats = new HeartbeatReader(target, caches.nodes, clock, onRefused);
   const evictions = createEvictionMemory(() => new Date(clock.now()));
   const poolMetrics = metrics ? createPoolMetrics(metrics, clock) : undefined;
   const calls = createPoolCalls({
