@@ -4,10 +4,13 @@ import {
   type Clock,
   createInformer,
   type Informer,
+  type InformerHealth,
   isKubeError,
   type KubeClient,
   type KubeError,
   type KubeObject,
+  type ListOptions,
+  type ListResult,
   type Resource,
 } from '@gardener-inplace/kube-runtime';
 import { missingAccess, sleep } from '@gardener-inplace/kube-runtime/internal';
@@ -42,6 +45,16 @@ export interface OptionalResource<T extends KubeObject> {
   readonly loss: string;
 }
 
+/** Whether the server refuses to list the resource. */
+type RefusalState =
+  | 'none'
+  /** A request was refused, and an access review is under way. */
+  | 'confirming'
+  /** Confirmed: the permission is missing. */
+  | 'forbidden'
+  /** Confirmed: the cluster does not have the resource. */
+  | 'absent';
+
 /** An access review that is itself refused for this long is not refused because of a restart. */
 const accessReviewTimeoutMilliseconds = 60_000;
 /** A resource that the cluster lacks comes only with an upgrade, so it is rarely listed again. */
@@ -54,83 +67,111 @@ const absentResourceRetryMilliseconds = 5 * 60_000;
  */
 export function createOptionalInformer<T extends KubeObject>(
   target: KubeClient,
-  { resource, transform, nodesOf, loss }: OptionalResource<T>,
-  { serving, clock, onFailure, onRefused }: OptionalInformerOptions,
+  optional: OptionalResource<T>,
+  options: OptionalInformerOptions,
 ): OptionalInformer<T> {
-  let confirmedRefusal: KubeError | undefined;
-  let isConfirming = false;
-  let stopSignal: AbortSignal | undefined;
-  let startedAt = Infinity;
-  let resolveAsSynced = (): void => undefined;
-  const syncedByRefusal = new Promise<boolean>((resolve) => {
-    resolveAsSynced = () => resolve(true);
-  });
-
-  const list: KubeClient['list'] = async (_, request) => {
-    const isFirstPage = request?.continue === undefined;
-    if (confirmedRefusal?.code === 404 && isFirstPage) {
-      await sleep(clock, absentResourceRetryMilliseconds, stopSignal);
-    }
-    return target.list(resource, request);
+  const watch = new OptionalWatch(target, optional, options);
+  return {
+    ...watch.informer,
+    start: (signal) => watch.start(signal),
+    synced: watch.synced,
+    hasSynced: () => watch.isRefused() || watch.informer.hasSynced(),
+    isReadable: () => !watch.isRefused() && watch.informer.hasSynced(),
+    health: () => watch.health(),
   };
-  const informer = createInformer<T>({ ...target, list }, resource, {
-    transform,
-    indexers: { node: nodesOf },
-    onFailure: handleFailure,
-  });
+}
 
-  function handleFailure(error: unknown): void {
-    if (!isForbiddenOrNotFound(error)) {
-      onFailure(error);
-      return;
-    }
-    if (!isRefused() && !isConfirming) void confirmRefusal(error);
+/** Runs an ordinary informer, and keeps track of whether the server refuses it. */
+class OptionalWatch<T extends KubeObject> {
+  readonly informer: Informer<T>;
+  /** Resolves with the first list, or with the first confirmed refusal. */
+  readonly synced: Promise<boolean>;
+  private resolveSynced: ((hasSynced: boolean) => void) | undefined;
+  private refusal: RefusalState = 'none';
+  private stopSignal: AbortSignal | undefined;
+  /** On the monotonic clock. Infinity while the informer waits for `serving`. */
+  private startedAt = Infinity;
+
+  constructor(
+    private readonly target: KubeClient,
+    private readonly optional: OptionalResource<T>,
+    private readonly options: OptionalInformerOptions,
+  ) {
+    const list: KubeClient['list'] = (_, request) => this.list(request);
+    this.informer = createInformer<T>({ ...target, list }, optional.resource, {
+      transform: optional.transform,
+      indexers: { node: optional.nodesOf },
+      onFailure: (error) => this.handleFailure(error),
+    });
+    const syncedByRefusal = new Promise<boolean>((resolve) => {
+      this.resolveSynced = resolve;
+    });
+    this.synced = Promise.race([this.informer.synced, syncedByRefusal]);
   }
 
-  async function confirmRefusal(refusal: KubeError): Promise<void> {
-    isConfirming = true;
-    try {
-      if (await canList(target, resource, stopSignal)) return;
-
-      if (!informer.hasSynced() && refusal.code === 403) {
-        onRefused(`${resource.kind}s`, loss, refusal);
-      }
-      confirmedRefusal = refusal;
-      resolveAsSynced();
-    } catch (error) {
-      if (!stopSignal?.aborted) onFailure(error);
-    } finally {
-      isConfirming = false;
-    }
+  async start(signal: AbortSignal): Promise<void> {
+    this.stopSignal = signal;
+    await this.options.serving;
+    this.startedAt = this.options.clock.monotonic();
+    await this.informer.start(signal);
   }
 
   /** Returns whether a confirmed refusal still holds. Forgets it once the informer works again. */
-  function isRefused(): boolean {
-    const isWorking = informer.hasSynced() && informer.health().consecutiveFailures === 0;
-    if (isWorking) confirmedRefusal = undefined;
-    return confirmedRefusal !== undefined;
+  isRefused(): boolean {
+    if (this.refusal === 'none' || this.refusal === 'confirming') return false;
+
+    const isWorking = this.informer.hasSynced() && this.informer.health().consecutiveFailures === 0;
+    if (isWorking) this.refusal = 'none';
+    return !isWorking;
   }
 
-  return {
-    ...informer,
-    async start(signal) {
-      stopSignal = signal;
-      await serving;
-      startedAt = clock.monotonic();
-      await informer.start(signal);
-    },
-    synced: Promise.race([informer.synced, syncedByRefusal]),
-    hasSynced: () => isRefused() || informer.hasSynced(),
-    isReadable: () => !isRefused() && informer.hasSynced(),
-    health: () => ({
-      // The time spent waiting for `serving` does not count as a stall.
-      ...(!informer.hasSynced() && {
-        stalledMilliseconds: Math.max(0, clock.monotonic() - startedAt),
-      }),
-      ...informer.health(),
-      ...(isRefused() && { hasSynced: true, refusedMilliseconds: 0 }),
-    }),
-  };
+  health(): InformerHealth {
+    // The time spent waiting for `serving` does not count as a stall.
+    const stalledMilliseconds = Math.max(0, this.options.clock.monotonic() - this.startedAt);
+    return {
+      ...(!this.informer.hasSynced() && { stalledMilliseconds }),
+      ...this.informer.health(),
+      ...(this.isRefused() && { hasSynced: true, refusedMilliseconds: 0 }),
+    };
+  }
+
+  private async list<Item extends KubeObject>(request?: ListOptions): Promise<ListResult<Item>> {
+    const isFirstPage = request?.continue === undefined;
+    if (this.refusal === 'absent' && isFirstPage) {
+      await sleep(this.options.clock, absentResourceRetryMilliseconds, this.stopSignal);
+    }
+    return this.target.list(this.optional.resource, request);
+  }
+
+  private handleFailure(error: unknown): void {
+    if (!isForbiddenOrNotFound(error)) {
+      this.options.onFailure(error);
+      return;
+    }
+    if (!this.isRefused() && this.refusal !== 'confirming') void this.confirmRefusal(error);
+  }
+
+  private async confirmRefusal(refusal: KubeError): Promise<void> {
+    this.refusal = 'confirming';
+    try {
+      const isAllowed = await canList(this.target, this.optional.resource, this.stopSignal);
+      if (!isAllowed) this.continueWithoutResource(refusal);
+    } catch (error) {
+      if (!this.stopSignal?.aborted) this.options.onFailure(error);
+    } finally {
+      if (this.refusal === 'confirming') this.refusal = 'none';
+    }
+  }
+
+  private continueWithoutResource(refusal: KubeError): void {
+    const { resource, loss } = this.optional;
+    const isForbidden = refusal.code === 403;
+    if (isForbidden && !this.informer.hasSynced()) {
+      this.options.onRefused(`${resource.kind}s`, loss, refusal);
+    }
+    this.refusal = isForbidden ? 'forbidden' : 'absent';
+    this.resolveSynced?.(true);
+  }
 }
 
 /**
