@@ -2,7 +2,7 @@ import { resources } from '@gardener-inplace/api';
 import { createManualClock, createMetrics, type Metrics } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy, PoolStatus } from '@gardener-inplace/rollout';
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { createPoolMetrics } from '../src/loop/pool-metrics.js';
+import { PoolMetrics } from '../src/loop/pool-metrics.js';
 import { type AnyPool, eventsOf, programs, startAnyPool } from './any-program.js';
 
 describe('the series of a running program', () => {
@@ -125,7 +125,7 @@ describe('the series of a status', () => {
     ['the backup of 02:00 is running', 'BLOCKED'],
   ])('has the code %j as the reason %s', async (code, reason) => {
     const metrics = open();
-    createPoolMetrics(metrics, createManualClock()).setStatus('gpu', waitingFor(code));
+    new PoolMetrics(metrics, createManualClock()).setStatus('gpu', waitingFor(code));
     expect(await linesOf(metrics, 'gardener_inplace_pool_blocker')).toEqual([
       `gardener_inplace_pool_blocker{pool="gpu",reason="${reason}"} 1`,
     ]);
@@ -133,7 +133,7 @@ describe('the series of a status', () => {
 
   it('distinguishes an unhealthy node from one that is only unavailable, and leaves other pools alone', async () => {
     const metrics = open();
-    const pools = createPoolMetrics(metrics, createManualClock());
+    const pools = new PoolMetrics(metrics, createManualClock());
     const unhealthy = {
       name: 'a',
       phase: 'Idle',
@@ -154,7 +154,7 @@ describe('the series of a status', () => {
 
   it("sets an old series to 0 in a caller's registry that cannot remove it", async () => {
     const metrics = open();
-    const pools = createPoolMetrics(
+    const pools = new PoolMetrics(
       { ...metrics, gauge: (...definition) => ({ set: metrics.gauge(...definition).set }) },
       createManualClock(),
     );

@@ -33,7 +33,7 @@ import { createEvictionMemory } from './eviction-memory.js';
 import { HeartbeatReader } from './heartbeats.js';
 import type { OnRefused } from './optional-informer.js';
 import { createPoolWrites } from './own-writes.js';
-import { createPoolMetrics } from './pool-metrics.js';
+import { PoolMetrics } from './pool-metrics.js';
 import { createReconciler, type Reconciler } from './reconcile.js';
 import { createWatchCheck } from './watch-check.js';
 
@@ -133,7 +133,7 @@ export function createLoop(options: LoopOptions): Loop {
 
   const heartbeats = new HeartbeatReader(target, caches.nodes, clock, onRefused);
   const evictions = createEvictionMemory(() => new Date(clock.now()));
-  const poolMetrics = metrics ? createPoolMetrics(metrics, clock) : undefined;
+  const poolMetrics = metrics ? new PoolMetrics(metrics, clock) : undefined;
   const calls = createPoolCalls({
     ...options.calling,
     target,
