@@ -23,9 +23,13 @@ export interface EventDetails {
   readonly node?: string | undefined;
 }
 
-interface EventWriter {
+export interface ObservedEvent extends EventDetails {
+  readonly kind: ObservedEventKind;
+}
+
+export interface EventWriter {
   /** Records an Event, and logs it. */
-  write(kind: ObservedEventKind, details: EventDetails): void;
+  write(event: ObservedEvent): void;
   /**
    * Logs an applied step. If it has `details` and its kind of decision has an Event, also records
    * that Event. The step and its Event share one line in the log.
@@ -42,7 +46,7 @@ interface LogEntry {
 const routineDecisions: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
 
 export function createEventWriter(pool: string, { log, recorder }: EventOutputs): EventWriter {
-  function write(kind: ObservedEventKind, details: EventDetails): void {
+  function write({ kind, ...details }: ObservedEvent): void {
     const { level, fields } = record(kind, details);
     log[level](fields, kind.logMessage);
   }

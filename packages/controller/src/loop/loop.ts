@@ -28,7 +28,7 @@ import {
   followCluster,
 } from './cluster-caches.js';
 import type { LoopDriver } from './driver.js';
-import { createPoolEvents } from './events.js';
+import { PoolEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
 import { HeartbeatReader } from './heartbeats.js';
 import type { OnRefused } from './optional-informer.js';
@@ -143,7 +143,7 @@ export function createLoop(options: LoopOptions): Loop {
     describeTarget: async (pool) =>
       runningDriver?.describeTarget?.(pool) ?? options.calling?.describeTarget?.(),
     onUndelivered: (pool, call, detail) =>
-      createPoolEvents(pool, { log, recorder }, caches).undelivered(call, detail),
+      new PoolEvents(pool, { log, recorder }, caches.nodes).undelivered(call, detail),
     count: (pool, call, isOk) => poolMetrics?.countCall(pool, call, isOk),
   });
   const reconcilers = new Map<string, Reconciler>();
@@ -217,7 +217,7 @@ export function createLoop(options: LoopOptions): Loop {
       log,
       metrics: poolMetrics,
       ownWrites: createPoolWrites(writtenCaches, clock),
-      events: createPoolEvents(pool, { log, recorder }, caches),
+      events: new PoolEvents(pool, { log, recorder }, caches.nodes),
       isStatusNeeded: metrics !== undefined || recorder !== undefined || log !== silentLogger,
       onGone: () => reconcilers.delete(pool),
     });
