@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { KubeError } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
-import { createFaultyNodes } from '../src/loop/faulty-nodes.js';
+import { FaultyNodes } from '../src/loop/faulty-nodes.js';
 import { refusalBackoff } from '../src/loop/reconcile.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
@@ -44,7 +44,7 @@ describe('a node that has refused ten writes', () => {
     '%s is not left out for longer than it deserves after one conflict',
     (_, code, acceptsAfter, seconds) => {
       let now = 0;
-      const faulty = createFaultyNodes({ monotonic: () => now }, () => undefined);
+      const faulty = new FaultyNodes({ monotonic: () => now }, () => undefined);
       const error = new KubeError({ code, reason: 'Unknown', message: 'no' });
       for (let count = 0; count < 10; count += 1) {
         faulty.refused('configure', {

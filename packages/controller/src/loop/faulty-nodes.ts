@@ -5,20 +5,6 @@ import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
 import type { DecisionKind, Write } from '@gardener-inplace/rollout';
 import type { Refusal } from './perform.js';
 
-/** The faulty nodes of one pool. */
-export interface FaultyNodes {
-  /** Counts a refused write against the node that it patches, if any. */
-  refused(decision: DecisionKind, refusal: Refusal): void;
-  /** Forgets the faults that these accepted writes disprove. */
-  written(decision: DecisionKind, writes: readonly Write[]): void;
-  /** Returns whether the write retries a node whose fault is persistent. */
-  readonly isRetry: (write: Write) => boolean;
-  /** Returns the nodes to skip for now, each with the cause. */
-  unwritable(): Readonly<Record<string, string>>;
-  /** Returns the milliseconds until the first of these nodes may be retried. */
-  nextRetry(nodes: readonly string[]): number;
-}
-
 /** A series of refused writes to one node. Its times are those of the monotonic clock. */
 interface Fault {
   readonly refusalCount: number;
@@ -47,69 +33,77 @@ const persistentAfterMilliseconds = 90_000;
 /** With these status codes, the server usually fails every request. 0 means no response. */
 const outageCodes: ReadonlySet<number | undefined> = new Set([0, 401, 429, 502, 503, 504]);
 
-/**
- * Creates the tracker for one pool. What it remembers is safe to lose.
- *
- * @param onPersistentFault called once when a node's fault becomes persistent
- */
-export function createFaultyNodes(
-  clock: Pick<Clock, 'monotonic'>,
-  onPersistentFault: (node: string, cause: string) => void,
-): FaultyNodes {
-  const faults = new Map<string, Fault>();
+/** The faulty nodes of one pool. What it remembers is safe to lose. */
+export class FaultyNodes {
+  private readonly faultsByNode = new Map<string, Fault>();
 
-  function refused(decision: DecisionKind, refusal: Refusal): void {
+  /** @param onPersistentFault called once when a node's fault becomes persistent */
+  constructor(
+    private readonly clock: Pick<Clock, 'monotonic'>,
+    private readonly onPersistentFault: (node: string, cause: string) => void,
+  ) {}
+
+  /** Counts a refused write against the node that it patches, if any. */
+  refused(decision: DecisionKind, refusal: Refusal): void {
     const node = patchedNodeOf(refusal.write);
     if (node === undefined) return;
 
-    const now = clock.monotonic();
+    const now = this.clock.monotonic();
     // A conflict is routine, so it does not continue a fault from long ago.
-    const previous = refusal.isConflictOrGone ? recentFault(node) : faults.get(node);
+    const previous = refusal.isConflictOrGone
+      ? this.recentFault(node)
+      : this.faultsByNode.get(node);
     if (previous !== undefined && isCausedByStaleCache(refusal, previous, now)) return;
 
     const fault = addRefusal(previous, decision, refusal, now);
-    faults.set(node, fault);
-    if (fault.isPersistent && !previous?.isPersistent) onPersistentFault(node, fault.cause);
+    this.faultsByNode.set(node, fault);
+    if (fault.isPersistent && !previous?.isPersistent) this.onPersistentFault(node, fault.cause);
   }
 
-  function written(decision: DecisionKind, writes: readonly Write[]): void {
+  /** Forgets the faults that these accepted writes disprove. */
+  written(decision: DecisionKind, writes: readonly Write[]): void {
     for (const write of writes) {
       const node = patchedNodeOf(write);
       if (node === undefined) continue;
 
       // An admission policy may deny one kind of decision and allow all others.
-      const deniedDecision = recentFault(node)?.deniedDecision;
-      if (deniedDecision === undefined || deniedDecision === decision) faults.delete(node);
+      const deniedDecision = this.recentFault(node)?.deniedDecision;
+      const isDisproved = deniedDecision === undefined || deniedDecision === decision;
+      if (isDisproved) this.faultsByNode.delete(node);
     }
   }
 
-  /** Returns the node's fault, unless its write was not retried for long and so is obsolete. */
-  function recentFault(node: string): Fault | undefined {
-    const fault = faults.get(node);
-    if (fault === undefined) return undefined;
-    return clock.monotonic() > fault.skippedUntil + longestSkipMilliseconds ? undefined : fault;
+  /** Returns whether one of the writes retries a node whose fault is persistent. */
+  includesRetry(writes: readonly Write[]): boolean {
+    return writes.some((write) => {
+      const fault = this.faultsByNode.get(patchedNodeOf(write) ?? '');
+      return fault?.isPersistent === true && !this.isSkipped(fault);
+    });
   }
 
-  function isRetry(write: Write): boolean {
-    const fault = faults.get(patchedNodeOf(write) ?? '');
-    return fault?.isPersistent === true && !isSkipped(fault);
-  }
-
-  function unwritable(): Readonly<Record<string, string>> {
-    const skipped = [...faults].filter(([, fault]) => isSkipped(fault));
+  /** Returns the nodes to skip for now, each with the cause. */
+  unwritable(): Readonly<Record<string, string>> {
+    const skipped = [...this.faultsByNode].filter(([, fault]) => this.isSkipped(fault));
     return Object.fromEntries(skipped.map(([node, { cause }]) => [node, cause]));
   }
 
-  function isSkipped({ skippedUntil }: Fault): boolean {
-    return skippedUntil > clock.monotonic();
+  /** Returns the milliseconds until the first of these nodes may be retried. */
+  nextRetry(nodes: readonly string[]): number {
+    const retryTimes = nodes.map((node) => this.faultsByNode.get(node)?.skippedUntil ?? Infinity);
+    return Math.max(0, Math.min(...retryTimes) - this.clock.monotonic());
   }
 
-  function nextRetry(nodes: readonly string[]): number {
-    const retryTimes = nodes.map((node) => faults.get(node)?.skippedUntil ?? Infinity);
-    return Math.max(0, Math.min(...retryTimes) - clock.monotonic());
+  /** Returns the node's fault, unless its write was not retried for long and so is obsolete. */
+  private recentFault(node: string): Fault | undefined {
+    const fault = this.faultsByNode.get(node);
+    if (fault === undefined) return undefined;
+    const isObsolete = this.clock.monotonic() > fault.skippedUntil + longestSkipMilliseconds;
+    return isObsolete ? undefined : fault;
   }
 
-  return { refused, written, isRetry, unwritable, nextRetry };
+  private isSkipped({ skippedUntil }: Fault): boolean {
+    return skippedUntil > this.clock.monotonic();
+  }
 }
 
 /**

@@ -27,7 +27,7 @@ import {
 } from './driver.js';
 import type { EvictionMemory } from './eviction-memory.js';
 import { createFailingReads } from './failing-reads.js';
-import { createFaultyNodes } from './faulty-nodes.js';
+import { FaultyNodes } from './faulty-nodes.js';
 import type { HeartbeatReader } from './heartbeats.js';
 import { createLiveRead } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
@@ -59,7 +59,7 @@ export function createReconciler(
   options: ReconcilerOptions,
 ): Reconciler {
   const { target, ownWrites, heartbeats, calls, clock, metrics, events } = options;
-  const faultyNodes = createFaultyNodes(clock, (node, cause) => events.unwritable(node, cause));
+  const faultyNodes = new FaultyNodes(clock, (node, cause) => events.unwritable(node, cause));
   const failingReads = createFailingReads(clock);
   const applySteps = createStepApplier(pool, driver, faultyNodes, options);
   /** The number of consecutive reconciles in which a write was refused. */
@@ -184,7 +184,7 @@ export function createReconciler(
 
     // A plan that retries a faulty node expects the write to succeed. Its status would make alerts
     // and Events flap.
-    const retriesFaultyNode = steps.some(({ writes }) => writes.some(faultyNodes.isRetry));
+    const retriesFaultyNode = steps.some(({ writes }) => faultyNodes.includesRetry(writes));
     if (retriesFaultyNode || !options.isStatusNeeded) return undefined;
 
     const view = plan.view?.();
