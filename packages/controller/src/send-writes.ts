@@ -4,7 +4,7 @@ import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import { type ClusterConnection, resolveClient } from './cluster-connection.js';
 import { interpretEvictionOutcome, type EvictionMemory } from './loop/eviction-memory.js';
-import { type Performer, performWrites } from './loop/perform.js';
+import { performWrites, type WriteContext } from './loop/perform.js';
 
 /** Options of {@link sendWrites}. */
 export interface SendWritesOptions {
@@ -40,7 +40,7 @@ export type SendWritesResult =
     };
 
 /** `sendWrites` has no caches that could be behind, so it does not track its writes. */
-const untrackedWrites: Performer['ownWrites'] = {
+const untrackedWrites: WriteContext['ownWrites'] = {
   trackWrite: async (_plural, _key, write) => {
     await write();
   },
@@ -70,14 +70,14 @@ export async function sendWrites(
   const target = await resolveClient(options.target ?? cluster);
 
   let firstRefusedEviction: SendWritesResult | undefined;
-  const evictions: Performer['evictions'] = {
+  const evictions: WriteContext['evictions'] = {
     remember(uid, outcome) {
       options.evictions?.remember(uid, outcome);
       firstRefusedEviction ??= describeRefusedEviction(outcome);
     },
   };
-  const performer = { control, target, ownWrites: untrackedWrites, evictions };
-  const refusal = await performWrites({ writes }, performer, signal);
+  const context = { control, target, ownWrites: untrackedWrites, evictions };
+  const refusal = await performWrites(writes, context, signal);
 
   if (refusal === undefined) return firstRefusedEviction ?? { applied: true };
   return {

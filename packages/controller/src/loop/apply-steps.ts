@@ -6,17 +6,15 @@ import type { Write } from '@gardener-inplace/rollout';
 import type { LoopDriver, Step } from './driver.js';
 import type { PoolEvents } from './events.js';
 import { type FaultyNodes, patchedNodeOf } from './faulty-nodes.js';
-import { type Performer, performWrites, type Refusal } from './perform.js';
+import { performWrites, type Refusal, type WriteContext } from './perform.js';
 import type { PoolMetrics } from './pool-metrics.js';
 
-export interface StepApplierOptions extends Performer {
+export interface StepApplierOptions extends WriteContext {
   readonly clock: Clock;
   readonly log: Logger;
   readonly metrics: PoolMetrics | undefined;
   readonly events: PoolEvents;
 }
-
-type StepApplier = (steps: readonly Step[], options: ApplyOptions) => Promise<ApplyResult>;
 
 interface ApplyOptions {
   readonly signal: AbortSignal;
@@ -49,102 +47,124 @@ interface StepAttempt {
 /** How often to try to free the unused slot of a node that refuses writes. */
 export const freeSlotIntervalMilliseconds = 60_000;
 
-/** Creates the function that applies the steps of one pool's plans. */
-export function createStepApplier(
-  pool: string,
-  driver: LoopDriver,
-  faultyNodes: FaultyNodes,
-  options: StepApplierOptions,
-): StepApplier {
-  const { clock, log, metrics, events } = options;
-  let lastFreeSlotAttempt = -Infinity;
+/** Applies the steps of one pool's plans. */
+export class StepApplier {
+  /** When a step last tried to free the slot of a skipped node, on the monotonic clock. */
+  private lastFreeSlotAttempt = -Infinity;
 
-  async function applySteps(
+  constructor(
+    private readonly pool: string,
+    private readonly driver: LoopDriver,
+    private readonly faultyNodes: FaultyNodes,
+    private readonly options: StepApplierOptions,
+  ) {}
+
+  async apply(
     steps: readonly Step[],
     { signal, skippedNodes, onRecordStored }: ApplyOptions,
   ): Promise<ApplyResult> {
+    const { clock } = this.options;
     const applied: Step[] = [];
     const refusals: Refusal[] = [];
-    const mayFreeSlots = clock.monotonic() - lastFreeSlotAttempt >= freeSlotIntervalMilliseconds;
-    const pendingRecords = new Set(steps.filter(({ isRecord }) => isRecord));
-    if (pendingRecords.size === 0) onRecordStored?.();
+    const sinceFreeSlotAttempt = clock.monotonic() - this.lastFreeSlotAttempt;
+    const mayFreeSlots = sinceFreeSlotAttempt >= freeSlotIntervalMilliseconds;
+    const records = new PendingRecords(steps, onRecordStored);
+    records.reportIfAllStored();
 
     for (const step of steps) {
       const freesSkippedSlot = patchesOnly(step, skippedNodes);
       if (freesSkippedSlot && !mayFreeSlots) continue;
-      if (freesSkippedSlot) lastFreeSlotAttempt = clock.monotonic();
+      if (freesSkippedSlot) this.lastFreeSlotAttempt = clock.monotonic();
 
-      const stepRefusals = await sendStep({ step, freesSkippedSlot, signal }, () => {
-        const wasPending = pendingRecords.delete(step);
-        if (wasPending && pendingRecords.size === 0) onRecordStored?.();
-      });
+      const stepRefusals = await this.sendStep({ step, freesSkippedSlot, signal }, records);
       if (stepRefusals.length === 0) {
         applied.push(step);
-        reportApplied(step);
+        this.reportApplied(step);
         continue;
       }
 
       if (!freesSkippedSlot) refusals.push(...stepRefusals);
       if (step.isRequired) return { applied, refusals, isRecordStored: false };
     }
-    return { applied, refusals, isRecordStored: pendingRecords.size === 0 };
+    return { applied, refusals, isRecordStored: records.areAllStored() };
   }
 
   /** Sends the writes of a step, and returns its refusals. */
-  async function sendStep(
+  private async sendStep(
     attempt: StepAttempt,
-    onLeadingWritesStored: () => void,
+    records: PendingRecords,
   ): Promise<readonly Refusal[]> {
     const { leadingWrites, writesByNode } = splitWrites(attempt.step);
-    const leadingRefusal = await send(attempt, leadingWrites);
+    const leadingRefusal = await this.send(attempt, leadingWrites);
     if (leadingRefusal !== undefined) return [leadingRefusal];
-    onLeadingWritesStored();
+    // A record is one of the leading writes, so it is stored even if a node refuses its claim.
+    records.noteStored(attempt.step);
 
     const refusals: Refusal[] = [];
     for (const writes of writesByNode) {
-      const refusal = await send(attempt, writes);
+      const refusal = await this.send(attempt, writes);
       if (refusal !== undefined) refusals.push(refusal);
     }
     return refusals;
   }
 
   /** Sends some writes of a step, up to the first refusal, which it reports and returns. */
-  async function send(
-    attempt: StepAttempt,
-    writes: readonly Write[],
-  ): Promise<Refusal | undefined> {
+  private async send(attempt: StepAttempt, writes: readonly Write[]): Promise<Refusal | undefined> {
     const { step, freesSkippedSlot, signal } = attempt;
-    const refusal = await performWrites({ writes }, options, signal).catch((error: unknown) => {
+    const refusal = await performWrites(writes, this.options, signal).catch((error: unknown) => {
       // The deadline may also pass between two requests. That fails like an aborted request.
       const isAbortReason = signal.aborted && error === signal.reason;
       throw isAbortReason ? createAbortError(step) : error;
     });
 
-    if (refusal !== undefined) reportRefused(attempt, refusal);
-    else if (!freesSkippedSlot) faultyNodes.written(step.kind, writes);
+    if (refusal !== undefined) this.reportRefused(attempt, refusal);
+    else if (!freesSkippedSlot) this.faultyNodes.written(step.kind, writes);
     return refusal;
   }
 
-  function reportRefused({ step, freesSkippedSlot }: StepAttempt, refusal: Refusal): void {
+  private reportRefused({ step, freesSkippedSlot }: StepAttempt, refusal: Refusal): void {
     const level = refusal.isConflictOrGone ? 'debug' : 'warn';
-    log[level](
-      { pool, decision: step.kind, subject: step.subject, refusal: refusal.why },
+    this.options.log[level](
+      { pool: this.pool, decision: step.kind, subject: step.subject, refusal: refusal.why },
       'Decision refused',
     );
     if (step.isDroppedAfter?.(refusal)) return;
 
-    if (!freesSkippedSlot) faultyNodes.refused(step.kind, refusal);
-    driver.onStep?.(step, refusal);
+    if (!freesSkippedSlot) this.faultyNodes.refused(step.kind, refusal);
+    this.driver.onStep?.(step, refusal);
   }
 
-  function reportApplied(step: Step): void {
-    metrics?.countDecision(step.kind);
-    events.decided(step);
-    driver.onStep?.(step, undefined);
+  private reportApplied(step: Step): void {
+    this.options.metrics?.countDecision(step.kind);
+    this.options.events.decided(step);
+    this.driver.onStep?.(step, undefined);
     step.onApplied?.();
   }
+}
 
-  return applySteps;
+/** The steps of one plan that have yet to store the pool's record. */
+class PendingRecords {
+  private readonly steps: Set<Step>;
+
+  constructor(
+    steps: readonly Step[],
+    private readonly onAllStored: (() => void) | undefined,
+  ) {
+    this.steps = new Set(steps.filter(({ isRecord }) => isRecord));
+  }
+
+  noteStored(step: Step): void {
+    const wasPending = this.steps.delete(step);
+    if (wasPending) this.reportIfAllStored();
+  }
+
+  reportIfAllStored(): void {
+    if (this.areAllStored()) this.onAllStored?.();
+  }
+
+  areAllStored(): boolean {
+    return this.steps.size === 0;
+  }
 }
 
 function patchesOnly({ writes }: Step, nodes: readonly string[]): boolean {

@@ -10,7 +10,7 @@ import {
   type KubeObject,
   listAll,
 } from '@gardener-inplace/kube-runtime';
-import type { Decision, Write } from '@gardener-inplace/rollout';
+import type { Write } from '@gardener-inplace/rollout';
 import { podsToDrain } from '@gardener-inplace/rollout/drain';
 import type { EvictionMemory } from './eviction-memory.js';
 import { getIfExists } from './live-nodes.js';
@@ -34,7 +34,7 @@ export interface Refusal {
 }
 
 /** The clients that send writes, and the trackers that note their responses. */
-export interface Performer {
+export interface WriteContext {
   readonly control: KubeClient;
   readonly target: KubeClient;
   readonly ownWrites: Pick<PoolWrites, 'trackWrite' | 'trackDeletion'>;
@@ -51,14 +51,14 @@ const done: WriteResult = { done: true };
  * once the signal has aborted.
  */
 export async function performWrites(
-  { writes }: Pick<Decision, 'writes'>,
-  performer: Performer,
+  writes: readonly Write[],
+  context: WriteContext,
   signal: AbortSignal,
 ): Promise<Refusal | undefined> {
   for (const write of writes) {
     signal.throwIfAborted();
     try {
-      const result = await performWrite(write, performer, signal);
+      const result = await performWrite(write, context, signal);
       if (!result.done) return { ...result, write };
     } catch (error) {
       if (signal.aborted || !isKubeError(error)) throw error;
@@ -70,7 +70,7 @@ export async function performWrites(
 
 async function performWrite(
   write: Write,
-  { control, target, ownWrites, evictions }: Performer,
+  { control, target, ownWrites, evictions }: WriteContext,
   signal: AbortSignal,
 ): Promise<WriteResult> {
   const client = write.store === 'control' ? control : target;

@@ -8,11 +8,7 @@ import {
 import type { Heartbeats } from '@gardener-inplace/rollout';
 import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { PoolCalls } from '../calls/pool-calls.js';
-import {
-  createStepApplier,
-  freeSlotIntervalMilliseconds,
-  type StepApplierOptions,
-} from './apply-steps.js';
+import { freeSlotIntervalMilliseconds, StepApplier, type StepApplierOptions } from './apply-steps.js';
 import type { PodReader } from './cached-objects.js';
 import type { Enqueue } from './cluster-caches.js';
 import {
@@ -61,7 +57,7 @@ export function createReconciler(
   const { target, ownWrites, heartbeats, calls, clock, metrics, events } = options;
   const faultyNodes = new FaultyNodes(clock, (node, cause) => events.unwritable(node, cause));
   const failingReads = createFailingReads(clock);
-  const applySteps = createStepApplier(pool, driver, faultyNodes, options);
+  const applier = new StepApplier(pool, driver, faultyNodes, options);
   /** The number of consecutive reconciles in which a write was refused. */
   let refusedReconciles = 0;
   /** The work for which the kubelets' heartbeats are read. Undefined while the pool is idle. */
@@ -83,7 +79,7 @@ export function createReconciler(
     const steps = plan.begin();
     const skippedNodes = Object.keys(pass.facts().unwritable);
     const view = publishStatus(plan, steps);
-    const { applied, refusals, isRecordStored } = await applySteps(steps, {
+    const { applied, refusals, isRecordStored } = await applier.apply(steps, {
       signal,
       skippedNodes,
       onRecordStored: () => {
@@ -167,7 +163,7 @@ export function createReconciler(
     metrics?.setInterrupted(pool, interruption);
     if (interruption.needsPerson) events.interrupted(report.regarding, interruption.blocker);
     try {
-      await applySteps(report.steps ?? [], { signal, skippedNodes: [] });
+      await applier.apply(report.steps ?? [], { signal, skippedNodes: [] });
     } catch {
       // Writes are likely to fail too. The caller throws the error of the read instead.
     }
