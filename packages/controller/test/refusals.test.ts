@@ -3,7 +3,7 @@ import { marks, resources } from '@gardener-inplace/api';
 import { KubeError } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import { FaultyNodes } from '../src/loop/faulty-nodes.js';
-import { refusalBackoff } from '../src/loop/reconcile.js';
+import { RefusalBackoff } from '../src/loop/refusal-backoff.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
 let world: PoolWorld | undefined;
@@ -14,13 +14,22 @@ afterEach(async () => {
 
 describe('a pool whose decisions are refused', () => {
   it('is planned ever more rarely', () => {
-    expect([0, 1, 2, 3, 20, 5000].map((rounds) => refusalBackoff([{}], rounds))).toEqual([
+    const backoff = new RefusalBackoff();
+    const delays = Array.from({ length: 5001 }, () => backoff.next([{}]));
+    expect([0, 1, 2, 3, 20, 5000].map((rounds) => delays[rounds])).toEqual([
       20, 40, 80, 160, 30_000, 30_000,
     ]);
   });
 
   it('waits as long as the server asks for', () => {
-    expect(refusalBackoff([{ retryAfterSeconds: 7 }], 0)).toBe(7000);
+    expect(new RefusalBackoff().next([{ retryAfterSeconds: 7 }])).toBe(7000);
+  });
+
+  it('is retried quickly again after a reconcile without refusals', () => {
+    const backoff = new RefusalBackoff();
+    backoff.next([{}]);
+    backoff.reset();
+    expect(backoff.next([{}])).toBe(20);
   });
 });
 

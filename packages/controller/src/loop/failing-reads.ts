@@ -3,7 +3,7 @@
 import { redact } from '@gardener-inplace/api/internal';
 import { type Clock, isKubeError, type KubeError } from '@gardener-inplace/kube-runtime';
 import { type Blocker, blockerCodes } from '@gardener-inplace/rollout';
-import { createOutage, outageMilliseconds } from './outage.js';
+import { createOutage, type Outage, outageMilliseconds } from './outage.js';
 
 /** Why a pool cannot be planned. */
 export interface Interruption {
@@ -12,36 +12,37 @@ export interface Interruption {
   readonly needsPerson: boolean;
 }
 
-interface FailingReads {
-  succeeded(): void;
-  /**
-   * Notes a failed read. Returns what to report, or undefined if there is nothing to report yet.
-   *
-   * @param attemptedRead completes "it cannot …", because the server's error need not name the read
-   */
-  failed(error: unknown, attemptedRead: string): Interruption | undefined;
-}
-
 /** Shorter outages are not reported: single requests fail now and then, and a retry succeeds. */
 const reportAfterMilliseconds = 60_000;
 const maximumMessageLength = 300;
 
 /** Tracks the failed reads of one pool. What it remembers is safe to lose. */
-export function createFailingReads(clock: Clock): FailingReads {
-  const outage = createOutage(clock);
-  return {
-    succeeded: () => outage.end(),
-    failed(error, attemptedRead) {
-      if (!isKubeError(error)) return undefined;
+export class FailingReads {
+  private readonly outage: Outage;
 
-      const duration = outage.failed();
-      if (duration < reportAfterMilliseconds) return undefined;
-      return {
-        blocker: buildBlocker(error, attemptedRead),
-        needsPerson: duration >= outageMilliseconds,
-      };
-    },
-  };
+  constructor(clock: Clock) {
+    this.outage = createOutage(clock);
+  }
+
+  succeeded(): void {
+    this.outage.end();
+  }
+
+  /**
+   * Notes a failed read. Returns what to report, or undefined if there is nothing to report yet.
+   *
+   * @param attemptedRead completes "it cannot …", because the server's error need not name the read
+   */
+  failed(error: unknown, attemptedRead: string): Interruption | undefined {
+    if (!isKubeError(error)) return undefined;
+
+    const duration = this.outage.failed();
+    if (duration < reportAfterMilliseconds) return undefined;
+    return {
+      blocker: buildBlocker(error, attemptedRead),
+      needsPerson: duration >= outageMilliseconds,
+    };
+  }
 }
 
 function buildBlocker(error: KubeError, attemptedRead: string): Blocker {

@@ -34,7 +34,7 @@ import { HeartbeatReader } from './heartbeats.js';
 import type { OnRefused } from './optional-informer.js';
 import { createPoolWrites } from './own-writes.js';
 import { PoolMetrics } from './pool-metrics.js';
-import { createReconciler, type Reconciler } from './reconcile.js';
+import { Reconciler } from './reconcile.js';
 import { createWatchCheck } from './watch-check.js';
 
 export interface LoopOptions {
@@ -200,12 +200,12 @@ export function createLoop(options: LoopOptions): Loop {
       throw watchFailure;
     }
 
-    const reconcilePool = reconcilers.get(pool) ?? addReconciler(driver, pool);
-    return reconcilePool(context);
+    const reconciler = reconcilers.get(pool) ?? addReconciler(driver, pool);
+    return reconciler.reconcile(context);
   }
 
   function addReconciler(driver: LoopDriver, pool: string): Reconciler {
-    const reconciler = createReconciler(pool, driver, {
+    const reconciler = new Reconciler(pool, driver, {
       control,
       target,
       readPod,

@@ -8,7 +8,11 @@ import {
 import type { Heartbeats } from '@gardener-inplace/rollout';
 import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { PoolCalls } from '../calls/pool-calls.js';
-import { freeSlotIntervalMilliseconds, StepApplier, type StepApplierOptions } from './apply-steps.js';
+import {
+  freeSlotIntervalMilliseconds,
+  StepApplier,
+  type StepApplierOptions,
+} from './apply-steps.js';
 import type { PodReader } from './cached-objects.js';
 import type { Enqueue } from './cluster-caches.js';
 import {
@@ -16,23 +20,21 @@ import {
   type LoopDriver,
   type LoopPlan,
   lostEventRequeueMilliseconds,
+  noDelay,
   type Pass,
   type PoolView,
   type Step,
   type Work,
 } from './driver.js';
 import type { EvictionMemory } from './eviction-memory.js';
-import { createFailingReads } from './failing-reads.js';
+import { FailingReads } from './failing-reads.js';
 import { FaultyNodes } from './faulty-nodes.js';
 import type { HeartbeatReader } from './heartbeats.js';
 import { createLiveRead } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
-import type { Refusal } from './perform.js';
+import { RefusalBackoff } from './refusal-backoff.js';
 
-/** Reconciles one pool. A rejection makes the work queue retry with its own backoff. */
-export type Reconciler = (context: ReconcileContext) => Promise<ReconcileResult>;
-
-interface ReconcilerOptions extends StepApplierOptions {
+export interface ReconcilerOptions extends StepApplierOptions {
   readonly ownWrites: PoolWrites;
   readonly evictions: EvictionMemory;
   readonly heartbeats: HeartbeatReader;
@@ -45,190 +47,184 @@ interface ReconcilerOptions extends StepApplierOptions {
   readonly onGone: () => void;
 }
 
-/** The first retry is quick, because the watch soon delivers the change that caused a conflict. */
-const shortestRetryMilliseconds = 20;
-const longestRetryMilliseconds = 30_000;
-
-export function createReconciler(
-  pool: string,
-  driver: LoopDriver,
-  options: ReconcilerOptions,
-): Reconciler {
-  const { target, ownWrites, heartbeats, calls, clock, metrics, events } = options;
-  const faultyNodes = new FaultyNodes(clock, (node, cause) => events.unwritable(node, cause));
-  const failingReads = createFailingReads(clock);
-  const applier = new StepApplier(pool, driver, faultyNodes, options);
-  /** The number of consecutive reconciles in which a write was refused. */
-  let refusedReconciles = 0;
+export class Reconciler {
+  private readonly applier: StepApplier;
+  private readonly faultyNodes: FaultyNodes;
+  private readonly failingReads: FailingReads;
+  private readonly backoff = new RefusalBackoff();
   /** The work for which the kubelets' heartbeats are read. Undefined while the pool is idle. */
-  let activeWork: Work | undefined;
+  private activeWork: Work | undefined;
 
-  async function reconcile({ signal }: ReconcileContext): Promise<ReconcileResult> {
+  constructor(
+    private readonly pool: string,
+    private readonly driver: LoopDriver,
+    private readonly options: ReconcilerOptions,
+  ) {
+    const { clock, events } = options;
+    this.faultyNodes = new FaultyNodes(clock, (node, cause) => events.unwritable(node, cause));
+    this.failingReads = new FailingReads(clock);
+    this.applier = new StepApplier(pool, driver, this.faultyNodes, options);
+  }
+
+  /** Reads, plans, applies and requeues. A rejection makes the work queue retry with a backoff. */
+  async reconcile({ signal }: ReconcileContext): Promise<ReconcileResult> {
     // A plan from a cache that lacks our last writes would repeat them.
-    if (ownWrites.isBehind()) return requeueAfter(lostEventRequeueMilliseconds);
+    if (this.options.ownWrites.isBehind()) return requeueAfter(lostEventRequeueMilliseconds);
 
-    const wasIdle = activeWork === undefined;
-    const pass = createPass(signal, wasIdle ? undefined : await readHeartbeats(signal));
-    const plan = await makePlan(pass);
-    if (plan.work !== undefined) {
-      activeWork = heartbeats.areNeeded(plan.work) ? plan.work : undefined;
-    }
+    const wasIdle = this.isIdle();
+    const heartbeats = wasIdle ? undefined : await this.readHeartbeats(signal);
+    const pass = this.createPass(signal, heartbeats);
+    const plan = await this.makePlan(pass);
+    this.noteWork(plan);
     // This plan has found work, but was made without heartbeats. The next one will have them.
-    if (wasIdle && activeWork !== undefined) return requeueAfter(0);
+    if (wasIdle && !this.isIdle()) return requeueAfter(noDelay);
 
     const steps = plan.begin();
     const skippedNodes = Object.keys(pass.facts().unwritable);
-    const view = publishStatus(plan, steps);
-    const { applied, refusals, isRecordStored } = await applier.apply(steps, {
+    const view = this.computeView(plan, steps);
+    if (view !== undefined) this.options.metrics?.setStatus(this.pool, view.status);
+    if (plan.view === 'gone') this.forgetPool(steps);
+
+    const { applied, refusals, isRecordStored } = await this.applier.apply(steps, {
       signal,
       skippedNodes,
       onRecordStored: () => {
-        if (view !== undefined) events.planned(view, steps);
+        if (view !== undefined) this.options.events.planned(view, steps);
       },
     });
-    if (isRecordStored) startDueCalls(plan, pass);
-    const requestedDelay = await plan.end({ applied, isRefused: refusals.length > 0 });
+    if (isRecordStored) this.startDueCalls(plan, pass);
+    const isRefused = refusals.length > 0;
+    const requestedDelay = (await plan.end({ applied, isRefused })) ?? Infinity;
 
-    if (refusals.length > 0) return backOff(refusals);
-    refusedReconciles = 0;
-    scheduleHeartbeatRead(plan);
-    return requeueAfter(Math.min(requestedDelay ?? Infinity, delayForSkippedNodes(skippedNodes)));
+    if (isRefused) return requeueAfter(this.backoff.next(refusals));
+    this.backoff.reset();
+    this.scheduleHeartbeatRead(plan);
+    return requeueAfter(Math.min(requestedDelay, this.delayForSkippedNodes(skippedNodes)));
   }
 
-  async function readHeartbeats(signal: AbortSignal): Promise<Heartbeats | undefined> {
+  private isIdle(): boolean {
+    return this.activeWork === undefined;
+  }
+
+  private async readHeartbeats(signal: AbortSignal): Promise<Heartbeats | undefined> {
     try {
-      return await heartbeats.read(signal);
+      return await this.options.heartbeats.read(signal);
     } catch (error) {
-      await reportFailedRead(error, 'list the Leases in kube-node-lease', signal);
+      await this.reportFailedRead(error, 'list the Leases in kube-node-lease', signal);
       throw error;
     }
   }
 
-  function createPass(signal: AbortSignal, currentHeartbeats: Heartbeats | undefined): Pass {
+  private createPass(signal: AbortSignal, heartbeats: Heartbeats | undefined): Pass {
+    const { target } = this.options;
     let facts: Facts | undefined;
     return {
       signal,
       facts: () => {
-        facts ??= collectFacts(currentHeartbeats);
+        facts ??= this.collectFacts(heartbeats);
         return facts;
       },
       replicas: (snapshot) => readReplicas(target, awaitedWorkloads(snapshot), { signal }),
     };
   }
 
-  function collectFacts(currentHeartbeats: Heartbeats | undefined): Facts {
+  private collectFacts(heartbeats: Heartbeats | undefined): Facts {
+    const { clock, evictions, calls } = this.options;
     const now = new Date(clock.now());
     return {
       now,
-      evictions: options.evictions.answers(now),
-      answers: calls.answers(pool),
-      unwritable: faultyNodes.unwritable(),
-      heartbeats: currentHeartbeats,
+      evictions: evictions.answers(now),
+      answers: calls.answers(this.pool),
+      unwritable: this.faultyNodes.unwritable(),
+      heartbeats,
     };
   }
 
   /** Plans from the caches, and again from the server if the plan relies on the health of nodes. */
-  async function makePlan(pass: Pass): Promise<LoopPlan> {
+  private async makePlan(pass: Pass): Promise<LoopPlan> {
+    const { target, readPod } = this.options;
     try {
-      let plan = await driver.plan(pool, pass);
+      let plan = await this.driver.plan(this.pool, pass);
       const { reliesOn } = plan;
       if (reliesOn !== undefined && reliesOn.nodes.length > 0) {
-        const liveRead = createLiveRead(target, options.readPod, reliesOn.nodes, pass.signal);
-        plan = await reliesOn.replan(liveRead);
+        plan = await reliesOn.replan(createLiveRead(target, readPod, reliesOn.nodes, pass.signal));
       }
-      failingReads.succeeded();
+      this.failingReads.succeeded();
       return plan;
     } catch (error) {
-      await reportFailedRead(error, "read the pool's objects", pass.signal);
+      await this.reportFailedRead(error, "read the pool's objects", pass.signal);
       throw error;
     }
   }
 
   /** Once reads have kept failing, says so in the metrics, in an Event and in the pool's status. */
-  async function reportFailedRead(
+  private async reportFailedRead(
     error: unknown,
     attemptedRead: string,
     signal: AbortSignal,
   ): Promise<void> {
-    const interruption = failingReads.failed(error, attemptedRead);
+    const interruption = this.failingReads.failed(error, attemptedRead);
     if (interruption === undefined) return;
 
-    const report = driver.interrupted(pool, interruption);
+    const report = this.driver.interrupted(this.pool, interruption);
     if (report === undefined) {
       // The pool is gone. The next plan needs no heartbeats to see that.
-      activeWork = undefined;
+      this.activeWork = undefined;
       return;
     }
 
-    metrics?.setInterrupted(pool, interruption);
+    const { metrics, events } = this.options;
+    metrics?.setInterrupted(this.pool, interruption);
     if (interruption.needsPerson) events.interrupted(report.regarding, interruption.blocker);
     try {
-      await applier.apply(report.steps ?? [], { signal, skippedNodes: [] });
+      await this.applier.apply(report.steps ?? [], { signal, skippedNodes: [] });
     } catch {
       // Writes are likely to fail too. The caller throws the error of the read instead.
     }
   }
 
-  /** Updates the pool's metrics. Returns the view from which to record Events, if there is one. */
-  function publishStatus(plan: LoopPlan, steps: readonly Step[]): PoolView | undefined {
-    if (plan.view === 'gone') {
-      metrics?.remove(pool);
-      // Remaining steps still need this reconciler's backoff.
-      if (steps.length === 0) options.onGone();
-      return undefined;
-    }
+  private noteWork({ work }: LoopPlan): void {
+    if (work === undefined) return;
+    this.activeWork = this.options.heartbeats.areNeeded(work) ? work : undefined;
+  }
+
+  /** Returns the view for metrics and Events, or undefined to leave both as they are. */
+  private computeView(plan: LoopPlan, steps: readonly Step[]): PoolView | undefined {
+    if (plan.view === 'gone' || !this.options.isStatusNeeded) return undefined;
 
     // A plan that retries a faulty node expects the write to succeed. Its status would make alerts
     // and Events flap.
-    const retriesFaultyNode = steps.some(({ writes }) => faultyNodes.includesRetry(writes));
-    if (retriesFaultyNode || !options.isStatusNeeded) return undefined;
-
-    const view = plan.view?.();
-    if (view !== undefined) metrics?.setStatus(pool, view.status);
-    return view;
+    const retriesFaultyNode = steps.some(({ writes }) => this.faultyNodes.includesRetry(writes));
+    return retriesFaultyNode ? undefined : plan.view?.();
   }
 
-  function startDueCalls(plan: LoopPlan, pass: Pass): void {
+  private forgetPool(remainingSteps: readonly Step[]): void {
+    this.options.metrics?.remove(this.pool);
+    // Remaining steps still need this reconciler's backoff.
+    if (remainingSteps.length === 0) this.options.onGone();
+  }
+
+  private startDueCalls(plan: LoopPlan, pass: Pass): void {
     const dueCalls = plan.calls?.();
-    if (dueCalls !== undefined) calls.follow(pool, dueCalls, pass.facts().answers);
+    if (dueCalls === undefined) return;
+    this.options.calls.follow(this.pool, dueCalls, pass.facts().answers);
   }
 
-  function backOff(refusals: readonly Refusal[]): ReconcileResult {
-    const delay = refusalBackoff(refusals, refusedReconciles);
-    refusedReconciles += 1;
-    return requeueAfter(delay);
-  }
-
-  function scheduleHeartbeatRead(plan: LoopPlan): void {
-    if (plan.work === undefined || activeWork === undefined) return;
-    const delay = heartbeats.requeueAfter(activeWork);
+  private scheduleHeartbeatRead(plan: LoopPlan): void {
+    if (plan.work === undefined || this.activeWork === undefined) return;
+    const delay = this.options.heartbeats.requeueAfter(this.activeWork);
     // Unlike a requeue, `enqueue` counts as a change. Without one, a driver may skip the plan.
-    if (delay !== undefined) options.enqueue(pool, delay);
+    if (delay !== undefined) this.options.enqueue(this.pool, delay);
   }
 
   /** Returns the milliseconds until a skipped node is retried, or its slot may be freed. */
-  function delayForSkippedNodes(skippedNodes: readonly string[]): number {
+  private delayForSkippedNodes(skippedNodes: readonly string[]): number {
     if (skippedNodes.length === 0) return Infinity;
-    return Math.min(faultyNodes.nextRetry(skippedNodes), freeSlotIntervalMilliseconds);
+    return Math.min(this.faultyNodes.nextRetry(skippedNodes), freeSlotIntervalMilliseconds);
   }
-
-  return reconcile;
 }
 
 /** Builds the result of a reconcile. With `Infinity`, the pool waits for its next change. */
 function requeueAfter(milliseconds: number): ReconcileResult {
   return milliseconds === Infinity ? undefined : { againAfterMilliseconds: milliseconds };
-}
-
-/**
- * Returns the milliseconds to wait after refused writes. The delay doubles with each refused
- * reconcile, and is never shorter than the server's Retry-After.
- */
-export function refusalBackoff(
-  refusals: readonly Pick<Refusal, 'retryAfterSeconds'>[],
-  earlierRefusedReconciles: number,
-): number {
-  const exponentialDelay = shortestRetryMilliseconds * 2 ** earlierRefusedReconciles;
-  const serverDelays = refusals.map(({ retryAfterSeconds = 0 }) => retryAfterSeconds * 1000);
-  return Math.max(Math.min(exponentialDelay, longestRetryMilliseconds), ...serverDelays);
 }
